@@ -6,7 +6,7 @@ import os
 import sys
 from collections.abc import Callable, Iterator
 
-from bench import browser, classroom, engine, growth, mistakes, sharing, sizing, storms
+from bench import browser, bugs, classroom, engine, growth, sharing, sizing, storms
 from bench.report import Figure, Growth, growth_table, table
 
 PARTS: dict[str, Callable[[], Iterator[Figure | Growth]]] = {
@@ -15,7 +15,7 @@ PARTS: dict[str, Callable[[], Iterator[Figure | Growth]]] = {
     "classroom": classroom.measure,
     "sharing": sharing.measure,
     "sizing": sizing.measure,
-    "mistakes": mistakes.measure,
+    "mistakes": bugs.measure,
     "storms": storms.measure,
     "browser": browser.measure,
 }

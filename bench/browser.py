@@ -16,9 +16,9 @@ from bench import playing
 from bench.page import NOTE_FIRST_STATE, SIZE, TIME_COMMAND, grow, open_page, until
 from bench.report import Figure
 from bench.server import running_server
-from raftviz.server.compression import packed
-from raftviz.server.script_bundle import bundle
-from raftviz.server.script_imports import imports
+from raftviz.server.http.compression import packed
+from raftviz.server.http.script_bundle import bundle
+from raftviz.server.http.script_imports import imports
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "scripts"))
 from find_browser import FLAGS, find_browser

@@ -11,7 +11,7 @@ from unittest.mock import patch
 from bench.report import Better, Figure
 from raftviz import Simulation
 from raftviz.checks import Monitor
-from raftviz.sim import collecting
+from raftviz.engine.core import gc as engine_gc
 
 SECONDS = 60
 WRITE_EVERY_MS = 100
@@ -53,7 +53,7 @@ def measure(repeats: int = 5) -> Iterator[Figure]:
     """Yield the engine's figures, the best of some repeats, in time of one core. Garbage is collected as in
     the server.
     """
-    collecting.seldom()
+    engine_gc.seldom()
     run = busy_minute()
     delivered = sum(event.kind == "message_delivered" for event in run.events)
     seconds = _seconds(repeats)

@@ -11,12 +11,12 @@ from typing import Any
 
 from bench.report import Growth
 from raftviz import Simulation
-from raftviz.server.branches import Branch
-from raftviz.server.limits import Limits, ServerQuota
-from raftviz.server.protocol import Play
-from raftviz.server.room import Room
-from raftviz.server.sandbox import start_sandbox
-from raftviz.sim import collecting
+from raftviz.engine.core import gc
+from raftviz.server.content.sandbox import start_sandbox
+from raftviz.server.core.limits import Limits, ServerQuota
+from raftviz.server.room.branches import Branch
+from raftviz.server.room.room import Room
+from raftviz.server.wire.messages import Play
 
 EVENTS = (10_000, 30_000, 100_000, 300_000, 1_000_000)
 NODES = (3, 5, 7, 9)
@@ -137,6 +137,6 @@ def with_rooms() -> Iterator[Growth]:
 
 def measure() -> Iterator[Growth]:
     """Yield how each cost grows."""
-    collecting.seldom()
+    gc.seldom()
     for part in (with_events, with_nodes, with_entries, with_rooms):
         yield from part()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sys
 
-from raftviz.command_line.main import main
+from raftviz.cli import main
 
 if __name__ == "__main__":
     sys.exit(main())

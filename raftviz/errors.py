@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping
 from difflib import get_close_matches
 from typing import Any, Self
 
-from raftviz.words.errors import NOTHING, error_texts, sentence_of, what_is_right, what_was_wrong
+from raftviz.i18n.errors import NOTHING, error_texts, sentence_of, what_is_right, what_was_wrong
 
 
 class Part(str):
@@ -66,7 +66,7 @@ def named(stem: str, name: str) -> str:
 class Error(Exception):
     """Something a person asked for could not be done; nothing has changed.
 
-    ``kind`` names the error and ``facts`` fill its sentence, which `raftviz.words` has in every language:
+    ``kind`` names the error and ``facts`` fill its sentence, which `raftviz.i18n` has in every language:
     texts, counts, lists, a ``Part`` or another error. ``where`` names the place: a key, a node, a file and
     line. ``str(error)`` is the one sentence that a person reads, ``said(lang)`` the same in a language.
 

@@ -7,6 +7,8 @@ from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from raftviz.checks import RULE_BOOKS, Monitor, Violation
+from raftviz.engine.core.events import Event, Flight
+from raftviz.engine.core.settings import ORDINALS
 from raftviz.errors import CommandError
 from raftviz.protocols.base import (
     CancelTimer,
@@ -20,8 +22,6 @@ from raftviz.protocols.base import (
     SetTimer,
 )
 from raftviz.protocols.description import Description, Timing
-from raftviz.sim.events import Event, Flight
-from raftviz.sim.settings import ORDINALS
 
 TIMING = Timing(150_000, 300_000, 50_000)
 

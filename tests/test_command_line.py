@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from raftviz import Simulation, lessons, server
-from raftviz.command_line.main import main
+from raftviz.cli import main
 from raftviz.lessons import lesson_schema
 from raftviz.lessons.loader import ORDER
 
@@ -370,7 +370,7 @@ def test_the_same_output_whatever_the_hash_seed() -> None:
         ["schema"],
     ]
     program = f"""
-from raftviz.command_line.main import main
+from raftviz.cli import main
 for arguments in {told}:
     assert main(arguments) == 0
     print("---")

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation
-from raftviz.counts import Counts
+from raftviz.engine.stats import Counts
 
 LEAD: list[dict[str, Any]] = [{"timeout": "node1"}, {"settle": True}]
 PARTITION: list[dict[str, Any]] = [

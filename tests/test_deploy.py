@@ -8,8 +8,8 @@ from typing import Any
 import yaml
 
 from bench import many_classes
-from raftviz.server.application import PING_SECONDS
-from raftviz.server.settings import Settings
+from raftviz.server.app import PING_SECONDS
+from raftviz.server.core.settings import Settings
 from tests.house import ROOT
 
 DEPLOY = ROOT / "deploy"
@@ -37,7 +37,7 @@ def address(service: dict[str, Any]) -> str:
 
 
 def test_every_setting_is_one_that_the_server_reads() -> None:
-    read = re.findall(r"RAFTVIZ_\w+", (ROOT / "raftviz/server/settings.py").read_text("utf-8"))
+    read = re.findall(r"RAFTVIZ_\w+", (ROOT / "raftviz/server/core/settings.py").read_text("utf-8"))
     for process in PROCESSES.values():
         settings = environment() | process["environment"]
         assert {name for name in settings if name.startswith("RAFTVIZ_")} <= set(read)
@@ -67,7 +67,7 @@ def test_ports_and_paths_are_the_same_everywhere() -> None:
     assert instructions("EXPOSE") == [port]
     (check,) = re.findall(r"http://127\.0\.0\.1:(\d+)(/\w+)", DOCKERFILE)
     assert check == (port, "/readyz")
-    answered = (ROOT / "raftviz/server/health.py").read_text("utf-8")
+    answered = (ROOT / "raftviz/server/routes/health.py").read_text("utf-8")
     assert all(f'"{path}"' in answered for path in ("/readyz", "/healthz", "/metrics"))
     behind = re.findall(r"^ +server (\S+:\d+) ", NGINX, re.MULTILINE)
     assert behind == [f"{address(each)}:{port}" for each in PROCESSES.values()]

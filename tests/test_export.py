@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 
 from raftviz import lessons
-from raftviz.command_line.main import main
-from raftviz.server.wait_answers import told
+from raftviz.cli import main
+from raftviz.server.room.diagnosis import told
 from raftviz.session import Line, Moment, Session, dumps
 
 Capture = pytest.CaptureFixture[str]

@@ -463,8 +463,8 @@ def test_chance_lives_in_one_file_and_wall_time_in_the_server() -> None:
         for line, module in imports_of(path):
             top = module.partition(".")[0]
             where = path.relative_to(PACKAGE).as_posix()
-            if top == "random" and where != "sim/rng.py":
-                broken.append(named(path, line, "chance comes from sim/rng.py alone"))
+            if top == "random" and where != "engine/core/rng.py":
+                broken.append(named(path, line, "chance comes from engine/core/rng.py alone"))
             if top in ("time", "datetime") and room_of(path) not in (
                 "server",
                 "command_line.explore",
@@ -667,7 +667,7 @@ def prose_of(path: Path, declared: tuple[str, ...]) -> Iterator[str]:
         if isinstance(node, ast.Constant) and id(node) not in apart:
             words = node.value if isinstance(node.value, str) else ""
             if words.count(" ") > 1:
-                yield named(path, node.lineno, f"belongs into words/phrases: {words!r}")
+                yield named(path, node.lineno, f"belongs into i18n/narration: {words!r}")
 
 
 def test_checks_and_search_name_sentences_and_write_none() -> None:

@@ -14,15 +14,15 @@ from pathlib import Path
 import pytest
 
 from raftviz import Simulation
-from raftviz.checks.safety import PROPERTIES
-from raftviz.command_line.main import _parser
+from raftviz.checks.raft.safety import PROPERTIES
+from raftviz.cli import _parser
+from raftviz.engine.reference import reference
 from raftviz.lessons import library
 from raftviz.paxos.bugs import OF_A_LOG
-from raftviz.protocols.mistakes import Mistakes
+from raftviz.protocols.bugs import Mistakes
 from raftviz.raft.bugs import BUGS
-from raftviz.server.limits import Limits
-from raftviz.server.sandbox import MOST_NODES
-from raftviz.sim.reference import reference
+from raftviz.server.content.sandbox import MOST_NODES
+from raftviz.server.core.limits import Limits
 from raftviz.zab import ZAB
 from tests.house import ROOT, hold, written_here
 from tests.manual_pages import MANUAL, anchors, links, prose, section
@@ -127,7 +127,9 @@ def test_the_limits_of_a_server_are_those_of_this_version() -> None:
 
 
 def test_every_setting_stands_in_one_table() -> None:
-    read = set(re.findall(r"RAFTVIZ_\w+", (ROOT / "raftviz/server/settings.py").read_text("utf-8")))
+    read = set(
+        re.findall(r"RAFTVIZ_\w+", (ROOT / "raftviz/server/core/settings.py").read_text("utf-8"))
+    )
     told = section(DOCS / "deploying.md", "Settings")
     hold(
         [

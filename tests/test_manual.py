@@ -21,7 +21,7 @@ import pytest
 import yaml
 
 from raftviz import Simulation, lessons
-from raftviz.command_line.main import main
+from raftviz.cli import main
 from raftviz.variants import RULE_SETS
 from tests.house import ROOT
 from tests.manual_pages import MANUAL, Example, examples

@@ -13,7 +13,7 @@ import pytest
 import yaml
 
 from raftviz import Simulation, lessons, narrate
-from raftviz.command_line.main import main
+from raftviz.cli import main
 from raftviz.errors import LessonError
 from raftviz.session import Line, Moment, Session, dumps
 

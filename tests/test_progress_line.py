@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 
 from raftviz import Simulation
-from raftviz.command_line.main import main
-from raftviz.command_line.progress import REDRAWN_SECONDS, SILENT_SECONDS, ProgressLine
+from raftviz.cli import main
+from raftviz.cli.progress import REDRAWN_SECONDS, SILENT_SECONDS, ProgressLine
 from raftviz.session import Session, save
 
 Capture = pytest.CaptureFixture[str]
@@ -60,7 +60,7 @@ def one_long_command() -> dict[str, object]:
 def test_progress_is_told_within_a_command(
     one_long_command: dict, tmp_path: Path, capsys: Capture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("raftviz.command_line.progress.SILENT_SECONDS", 0.0)
+    monkeypatch.setattr("raftviz.cli.progress.SILENT_SECONDS", 0.0)
     file = tmp_path / "long.json"
     file.write_text(json.dumps(one_long_command), "utf-8")
     main(["replay", str(file), "--format", "document"])

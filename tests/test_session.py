@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation, lessons
+from raftviz.engine.core.commands import COMMANDS
 from raftviz.errors import Error, SessionError
 from raftviz.session import (
     Line,
@@ -24,8 +25,7 @@ from raftviz.session import (
     replay,
     save,
 )
-from raftviz.session_shape import session_schema
-from raftviz.sim.commands import COMMANDS
+from raftviz.session.schema import session_schema
 
 LESSONS = lessons.library()
 

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.command_line.main import main
-from raftviz.system_language import system_language
+from raftviz.cli import main
+from raftviz.i18n.locale import system_language
 
 Capture = pytest.CaptureFixture[str]
 

@@ -10,9 +10,9 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import lessons, text_files
-from raftviz.command_line import export
-from raftviz.command_line.main import main
+from raftviz import lessons
+from raftviz.cli import export, main
+from raftviz.utils import files
 
 Capture = pytest.CaptureFixture[str]
 
@@ -48,7 +48,7 @@ def elsewhere(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.mark.parametrize("raw", SAVED.values(), ids=list(SAVED))
 def test_a_text_is_read_as_it_was_saved(raw: bytes) -> None:
-    assert text_files.decode(raw) == LESSON
+    assert files.decode(raw) == LESSON
 
 
 @pytest.mark.parametrize("raw", SAVED.values(), ids=list(SAVED))
@@ -191,6 +191,6 @@ def test_a_page_that_was_exported_without_a_seal_is_known_too(quick_page: None) 
 def test_a_link_stays_and_what_it_names_is_written() -> None:
     Path("real.yaml").write_text("old", "utf-8")
     Path("link.yaml").symlink_to("real.yaml")
-    text_files.write("link.yaml", "new", force=True)
+    files.write("link.yaml", "new", force=True)
     assert Path("link.yaml").is_symlink()
     assert Path("real.yaml").read_text("utf-8") == "new"

@@ -12,8 +12,8 @@ from hypothesis import strategies as st
 
 from raftviz import Error, Simulation, lessons
 from raftviz.errors import ClusterError, LimitError, OptionError
-from raftviz.long_work import finish
 from raftviz.raft.options import Options
+from raftviz.utils.generators import finish
 from raftviz.variants import RULE_SETS, Rerun, rule_set, under
 from tests.sim.runs import dump, rollback, storm, upheaval
 

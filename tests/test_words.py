@@ -13,8 +13,8 @@ from typing import Any
 import pytest
 
 from raftviz.checks import GOALS, PROPERTIES
-from raftviz.checks.paxos.book import PAXOS
-from raftviz.checks.zab.book import ZAB
+from raftviz.checks.paxos.suite import PAXOS
+from raftviz.checks.zab.suite import ZAB
 from raftviz.raft.options import MEMBERSHIPS, READ_MODES, Options
 from raftviz.simulation import PROTOCOLS
 from raftviz.variants import RULE_SETS
@@ -114,7 +114,7 @@ def test_the_page_offers_every_set_of_rules_to_compare_with() -> None:
     offered = re.findall(r"'(\w+)'", listed[1])
     hold(
         [
-            f"{name}: raftviz/variants.py and RULE_SETS in static/js/compare/texts.js differ"
+            f"{name}: raftviz/variants/__init__.py and RULE_SETS in static/js/compare/texts.js differ"
             for name in {*offered} ^ {*RULE_SETS}
         ]
     )
@@ -124,9 +124,9 @@ def test_the_page_offers_every_set_of_rules_to_compare_with() -> None:
 
 # What Python says: errors, and what commands print.
 
-SAID = ROOT / "raftviz" / "words"
+SAID = ROOT / "raftviz" / "i18n"
 ERRORS: dict[str, Any] = json.loads((SAID / "errors" / "en.json").read_text("utf-8"))
-PRINTED: dict[str, Any] = json.loads((SAID / "printed" / "en.json").read_text("utf-8"))
+PRINTED: dict[str, Any] = json.loads((SAID / "console" / "en.json").read_text("utf-8"))
 
 
 def parts(entry: Any) -> list[str]:
@@ -138,7 +138,7 @@ def parts(entry: Any) -> list[str]:
     )
 
 
-@pytest.mark.parametrize("folder", ["errors", "printed"])
+@pytest.mark.parametrize("folder", ["errors", "console"])
 def test_python_says_the_same_in_every_language(folder: str) -> None:
     english = json.loads((SAID / folder / "en.json").read_text("utf-8"))
     broken = []
@@ -194,7 +194,7 @@ def test_no_error_is_worded_in_the_code() -> None:
             named(
                 path,
                 call.lineno,
-                f"{name} brings its own words: name a `kind` of raftviz/words/errors",
+                f"{name} brings its own words: name a `kind` of raftviz/i18n/errors",
             )
             for path in python_files(PACKAGE)
             for call, name in calls(path)
@@ -227,7 +227,7 @@ def test_every_error_that_is_named_has_words() -> None:
     )
 
 
-@pytest.mark.parametrize("words", [ERRORS, PRINTED], ids=["errors", "printed"])
+@pytest.mark.parametrize("words", [ERRORS, PRINTED], ids=["errors", "console"])
 def test_python_uses_every_text(words: dict[str, Any]) -> None:
     """By its key, or by one that is put together: of a part before a place, or by `named(stem, …)`."""
     keys: set[Any] = set()

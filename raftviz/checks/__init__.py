@@ -9,18 +9,18 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from raftviz.checks.base import Expectation, Property, Violation
-from raftviz.checks.client_history import ClientHistory, Operation
-from raftviz.checks.goals import GOALS
+from raftviz.checks.common.base import Expectation, Property, Violation
+from raftviz.checks.common.suite import RuleBook
 from raftviz.checks.linearizability import LINEARIZABILITY, Verdict, judge
+from raftviz.checks.linearizability.client_history import ClientHistory, Operation
 from raftviz.checks.liveness import eventually
 from raftviz.checks.monitor import Monitor
-from raftviz.checks.paxos.book import PAXOS
+from raftviz.checks.paxos.suite import PAXOS
 from raftviz.checks.progress import PROGRESS, uncounted_majority
-from raftviz.checks.raft_book import RAFT
-from raftviz.checks.rule_book import RuleBook
-from raftviz.checks.safety import PROPERTIES
-from raftviz.checks.zab.book import ZAB
+from raftviz.checks.raft.goals import GOALS
+from raftviz.checks.raft.safety import PROPERTIES
+from raftviz.checks.raft.suite import RAFT
+from raftviz.checks.zab.suite import ZAB
 
 RULE_BOOKS: Mapping[str, RuleBook] = {"raft": RAFT, "paxos": PAXOS, "zab": ZAB}
 """What judges the runs of a protocol, by the name that its description has for it."""

@@ -12,9 +12,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from raftviz.checks.base import Expectation, Property, Violation
-from raftviz.sim.events import Event
-from raftviz.words.phrases import Sentence, chained, sentence
+from raftviz.checks.common.base import Expectation, Property, Violation
+from raftviz.engine.core.events import Event
+from raftviz.i18n.narration import Sentence, chained, sentence
 
 View = Mapping[str, Any]
 """Everything visible, as a simulation or a journal shows it."""

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from raftviz.checks.base import Violation
-from raftviz.checks.goals import Pursuit
-from raftviz.checks.raft_book import RAFT
-from raftviz.checks.rule import Data
-from raftviz.checks.rule_book import RuleBook
-from raftviz.sim.events import Event
+from raftviz.checks.common.base import Violation
+from raftviz.checks.common.rule import Data
+from raftviz.checks.common.suite import RuleBook
+from raftviz.checks.raft.goals import Pursuit
+from raftviz.checks.raft.suite import RAFT
+from raftviz.engine.core.events import Event
 
 
 class KnownOnce:

@@ -10,9 +10,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
-from raftviz.checks.base import Expectation, Property, Violation
-from raftviz.sim.events import Event
-from raftviz.words.phrases import sentence
+from raftviz.checks.common.base import Expectation, Property, Violation
+from raftviz.engine.core.events import Event
+from raftviz.i18n.narration import sentence
 
 WRITES_GO_THROUGH = Property(
     "Writes go through",

@@ -7,8 +7,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from raftviz.engine.state_lines import entry_text
 from raftviz.protocols.description import Description, RoleKind
-from raftviz.sim.document import entry_text
 
 #: The ink of a node by what it does, as the page calls its inks.
 _OF_KIND = {

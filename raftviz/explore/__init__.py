@@ -12,7 +12,7 @@ The laws of this room:
 from __future__ import annotations
 
 from raftviz.explore.lesson import text as lesson_text
-from raftviz.explore.promises import promises, promises_of
+from raftviz.explore.properties import promises, promises_of
 from raftviz.explore.schedule import Aim, Schedule, Trial, play
 from raftviz.explore.search import Finding, Report, search
 from raftviz.explore.swarm import FAULTS, faults

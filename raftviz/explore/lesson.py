@@ -9,9 +9,9 @@ from typing import Any
 import yaml
 
 from raftviz import lessons
-from raftviz.explore.mended import PROMISED, Ending
+from raftviz.explore.recovery import PROMISED, Ending
 from raftviz.explore.search import Finding
-from raftviz.words import phrases
+from raftviz.i18n import narration
 
 
 def text(finding: Finding, seed: int) -> str:
@@ -23,8 +23,8 @@ def text(finding: Finding, seed: int) -> str:
     lesson: dict[str, Any] = {
         "id": _id("found", *mistakes, fell.property),
         "title": _say("stuck") if finding.ending else _say("falls", property=fell.property),
-        "summary": phrases.text(
-            phrases.sentence(
+        "summary": narration.text(
+            narration.sentence(
                 "lesson.found.mistake" if mistakes else "lesson.found",
                 message=fell.message,
                 number=finding.number,
@@ -50,7 +50,7 @@ class _Plain(yaml.SafeDumper):
 
 
 def _say(what: str, **facts: str) -> str:
-    return phrases.text(phrases.sentence(f"lesson.found.{what}", **facts))
+    return narration.text(narration.sentence(f"lesson.found.{what}", **facts))
 
 
 def _id(*words: str) -> str:

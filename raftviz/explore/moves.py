@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from raftviz.explore.chance import one_of, some_of, weighted
-from raftviz.explore.scene import Scene
-from raftviz.sim.rng import Stream
+from raftviz.engine.core.rng import Stream
+from raftviz.explore.observed import Scene
+from raftviz.explore.sampling import one_of, some_of, weighted
 
 WrittenCommand = dict[str, Any]
 Move = Callable[[Scene, Stream], list[WrittenCommand]]

@@ -7,15 +7,15 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from raftviz.checks import LINEARIZABILITY
+from raftviz.engine.core import rng
+from raftviz.engine.core.events import Event, Judged
+from raftviz.engine.core.rng import Stream
 from raftviz.errors import Error
-from raftviz.explore import mended, swarm, tree
+from raftviz.explore import recovery, swarm, tree
 from raftviz.explore.moves import WrittenCommand
-from raftviz.explore.scene import Scene
-from raftviz.sim import rng
-from raftviz.sim.events import Event, Judged
-from raftviz.sim.rng import Stream
+from raftviz.explore.observed import Scene
+from raftviz.i18n.narration import Sentence
 from raftviz.simulation import USUAL, Simulation
-from raftviz.words.phrases import Sentence
 
 EVENTS_MOST = 20_000
 """One command of a schedule causes no more than so many events, or is left out."""
@@ -78,7 +78,7 @@ class Trial:
     events: int
     reached: tuple[str, ...]
     """The goals (checks.GOALS) that it came to."""
-    ending: mended.Ending | None = None
+    ending: recovery.Ending | None = None
     """How the cluster was mended and tried out, where it turned out to be stuck."""
 
 
@@ -131,7 +131,7 @@ def play(schedule: Schedule, properties: tuple[str, ...] = ()) -> Trial:
 
 
 def _asks_for_progress(properties: Sequence[str]) -> bool:
-    return any(name in mended.PROMISED for name in properties)
+    return any(name in recovery.PROMISED for name in properties)
 
 
 def _carry_out(
@@ -161,7 +161,7 @@ def _carry_out(
             break
     ending, more = None, 0
     if tried and not broken and sim.timers == "manual":
-        ending, more = mended.try_out(sim)
+        ending, more = recovery.try_out(sim)
         if ending is not None and (not properties or ending.property in properties):
             found = Broken(ending.property, ending.message, len(done), ending.said)
             broken.append(found)

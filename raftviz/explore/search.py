@@ -14,7 +14,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 
 from raftviz.checks import RULE_BOOKS
-from raftviz.explore.mended import Ending
+from raftviz.explore.recovery import Ending
 from raftviz.explore.schedule import Aim, Broken, Schedule, Trial, explore, play
 from raftviz.explore.shrink import shrink
 from raftviz.simulation import PROTOCOLS

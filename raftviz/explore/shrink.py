@@ -12,8 +12,8 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from raftviz.errors import Error
-from raftviz.explore import simpler
-from raftviz.explore.fair import is_fair
+from raftviz.explore import simplify
+from raftviz.explore.fairness import is_fair
 from raftviz.explore.schedule import Schedule, Trial, play
 
 TRIES_MOST = 4000
@@ -56,8 +56,8 @@ class _Shrinker:
         """Go once through all that might make it simpler; whether anything did."""
         before = size(self.best.schedule)
         self._leave_out_chunks()
-        self._each(lambda schedule: simpler.clusters(schedule, keep))
-        self._each(simpler.commands)
+        self._each(lambda schedule: simplify.clusters(schedule, keep))
+        self._each(simplify.commands)
         if len(self.best.schedule.commands) <= PAIRS_MOST:
             self._each(_without_pairs)
         return size(self.best.schedule) < before and self._tries < TRIES_MOST

@@ -11,13 +11,13 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from raftviz.explore import beginnings, moves
-from raftviz.explore.chance import one_of, weighted
+from raftviz.engine.core.rng import Stream
+from raftviz.explore import initial_states, moves
+from raftviz.explore.capabilities import knows, options_of
 from raftviz.explore.moves import Move, WeightedMoves, WrittenCommand
-from raftviz.explore.protocol_words import knows, options_of
-from raftviz.explore.scene import Scene
+from raftviz.explore.observed import Scene
+from raftviz.explore.sampling import one_of, weighted
 from raftviz.protocols.description import Description
-from raftviz.sim.rng import Stream
 from raftviz.simulation import PROTOCOLS, USUAL
 
 SIDES: WeightedMoves = ((moves.partition, 6), (moves.heal, 1))
@@ -225,7 +225,7 @@ def _wide(
         kinds.append(((moves.option(altered), 2),))
     size = nodes or weighted(chance, [(3, 5), (4, 1), (5, 4)])
     cluster: dict[str, Any] = {"nodes": size, "options": {**options, **fixed}}
-    begin = beginnings.BEGINNINGS.get(protocol.name)
+    begin = initial_states.BEGINNINGS.get(protocol.name)
     if begin is not None and size >= 3 and chance.chance(0.3):
         cluster["given"] = begin(chance, size)
     on = [*basic, *_weighed(chance, kinds)]

@@ -17,13 +17,13 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from raftviz.engine.core.events import Event, Flight
+from raftviz.engine.core.rng import Stream
 from raftviz.errors import Error
-from raftviz.explore.chance import one_of
 from raftviz.explore.moves import WrittenCommand
+from raftviz.explore.sampling import one_of
 from raftviz.protocols.description import LEADER
 from raftviz.protocols.fields import Holds
-from raftviz.sim.events import Event, Flight
-from raftviz.sim.rng import Stream
 from raftviz.simulation import Simulation
 
 EVENTS_MOST = 30_000

@@ -9,6 +9,7 @@ lessons.told_in(run, "zh")                     # the same with its texts in Chin
 
 from __future__ import annotations
 
+from raftviz.lessons.legacy_rules import held_with, with_mistakes
 from raftviz.lessons.loader import (
     ORDER,
     find,
@@ -32,7 +33,6 @@ from raftviz.lessons.model import (
     StepResult,
     Texts,
 )
-from raftviz.lessons.older_rules import held_with, with_mistakes
 from raftviz.lessons.record import id_of, recorded, recording, title_of
 from raftviz.lessons.runner import run, run_as_far_as_it_goes, running
 from raftviz.lessons.schema import lesson_schema

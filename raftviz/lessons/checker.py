@@ -6,12 +6,12 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import Any
 
+from raftviz.engine.actions.leader import LEADER
 from raftviz.errors import LessonError, Part, Remedy
-from raftviz.lessons import keyboard_slips, template
+from raftviz.lessons import template, typos
 from raftviz.lessons.schema_parts import node_words, protocol_of
 from raftviz.lessons.yaml_tree import Path, Tree
-from raftviz.shapes import hint
-from raftviz.sim.leading import LEADER
+from raftviz.validation import hint
 
 
 class Checker:
@@ -33,10 +33,10 @@ class Checker:
         """Raise LessonError where the answer at `path` is none of the choices."""
         if answer not in choices:
             if path in self.tree.comments:
-                cut = keyboard_slips.comment(self.tree.comments[path])
+                cut = typos.comment(self.tree.comments[path])
                 raise cut.error(self.file, self.tree.line(path))
             joined = [choice for choice in choices if answer in re.split("[，、]", choice)]
-            if slip := keyboard_slips.in_items(joined):
+            if slip := typos.in_items(joined):
                 raise slip.error(self.file, self.tree.line(path))
             raise self.error("lesson.answer", path, answer=repr(answer), known=choices)
 
@@ -97,7 +97,7 @@ class Checker:
     def error(self, kind: str, path: Path, **facts: Any) -> LessonError:
         """What is wrong at `path` of the file, and the comment there that may have been meant as text."""
         if path in self.tree.comments:
-            cut = keyboard_slips.comment(self.tree.comments[path])
+            cut = typos.comment(self.tree.comments[path])
             facts = {
                 "first": Part(kind, **facts),
                 "then": Part(cut.kind, **cut.facts),

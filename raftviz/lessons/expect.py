@@ -12,12 +12,12 @@ from dataclasses import field as made
 from typing import Any
 
 from raftviz import checks
+from raftviz.engine.state_lines import entry_text
 from raftviz.lessons.schema_parts import GAP, LABELS, node_words
 from raftviz.lessons.template import shown
 from raftviz.lessons.yaml_tree import Path
 from raftviz.protocols.description import LEADER, Description
 from raftviz.protocols.fields import Holds
-from raftviz.sim.document import entry_text
 from raftviz.simulation import PROTOCOLS, USUAL
 
 #: The words of `expect` that are not nodes.

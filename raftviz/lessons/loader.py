@@ -9,23 +9,23 @@ import re
 import shlex
 from typing import Any
 
-from raftviz import text_files
+from raftviz.engine.core import commands
+from raftviz.engine.core.events import KINDS
 from raftviz.errors import Error, LessonError, Part
-from raftviz.lessons import expect, keyboard_slips, template
+from raftviz.lessons import expect, template, typos
 from raftviz.lessons.checker import Checker, joining, nodes_of, one_of
 from raftviz.lessons.model import Ask, Differs, Lesson, Predict, Screen, Step, WrittenCommand
 from raftviz.lessons.schema import loader_schema
+from raftviz.lessons.schema_errors import complaint
 from raftviz.lessons.schema_parts import protocol_of
-from raftviz.lessons.shape_errors import complaint
+from raftviz.lessons.spelling import usual
 from raftviz.lessons.translations import named, with_texts
-from raftviz.lessons.usual_spelling import usual
 from raftviz.lessons.warnings import doubts
 from raftviz.lessons.yaml_tree import MAX_BYTES, Path, Tree, parse
-from raftviz.program_name import program_name
-from raftviz.shapes import find_problem, hint
-from raftviz.sim import commands
-from raftviz.sim.events import KINDS
 from raftviz.simulation import PROTOCOLS, USUAL
+from raftviz.utils import files as text_files
+from raftviz.utils.program_name import program_name
+from raftviz.validation import find_problem, hint
 
 LONGEST_FILE = 4 * MAX_BYTES
 """Larger files are not read, bytes: other encodings take up to four times the room of UTF-8."""
@@ -344,7 +344,7 @@ class _Reader(Checker):
         except Error as error:
             keys: Path = tuple(list(command)[:1])
             line = self.tree.line((*path, *keys))
-            if slip := keyboard_slips.in_complaint(error.message):
+            if slip := typos.in_complaint(error.message):
                 raise slip.error(self.file, slip.line_in(self.tree.text, line)) from None
             raise LessonError.of(error, error.where, file=self.file, line=line) from None
 

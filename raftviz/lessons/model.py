@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from raftviz.errors import CommandError, Error, LessonError
-from raftviz.lessons import keyboard_slips
+from raftviz.lessons import typos
 from raftviz.lessons.yaml_tree import Path, Tree
 from raftviz.simulation import Simulation
 
@@ -162,9 +162,7 @@ class Lesson:
 
     def error(self, error: Error, path: Path) -> LessonError:
         """`error` as something wrong at `path` of this lesson's file."""
-        slip = (
-            keyboard_slips.in_complaint(error.message) if isinstance(error, CommandError) else None
-        )
+        slip = typos.in_complaint(error.message) if isinstance(error, CommandError) else None
         if slip:
             return slip.error(self.file, slip.line_in(self.tree.text, self.tree.line(path)))
         return LessonError.of(error, error.where, file=self.file, line=self.tree.line(path))

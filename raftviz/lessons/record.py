@@ -15,14 +15,14 @@ from typing import Any
 import yaml
 
 from raftviz import narrate
+from raftviz.engine.core.events import Event
 from raftviz.errors import LessonError
 from raftviz.lessons.model import Lesson, Texts
 from raftviz.lessons.schema_parts import GAP
-from raftviz.long_work import finish
 from raftviz.protocols.description import LEADER
 from raftviz.protocols.fields import Holds
-from raftviz.sim.events import Event
 from raftviz.simulation import Simulation
+from raftviz.utils.generators import finish
 
 #: Commands by which only time passes: they go on with what was done before.
 _TIME = ("advance", "step", "run_until", "settle")

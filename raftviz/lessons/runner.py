@@ -6,9 +6,11 @@ from collections.abc import Callable, Generator
 from contextlib import suppress
 from typing import Any
 
+from raftviz.engine.actions.leader import LEADER
+from raftviz.engine.state_lines import entry_text
 from raftviz.errors import Error, LessonError
 from raftviz.lessons import expect, template
-from raftviz.lessons.choice_words import held_by, in_words
+from raftviz.lessons.choices import held_by, in_words
 from raftviz.lessons.model import (
     Differs,
     Failure,
@@ -22,11 +24,9 @@ from raftviz.lessons.model import (
 )
 from raftviz.lessons.schema_parts import LABELS, node_words
 from raftviz.lessons.yaml_tree import Path
-from raftviz.long_work import finish
 from raftviz.protocols.fields import Holds
-from raftviz.sim.document import entry_text
-from raftviz.sim.leading import LEADER
 from raftviz.simulation import Simulation
+from raftviz.utils.generators import finish
 
 
 def run(lesson: Lesson, on_step: Callable[[StepResult], object] | None = None) -> Run:

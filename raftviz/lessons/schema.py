@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from raftviz.engine.core import commands
 from raftviz.errors import Part
 from raftviz.lessons.schema_parts import (
     CLUSTER,
@@ -17,7 +18,6 @@ from raftviz.lessons.schema_parts import (
     TEXT,
     node_words,
 )
-from raftviz.sim import commands
 from raftviz.simulation import PROTOCOLS, USUAL
 
 _do = {

@@ -17,7 +17,7 @@ from raftviz import narrate
 from raftviz.errors import LessonError, Part
 from raftviz.lessons import template
 from raftviz.lessons.checker import Checker
-from raftviz.lessons.choice_words import in_words
+from raftviz.lessons.choices import in_words
 from raftviz.lessons.model import (
     Ask,
     Differs,
@@ -30,12 +30,12 @@ from raftviz.lessons.model import (
     Texts,
 )
 from raftviz.lessons.runner import read
-from raftviz.lessons.shape_errors import complaint
+from raftviz.lessons.schema_errors import complaint
+from raftviz.lessons.spelling import usual
 from raftviz.lessons.translation_schema import texts_schema
-from raftviz.lessons.usual_spelling import usual
 from raftviz.lessons.warnings import doubts
 from raftviz.lessons.yaml_tree import Path, Tree, parse
-from raftviz.shapes import find_problem
+from raftviz.validation import find_problem
 
 #: lesson.zh.yaml: the lesson's name, the language, the ending.
 _NAME = re.compile(r"(.+)\.([A-Za-z]{2})([-_][A-Za-z]{2,4})?\.ya?ml", re.IGNORECASE)

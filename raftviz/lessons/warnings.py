@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from raftviz.errors import LessonError
-from raftviz.lessons import keyboard_slips
+from raftviz.lessons import typos
 from raftviz.lessons.yaml_tree import Path, Tree, plain_scalar
 
 #: Under these keys stands free text, alone or in a list; under the last ones also numbers may.
@@ -22,20 +22,20 @@ def doubts(tree: Tree, file: str) -> tuple[LessonError, ...]:
     return tuple(sorted(found, key=lambda each: each.line or 0))
 
 
-def _slips(tree: Tree) -> Iterator[tuple[Path, keyboard_slips.Slip]]:
+def _slips(tree: Tree) -> Iterator[tuple[Path, typos.Slip]]:
     for path, comment in tree.comments.items():
         if _key(path) in _TEXTS | _VALUES or path[-2:-1] == ("comments",):
-            yield path, keyboard_slips.comment(comment)
+            yield path, typos.comment(comment)
     for path, written in tree.plain.items():
         if _key(path) not in _VALUES | {"sources"}:
             continue
         value = plain_scalar(written)
-        if slip := keyboard_slips.in_value(written, whole=_key(path) in _DATA):
+        if slip := typos.in_value(written, whole=_key(path) in _DATA):
             yield path, slip
         elif (
             isinstance(value, int | float) and not isinstance(value, bool) and str(value) != written
         ):
-            yield path, keyboard_slips.number(written, value)
+            yield path, typos.number(written, value)
 
 
 def _key(path: Path) -> str | int:

@@ -17,8 +17,8 @@ from typing import Any
 import yaml
 
 from raftviz.errors import LessonError, Part
-from raftviz.lessons import keyboard_slips
-from raftviz.lessons.tidy_text import tidy
+from raftviz.lessons import typos
+from raftviz.lessons.whitespace import tidy
 
 MAX_BYTES = 1_000_000
 MAX_DEPTH = 40
@@ -159,7 +159,7 @@ def _from_composer(error: yaml.composer.ComposerError, file: str) -> LessonError
 
 def _from_yaml(error: yaml.MarkedYAMLError, text: str, file: str) -> LessonError:
     line, begun = _line_of(error), error.context_mark
-    slip = keyboard_slips.in_text(text, min(begun.line + 1, line) if begun else line, line)
+    slip = typos.in_text(text, min(begun.line + 1, line) if begun else line, line)
     if slip:
         return slip.error(file, line)
     problem = error.problem or "?"
@@ -212,7 +212,7 @@ class _Builder:
         self.plain[path] = node.value
         end = node.end_mark
         if end is not None and end.line < len(self.written):
-            comment = keyboard_slips.COMMENT.match(self.written[end.line], end.column)
+            comment = typos.COMMENT.match(self.written[end.line], end.column)
             if comment:
                 self.comments[path] = comment[1] or comment[2]
 

@@ -2,12 +2,7 @@
 
 from __future__ import annotations
 
-from raftviz.narrate.commands import say_command
-from raftviz.narrate.phrases import say
-from raftviz.narrate.spoken import spoken
-from raftviz.narrate.waits import say_help, say_topic, say_wait, say_way_out, wait_sources
-from raftviz.narrate.why import why
-from raftviz.words.phrases import (
+from raftviz.i18n.narration import (
     Sentence,
     catalogue,
     language,
@@ -17,6 +12,11 @@ from raftviz.words.phrases import (
     text,
     wire,
 )
+from raftviz.narrate.commands import say_command
+from raftviz.narrate.dispatch import say
+from raftviz.narrate.spoken import spoken
+from raftviz.narrate.waits import say_help, say_topic, say_wait, say_way_out, wait_sources
+from raftviz.narrate.why import why
 
 __all__ = [
     "Sentence",

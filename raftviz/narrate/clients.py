@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import Any
 
+from raftviz.engine.core.events import Event
+from raftviz.i18n.narration import Sentence, known, sentence
 from raftviz.narrate import context
 from raftviz.narrate.context import Lookup
-from raftviz.narrate.words import clip, held, shown
-from raftviz.sim.events import Event
-from raftviz.words.phrases import Sentence, known, sentence
+from raftviz.narrate.formatting import clip, held, shown
 
 
 def request(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from raftviz.narrate.words import (
+from raftviz.i18n.narration import Sentence, Value, catalogue, chained, sentence
+from raftviz.narrate.formatting import (
     chosen,
     clip,
     held,
@@ -17,7 +18,6 @@ from raftviz.narrate.words import (
     settings,
     shown,
 )
-from raftviz.words.phrases import Sentence, Value, catalogue, chained, sentence
 
 
 def say_command(command: Mapping[str, Any]) -> Sentence:

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from raftviz.sim.events import Event
+from raftviz.engine.core.events import Event
 
 Lookup = Callable[[int], Event]
 

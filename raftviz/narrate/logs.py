@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import Any
 
+from raftviz.engine.core.events import Event
+from raftviz.i18n.narration import Sentence, Value, catalogue, known, sentence
 from raftviz.narrate import context
 from raftviz.narrate.context import Lookup
-from raftviz.narrate.words import clip, entry, held, listed, shown
-from raftviz.sim.events import Event
-from raftviz.words.phrases import Sentence, Value, catalogue, known, sentence
+from raftviz.narrate.formatting import clip, entry, held, listed, shown
 
 Params = dict[str, Value]
 

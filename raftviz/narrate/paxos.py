@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from raftviz.narrate import broken, clients
+from raftviz.engine.core.events import Event
+from raftviz.i18n.narration import Sentence, Value, sentence
+from raftviz.narrate import bugs, clients
 from raftviz.narrate.context import Lookup, back, disk, protocol
-from raftviz.narrate.words import clip, entry, held, listed, milliseconds, shown
-from raftviz.sim.events import Event
-from raftviz.words.phrases import Sentence, Value, sentence
+from raftviz.narrate.formatting import clip, entry, held, listed, milliseconds, shown
 
 Data = dict[str, Any]
 Params = dict[str, Value]
@@ -81,7 +81,7 @@ def _role_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
     key = f"{why}.{data['to']}" if why == "promises" else why
     if (why, data["from"]) == ("higher_ballot", "leader"):
         key = "higher_ballot.leader"
-    key += broken.of_role(data)
+    key += bugs.of_role(data)
     params: Params = {"term": data["term"], "promised": data.get("promised", 0)}
     return sentence(f"paxos.role_changed.{key}", node=clip(event.node), **params)
 
@@ -118,14 +118,14 @@ def _slot(event: Event, data: Data) -> Params:
 
 def accepted(event: Event, data: Data, lookup: Lookup) -> Sentence:
     """A node accepts a value; the first to do so proposes it."""
-    key, facts = broken.of_acceptance(event, lookup)
+    key, facts = bugs.of_acceptance(event, lookup)
     return sentence(key or f"accepted.{data['why']}", **_slot(event, data), **facts)
 
 
 def chosen(event: Event, data: Data, lookup: Lookup) -> Sentence:
     """A majority has accepted the same."""
     acceptors = data["acceptors"]
-    key = broken.of_choice(data) or ("chosen" if len(acceptors) > 1 else "chosen.alone")
+    key = bugs.of_choice(data) or ("chosen" if len(acceptors) > 1 else "chosen.alone")
     if key == "chosen" and not _have_accepted(event, acceptors, lookup):
         key = "chosen.answered"
     return sentence(
@@ -159,7 +159,7 @@ def _index_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 
 def _applied(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    again = broken.is_done_again(event, lookup)
+    again = bugs.is_done_again(event, lookup)
     if not data.get("duplicate") and not again:
         return sentence("paxos.applied", **_slot(event, data))
     whose = {"client": clip(data["entry"]["client"]), "serial": data["entry"]["serial"]}
@@ -169,7 +169,7 @@ def _applied(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 def _persisted(event: Event, data: Data, lookup: Lookup) -> Sentence:
     key = "paxos.persisted" if data["lastIndex"] else "paxos.persisted.empty"
-    key = f"paxos.persisted.{broken.ending(data['leftOut'])}" if "leftOut" in data else key
+    key = f"paxos.persisted.{bugs.ending(data['leftOut'])}" if "leftOut" in data else key
     return sentence(key, node=clip(event.node), term=data["term"], lastIndex=data["lastIndex"])
 
 
@@ -189,7 +189,7 @@ def _timer_fired(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 
 def _crashed(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    ending = ".wiped" if data.get("wiped") else broken.lost(event, lookup)
+    ending = ".wiped" if data.get("wiped") else bugs.lost(event, lookup)
     return sentence(f"paxos.crashed{ending}", node=clip(event.node))
 
 
@@ -198,7 +198,7 @@ def _restarted(event: Event, data: Data, lookup: Lookup) -> Sentence:
     index = held["snapshotIndex"] if held else 0
     key = "paxos.restarted.snapshot" if index else "paxos.restarted"
     if held and "leftOut" in held:
-        key = f"paxos.restarted.{broken.ending(held['leftOut'])}"
+        key = f"paxos.restarted.{bugs.ending(held['leftOut'])}"
     return sentence(key, node=clip(event.node), index=index)
 
 

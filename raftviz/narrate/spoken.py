@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from raftviz.errors import Error
-from raftviz.words.phrases import language, languages
+from raftviz.i18n.narration import language, languages
 
 
 def spoken(lang: str) -> str:

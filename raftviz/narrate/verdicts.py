@@ -5,10 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
+from raftviz.engine.core.events import Event, Judged
+from raftviz.i18n.narration import Sentence, Value, sentence
 from raftviz.narrate.context import Lookup
-from raftviz.narrate.words import clipped, promise
-from raftviz.sim.events import Event, Judged
-from raftviz.words.phrases import Sentence, Value, sentence
+from raftviz.narrate.formatting import clipped, promise
 
 #: What Raft promises in the paper's own list; what is checked beside it has other sources.
 FIGURE_3 = (

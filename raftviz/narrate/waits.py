@@ -6,9 +6,9 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import reduce
 from typing import Any
 
-from raftviz.narrate.words import clip, listed, milliseconds
+from raftviz.i18n.narration import Sentence, Value, chained, sentence, sources
+from raftviz.narrate.formatting import clip, listed, milliseconds
 from raftviz.protocols.waits import Said, Topic, Way, WrittenCommand
-from raftviz.words.phrases import Sentence, Value, chained, sentence, sources
 
 
 def say_wait(told: Sequence[Said]) -> Sentence:

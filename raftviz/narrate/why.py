@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+from raftviz.engine.core.events import Event
+from raftviz.i18n.narration import Sentence
 from raftviz.narrate.context import Lookup
-from raftviz.narrate.phrases import say
-from raftviz.sim.events import Event
-from raftviz.words.phrases import Sentence
+from raftviz.narrate.dispatch import say
 
 #: A chain is cut here; no run that a person follows comes near.
 LONGEST = 500

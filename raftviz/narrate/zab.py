@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import Any
 
-from raftviz.narrate import broken, clients, logs, votes
+from raftviz.engine.core.events import Event
+from raftviz.i18n.narration import Sentence, Value, sentence
+from raftviz.narrate import bugs, clients, logs, votes
 from raftviz.narrate.context import Lookup, disk, handled
-from raftviz.narrate.words import clip, entry, held
-from raftviz.sim.events import Event
-from raftviz.words.phrases import Sentence, Value, sentence
+from raftviz.narrate.formatting import clip, entry, held
 
 Data = dict[str, Any]
 Params = dict[str, Value]
@@ -51,9 +51,9 @@ def phase_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
     why = data["why"]
     params: Params = {"node": clip(event.node)}
     if why == "answers":
-        return sentence(f"phase_changed.answers.{data['to']}{broken.short(data)}", **params)
+        return sentence(f"phase_changed.answers.{data['to']}{bugs.short(data)}", **params)
     if why == "majority":
-        return sentence(f"phase_changed.majority{broken.short(data)}", **params)
+        return sentence(f"phase_changed.majority{bugs.short(data)}", **params)
     if why != "looks":
         if why == "up_to_date":
             why += ".early" if _is_early(event, lookup) else ""
@@ -73,7 +73,7 @@ def phase_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 def epoch_accepted(event: Event, data: Data, lookup: Lookup) -> Sentence:
     """A node accepts a new epoch, or proposes it."""
-    own = f"epoch_accepted.own{broken.short(data)}"
+    own = f"epoch_accepted.own{bugs.short(data)}"
     key = own if data["by"] == event.node else "epoch_accepted"
     return sentence(key, node=clip(event.node), to=data["to"], by=clip(data["by"]))
 
@@ -82,7 +82,7 @@ def answer_counted(event: Event, data: Data, lookup: Lookup) -> Sentence:
     """A leader-to-be has one answer more."""
     counts = {name: data[name] for name in ("answers", "needed")}
     key = f"answer_counted.{data['phase']}"
-    other = broken.accepted_from(event, lookup) if data["phase"] == "discovery" else None
+    other = bugs.accepted_from(event, lookup) if data["phase"] == "discovery" else None
     return sentence(
         f"{key}.shared" if other else key,
         node=clip(event.node),
@@ -103,11 +103,11 @@ def _term_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
 def _role_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
     why = data["why"]
     key = f"{why}.{data['from']}" if why == "newer_epoch" else why
-    other = broken.already_leads(event, lookup) if why == "elected" else None
+    other = bugs.already_leads(event, lookup) if why == "elected" else None
     if other:
         key = "elected.shared"
     elif why == "elected":
-        key += broken.short(data)
+        key += bugs.short(data)
     names = {"node": clip(event.node), "other": clip(other)}
     return sentence(f"zab.role_changed.{key}", **names, term=data["term"])
 
@@ -137,7 +137,7 @@ def _log_appended(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 def _is_early(event: Event, lookup: Lookup) -> bool:
     """Whether a server heeds a leader before it has taken over that leader's history."""
-    if not broken.makes(event.data, "store-too-early"):
+    if not bugs.makes(event.data, "store-too-early"):
         return False
     held = disk(event, lookup)
     epoch = handled(event, lookup).data.get("term", 0)
@@ -145,7 +145,7 @@ def _is_early(event: Event, lookup: Lookup) -> bool:
 
 
 def _log_truncated(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    if not broken.cuts_again(event, lookup):
+    if not bugs.cuts_again(event, lookup):
         return logs.log_truncated(event, data, lookup)
     return sentence("zab.log_truncated.again", **{"node": clip(event.node), "from": data["from"]})
 
@@ -153,7 +153,7 @@ def _log_truncated(event: Event, data: Data, lookup: Lookup) -> Sentence:
 def _index_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
     key = f"zab.index_changed.{data['what']}.{data['why']}"
     if data["why"] in ("majority", "new_leader"):
-        key += broken.short(data)
+        key += bugs.short(data)
     return sentence(
         key,
         node=clip(event.node),
@@ -175,7 +175,7 @@ def _disk(event: Event, data: Data, lookup: Lookup) -> Sentence:
     """It is written to, copied, or set back to the copy."""
     key = f"zab.{event.kind}"
     if event.kind == "persisted" and "leftOut" in data:
-        key += f".{broken.ending(data['leftOut'])}"
+        key += f".{bugs.ending(data['leftOut'])}"
     elif event.kind == "persisted" and not data["lastIndex"]:
         key += ".empty"
     return sentence(
@@ -197,9 +197,9 @@ def _stopped(event: Event, data: Data, lookup: Lookup) -> Sentence:
     if data.get("wiped"):
         key += ".wiped"
     elif event.kind == "crashed":
-        key += broken.lost(event, lookup)
+        key += bugs.lost(event, lookup)
     elif "leftOut" in held:
-        key += f".{broken.ending(held['leftOut'])}"
+        key += f".{bugs.ending(held['leftOut'])}"
     elif index:
         key += ".snapshot"
     return sentence(key, node=clip(event.node), index=index)
@@ -230,7 +230,7 @@ def _sent(event: Event, data: Data, lookup: Lookup) -> Sentence:
     key = _ANSWERED if data["reply"] else _ASKED
     ending = key[data["type"]](event, data, lookup)
     if ending != ".refused" and "lacks" in data:
-        return sentence(f"zab.sent.stored.{broken.ending(data['lacks'])}", **params)
+        return sentence(f"zab.sent.stored.{bugs.ending(data['lacks'])}", **params)
     return sentence(f"zab.sent.{data['type']}{ending}", **params)
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from raftviz.protocols.mistakes import Mistakes
+from raftviz.protocols.bugs import Mistakes
 from raftviz.protocols.replica import MAJORITY_MINUS_ONE
 
 FORGET_PROMISE: Final = "forget-promise"

@@ -9,9 +9,9 @@ from __future__ import annotations
 
 from typing import Any, ClassVar
 
-from raftviz.immutable import immutable
 from raftviz.paxos.ballots import Ballot
 from raftviz.paxos.slots import Entry, Index, Snapshot
+from raftviz.utils.immutable import immutable
 
 
 def _snapshot(snapshot: Snapshot | None) -> dict[str, Any]:

@@ -11,9 +11,9 @@ from raftviz.paxos.multi import MultiPaxosNode
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.state import NodeState, PersistentState, restarted
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.mistakes import OPTION, Mistakes
+from raftviz.protocols.bugs import OPTION, Mistakes
+from raftviz.protocols.default_rules import UsualRules
 from raftviz.protocols.table import Row
-from raftviz.protocols.usual_rules import UsualRules
 from raftviz.protocols.waits import Situation, Wait
 
 

@@ -10,11 +10,11 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import field
 from typing import Any
 
-from raftviz.immutable import immutable
 from raftviz.paxos.ballots import Ballot
 from raftviz.protocols.base import Value
 from raftviz.protocols.machine import Cas, ClientSession, Delete, Noop, Set
 from raftviz.protocols.replica import Applied
+from raftviz.utils.immutable import immutable
 
 Index = int
 Command = Set | Delete | Cas | Noop

@@ -9,12 +9,12 @@ from collections.abc import Mapping
 from dataclasses import field
 from enum import Enum
 
-from raftviz.immutable import immutable
 from raftviz.paxos.ballots import Ballot
 from raftviz.paxos.messages import Promise
 from raftviz.paxos.slots import Command, Index, Slots
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.replica import Applied
+from raftviz.utils.immutable import immutable
 
 
 class Role(Enum):

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, ClassVar, Protocol
 
-from raftviz.immutable import immutable
+from raftviz.utils.immutable import immutable
 
 NodeId = str
 Value = str | int | float | bool

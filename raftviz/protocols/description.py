@@ -12,8 +12,8 @@ from enum import Enum
 from typing import Any
 
 from raftviz.protocols.base import NodeId
+from raftviz.protocols.bugs import Mistakes
 from raftviz.protocols.fields import Field
-from raftviz.protocols.mistakes import Mistakes
 from raftviz.protocols.rules import Rules
 
 LEADER = "leader"

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from raftviz.immutable import immutable
 from raftviz.protocols.base import Value
+from raftviz.utils.immutable import immutable
 
 
 @immutable

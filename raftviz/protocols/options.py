@@ -7,8 +7,8 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from raftviz.errors import OptionError, meant, named, shown
-from raftviz.protocols import mistakes
-from raftviz.protocols.mistakes import Mistakes
+from raftviz.protocols import bugs as mistakes
+from raftviz.protocols.bugs import Mistakes
 
 
 @dataclass(frozen=True, slots=True)

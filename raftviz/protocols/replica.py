@@ -7,15 +7,15 @@ from collections.abc import Mapping, Sized
 from dataclasses import field, replace
 from typing import Any, ClassVar, Final, Protocol, TypeVar
 
-from raftviz.immutable import immutable
 from raftviz.protocols.base import Change, NodeId, Value
+from raftviz.protocols.bugs import OPTION
 from raftviz.protocols.description import Timing
 from raftviz.protocols.fields import Holds
 from raftviz.protocols.machine import ClientSession, execute, same_value
-from raftviz.protocols.mistakes import OPTION
 from raftviz.protocols.options import Options
 from raftviz.protocols.server import Server
 from raftviz.protocols.table import Path, Row
+from raftviz.utils.immutable import immutable
 
 Index = int
 

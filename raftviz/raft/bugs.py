@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from raftviz.protocols.mistakes import Mistakes
+from raftviz.protocols.bugs import Mistakes
 
 COMMIT_OLD_TERMS: Final = "commit-old-terms"
 FORGET_VOTE: Final = "forget-vote"

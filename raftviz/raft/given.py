@@ -23,7 +23,7 @@ from raftviz.raft.state import (
 )
 from raftviz.raft.types import Configuration, LogEntry, Noop, Role, Set, Value, execute
 from raftviz.raft.wire import NAME, STATE_MACHINE, parse_entry
-from raftviz.shapes import check, choice, fields, list_of, map_of, of_type, whole
+from raftviz.validation import check, choice, fields, list_of, map_of, of_type, whole
 
 _INDEXES = map_of(whole(0), "{node: index}")
 _LOG = of_type("array", words=Part("given.log"))

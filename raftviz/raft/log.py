@@ -15,8 +15,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import field
 from typing import Final
 
-from raftviz.immutable import immutable
 from raftviz.raft.types import ClientSession, Configuration, Configure, Index, LogEntry, Term, Value
+from raftviz.utils.immutable import immutable
 
 
 @immutable

@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, ClassVar
 
-from raftviz.immutable import immutable
 from raftviz.protocols.base import NodeId
 from raftviz.raft.log import Snapshot
 from raftviz.raft.types import ClientSession, Index, LogEntry, Term
+from raftviz.utils.immutable import immutable
 
 
 @immutable

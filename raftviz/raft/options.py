@@ -7,7 +7,7 @@ from dataclasses import dataclass, fields, replace
 from typing import Any
 
 from raftviz.errors import OptionError, Part, meant, shown
-from raftviz.protocols import mistakes
+from raftviz.protocols import bugs as mistakes
 from raftviz.protocols.description import Timing
 from raftviz.raft.bugs import BUGS
 

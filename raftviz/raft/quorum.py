@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
-from raftviz.immutable import immutable
 from raftviz.protocols.base import NodeId
+from raftviz.utils.immutable import immutable
 
 Index = int
 """A log index: 1-based, 0 means "before the first entry"."""

@@ -9,13 +9,13 @@ from dataclasses import replace
 from raftviz.protocols.base import NodeId
 from raftviz.raft import (
     appending,
+    backtracking,
     bugs,
     commitment,
     leadership,
     lease,
     membership,
     reading,
-    refusals,
     sending,
 )
 from raftviz.raft.core import Core
@@ -148,7 +148,7 @@ def receive_append_reply(node: Core, source: NodeId, reply: AppendEntriesReply) 
         whole = limit is None or reply.match_index - reply.prev_log_index < limit
         go_on_with(node, source, rest_is_under_way=whole or not news)
     elif reply.reason != "is_leader":
-        refusals.receive_refusal(node, leader, source, reply)
+        backtracking.receive_refusal(node, leader, source, reply)
     conclude_round(node)
 
 
@@ -187,7 +187,7 @@ def receive_agreement(
     if index > leader.match_index[peer]:
         advance_match_index(node, leader, peer, index)
         return True
-    moved = refusals.agrees_again(node, leader, peer, index, round_)
+    moved = backtracking.agrees_again(node, leader, peer, index, round_)
     sending.acknowledge(node, peer, index)
     if peer in leader.learners and bugs.EMPTY_LOG_NEVER_JOINS not in node.bugs:
         membership.caught_up(node)  # before the first entry there is nothing to catch up with
@@ -217,7 +217,7 @@ def advance_match_index(node: Core, leader: LeaderState, peer: NodeId, index: In
     come later.
     """
     if peer in leader.doubts:
-        leader = refusals.trusted(leader, peer)
+        leader = backtracking.trusted(leader, peer)
     node.note(
         "index_changed",
         {

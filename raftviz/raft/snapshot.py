@@ -8,7 +8,7 @@ from typing import Any
 
 from raftviz.errors import CommandError
 from raftviz.protocols.base import NodeId
-from raftviz.raft import appending, refusals, replication
+from raftviz.raft import appending, backtracking, replication
 from raftviz.raft.core import Core
 from raftviz.raft.log import Snapshot
 from raftviz.raft.messages import InstallSnapshot, InstallSnapshotReply
@@ -123,6 +123,6 @@ def receive_reply(node: Core, source: NodeId, reply: InstallSnapshotReply) -> No
         news = True
         replication.advance_match_index(node, leader, source, index)
     else:
-        news = refusals.agrees_again(node, leader, source, index, reply.round)
+        news = backtracking.agrees_again(node, leader, source, index, reply.round)
     replication.go_on_with(node, source, rest_is_under_way=not news)
     replication.conclude_round(node)

@@ -10,10 +10,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import field
 
-from raftviz.immutable import immutable
 from raftviz.protocols.base import NodeId, Value
 from raftviz.raft.log import Log
 from raftviz.raft.types import ClientSession, Index, Role, Term
+from raftviz.utils.immutable import immutable
 
 
 @immutable

@@ -5,7 +5,6 @@ from __future__ import annotations
 from enum import Enum
 from typing import Any
 
-from raftviz.immutable import immutable
 from raftviz.protocols.base import NodeId, Value
 from raftviz.protocols.machine import (
     Cas,
@@ -17,6 +16,7 @@ from raftviz.protocols.machine import (
     same_value,
 )
 from raftviz.raft.quorum import Configuration, Index
+from raftviz.utils.immutable import immutable
 
 Term = int
 

@@ -32,7 +32,17 @@ from raftviz.raft.types import (
     Set,
     Value,
 )
-from raftviz.shapes import Schema, any_fields, check, fields, flag, list_of, map_of, of_type, whole
+from raftviz.validation import (
+    Schema,
+    any_fields,
+    check,
+    fields,
+    flag,
+    list_of,
+    map_of,
+    of_type,
+    whole,
+)
 
 TYPES = ("RequestVote", "AppendEntries", "PreVote", "TimeoutNow", "InstallSnapshot")
 

@@ -8,7 +8,7 @@ serve(port=5001)      # the same in a fresh interpreter, for `python -m raftviz 
 
 from __future__ import annotations
 
-from raftviz.server.application import create_app
+from raftviz.server.app import create_app
 from raftviz.server.launch import run, serve
 
 __all__ = ["create_app", "run", "serve"]

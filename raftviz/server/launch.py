@@ -13,23 +13,23 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import NoReturn
 
+from raftviz.engine.core import gc
 from raftviz.errors import Error
-from raftviz.server.application import create_app
+from raftviz.i18n.console import printed
+from raftviz.i18n.locale import system_language
+from raftviz.server.app import create_app
 from raftviz.server.connections import CLIENTS, CONNECTIONS, BoundedListener, handles
-from raftviz.server.deployment import is_local
-from raftviz.server.ending import end_when_asked
-from raftviz.server.limits import Limits
-from raftviz.server.listening import listen
-from raftviz.server.logs import Silence, one_line, show
+from raftviz.server.core.limits import Limits
+from raftviz.server.core.logs import Silence, one_line, show
+from raftviz.server.core.paths import WEB
+from raftviz.server.core.proxy import is_local
+from raftviz.server.core.settings import Settings
+from raftviz.server.http.locale import catalogues, word
+from raftviz.server.listener import listen
 from raftviz.server.own_addresses import EVERYWHERE, addresses, url
-from raftviz.server.page_language import catalogues, word
 from raftviz.server.patches import SharedFrames
-from raftviz.server.settings import Settings
+from raftviz.server.shutdown import end_when_asked
 from raftviz.server.storage import Database, RoomsOnDisk
-from raftviz.server.web_files import WEB
-from raftviz.sim import collecting
-from raftviz.system_language import system_language
-from raftviz.words.printed import printed
 
 IDLE_SECONDS = 30
 """How long a connection may stay open between two requests."""
@@ -102,7 +102,7 @@ def run(server: Callable[..., object]) -> None:
     socketio.start_background_task(readiness.begin)
     # A full collection would halt everyone while it looks at every event of every room. What is
     # there now stays, and the rest is looked at when rooms have closed (upkeep.py), not in between.
-    collecting.seldom()
+    gc.seldom()
     full = "\n".join(word("connections.full", language) for language in catalogues())
     bounded = BoundedListener(
         listener, connections, full, time.monotonic, socketio.sleep, socketio.start_background_task
@@ -133,8 +133,8 @@ def _rooms_of(port: int, settings: Settings, limits: Limits) -> RoomsOnDisk | No
 def _shared_rooms(settings: Settings, limits: Limits) -> tuple[RoomsOnDisk, SharedFrames]:
     """Return the rooms that this process shares with others, and what carries messages between them. Raises Error."""
     try:
-        from raftviz.server.shared.rooms_in_redis import RoomsInRedis
-        from raftviz.server.shared.store import Store, lasting_connection
+        from raftviz.server.storage.redis import Store, lasting_connection
+        from raftviz.server.storage.redis_rooms import RoomsInRedis
     except ImportError:
         raise Error(kind="redis.missing", where="RAFTVIZ_REDIS_URL") from None
     disk = RoomsInRedis(Store(settings.redis, settings.lease), limits)

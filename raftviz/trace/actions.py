@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from raftviz.sim.changes import View
-from raftviz.sim.events import Event
+from raftviz.engine.changes import View
+from raftviz.engine.core.events import Event
 from raftviz.trace.state import TlaRecord, entry, message, server
 from raftviz.trace.steps import AtomicStep
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
-from raftviz.sim.changes import View, copy_view, empty_view, put
-from raftviz.sim.events import Event
+from raftviz.engine.changes import View, copy_view, empty_view, put
+from raftviz.engine.core.events import Event
 from raftviz.trace.actions import Reading
 from raftviz.trace.state import TlaRecord, message, server
 from raftviz.trace.steps import AtomicStep, steps

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
-from raftviz.sim.events import Event
+from raftviz.engine.core.events import Event
 
 OPENING = (
     "command",

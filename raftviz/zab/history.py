@@ -11,10 +11,10 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import field
 from typing import Any, NamedTuple
 
-from raftviz.immutable import immutable
 from raftviz.protocols.base import Value
 from raftviz.protocols.machine import Cas, ClientSession, Delete, Noop, Set
 from raftviz.protocols.replica import Applied
+from raftviz.utils.immutable import immutable
 
 Epoch = int
 Index = int

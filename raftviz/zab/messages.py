@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from typing import Any, ClassVar, Literal
 
-from raftviz.immutable import immutable
 from raftviz.protocols.base import NodeId
+from raftviz.utils.immutable import immutable
 from raftviz.zab.history import Epoch, Index, Snapshot, Transaction, Zxid
 
 Speaks = Literal["looking", "follower", "leader"]

@@ -6,9 +6,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, ClassVar
 
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.mistakes import OPTION, Mistakes
+from raftviz.protocols.bugs import OPTION, Mistakes
+from raftviz.protocols.default_rules import UsualRules
 from raftviz.protocols.table import Row
-from raftviz.protocols.usual_rules import UsualRules
 from raftviz.protocols.waits import Situation, Wait
 from raftviz.zab import bugs, view, waiting
 from raftviz.zab.node import ZabNode

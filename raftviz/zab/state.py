@@ -9,9 +9,9 @@ from collections.abc import Mapping
 from dataclasses import field, replace
 from enum import Enum
 
-from raftviz.immutable import immutable
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.replica import Applied
+from raftviz.utils.immutable import immutable
 from raftviz.zab.history import Epoch, History, Index, Zxid
 from raftviz.zab.messages import Vote
 

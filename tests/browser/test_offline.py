@@ -8,7 +8,7 @@ from pathlib import Path
 from playwright.sync_api import BrowserContext, expect
 
 from raftviz import Simulation, lessons
-from raftviz.command_line.main import main
+from raftviz.cli import main
 from raftviz.session import Line, Moment, Session, dumps
 from tests.browser.room import Room
 

@@ -14,10 +14,10 @@ from typing import Any
 import pytest
 
 from raftviz import Error, Simulation
+from raftviz.engine.core.events import Event
 from raftviz.lessons import expect, loader, runner
 from raftviz.lessons.model import Lesson, Run
 from raftviz.raft.bugs import BUGS, CORRECTED
-from raftviz.sim.events import Event
 
 HERE = pathlib.Path(__file__).parent
 STORIES = sorted(path.stem for path in HERE.glob("*.yaml"))

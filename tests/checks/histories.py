@@ -14,7 +14,7 @@ from itertools import permutations
 from typing import Any
 
 from raftviz.checks import ClientHistory, Operation, Verdict
-from raftviz.sim.events import Event
+from raftviz.engine.core.events import Event
 
 ASKS = ("set", "cas", "delete", "read", "local")
 

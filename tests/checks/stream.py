@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from raftviz.checks import Monitor, Violation
+from raftviz.engine.core.events import Event, Flight, Payload
 from raftviz.protocols.base import Message
-from raftviz.sim.events import Event, Flight, Payload
 
 
 def entry(index: int, term: int, value: object = "v", **more: object) -> dict[str, Any]:

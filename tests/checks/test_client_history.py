@@ -6,7 +6,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.checks import ClientHistory, Operation
-from raftviz.checks.client_history import GIVEN_CLIENT, Answer, Held, Instant
+from raftviz.checks.linearizability.client_history import GIVEN_CLIENT, Answer, Held, Instant
 from tests.checks.histories import history, written
 
 

@@ -11,7 +11,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from raftviz.checks import ClientHistory, Operation, Verdict, judge
-from raftviz.sim.events import Event
+from raftviz.engine.core.events import Event
 from tests.checks.histories import (
     Script,
     assert_explains,

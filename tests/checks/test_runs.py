@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from raftviz import Simulation
 from raftviz.checks import PROPERTIES, Monitor
-from raftviz.sim.events import Event
+from raftviz.engine.core.events import Event
 from tests.checks.stream import Stream, configuration, entry
 
 TROUBLE = [

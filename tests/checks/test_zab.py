@@ -8,7 +8,7 @@ from typing import Any, ClassVar
 import pytest
 
 from raftviz.checks import RULE_BOOKS, Monitor, Violation
-from raftviz.checks.prefixes import EMPTY, UNKNOWN, Prefixes
+from raftviz.checks.common.prefixes import EMPTY, UNKNOWN, Prefixes
 from raftviz.checks.zab.rules import PROPERTIES
 from tests.checks.stream import Stream
 

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from raftviz import Simulation
-from raftviz.sim.rng import stream
+from raftviz.engine.core.rng import stream
 
 ELECTION_MS = 600
 """Long enough for an election to come to its end: two of the longest timeouts."""

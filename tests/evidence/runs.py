@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from raftviz import Error, Simulation
-from raftviz.sim.rng import Stream, stream
+from raftviz.engine.core.rng import Stream, stream
 
 
 def busy_run(

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from raftviz import Simulation
-from raftviz.sim.events import Event
+from raftviz.engine.core.events import Event
 
 
 class Scene:

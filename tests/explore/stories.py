@@ -6,7 +6,7 @@ from typing import Any
 
 from raftviz import lessons
 from raftviz.explore import Finding, Schedule, Trial, lesson_text, play, promises_of
-from raftviz.explore.fair import is_fair
+from raftviz.explore.fairness import is_fair
 from raftviz.simulation import PROTOCOLS
 
 Command = dict[str, Any]

@@ -6,7 +6,8 @@ import pytest
 import yaml
 
 from raftviz import Simulation, lessons
-from raftviz.command_line.main import main
+from raftviz.cli import main
+from raftviz.engine.core import rng
 from raftviz.explore import (
     FAULTS,
     Aim,
@@ -19,12 +20,11 @@ from raftviz.explore import (
     swarm,
     tree,
 )
-from raftviz.explore.fair import is_fair
-from raftviz.explore.mended import PROMISED, try_out
+from raftviz.explore.fairness import is_fair
+from raftviz.explore.recovery import PROMISED, try_out
 from raftviz.explore.schedule import TREES, explore
 from raftviz.explore.shrink import shrink, size
 from raftviz.raft.bugs import CORRECTED
-from raftviz.sim import rng
 from raftviz.simulation import PROTOCOLS
 from tests.explore.stories import without_the_mistake
 

@@ -6,7 +6,7 @@ from itertools import count
 
 import pytest
 
-from raftviz.command_line.main import main
+from raftviz.cli import main
 from raftviz.explore import Aim, promises_of, search
 from raftviz.explore.schedule import TREES, explore
 from raftviz.explore.shrink import shrink

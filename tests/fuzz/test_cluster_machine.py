@@ -21,8 +21,8 @@ from hypothesis.stateful import (
 
 from raftviz import Error, Simulation
 from raftviz.checks import eventually
-from raftviz.sim.changes import empty_view
-from raftviz.sim.commands import COMMANDS, MESSAGE_TYPES
+from raftviz.engine.changes import empty_view
+from raftviz.engine.core.commands import COMMANDS, MESSAGE_TYPES
 from tests.sim.test_journal import fold
 
 NODES = ["node1", "node2", "node3", "node4"]

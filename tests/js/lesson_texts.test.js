@@ -104,13 +104,13 @@ test('the browser says each sentence as Python does, in every language', () => {
   const sentences = read('tests/fixtures/wire/sentences.json');
   assert.ok(sentences.length > 200);
   for (const language of ['en', 'zh']) {
-    const explain = createPhrases(read(`raftviz/words/phrases/${language}.json`));
+    const explain = createPhrases(read(`raftviz/i18n/narration/${language}.json`));
     for (const each of sentences) assert.equal(explain(event(1, { say: each.say }))?.text, each[language]);
   }
 });
 
 test('what was filled in can be had by itself, and an unknown phrase in a place is empty', () => {
-  const explain = createPhrases(read('raftviz/words/phrases/zh.json'));
+  const explain = createPhrases(read('raftviz/i18n/narration/zh.json'));
   const said = explain(
     event(1, { say: ['invariant_violated', { property: { say: ['promise.log_matching', {}] }, message: 'x' }] }),
   );

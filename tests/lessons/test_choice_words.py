@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from raftviz import lessons
-from raftviz.lessons.choice_words import in_words
+from raftviz.lessons.choices import in_words
 
 
 @pytest.mark.parametrize(

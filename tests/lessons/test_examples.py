@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.command_line.main import main
+from raftviz.cli import main
 
 EXAMPLES = sorted((Path(__file__).parent / "examples").glob("*.yaml"))
 

@@ -6,12 +6,12 @@ import pytest
 from jsonschema import Draft202012Validator
 
 from raftviz import lessons
+from raftviz.engine.core.commands import COMMANDS
 from raftviz.errors import LessonError
 from raftviz.lessons.schema import lesson_schema, loader_schema
 from raftviz.lessons.schema_parts import NODE_FIELDS
 from raftviz.lessons.yaml_tree import parse
-from raftviz.shapes import find_problem
-from raftviz.sim.commands import COMMANDS
+from raftviz.validation import find_problem
 from tests.lessons.test_loader_errors import CASES, SOUND, Case, changed
 
 PUBLISHED = lesson_schema()

@@ -12,7 +12,7 @@ import yaml
 from jsonschema import Draft202012Validator
 
 from raftviz import lessons, narrate
-from raftviz.command_line.main import main
+from raftviz.cli import main
 from raftviz.errors import LessonError
 from raftviz.lessons import Lesson, template
 from raftviz.lessons.translation_schema import texts_schema

@@ -99,7 +99,7 @@ def reasons() -> Reasons:
     """All reasons of the rules of Raft, and of what is told to clients beside them."""
     rules = [
         Rule(node, path.relative_to(PACKAGE).as_posix())
-        for folder in ("protocols", "raft", "sim")
+        for folder in ("protocols", "raft", "engine")
         for path in python_files(PACKAGE / folder)
         for node in ast.walk(tree_of(path))
         if isinstance(node, ast.FunctionDef)

@@ -6,8 +6,8 @@ from copy import copy
 from typing import Any
 
 from raftviz import Simulation
+from raftviz.engine.core.events import Event
 from raftviz.narrate import Sentence, say, text
-from raftviz.sim.events import Event
 from tests.narrate import stories_beyond, stories_paxos, stories_zab
 from tests.narrate.stories_beyond import ELECT, WRITE, Command
 

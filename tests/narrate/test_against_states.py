@@ -13,10 +13,10 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation
+from raftviz.engine.changes import copy_view, empty_view, put
+from raftviz.engine.core.events import Event
 from raftviz.errors import Error
 from raftviz.narrate import Sentence, say, text
-from raftviz.sim.changes import copy_view, empty_view, put
-from raftviz.sim.events import Event
 from tests.sim.runs import any_command, any_options
 
 State = dict[str, Any]

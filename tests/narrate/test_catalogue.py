@@ -7,9 +7,9 @@ import re
 import pytest
 
 from raftviz.errors import Error
+from raftviz.i18n.narration import PLACE, TONES, places, sentence, wire
 from raftviz.narrate import Sentence, catalogue, languages, sources, spoken, text
-from raftviz.server import page_language
-from raftviz.words.phrases import PLACE, TONES, places, sentence, wire
+from raftviz.server.http import locale
 
 #: What fills places of other phrases, and the labels of a told lesson: no rules of their own.
 PARTS = (
@@ -64,7 +64,7 @@ def test_translations_have_the_same_phrases_and_no_other_places() -> None:
 
 
 def test_every_language_of_the_page_has_its_sentences() -> None:
-    assert set(languages()) == set(page_language.catalogues())
+    assert set(languages()) == set(locale.catalogues())
 
 
 def test_chinese_is_chinese() -> None:

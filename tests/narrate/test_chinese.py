@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
+from raftviz.i18n.narration import PLACE
 from raftviz.narrate import text
-from raftviz.words.phrases import PLACE
 from tests.narrate.test_sentences import alone, everything_told
 
 

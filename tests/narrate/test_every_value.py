@@ -11,14 +11,14 @@ from typing import Any, get_args
 import pytest
 
 from raftviz import Simulation
+from raftviz.engine.core.commands import COMMANDS, SELECTOR
+from raftviz.engine.core.events import KINDS, WhyDropped
 from raftviz.narrate import catalogue, say, say_command
-from raftviz.narrate.phrases import TELL
+from raftviz.narrate.dispatch import TELL
 from raftviz.raft import RaftRules, core
 from raftviz.raft import messages as rpcs
 from raftviz.raft.options import READ_MODES
 from raftviz.raft.types import Role
-from raftviz.sim.commands import COMMANDS, SELECTOR
-from raftviz.sim.events import KINDS, WhyDropped
 from tests.house import hold
 from tests.narrate.reasons import reasons
 from tests.narrate.stories import STORIES, run
@@ -30,7 +30,7 @@ def has_words(stem: str) -> bool:
 
 
 def lacking(stems: list[str]) -> list[str]:
-    return [f"words/phrases lacks {stem}" for stem in stems if not has_words(stem)]
+    return [f"i18n/narration lacks {stem}" for stem in stems if not has_words(stem)]
 
 
 def properties(schema: dict[str, Any]) -> dict[str, Any]:
@@ -44,12 +44,12 @@ def properties(schema: dict[str, Any]) -> dict[str, Any]:
 @pytest.mark.parametrize("name", COMMANDS)
 def test_every_command_has_words(name: str) -> None:
     said = say_command({name: COMMANDS[name].example})
-    assert said.key.startswith(f"command.{name}"), f"words/phrases lacks command.{name}"
+    assert said.key.startswith(f"command.{name}"), f"i18n/narration lacks command.{name}"
 
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_every_kind_of_event_has_words(kind: str) -> None:
-    assert kind in TELL, f"narrate/phrases.py does not tell {kind}"
+    assert kind in TELL, f"narrate/dispatch.py does not tell {kind}"
     assert kind in ("timer_set", "timer_cancelled") or has_words(kind), kind
 
 

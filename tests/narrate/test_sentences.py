@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation, lessons
+from raftviz.engine.core.events import KINDS, Event, Payload
+from raftviz.i18n.narration import PLACE
 from raftviz.narrate import Sentence, catalogue, say, text
-from raftviz.sim.events import KINDS, Event, Payload
-from raftviz.words.phrases import PLACE
 from tests.lessons.played import played
 from tests.narrate.mistaken import all_mistaken
 from tests.narrate.stories import STORIES, run, texts, told

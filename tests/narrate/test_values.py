@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation
+from raftviz.engine.state_lines import entry_text, value_text
 from raftviz.narrate import text
-from raftviz.narrate.words import entry, shown
-from raftviz.sim.document import entry_text, value_text
+from raftviz.narrate.formatting import entry, shown
 from tests.narrate.stories import told
 
 VALUES: list[tuple[Any, str]] = [

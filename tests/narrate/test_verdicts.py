@@ -11,11 +11,11 @@ import pytest
 
 from raftviz import Simulation, session
 from raftviz.checks import LINEARIZABILITY, PROPERTIES, judge
+from raftviz.engine.core.events import Judged
+from raftviz.i18n.narration import Value, places
 from raftviz.narrate import Sentence, catalogue, say, sentence, text
-from raftviz.narrate.words import promise
+from raftviz.narrate.formatting import promise
 from raftviz.session import Session
-from raftviz.sim.events import Judged
-from raftviz.words.phrases import Value, places
 from tests.checks.histories import written
 from tests.checks.test_linearizability import ILLEGAL
 from tests.house import ROOT, python_files, tree_of

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from raftviz import lessons
+from raftviz.engine.core.events import Event
 from raftviz.narrate import sources, text, why
-from raftviz.sim.events import Event
 from tests.narrate.stories import STORIES, run, told
 
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
+from raftviz.engine.core import settings
 from raftviz.protocols.base import CancelTimer, SetTimer
 from raftviz.raft.messages import AppendEntriesReply, RequestVoteReply
 from raftviz.raft.options import Options, Timing
 from raftviz.raft.types import Role
-from raftviz.sim import settings
 from raftviz.simulation import PROTOCOLS
 from tests.raft.lab import Lab
 

@@ -9,8 +9,12 @@ from pathlib import Path
 from typing import Any
 
 from raftviz.errors import Error
-from raftviz.server.limits import Limits
-from raftviz.server.protocol import (
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.core.limits import Limits
+from raftviz.server.manager.registry import Rooms
+from raftviz.server.room.room import Room
+from raftviz.server.storage import Database, RoomsOnDisk
+from raftviz.server.wire.messages import (
     Allow,
     Ask,
     Close,
@@ -27,10 +31,6 @@ from raftviz.server.protocol import (
     SwitchBranch,
     Teach,
 )
-from raftviz.server.room import Room
-from raftviz.server.rooms import Rooms
-from raftviz.server.served_lessons import ServedLessons
-from raftviz.server.storage import Database, RoomsOnDisk
 
 MEGABYTES = 1_000_000
 

@@ -15,24 +15,33 @@ from unittest.mock import MagicMock, patch
 import flask
 import flask_socketio
 
+from raftviz.engine.actions.clients import CLIENTS_MAX
 from raftviz.errors import Error
-from raftviz.server import refusals, room_player
-from raftviz.server.drafts import DraftRunner
-from raftviz.server.lectures import find_exercise
-from raftviz.server.limits import Limits
-from raftviz.server.metrics import Metrics
-from raftviz.server.packed_frames import FramePacker
+from raftviz.server.content.drafts import DraftRunner
+from raftviz.server.content.lectures import find_exercise
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.sandbox import start_sandbox
+from raftviz.server.content.saved_session import start_saved
+from raftviz.server.core import errors
+from raftviz.server.core.limits import Limits
+from raftviz.server.http.visitors import Visitor
+from raftviz.server.manager.metrics import Metrics
+from raftviz.server.manager.registry import Rooms, gone
 from raftviz.server.patches import guard_packets
-from raftviz.server.protocol import Compare, Do, HistoryPoint, Pause, Play, Rename, SwitchBranch
-from raftviz.server.rooms import Rooms, gone
-from raftviz.server.sandbox import start_sandbox
-from raftviz.server.saved_session import start_saved
-from raftviz.server.served_lessons import ServedLessons
-from raftviz.server.sockets import Sockets
-from raftviz.server.variant_answers import VariantAnswers
-from raftviz.server.visitors import Visitor
+from raftviz.server.room import player
+from raftviz.server.room.variants import VariantAnswers
+from raftviz.server.sockets.dispatch import Sockets
+from raftviz.server.wire.frames import FramePacker
+from raftviz.server.wire.messages import (
+    Compare,
+    Do,
+    HistoryPoint,
+    Pause,
+    Play,
+    Rename,
+    SwitchBranch,
+)
 from raftviz.session import Session, load, parse, save
-from raftviz.sim.client_actions import CLIENTS_MAX
 from raftviz.simulation import Simulation
 from raftviz.variants import carry_out, rule_set
 from tests.server import (
@@ -388,11 +397,11 @@ CAUSES: dict[str, Callable[[], Error | Mapping[str, Any]]] = {
     "a server that is full of events": lambda: _refused(rooms.sandbox(spare=1).ask(Play(1.0))),
     "a room where many wait": waiting,
     "playing until it is full": lambda: stopped(Limits(), spare=60),
-    "playing more than may be": patch.object(room_player, "EVENTS_PER_SLICE", 1)(
+    "playing more than may be": patch.object(player, "EVENTS_PER_SLICE", 1)(
         lambda: stopped(Limits())
     ),
     "a room that is no more": gone,
-    "a fault of ours": refusals.internal,
+    "a fault of ours": errors.internal,
     "a lesson that there is not": lambda: caught(lambda: ServedLessons().find("partitio")),
     "an exercise that there is not": lambda: caught(lambda: find_exercise("two-leader")),
     "a lesson of no name": lambda: caught(lambda: ServedLessons().find("")),
@@ -501,6 +510,6 @@ def _refused(result: object) -> Error:
 def wire(name: str) -> Mapping[str, Any]:
     """Return what a page is told where that was refused."""
     caused = CAUSES[name]()
-    told = refusals.told(caused) if isinstance(caused, Error) else caused
+    told = errors.told(caused) if isinstance(caused, Error) else caused
     plain: Mapping[str, Any] = json.loads(json.dumps(told))
     return plain

@@ -7,9 +7,10 @@ from typing import Any
 from unittest.mock import MagicMock
 
 from raftviz.errors import Error
-from raftviz.server.class_acts import as_one_of_the_class
-from raftviz.server.limits import Limits
-from raftviz.server.protocol import (
+from raftviz.server.core.limits import Limits
+from raftviz.server.core.rate_limit import TokenBucket
+from raftviz.server.sockets.permissions import as_one_of_the_class
+from raftviz.server.wire.messages import (
     Allow,
     Ask,
     Close,
@@ -21,7 +22,6 @@ from raftviz.server.protocol import (
     Show,
     Steering,
 )
-from raftviz.server.token_bucket import TokenBucket
 from tests.server import rooms
 
 WHO = {"text": "who leads?", "choices": ["node1", "node2"]}

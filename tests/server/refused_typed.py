@@ -6,10 +6,10 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from raftviz.errors import Error
-from raftviz.server.drafts import DraftRunner
-from raftviz.server.lesson_files import news
-from raftviz.server.limits import Limits
-from raftviz.server.visitors import Visitor
+from raftviz.server.content.drafts import DraftRunner
+from raftviz.server.content.reload import news
+from raftviz.server.core.limits import Limits
+from raftviz.server.http.visitors import Visitor
 from raftviz.simulation import Simulation
 
 LESSON = """\

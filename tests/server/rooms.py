@@ -7,16 +7,16 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from raftviz.errors import Error
-from raftviz.server.access import ClientRole
-from raftviz.server.branches import Branch
-from raftviz.server.limits import Limits, ServerQuota
-from raftviz.server.protocol import Do, HistoryPoint, Steering
-from raftviz.server.room import RequestResult, Room
-from raftviz.server.room_messages import RoomMessage
-from raftviz.server.room_start import describe
-from raftviz.server.sandbox import start_sandbox
-from raftviz.server.served_lessons import ServedLessons
-from raftviz.server.wire import wire_event
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.sandbox import start_sandbox
+from raftviz.server.core.auth import ClientRole
+from raftviz.server.core.limits import Limits, ServerQuota
+from raftviz.server.room.branches import Branch
+from raftviz.server.room.outbox import RoomMessage
+from raftviz.server.room.room import RequestResult, Room
+from raftviz.server.room.start import describe
+from raftviz.server.wire.messages import Do, HistoryPoint, Steering
+from raftviz.server.wire.serialize import wire_event
 from raftviz.simulation import Simulation
 
 

@@ -8,10 +8,10 @@ import pytest
 
 from raftviz import session
 from raftviz.errors import Error
-from raftviz.server.limits import Limits
-from raftviz.server.protocol import Do, Drop, Fork, HistoryPoint, Rename, SwitchBranch
-from raftviz.server.refusals import Code, Refusal
-from raftviz.server.served_lessons import ServedLessons
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.limits import Limits
+from raftviz.server.wire.messages import Do, Drop, Fork, HistoryPoint, Rename, SwitchBranch
 from tests.server.rooms import lesson, manual, room_do, screen_of, wire
 
 

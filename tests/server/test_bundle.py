@@ -9,9 +9,9 @@ import flask
 import pytest
 from flask.testing import FlaskClient
 
-from raftviz.server import assets
-from raftviz.server.script_bundle import bundle, joined
-from raftviz.server.style_bundle import joined_sheet, sheet_parts
+from raftviz.server.http import assets
+from raftviz.server.http.script_bundle import bundle, joined
+from raftviz.server.http.style_bundle import joined_sheet, sheet_parts
 
 STATIC = Path(__file__).resolve().parents[2] / "static"
 ENTRIES = ("main.js", "home.js", "edit.js", "embed.js")

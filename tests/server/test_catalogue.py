@@ -9,8 +9,8 @@ import requests
 
 from raftviz import lessons
 from raftviz.lessons.loader import CHAPTERS, ORDER
-from raftviz.server.catalogue import OWN, catalogue
-from raftviz.server.page_language import catalogues
+from raftviz.server.content.catalog import OWN, catalogue
+from raftviz.server.http.locale import catalogues
 from tests.server.process import DEADLINE, Server
 
 LIBRARY = lessons.library()

@@ -254,7 +254,7 @@ def test_a_hundred_who_come_and_go_leave_the_class_as_it_is(
 def test_a_teacher_whose_computer_sleeps_is_away(join: Join) -> None:
     """A connection that is open at one end only: nothing comes over it any more, and nobody has closed it."""
     quick = (
-        "import app, raftviz.server.application as a, raftviz.server.classroom as c;"
+        "import app, raftviz.server.app as a, raftviz.server.room.classroom as c;"
         "a.PING_SECONDS, a.PING_PATIENCE_SECONDS, c.AWAY_SECONDS = 0.5, 1, 0.5;"
         "app.run(app.wsgi.server)"
     )

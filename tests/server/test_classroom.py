@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from raftviz.server.access import ClientRole
-from raftviz.server.classroom import AWAY_SECONDS
-from raftviz.server.protocol import Do, Play, Teach
+from raftviz.server.core.auth import ClientRole
+from raftviz.server.room.classroom import AWAY_SECONDS
+from raftviz.server.wire.messages import Do, Play, Teach
 from tests.server.rooms import SteeredRoom, sandbox
 
 

@@ -9,10 +9,10 @@ import pytest
 import requests
 
 from raftviz import lessons
-from raftviz.server.protocol import Notes, parse
-from raftviz.server.refusals import Refusal
-from raftviz.server.served_lessons import ServedLessons
-from raftviz.server.wire import wire_event
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.core.errors import Refusal
+from raftviz.server.wire.messages import Notes, parse
+from raftviz.server.wire.serialize import wire_event
 from tests.server.process import DEADLINE, Client, Server
 
 BROKEN = """

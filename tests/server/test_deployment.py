@@ -8,7 +8,7 @@ import pytest
 import requests
 
 from raftviz.errors import Error
-from raftviz.server.deployment import Deployment, folder, is_own_page, networks_of, prefix_of
+from raftviz.server.core.proxy import Deployment, folder, is_own_page, networks_of, prefix_of
 from tests.server.process import DEADLINE, Server
 
 PROXIES = "127.0.0.1, 10.0.0.0/8 ::1"

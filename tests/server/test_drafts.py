@@ -10,9 +10,9 @@ import requests
 import yaml
 
 from raftviz import lessons
-from raftviz.server.drafts import DraftRunner
-from raftviz.server.limits import Limits
-from raftviz.server.visitors import Visitor
+from raftviz.server.content.drafts import DraftRunner
+from raftviz.server.core.limits import Limits
+from raftviz.server.http.visitors import Visitor
 from tests.server.process import DEADLINE, Client, Server
 
 Join = Callable[..., Client]

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz.server import event_texts
-from raftviz.server.event_texts import EventTexts
+from raftviz.server.room import event_store
+from raftviz.server.room.event_store import EventTexts
 
 
 @pytest.fixture(autouse=True)
 def small_blocks(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(event_texts, "BLOCK", 10)
-    monkeypatch.setattr(event_texts, "PLAIN", 15)
+    monkeypatch.setattr(event_store, "BLOCK", 10)
+    monkeypatch.setattr(event_store, "PLAIN", 15)
 
 
 def texts(count: int) -> list[str]:

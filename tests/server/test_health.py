@@ -12,12 +12,12 @@ import pytest
 import requests
 from werkzeug.test import TestResponse
 
-from raftviz.server import health, http_errors
-from raftviz.server.deployment import networks_of
-from raftviz.server.limits import Limits
-from raftviz.server.metrics import Metrics
-from raftviz.server.readiness import Readiness
-from raftviz.server.rooms import Rooms
+from raftviz.server.core.limits import Limits
+from raftviz.server.core.proxy import networks_of
+from raftviz.server.manager.metrics import Metrics
+from raftviz.server.manager.readiness import Readiness
+from raftviz.server.manager.registry import Rooms
+from raftviz.server.routes import errors, health
 from raftviz.server.storage import Database, RoomsOnDisk
 from tests.server.process import DEADLINE, Client, Raw, Server
 
@@ -29,7 +29,7 @@ def answer_of(
 ) -> TestResponse:
     app = flask.Flask(__name__)
     metrics = Metrics(rooms)
-    http_errors.install(app, metrics)
+    errors.install(app, metrics)
     app.register_blueprint(
         health.blueprint(rooms, readiness, metrics, networks_of(readers, "RAFTVIZ_METRICS"))
     )

@@ -14,9 +14,9 @@ from websocket import WebSocketBadStatusException, create_connection
 
 from raftviz.lessons.loader import ORDER
 from raftviz.raft.options import Options
-from raftviz.server.headers import content_security_policy
-from raftviz.server.lean_scripts import INLINE_TYPE, lean
-from raftviz.server.script_imports import imports
+from raftviz.server.http.lean_scripts import INLINE_TYPE, lean
+from raftviz.server.http.middleware import content_security_policy
+from raftviz.server.http.script_imports import imports
 from tests.server.process import DEADLINE, Client, Server
 
 STATIC = Path(__file__).resolve().parents[2] / "static"

@@ -11,10 +11,10 @@ import requests
 from raftviz.lessons.loader import ORDER
 from raftviz.raft.bugs import BUGS
 from raftviz.raft.options import Options
-from raftviz.server.application import pages_alone
-from raftviz.server.limits import Limits
-from raftviz.server.rooms import Rooms
-from raftviz.server.served_lessons import ServedLessons
+from raftviz.server.app import pages_alone
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.core.limits import Limits
+from raftviz.server.manager.registry import Rooms
 from raftviz.simulation import PROTOCOLS
 from tests.server.process import DEADLINE, Server
 

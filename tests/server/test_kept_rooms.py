@@ -11,17 +11,17 @@ from typing import Any
 
 import pytest
 
+from raftviz.engine.core.events import Event
 from raftviz.errors import Error
-from raftviz.server import branches, event_texts
-from raftviz.server.limits import Limits
-from raftviz.server.protocol import Do, Fork, HistoryPoint
-from raftviz.server.room import Room
-from raftviz.server.sandbox import start_sandbox
-from raftviz.server.served_lessons import ServedLessons
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.sandbox import start_sandbox
+from raftviz.server.core.limits import Limits
+from raftviz.server.room import branches, event_store
+from raftviz.server.room.room import Room
 from raftviz.server.storage import Database
 from raftviz.server.storage.tables import FORMAT
-from raftviz.server.wire import encode_event
-from raftviz.sim.events import Event
+from raftviz.server.wire.messages import Do, Fork, HistoryPoint
+from raftviz.server.wire.serialize import encode_event
 from tests.house import ROOT
 from tests.server.kept import MEGABYTES, WRITE, KeptRooms, a_request, story
 
@@ -70,8 +70,8 @@ def test_a_killed_server_finds_all_that_anybody_was_told(
 def test_old_events_of_a_long_run_are_written_when_somebody_asks_for_them(
     kept: KeptRooms, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(event_texts, "BLOCK", 10)
-    monkeypatch.setattr(event_texts, "PLAIN", 15)
+    monkeypatch.setattr(event_store, "BLOCK", 10)
+    monkeypatch.setattr(event_store, "PLAIN", 15)
     room = sandbox(kept)
     for _ in range(3):
         kept.ask(room, Do({"elect": "node1"}, None))

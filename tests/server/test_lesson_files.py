@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 import requests
 
-from raftviz.server.lesson_files import LessonFiles
-from raftviz.server.served_lessons import ServedLessons
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.reload import LessonFiles
 from tests.server.process import Client, Server
 
 LESSON = "{id: mine, title: My lesson, summary: Of my own., steps: [{do: {timeout: node1}}]}"

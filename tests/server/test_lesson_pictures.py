@@ -9,7 +9,7 @@ import pytest
 import requests
 
 from raftviz import lessons
-from raftviz.server.lesson_pictures import FRAMES, draw
+from raftviz.server.content.thumbnails import FRAMES, draw
 from tests.server.process import DEADLINE, Server
 
 SVG = "{http://www.w3.org/2000/svg}"

@@ -11,7 +11,7 @@ import pytest
 import requests
 
 from raftviz import lessons
-from raftviz.command_line.main import main
+from raftviz.cli import main
 from tests.lessons.test_texts import LESSON, TEXTS
 from tests.server.process import DEADLINE, Client, Server
 

@@ -12,10 +12,10 @@ from unittest.mock import patch
 
 import pytest
 
-from raftviz.server import branches, event_texts
-from raftviz.server.limits import Limits
-from raftviz.server.protocol import Fork, HistoryPoint, Rename
-from raftviz.server.wire import encode_event
+from raftviz.server.core.limits import Limits
+from raftviz.server.room import branches, event_store
+from raftviz.server.wire.messages import Fork, HistoryPoint, Rename
+from raftviz.server.wire.serialize import encode_event
 from tests.house import ROOT
 from tests.server.process import Client
 from tests.server.rooms import SteeredRoom, sandbox
@@ -98,7 +98,7 @@ def test_a_room_is_never_used_up() -> None:
     steered = sandbox()
     room = steered.room
     with (
-        patch.object(event_texts, "BLOCKS_IN_MEMORY", 2),
+        patch.object(event_store, "BLOCKS_IN_MEMORY", 2),
         patch.object(branches, "IN_MEMORY", 8_000),
     ):
         while room.active.last < 12_000:

@@ -5,12 +5,12 @@ from __future__ import annotations
 import pytest
 from ifaddr import IP, Adapter
 
-from raftviz.server.application import pages_alone
-from raftviz.server.deployment import Deployment, is_local
-from raftviz.server.limits import Limits
+from raftviz.server.app import pages_alone
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.core.limits import Limits
+from raftviz.server.core.proxy import Deployment, is_local
+from raftviz.server.manager.registry import Rooms
 from raftviz.server.own_addresses import addresses, url
-from raftviz.server.rooms import Rooms
-from raftviz.server.served_lessons import ServedLessons
 
 
 def adapter(name: str, *given: str) -> Adapter:

@@ -6,8 +6,8 @@ import json
 
 import pytest
 
-from raftviz.server.packed_frames import WINDOW, FramePacker, short, unpack, whole
-from raftviz.server.wire import Encoded
+from raftviz.server.wire.frames import WINDOW, FramePacker, short, unpack, whole
+from raftviz.server.wire.serialize import Encoded
 from raftviz.simulation import Simulation
 from tests.server.rooms import wire
 

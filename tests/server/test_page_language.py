@@ -8,7 +8,7 @@ from html import unescape
 import pytest
 import requests
 
-from raftviz.server import page_language
+from raftviz.server.http import locale
 from tests.server.process import DEADLINE, Server
 
 CASES = {
@@ -30,7 +30,7 @@ def test_a_page_speaks(
     page = requests.get(
         server.url + path,
         headers={"Accept": "text/html", "Accept-Language": accepts},
-        cookies={page_language.COOKIE: cookie} if cookie else {},
+        cookies={locale.COOKIE: cookie} if cookie else {},
         timeout=DEADLINE,
     )
     assert f'<html lang="{expected}">' in page.text
@@ -66,7 +66,7 @@ def test_the_other_language_is_one_click_away_at_the_same_place(server: Server, 
 
 def test_a_count_chooses_the_form() -> None:
     told = [
-        page_language.word("header.sandbox", tongue, count=count, seed=7)
+        locale.word("header.sandbox", tongue, count=count, seed=7)
         for tongue, count in (("en", 1), ("en", 3), ("zh", 1))
     ]
     assert told == ["1 node · seed 7", "3 nodes · seed 7", "1 个节点 · 种子 7"]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz.server.playback import TICK, Playback
+from raftviz.server.room.playback import TICK, Playback
 
 
 def test_virtual_time_follows_the_rate() -> None:

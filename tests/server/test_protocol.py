@@ -8,11 +8,14 @@ from typing import Any
 import pytest
 
 from raftviz.errors import CommandError, LessonError, Part, UnknownCommandError
-from raftviz.server import refusals
-from raftviz.server.access import ClientRole, new_room_id, new_token, role_of, token_hash
-from raftviz.server.command_limits import check_command_size
-from raftviz.server.limits import Limits
-from raftviz.server.protocol import (
+from raftviz.server.core import errors
+from raftviz.server.core.auth import ClientRole, new_room_id, new_token, role_of, token_hash
+from raftviz.server.core.command_limits import check_command_size
+from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.limits import Limits
+from raftviz.server.core.rate_limit import TokenBucket
+from raftviz.server.sockets.slow_clients import SlowClients
+from raftviz.server.wire.messages import (
     Do,
     Earlier,
     HistoryPoint,
@@ -22,9 +25,6 @@ from raftviz.server.protocol import (
     SwitchBranch,
     parse,
 )
-from raftviz.server.refusals import Code, Refusal
-from raftviz.server.slow_clients import SlowClients
-from raftviz.server.token_bucket import TokenBucket
 
 
 @pytest.mark.parametrize(
@@ -111,7 +111,7 @@ def test_a_wrong_message_is_told_what_would_be_right(
 
 
 def test_errors_carry_their_code() -> None:
-    assert refusals.failure(CommandError("no", where="w", remedy="r")) == {
+    assert errors.failure(CommandError("no", where="w", remedy="r")) == {
         "ok": False,
         "error": {
             "message": "no",
@@ -121,16 +121,16 @@ def test_errors_carry_their_code() -> None:
             "said": {"en": "no; r", "zh": "no；r"},
         },
     }
-    assert refusals.code_of(UnknownCommandError("x")) is Code.UNKNOWN_COMMAND
-    assert refusals.code_of(LessonError("x")) is Code.LESSON
-    assert refusals.code_of(Refusal(Code.GONE, "x")) is Code.GONE
+    assert errors.code_of(UnknownCommandError("x")) is Code.UNKNOWN_COMMAND
+    assert errors.code_of(LessonError("x")) is Code.LESSON
+    assert errors.code_of(Refusal(Code.GONE, "x")) is Code.GONE
 
 
 def test_facts_go_over_the_wire_within_bounds() -> None:
     deep: Any = "x"
     for _ in range(100):
         deep = [deep]
-    told = refusals.told(
+    told = errors.told(
         CommandError(
             "no",
             kind="k",

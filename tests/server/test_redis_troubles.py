@@ -10,10 +10,10 @@ import pytest
 import redis
 
 from raftviz.errors import Error
-from raftviz.server.limits import Limits
-from raftviz.server.refusals import Refusal
-from raftviz.server.shared.rooms_in_redis import RoomsInRedis
-from raftviz.server.shared.store import Store
+from raftviz.server.core.errors import Refusal
+from raftviz.server.core.limits import Limits
+from raftviz.server.storage.redis import Store
+from raftviz.server.storage.redis_rooms import RoomsInRedis
 
 EVERYTHING = ("SET", "PEXPIRE", "GET", "HGET")
 TAKES_MEMORY = ("SET",)

@@ -9,8 +9,8 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.errors import Error
-from raftviz.server import refusals
-from raftviz.words.errors import error_texts
+from raftviz.i18n.errors import error_texts
+from raftviz.server.core import errors
 from tests.server.refused import CAUSES, wire
 
 #: Names that are the same in every language: of nodes, fields, options, messages, and of what is typed.
@@ -56,7 +56,7 @@ def test_a_sentence_that_stands_alone_begins_with_a_capital_or_a_name_and_ends()
     ):
         with pytest.raises(Error) as caught:
             Simulation(nodes=3).do(command)
-        said = refusals.told(caught.value)["said"]
+        said = errors.told(caught.value)["said"]
         assert said["en"].startswith(begins)
         assert (said["en"][-1], said["zh"][-1]) == (".", "。")
 

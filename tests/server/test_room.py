@@ -8,14 +8,14 @@ from typing import Any
 import pytest
 
 from raftviz.errors import CommandError, Error
-from raftviz.server import room_player
-from raftviz.server.access import ClientRole
-from raftviz.server.limits import Limits
-from raftviz.server.protocol import HistoryPoint, Pause, Play
-from raftviz.server.refusals import Code, Refusal
-from raftviz.server.room import Room
-from raftviz.server.sandbox import start_sandbox
-from raftviz.server.served_lessons import ServedLessons
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.sandbox import start_sandbox
+from raftviz.server.core.auth import ClientRole
+from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.limits import Limits
+from raftviz.server.room import player
+from raftviz.server.room.room import Room
+from raftviz.server.wire.messages import HistoryPoint, Pause, Play
 from raftviz.simulation import Simulation
 from tests.server.rooms import Screen, manual, room_do, sandbox, screen_of, wire
 from tests.server.rooms import steered as around
@@ -181,7 +181,7 @@ def test_a_rate_can_change_while_playing() -> None:
 
 
 def test_time_that_was_missed_is_let_go(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(room_player, "EVENTS_PER_TICK", 20)
+    monkeypatch.setattr(player, "EVENTS_PER_TICK", 20)
     steered = sandbox(nodes=9)
     steered.ask(Play(10))
     steered.update(after=60.0)
@@ -191,7 +191,7 @@ def test_time_that_was_missed_is_let_go(monkeypatch: pytest.MonkeyPatch) -> None
     wait = steered.room.wait(steered.now)
     assert wait is not None
     assert 0 < wait <= 0.05
-    monkeypatch.setattr(room_player, "EVENTS_PER_TICK", 10**6)
+    monkeypatch.setattr(player, "EVENTS_PER_TICK", 10**6)
     at = steered.room.active.simulation.now_us
     steered.update(after=0.1)
     assert steered.room.active.simulation.now_us - at == pytest.approx(1_000_000, abs=1_000)
@@ -203,7 +203,7 @@ def test_one_turn_ends_when_its_time_is_used_up() -> None:
     steered = around(start.branch, start.session, Limits(), stopwatch=lambda: float(next(ticks)))
     steered.ask(Play(10))
     steered.update(after=10.0)
-    assert steered.room.active.simulation.now_us <= 2 * room_player.SLICE_US
+    assert steered.room.active.simulation.now_us <= 2 * player.SLICE_US
     answered: list[Any] = []
     for _ in range(5):
         steered.room.submit(Pause(), answered.append)

@@ -6,14 +6,14 @@ import gc
 
 import pytest
 
-from raftviz.server.access import ClientRole
-from raftviz.server.limits import Limits
-from raftviz.server.protocol import Do, HistoryPoint
-from raftviz.server.refusals import Code, Refusal
-from raftviz.server.room import Room
-from raftviz.server.rooms import Rooms
-from raftviz.server.sandbox import start_sandbox
-from raftviz.sim.cluster import Cluster
+from raftviz.engine.core.cluster import Cluster
+from raftviz.server.content.sandbox import start_sandbox
+from raftviz.server.core.auth import ClientRole
+from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.limits import Limits
+from raftviz.server.manager.registry import Rooms
+from raftviz.server.room.room import Room
+from raftviz.server.wire.messages import Do, HistoryPoint
 
 
 def rooms_within(**limits: float) -> Rooms:

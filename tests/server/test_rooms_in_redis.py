@@ -8,15 +8,15 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from raftviz.errors import Error
-from raftviz.server.elsewhere import ElsewhereError
-from raftviz.server.limits import Limits
-from raftviz.server.protocol import Ask, Do, Play, Reply
-from raftviz.server.rooms import Rooms
-from raftviz.server.sandbox import start_sandbox
-from raftviz.server.served_lessons import ServedLessons
-from raftviz.server.shared import rooms_in_redis
-from raftviz.server.shared.rooms_in_redis import RoomsInRedis
-from raftviz.server.shared.store import Store
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.sandbox import start_sandbox
+from raftviz.server.core.elsewhere import ElsewhereError
+from raftviz.server.core.limits import Limits
+from raftviz.server.manager.registry import Rooms
+from raftviz.server.storage import redis_rooms
+from raftviz.server.storage.redis import Store
+from raftviz.server.storage.redis_rooms import RoomsInRedis
+from raftviz.server.wire.messages import Ask, Do, Play, Reply
 from tests.server.kept import KeptRooms, a_request, story
 from tests.server.shared import RedisServer
 
@@ -58,7 +58,7 @@ def test_the_next_owner_finds_all_that_anybody_was_told(
     process: Callable[[], Process],
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(rooms_in_redis, "MOST_ENTRIES", longest)
+    monkeypatch.setattr(redis_rooms, "MOST_ENTRIES", longest)
     chance = random.Random(f"{begins} {seed}")
     owner = process()
     sandbox = start_sandbox({"nodes": 3, "seed": seed}, Limits())

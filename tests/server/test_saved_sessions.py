@@ -12,17 +12,17 @@ import pytest
 import requests
 
 from raftviz import lessons, session
-from raftviz.server.access import ClientRole
-from raftviz.server.answers import Answers
-from raftviz.server.limits import Limits, ServerQuota
-from raftviz.server.protocol import Fork, HistoryPoint, Pause, Play, Save, parse
-from raftviz.server.refusals import Code, Refusal
-from raftviz.server.room import Room
-from raftviz.server.rooms import Rooms
-from raftviz.server.saved_session import start_saved
-from raftviz.server.served_lessons import ServedLessons
-from raftviz.server.time_sharing import TURN_SECONDS
-from raftviz.server.wire import wire_event
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.saved_session import start_saved
+from raftviz.server.core.auth import ClientRole
+from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.limits import Limits, ServerQuota
+from raftviz.server.core.time_slicing import TURN_SECONDS
+from raftviz.server.manager.registry import Rooms
+from raftviz.server.room.room import Room
+from raftviz.server.sockets.handlers import Answers
+from raftviz.server.wire.messages import Fork, HistoryPoint, Pause, Play, Save, parse
+from raftviz.server.wire.serialize import wire_event
 from raftviz.simulation import PROTOCOLS, Simulation
 from tests.server.process import DEADLINE, Client, Server
 from tests.server.rooms import SteeredRoom, lesson, sandbox

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from raftviz import lessons
-from raftviz.server.wire import wire_event
+from raftviz.server.wire.serialize import wire_event
 from raftviz.simulation import Simulation
 from tests.server.process import Client, Server
 

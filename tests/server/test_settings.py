@@ -11,8 +11,8 @@ import pytest
 from platformdirs import user_data_path
 
 from raftviz.errors import Error
-from raftviz.server.deployment import Deployment
-from raftviz.server.settings import Settings
+from raftviz.server.core.proxy import Deployment
+from raftviz.server.core.settings import Settings
 
 
 def test_without_settings_it_is_as_usual() -> None:

@@ -11,9 +11,9 @@ from typing import Any
 import pytest
 import requests
 
-from raftviz.server.elsewhere import UnansweredError
-from raftviz.server.shared.between import CHANNEL, Between
-from raftviz.server.shared.store import Store
+from raftviz.server.core.elsewhere import UnansweredError
+from raftviz.server.sockets.rpc import CHANNEL, Between
+from raftviz.server.storage.redis import Store
 from tests.server.process import DEADLINE, Client, Server
 from tests.server.shared import LEASE, Page, RedisServer
 

@@ -10,7 +10,7 @@ import requests
 
 from raftviz import lessons
 from raftviz.lessons.translations import told_in
-from raftviz.server.sheets import sheet
+from raftviz.server.content.worksheets import sheet
 from tests.server.process import DEADLINE, Server
 
 

@@ -11,12 +11,12 @@ from unittest.mock import Mock, patch
 import greenlet
 import pytest
 
-from raftviz.server.elsewhere import ElsewhereError
-from raftviz.server.limits import Limits
-from raftviz.server.protocol import Do
-from raftviz.server.sandbox import start_sandbox
-from raftviz.server.served_lessons import ServedLessons
-from raftviz.server.sleeping_rooms import SleepingRooms
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.sandbox import start_sandbox
+from raftviz.server.core.elsewhere import ElsewhereError
+from raftviz.server.core.limits import Limits
+from raftviz.server.manager.loader import SleepingRooms
+from raftviz.server.wire.messages import Do
 from tests.server.kept import WRITE, KeptRooms, story
 
 PEOPLE = 5

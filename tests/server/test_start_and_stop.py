@@ -11,7 +11,7 @@ import sys
 import pytest
 
 from raftviz.errors import Error
-from raftviz.server import listening
+from raftviz.server import listener as listening
 from tests.server.process import DEADLINE, ROOT, Client, Server
 
 

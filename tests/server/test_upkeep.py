@@ -7,8 +7,8 @@ from unittest.mock import MagicMock
 
 import pytest
 
-from raftviz.server.served_lessons import ServedLessons
-from raftviz.server.upkeep import DAY, TIDY_SECONDS, Upkeep
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.manager.cleanup import DAY, TIDY_SECONDS, Upkeep
 from tests.server.kept import KeptRooms
 from tests.server.test_kept_rooms import sandbox
 

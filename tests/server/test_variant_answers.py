@@ -13,13 +13,13 @@ from typing import Any
 import pytest
 
 from raftviz.errors import OptionError
-from raftviz.server.branches import Branch
-from raftviz.server.limits import Limits
-from raftviz.server.protocol import Compare
-from raftviz.server.refusals import Code, Refusal
-from raftviz.server.time_sharing import TURN_SECONDS
-from raftviz.server.variant_answers import VariantAnswers
-from raftviz.server.wire import wire_event
+from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.limits import Limits
+from raftviz.server.core.time_slicing import TURN_SECONDS
+from raftviz.server.room.branches import Branch
+from raftviz.server.room.variants import VariantAnswers
+from raftviz.server.wire.messages import Compare
+from raftviz.server.wire.serialize import wire_event
 from raftviz.simulation import Simulation
 from raftviz.variants import rule_set, under
 from tests.server.process import Client

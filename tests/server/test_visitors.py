@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 import requests
 
-from raftviz.server.visitors import COOKIE, subnet
+from raftviz.server.http.visitors import COOKIE, subnet
 from tests.server.process import DEADLINE, Server
 
 

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from raftviz.server.branches import Branch
-from raftviz.server.wait_answers import KEPT_MAX, WaitAnswers, told
+from raftviz.server.room.branches import Branch
+from raftviz.server.room.diagnosis import KEPT_MAX, WaitAnswers, told
 from raftviz.simulation import Simulation
 from tests.server.process import Client
 

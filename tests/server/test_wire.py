@@ -10,11 +10,18 @@ from typing import Any
 
 import pytest
 
-from raftviz.server.limits import Limits
-from raftviz.server.logs import one_line
+from raftviz.server.core.limits import Limits
+from raftviz.server.core.logs import one_line
 from raftviz.server.patches import WirePacket
 from raftviz.server.patches.websockets import bounded, unmask
-from raftviz.server.wire import WORTH_PACKING, Encoded, Json, encode_event, pack, wire_event
+from raftviz.server.wire.serialize import (
+    WORTH_PACKING,
+    Encoded,
+    Json,
+    encode_event,
+    pack,
+    wire_event,
+)
 from raftviz.simulation import Simulation
 
 

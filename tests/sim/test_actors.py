@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation
+from raftviz.engine.core.clients import CLIENTS_MAX
+from raftviz.engine.core.replies import BACKOFF_US
 from raftviz.errors import CommandError, LimitError
-from raftviz.sim.answers import BACKOFF_US
-from raftviz.sim.clients import CLIENTS_MAX
 from tests.sim.runs import dump
 
 WRITE = {"write": {"key": "x", "value": 1, "client": "ann"}}

@@ -6,8 +6,8 @@ import jsonschema
 import pytest
 
 from raftviz import Error, Simulation
-from raftviz.sim.actions import ACTIONS
-from raftviz.sim.commands import COMMANDS, json_schema, validate
+from raftviz.engine.actions import ACTIONS
+from raftviz.engine.core.commands import COMMANDS, json_schema, validate
 from tests.sim.runs import STORM
 
 WRONG = [

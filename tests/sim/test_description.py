@@ -9,11 +9,11 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.checks import RULE_BOOKS
+from raftviz.engine.core.commands import COMMANDS
 from raftviz.errors import CommandError
 from raftviz.protocols.description import LEADER, Description, Purpose, RoleKind
 from raftviz.protocols.message_types import MESSAGE_TYPES
 from raftviz.raft import RAFT
-from raftviz.sim.commands import COMMANDS
 from raftviz.simulation import PROTOCOLS
 
 EACH = pytest.mark.parametrize("protocol", PROTOCOLS.values(), ids=PROTOCOLS)

@@ -47,7 +47,7 @@ def test_another_seed_gives_another_run():
 
 def test_a_run_reaches_every_kind_of_event():
     """Otherwise the tests over this run would prove less than they seem to."""
-    from raftviz.sim.events import KINDS
+    from raftviz.engine.core.events import KINDS
 
     ballots = stories.run("multipaxos: the old leader takes part in a later ballot")
     epochs = stories.run("zab: a leader, a write, and reads of both kinds")

@@ -7,10 +7,10 @@ import pickle
 import pytest
 
 from raftviz import Error, Simulation
+from raftviz.engine import journal
+from raftviz.engine.changes import advance, copy_view, empty_view, undo
+from raftviz.engine.core.events import Event
 from raftviz.errors import CommandError, LimitError
-from raftviz.sim import journal
-from raftviz.sim.changes import advance, copy_view, empty_view, undo
-from raftviz.sim.events import Event
 from tests.sim.runs import (
     STORM,
     UPHEAVAL,

@@ -8,7 +8,7 @@ import pytest
 
 from raftviz import Simulation, lessons, session
 from raftviz.errors import CommandError, Error
-from raftviz.server.limits import Limits
+from raftviz.server.core.limits import Limits
 from tests.server.rooms import sandbox
 
 

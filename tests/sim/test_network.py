@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from raftviz import Simulation
+from raftviz.engine.core.rng import stream
 from raftviz.errors import CommandError, LimitError
-from raftviz.sim.rng import stream
 
 
 def made(nodes=3, latency=(10, 10), **more) -> Simulation:

@@ -6,10 +6,10 @@ import pytest
 import yaml
 
 from raftviz import Simulation
-from raftviz.sim.actions import DEFAULT_WITHIN_MS
-from raftviz.sim.client_actions import DEFAULT_PATIENCE_MS, DEFAULT_TRIES
-from raftviz.sim.commands import COMMANDS
-from raftviz.sim.reference import reference
+from raftviz.engine.actions import DEFAULT_WITHIN_MS
+from raftviz.engine.actions.clients import DEFAULT_PATIENCE_MS, DEFAULT_TRIES
+from raftviz.engine.core.commands import COMMANDS
+from raftviz.engine.reference import reference
 
 ANN_WRITES = {"write": {"key": "x", "value": 1, "client": "ann"}}
 

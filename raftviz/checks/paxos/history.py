@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from raftviz.checks.past import Past
+from raftviz.checks.common.past import Past
 
 Value = str
 """What an entry holds beside its slot and ballot: equal where the same is proposed."""

@@ -7,7 +7,7 @@ from typing import Any
 
 from raftviz.checks.paxos.history import Chosen, History, Proposed, Unsaved, value_of
 from raftviz.checks.paxos.rules import Data, pledges
-from raftviz.sim.events import Event, Flight
+from raftviz.engine.core.events import Event, Flight
 
 
 def _promised(history: History, event: Event, data: Data) -> None:

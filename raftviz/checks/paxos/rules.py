@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from raftviz.checks.base import Expectation, Property, Violation
+from raftviz.checks.common.base import Expectation, Property, Violation
 from raftviz.checks.paxos.history import NOOP, History, Unsaved, command_of, value_of
-from raftviz.sim.events import Event, Flight
-from raftviz.words.phrases import Value as Fact
-from raftviz.words.phrases import sentence
+from raftviz.engine.core.events import Event, Flight
+from raftviz.i18n.narration import Value as Fact
+from raftviz.i18n.narration import sentence
 
 ONE_VALUE = Property(
     "One value per ballot",

@@ -10,8 +10,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from raftviz.checks.past import Past
-from raftviz.checks.prefixes import EMPTY, UNKNOWN, EntryKey, Prefixes
+from raftviz.checks.common.past import Past
+from raftviz.checks.common.prefixes import EMPTY, UNKNOWN, EntryKey, Prefixes
 
 Zxid = tuple[int, int]
 """The epoch and the counter of a transaction."""

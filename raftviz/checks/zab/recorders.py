@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
-from raftviz.checks.rule import Data
+from raftviz.checks.common.rule import Data
 from raftviz.checks.zab.history import NOTHING, Committed, Disk, Fact, History, Server, zxid_of
-from raftviz.sim.events import Event
+from raftviz.engine.core.events import Event
 
 
 def _role_changed(history: History, event: Event, data: Data) -> None:

@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 
-from raftviz.checks.base import Expectation, Property, Violation
-from raftviz.checks.prefixes import EMPTY, UNKNOWN
-from raftviz.checks.rule import Data, broken
+from raftviz.checks.common.base import Expectation, Property, Violation
+from raftviz.checks.common.prefixes import EMPTY, UNKNOWN
+from raftviz.checks.common.rule import Data, broken
 from raftviz.checks.zab.history import History, shown, transaction_of, zxid_of
-from raftviz.sim.events import Event, Flight
+from raftviz.engine.core.events import Event, Flight
 
 LEADERSHIP = Property(
     "Leadership",

@@ -12,7 +12,7 @@ from dataclasses import replace
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.state import NodeState, Waiting
 from raftviz.paxos.waiting import clients, decision, leaders, log
-from raftviz.paxos.waiting.picture import TIMEOUTS_MAX, Picture
+from raftviz.paxos.waiting.cluster_view import TIMEOUTS_MAX, Picture
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.connections import beat
 from raftviz.protocols.waits import Reason, Said, Situation, Wait, Way, said

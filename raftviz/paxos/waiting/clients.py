@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.state import Waiting
-from raftviz.paxos.waiting.picture import Picture
+from raftviz.paxos.waiting.cluster_view import Picture
 from raftviz.protocols.connections import beat
 from raftviz.protocols.waits import Asking, Reason, Wait, said
 

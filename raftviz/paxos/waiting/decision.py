@@ -9,7 +9,7 @@ from raftviz.paxos.ballots import place_of
 from raftviz.paxos.decision import SLOT, DecisionNode
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.state import Role
-from raftviz.paxos.waiting.picture import (
+from raftviz.paxos.waiting.cluster_view import (
     TIMEOUTS_MAX,
     Picture,
     acceptances,

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.state import Role
-from raftviz.paxos.waiting.picture import (
+from raftviz.paxos.waiting.cluster_view import (
     TIMEOUTS_MAX,
     Picture,
     ballot_of,

@@ -11,7 +11,7 @@ from typing import Any
 from raftviz.paxos import learning
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.slots import Index
-from raftviz.paxos.waiting.picture import (
+from raftviz.paxos.waiting.cluster_view import (
     Picture,
     acceptances,
     ballot_of,

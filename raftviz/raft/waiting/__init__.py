@@ -16,7 +16,7 @@ from raftviz.protocols.waits import Situation, Wait
 from raftviz.raft.node import RaftNode
 from raftviz.raft.state import NodeState
 from raftviz.raft.waiting import clients, elections, entries, followers, members
-from raftviz.raft.waiting.picture import Picture
+from raftviz.raft.waiting.cluster_view import Picture
 
 
 def waits(resume: Callable[[NodeId, NodeState], RaftNode], situation: Situation) -> Iterator[Wait]:

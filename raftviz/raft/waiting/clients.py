@@ -10,7 +10,7 @@ from raftviz.raft import commitment, reading
 from raftviz.raft.core import Core
 from raftviz.raft.state import LeaderState, PendingRead
 from raftviz.raft.waiting import entries
-from raftviz.raft.waiting.picture import Picture, counts, term_of
+from raftviz.raft.waiting.cluster_view import Picture, counts, term_of
 
 
 def of_clients(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:

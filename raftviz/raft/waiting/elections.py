@@ -17,7 +17,7 @@ from raftviz.raft.messages import PreVote, PreVoteReply, RequestVote, RequestVot
 from raftviz.raft.node import RaftNode
 from raftviz.raft.state import NodeState
 from raftviz.raft.types import Role
-from raftviz.raft.waiting.picture import Picture, counts, leads, term_of
+from raftviz.raft.waiting.cluster_view import Picture, counts, leads, term_of
 
 TIMEOUTS_MAX = 3
 """So often at most a server has to stand, as it may first have to learn of a later term."""

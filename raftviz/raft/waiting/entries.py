@@ -23,8 +23,8 @@ from raftviz.raft.core import Core
 from raftviz.raft.log import Log
 from raftviz.raft.messages import AppendEntriesReply
 from raftviz.raft.types import Index, Term
+from raftviz.raft.waiting.cluster_view import Picture, confirmed_term, counts, held_term, term_of
 from raftviz.raft.waiting.elections import ways_to_a_majority
-from raftviz.raft.waiting.picture import Picture, confirmed_term, counts, held_term, term_of
 
 
 def of_nodes(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:

@@ -9,9 +9,9 @@ from raftviz.protocols.connections import beat, has_arrived
 from raftviz.protocols.waits import Reason, Situation, Wait, Way, said
 from raftviz.raft.core import TRANSFER, Core
 from raftviz.raft.types import Index, Term
+from raftviz.raft.waiting.cluster_view import Picture, counts, held_term, leads, term_of
 from raftviz.raft.waiting.elections import TIMEOUTS_MAX
 from raftviz.raft.waiting.entries import agreement_with
-from raftviz.raft.waiting.picture import Picture, counts, held_term, leads, term_of
 
 
 def of_followers(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:

@@ -11,7 +11,7 @@ from raftviz.raft import membership
 from raftviz.raft.core import TRANSFER, Core
 from raftviz.raft.state import LeaderState, MembershipChange, NodeState
 from raftviz.raft.waiting import entries
-from raftviz.raft.waiting.picture import Picture, leads, log_end
+from raftviz.raft.waiting.cluster_view import Picture, leads, log_end
 
 
 def of_changes(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:

@@ -9,9 +9,9 @@ from typing import Any
 from socketio.packet import BINARY_ACK, BINARY_EVENT, EVENT, Packet
 
 from raftviz.errors import Error
-from raftviz.server.logs import one_line, why
-from raftviz.server.refusals import told
-from raftviz.server.wire import Json
+from raftviz.server.core.errors import told
+from raftviz.server.core.logs import one_line, why
+from raftviz.server.wire.serialize import Json
 
 _log = logging.getLogger("raftviz.wire")
 

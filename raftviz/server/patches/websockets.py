@@ -9,8 +9,8 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
-from raftviz.server.limits import Limits
-from raftviz.server.logs import Silence, why
+from raftviz.server.core.limits import Limits
+from raftviz.server.core.logs import Silence, why
 
 OVERSIZE = "oversize"
 """The message that stands in for one that was too long; its value is the number of bytes."""

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from raftviz.server.branches import Branch
-from raftviz.server.class_questions import Question
-from raftviz.server.room import Room
+from raftviz.server.room.branches import Branch
+from raftviz.server.room.polls import Question
+from raftviz.server.room.room import Room
 
 Row = tuple[Any, ...]
 """The name of a statement in `tables.ROWS`, and its values."""

@@ -12,7 +12,7 @@ from raftviz.protocols.waits import Situation, Wait
 from raftviz.zab.node import ZabNode
 from raftviz.zab.state import NodeState
 from raftviz.zab.waiting import clients, history, leaders
-from raftviz.zab.waiting.picture import Picture
+from raftviz.zab.waiting.cluster_view import Picture
 
 
 def waits(resume: Callable[[NodeId, NodeState], ZabNode], situation: Situation) -> Iterator[Wait]:

@@ -8,7 +8,7 @@ from dataclasses import replace
 from raftviz.protocols.connections import beat
 from raftviz.protocols.waits import Asking, Fact, Reason, Wait, said
 from raftviz.zab.waiting import history
-from raftviz.zab.waiting.picture import Picture
+from raftviz.zab.waiting.cluster_view import Picture
 
 
 def of_clients(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:

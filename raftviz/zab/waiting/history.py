@@ -9,7 +9,7 @@ from raftviz.protocols.connections import beat, have
 from raftviz.protocols.waits import Fact, Reason, Situation, Wait, said
 from raftviz.zab.history import Index
 from raftviz.zab.node import ZabNode
-from raftviz.zab.waiting.picture import Picture, count, knows, leads
+from raftviz.zab.waiting.cluster_view import Picture, count, knows, leads
 
 
 def of_servers(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:

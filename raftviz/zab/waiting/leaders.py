@@ -9,7 +9,7 @@ from raftviz.protocols.connections import beat, has_arrived, have
 from raftviz.protocols.waits import Count, Fact, Reason, Said, Situation, Wait, Way, said
 from raftviz.zab.node import ZabNode
 from raftviz.zab.state import Phase
-from raftviz.zab.waiting.picture import Picture, count, epoch_of, knows, leads
+from raftviz.zab.waiting.cluster_view import Picture, count, epoch_of, knows, leads
 
 
 def outlook(picture: Picture) -> Reason:

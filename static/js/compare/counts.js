@@ -10,7 +10,7 @@ import { t } from '../lib/words.js';
 import { countUpTo } from '../store/bisect.js';
 
 /**
- * As in raftviz/counts.py. Each is a number, apart from `failure`.
+ * As in raftviz/engine/stats.py. Each is a number, apart from `failure`.
  * @typedef {'messages'|'until_answer'|'round_trips'|'elections'|'won'|'repaired'|'failure'} Count
  */
 

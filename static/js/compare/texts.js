@@ -14,7 +14,7 @@ import { ownRules, rulesInForce, rulesInWords } from '../views/parts/rules.js';
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../lib/protocol.js').Protocol} Protocol */
 
-/** The named sets of rules, as in raftviz/variants.py. */
+/** The named sets of rules, as in raftviz/variants/__init__.py. */
 export const RULE_SETS = /** @type {const} */ (['paper', 'document', 'prevote', 'checkquorum', 'careful']);
 
 /** @typedef {typeof RULE_SETS[number]} RuleSetName */

@@ -32,7 +32,7 @@ function asBeginning(dictionary) {
 }
 
 /**
- * @param {Array<[number, string, string|null, number|null, any, any, any?]>} events As raftviz/server/packed_frames.py
+ * @param {Array<[number, string, string|null, number|null, any, any, any?]>} events As raftviz/server/wire/frames.py
  *   writes them.
  * @param {number} first The number of the first one.
  * @returns {WireEvent[]}

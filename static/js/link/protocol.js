@@ -1,5 +1,5 @@
 /**
- * The names of all socket messages, and the limits of requests. The server has them in raftviz/server/protocol.py.
+ * The names of all socket messages, and the limits of requests. The server has them in raftviz/server/wire/messages.py.
  *
  * @module link/protocol
  */

@@ -1,0 +1,26 @@
+"""The rule book of Paxos, for one decision and for a log of them."""
+
+from __future__ import annotations
+
+from raftviz.checks.common.base import Violation
+from raftviz.checks.common.suite import RuleBook
+from raftviz.checks.paxos.history import History
+from raftviz.checks.paxos.recorders import RECORDERS, message_sent
+from raftviz.checks.paxos.rules import PROPERTIES, RULES, tells_what_is_durable
+from raftviz.engine.core.events import Event, Flight
+
+
+def _sent(history: History, event: Event, flight: Flight) -> Violation | None:
+    found = tells_what_is_durable(history, event, flight)
+    message_sent(history, event, flight)
+    return found
+
+
+PAXOS = RuleBook(
+    promises=PROPERTIES,
+    goals=(),
+    steps={kind: (RULES.get(kind, ()), RECORDERS.get(kind)) for kind in (*RULES, *RECORDERS)},
+    pursued={},
+    sent=_sent,
+    history=History,
+)

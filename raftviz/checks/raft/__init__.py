@@ -1,0 +1,1 @@
+"""Safety properties and coverage goals for Raft."""

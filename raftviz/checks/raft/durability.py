@@ -1,0 +1,188 @@
+"""What must be on disks before it is spoken of, and what a leader may conclude from what it hears.
+
+What a node's disk holds is known from its `persisted` events: each stands before everything that it makes
+true. A wiped disk holds nothing, and one that is set back to a copy what it held then, whatever its node
+has promised since: what others then rightly conclude from that promise is wrong, and is told of.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from raftviz.checks.common.base import Expectation, Property, Violation
+from raftviz.checks.common.prefixes import UNKNOWN
+from raftviz.checks.common.rule import Data, Rule, broken
+from raftviz.checks.raft.history import NOTHING_DURABLE, Durable, History, NodeHistory
+from raftviz.engine.core.events import Event, Flight
+from raftviz.i18n.narration import Value, sentence
+
+PERSISTED_BEFORE_ANSWERED = Property(
+    "Persisted before answered",
+    Expectation.ALWAYS,
+    "A server's term, vote and log are on its disk before a message that speaks of them leaves it.",
+    "Raft Fig. 2, State; dissertation §3.8",
+)
+COMMIT_BY_QUORUM = Property(
+    "Commit by quorum",
+    Expectation.ALWAYS,
+    "A leader commits by counting copies only an entry of its own term, and only when a majority of "
+    "its configuration, or of both while two are joint, has it on disk.",
+    "Raft Fig. 2, Leaders 4; §5.4.2; dissertation §4.3",
+)
+LEADER_KNOWS = Property(
+    "Leader knows what it believes",
+    Expectation.ALWAYS,
+    "The log on the disk of a follower in the leader's term agrees with the leader's up to matchIndex.",
+    "Raft Fig. 2, Volatile state on leaders; §5.3",
+)
+
+PROPERTIES: Sequence[Property] = (PERSISTED_BEFORE_ANSWERED, COMMIT_BY_QUORUM, LEADER_KNOWS)
+
+
+def message_tells_what_is_durable(
+    history: History, event: Event, flight: Flight
+) -> Violation | None:
+    """Persisted before answered, when a message is sent; of one node once until it restarts or
+    is elected.
+
+    A message that a command forged is not judged: its sender has not sent it. PreVote and its grant
+    speak of a term to come, which nobody is in.
+    """
+    node = history.node(flight.source)
+    message: Any = flight.message
+    lacking = _lacking(history, node, flight, message)
+    if lacking is None or PERSISTED_BEFORE_ANSWERED.name in node.told:
+        return None
+    sent = sentence("message.reply" if message.REPLY else "message.request", type=message.TYPE)
+    key, facts = lacking
+    return broken(
+        PERSISTED_BEFORE_ANSWERED,
+        event,
+        node.durable.seq,
+        key,
+        message=sent,
+        other=flight.target,
+        **facts,
+    )
+
+
+_Lacking = tuple[str, Mapping[str, Value]]
+"""What a disk lacks: the phrase that says so, and what fills it."""
+
+
+def _lacking(history: History, node: NodeHistory, flight: Flight, message: Any) -> _Lacking | None:
+    """What the message tells that is not on its sender's disk."""
+    durable, kind = node.durable, message.TYPE
+    if kind == "PreVote" and (not message.REPLY or message.vote_granted):
+        return None
+    if message.term > durable.term:
+        return "broken.durable.term", {"term": message.term, "older": durable.term}
+    if kind == "RequestVote":
+        voted_for = flight.target if message.REPLY else flight.source
+        if message.REPLY and not message.vote_granted:
+            return None
+        if (durable.term, durable.voted_for) != (message.term, voted_for):
+            return "broken.durable.vote", {"term": message.term}
+    elif not message.REPLY:
+        return None
+    elif kind == "AppendEntries" and message.success:
+        return _lacking_log(history, node, message.match_index)
+    elif kind == "InstallSnapshot" and message.request_term == message.term:
+        return _lacking_log(history, node, message.last_included_index)
+    return None
+
+
+def _lacking_log(history: History, node: NodeHistory, index: int) -> _Lacking | None:
+    if index <= node.safe:
+        return None
+    last = node.durable.last_index
+    if index > last:
+        return "broken.durable.short", {"index": index, "last": last}
+    if index > node.last_index or not history.is_durable(node, index, history.prefix(node, index)):
+        return "broken.durable.differs", {"index": index}
+    return None
+
+
+def is_plainly_durable(node: NodeHistory, message: Any) -> bool:
+    """Whether a message surely tells nothing that is not durable: so it is with most."""
+    if message.TYPE != "AppendEntries" or message.term > node.durable.term:
+        return False
+    return not message.REPLY or not message.success or message.match_index <= node.safe
+
+
+def leader_commits_what_a_quorum_has(
+    history: History, event: Event, data: Data
+) -> Violation | None:
+    """Commit by quorum, when a leader has counted; of one leader once a term."""
+    if data.get("why") != "majority":
+        return None
+    leader = history.node(str(event.node))
+    index = data["to"]
+    if index > leader.last_index or COMMIT_BY_QUORUM.name in leader.told:
+        return None
+    prefix = history.prefix(leader, index)
+    term = history.prefixes.term(prefix)
+    if term != leader.term and prefix != UNKNOWN:
+        return broken(
+            COMMIT_BY_QUORUM,
+            event,
+            leader.appended_at(index),
+            "broken.quorum.old",
+            term=leader.term,
+            older=term,
+            index=index,
+        )
+    for members in history.configuration(leader).halves:
+        lacking: Durable | None = None
+        missing = len(members) // 2 + 1
+        for member in members:
+            node = history.nodes.get(member)
+            if node is not None and history.is_durable(node, index, prefix):
+                missing -= 1
+            elif lacking is None:
+                lacking = NOTHING_DURABLE if node is None else node.durable
+        if missing > 0:
+            count = len(members) // 2 + 1 - missing
+            return broken(
+                COMMIT_BY_QUORUM,
+                event,
+                lacking.seq if lacking else 1,
+                _held_by_few(count, members),
+                index=index,
+                count=count,
+                members=", ".join(members),
+            )
+    return None
+
+
+def _held_by_few(count: int, members: Sequence[str]) -> str:
+    if not members:
+        return "broken.quorum.none"
+    return "broken.quorum.one" if count == 1 else "broken.quorum"
+
+
+def follower_has_what_leader_believes(
+    history: History, event: Event, data: Data
+) -> Violation | None:
+    """Leader knows what it believes, when matchIndex moves; of one leader once a term. A follower in
+    another term is not judged: since it answered, it may have followed another leader.
+    """
+    leader, peer = history.node(str(event.node)), history.nodes.get(data["peer"])
+    if peer is None or peer.term != leader.term or LEADER_KNOWS.name in leader.told:
+        return None
+    index = data["to"]
+    if index <= leader.last_index:
+        prefix = history.prefix(leader, index)
+        if history.is_durable(peer, index, prefix):
+            return None
+    return broken(
+        LEADER_KNOWS, event, peer.durable.seq, "broken.believes", peer=data["peer"], index=index
+    )
+
+
+RULES: Mapping[str, Sequence[Rule]] = {
+    "commitIndex": (leader_commits_what_a_quorum_has,),
+    "matchIndex": (follower_has_what_leader_believes,),
+}
+"""Which rules judge which kind of event (safety.py); messages are judged apart, for speed."""

@@ -1,0 +1,95 @@
+"""Changes of members: no two of them so close that two majorities could miss each other."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from raftviz.checks.common.base import Expectation, Property, Violation
+from raftviz.checks.common.prefixes import Configuration
+from raftviz.checks.common.rule import Data, Rule, broken
+from raftviz.checks.raft.history import History
+from raftviz.engine.core.events import Event
+from raftviz.i18n.narration import Value
+
+ONE_CHANGE_AT_A_TIME = Property(
+    "One configuration change at a time",
+    Expectation.ALWAYS,
+    "A leader changes the members only when the change before is committed, by one server, after it "
+    "has committed an entry of its own term, or else through a joint configuration.",
+    "Raft §6; dissertation §4.1 (as corrected in 2015), §4.3",
+)
+
+PROPERTIES: Sequence[Property] = (ONE_CHANGE_AT_A_TIME,)
+
+
+def one_change_at_a_time(history: History, event: Event, data: Data) -> Violation | None:
+    """One configuration change at a time, when a leader appends a configuration.
+
+    That an entry of the leader's own term must be committed first is asked of single changes alone:
+    a joint configuration needs a majority of the old members in any case (dissertation §4.3). What an
+    administrator forces upon a server is no leader's change; what comes of it is told of.
+    """
+    change = data["entry"].get("configuration")
+    node = history.node(str(event.node))
+    if change is None or not node.leads:
+        return None
+    now = history.configuration(node)
+    members, old = tuple(change["members"]), tuple(change["old"])
+    index = data["index"]
+    if now.index > node.commit_index:
+        early = {"index": index, "first": now.index}
+        return broken(ONE_CHANGE_AT_A_TIME, event, now.seq, "broken.change.early", **early)
+    if now.old or old:
+        wrong = _joint_step_is_wrong(now, members, old)
+    else:
+        differ = sum(each not in members for each in now.members)
+        differ += sum(each not in now.members for each in members)
+        wrong = ("broken.change.many", {"count": differ}) if differ > 1 else None
+    if wrong is not None:
+        key, facts = wrong
+        return broken(ONE_CHANGE_AT_A_TIME, event, now.seq, key, index=index, **facts)
+    known = min(node.commit_index, node.last_index)  # more only where another promise has fallen
+    committed = history.prefixes.term(history.prefix(node, known))
+    if not (now.old or old) and committed != node.term:
+        own = {"index": index, "term": node.term}
+        return broken(ONE_CHANGE_AT_A_TIME, event, node.role_seq, "broken.change.term", **own)
+    return None
+
+
+def _joint_step_is_wrong(
+    now: Configuration, members: tuple[str, ...], old: tuple[str, ...]
+) -> tuple[str, Mapping[str, Value]] | None:
+    """What is wrong with a step into a joint configuration, or out of one: the phrase that says so,
+    and what fills it.
+    """
+    if now.old and old:
+        return "broken.change.joint", {}
+    if old and sorted(old) != sorted(now.members):
+        return "broken.change.old", {"members": ", ".join(old), "names": ", ".join(now.members)}
+    if now.old and sorted(members) != sorted(now.members):
+        return "broken.change.other", {
+            "members": ", ".join(members),
+            "names": ", ".join(now.members),
+        }
+    return None
+
+
+def latest_configuration_is_obeyed(history: History, event: Event, data: Data) -> Violation | None:
+    """One configuration change at a time, when another configuration comes into force: it must be
+    the latest in the log, committed or not. Where the log has none, none contradicts it.
+    """
+    node = history.node(str(event.node))
+    latest = history.prefixes.configuration(node.last_prefix)
+    if latest is None:
+        return None
+    if (latest.members, latest.old) == (tuple(data["members"]), tuple(data["old"])):
+        return None
+    taken = {"members": ", ".join(data["members"]), "names": ", ".join(latest.members)}
+    return broken(ONE_CHANGE_AT_A_TIME, event, latest.seq, "broken.members", **taken)
+
+
+RULES: Mapping[str, Sequence[Rule]] = {
+    "log_appended": (one_change_at_a_time,),
+    "configuration_changed": (latest_configuration_is_obeyed,),
+}
+"""Which rules judge which kind of event (safety.py)."""

@@ -1,0 +1,73 @@
+"""The command line: `raftviz COMMAND`; without a command it serves."""
+
+from __future__ import annotations
+
+import argparse
+import io
+import os
+import sys
+from collections.abc import Sequence
+
+from raftviz import VERSION
+from raftviz.cli import (
+    check,
+    commands,
+    explore,
+    export,
+    lessons,
+    new,
+    record,
+    replay,
+    run,
+    schema,
+    serve,
+    why,
+)
+from raftviz.cli.exit_codes import OK, USAGE
+from raftviz.cli.language import of_people
+from raftviz.errors import Error
+from raftviz.utils.program_name import program_name
+
+COMMANDS = (
+    serve, lessons, commands, run, replay, new, record, check, export, why, explore, schema,
+)  # fmt: skip
+"""In the order in which the help lists them."""
+
+
+def main(argv: Sequence[str] | None = None) -> int:
+    """Run the command line `argv` (sys.argv by default); return the exit code."""
+    for stream in (sys.stdout, sys.stderr):
+        if isinstance(stream, io.TextIOWrapper):
+            # A terminal may lack “ or §; a system without a language says nothing of what it lacks.
+            silent = stream.encoding.lower() == "ascii" and not os.environ.get("PYTHONIOENCODING")
+            stream.reconfigure(encoding="utf-8" if silent else None, errors="replace")
+    given = list(sys.argv[1:] if argv is None else argv)
+    if not given or given[0].partition("=")[0] in serve.OPTIONS:
+        given.insert(0, "serve")
+    arguments = _parser().parse_args(given)
+    try:
+        code: int = arguments.run(arguments)
+        sys.stdout.flush()
+    except BrokenPipeError:
+        # Whoever read us has seen enough; the interpreter must not flush into the pipe again.
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+        return OK
+    except KeyboardInterrupt:
+        return 130
+    except Error as error:
+        print(f"raftviz: {error.said(of_people(arguments))}", file=sys.stderr)
+        return USAGE
+    return code
+
+
+def _parser() -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser(
+        prog=program_name(),
+        description="An interactive visualizer of consensus: Raft, Paxos, Multi-Paxos and ZAB. "
+        "Without a command it starts the server.",
+    )
+    parser.add_argument("--version", action="version", version=f"raftviz {VERSION}")
+    known = parser.add_subparsers(title="commands", required=True, metavar="COMMAND")
+    for command in COMMANDS:
+        command.add_to(known)
+    return parser

@@ -1,0 +1,156 @@
+"""The command `check`: lessons run, to see whether what they expect holds; with `--watch` again whenever a file
+changes.
+"""
+
+from __future__ import annotations
+
+import argparse
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import Any
+
+from raftviz import lessons
+from raftviz.cli.exit_codes import FAILED, OK
+from raftviz.cli.language import of_people
+from raftviz.errors import Error, LessonError, Part
+from raftviz.i18n.console import printed
+from raftviz.utils import files
+
+
+def add_to(commands: Any) -> None:
+    """Give the command line its command."""
+    check = commands.add_parser(
+        "check", help="run lessons and check that everything they expect holds"
+    )
+    check.add_argument(
+        "paths",
+        metavar="PATH",
+        nargs="+",
+        help="a lesson: its file, its id, or a folder of lessons",
+    )
+    check.add_argument(
+        "--watch", action="store_true", help="check again whenever a file changes, until Ctrl-C"
+    )
+    check.set_defaults(run=_check)
+
+
+def _check(arguments: argparse.Namespace) -> int:
+    check = _watch if arguments.watch else _check_all
+    return check(arguments.paths, of_people(arguments))
+
+
+def _check_all(paths: Sequence[str], lang: str) -> int:
+    code = OK
+    for file in lesson_files(paths):
+        lesson = lessons.load(file)
+        run, broken = lessons.run_as_far_as_it_goes(lesson)
+        if run.ok and not broken:
+            _tell_sound(run, file, lang)
+        else:
+            print(*run.failures, sep="\n", end="\n" if run.failures else "")
+            _tell_older_rules(lesson, file, lang)
+            code = FAILED
+        for warning in lesson.warnings:
+            print(f"warn {warning.said(lang)}")
+        if broken:
+            raise broken
+    return code
+
+
+def _tell_older_rules(lesson: lessons.Lesson, file: str, lang: str) -> None:
+    """Say how a lesson goes on as before that holds only by the rules of earlier versions."""
+    if bugs := lessons.held_with(lesson):
+        option = f"options: {{bugs: [{', '.join(bugs)}]}}"
+        print(printed("check.older", lang, file=files.called(file), option=option))
+
+
+def _tell_sound(run: lessons.Run, file: str, lang: str) -> None:
+    """Say that a lesson holds, and its texts in other languages with it."""
+    lesson = run.lesson
+    where = files.called(file)
+    print(printed("check.lesson", lang, lesson=lesson.id, steps=len(run.steps), file=where))
+    for other, texts in lesson.texts.items():
+        lessons.told_in(run, other)
+        facts = {"lesson": lesson.id, "other": other, "steps": len(texts.steps)}
+        print(printed("check.texts", lang, **facts, file=texts.file))
+
+
+def _watch(paths: Sequence[str], lang: str) -> int:
+    """Check now and after each change, until whoever watches has seen enough."""
+    for name in paths:
+        if name == files.STANDARD:
+            raise LessonError(kind="watch.input")
+        if lessons.is_shipped(name):
+            raise LessonError(kind="watch.shipped", name=name)
+        if not Path(name).exists():
+            raise LessonError(kind="file.none", file=name, right=Part("file.path"))
+    lesson_files(paths)
+    print(printed("check.watching", lang))
+    code = OK
+    for _ in _changes(paths):
+        code = _attempt(paths, lang)
+        print(flush=True)
+    return code
+
+
+def _attempt(paths: Sequence[str], lang: str) -> int:
+    try:
+        code = _check_all(paths, lang)
+    except Error as error:
+        print(error.said(lang))
+        code = FAILED
+    return code
+
+
+def _changes(paths: Sequence[str]) -> Iterator[None]:
+    """Yield once when watching has begun, and after each change of a lesson. A file is watched by its
+    folder, for editors replace files.
+    """
+    from watchfiles import DefaultFilter, watch
+
+    watched = {Path(name).resolve() for name in paths}
+    folders = {path if path.is_dir() else path.parent for path in watched}
+
+    class Lessons(DefaultFilter):
+        def __call__(self, change: Any, path: str) -> bool:
+            one = Path(path)
+            beside = lessons.is_lesson_file(one.name) and any(
+                file.is_dir() or one.name.startswith(f"{file.stem}.") for file in watched
+            )
+            return (beside or one in watched) and super().__call__(change, path)
+
+    begun = False
+    for changed in watch(
+        *folders,
+        watch_filter=Lessons(),
+        rust_timeout=200,
+        yield_on_timeout=True,
+        raise_interrupt=True,
+    ):
+        if changed or not begun:
+            begun = True
+            yield
+
+
+def lesson_files(paths: Sequence[str]) -> list[str]:
+    """Return the files named, and those in the folders named, in order of their names; for texts of a
+    lesson in another language that lesson, once. Raises LessonError for a folder without lessons.
+    """
+    found: list[str] = []
+    for name in paths:
+        path = Path(name)
+        if path.is_dir():
+            inside = sorted(str(one) for one in path.rglob("*") if _is_lesson(one))
+            if not inside:
+                raise LessonError(kind="check.folder", file=name)
+            found += inside
+        else:
+            found.append(name)
+    of = {file: lessons.lesson_of(Path(file)) for file in found}
+    owners = [str(owner) for owner in of.values() if owner and str(owner) not in found]
+    return [file for file in found if of[file] is None] + list(dict.fromkeys(owners))
+
+
+def _is_lesson(file: Path) -> bool:
+    """Whether a file of a folder is a lesson; what macOS keeps about one in ._NAME is none."""
+    return lessons.is_lesson_file(file.name) and not file.name.startswith("._")

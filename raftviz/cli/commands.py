@@ -1,0 +1,28 @@
+"""The command `commands`: what a cluster can be told to do."""
+
+from __future__ import annotations
+
+import argparse
+from typing import Any
+
+from raftviz.cli.exit_codes import OK
+from raftviz.engine.reference import reference
+from raftviz.utils import files
+
+
+def add_to(commands: Any) -> None:
+    """Give the command line its command."""
+    told = commands.add_parser(
+        "commands",
+        help="describe the commands that a cluster understands, in lessons and from Python",
+    )
+    told.add_argument(
+        "name", metavar="NAME", nargs="?", help="one command, such as crash (default: all)"
+    )
+    told.set_defaults(run=_commands)
+
+
+def _commands(arguments: argparse.Namespace) -> int:
+    files.as_data()
+    print(reference(arguments.name), end="")
+    return OK

@@ -1,0 +1,241 @@
+"""The command `explore`: a search for a promise that falls, told as it goes on."""
+
+from __future__ import annotations
+
+import argparse
+import os
+import textwrap
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from raftviz import explore, narrate
+from raftviz.cli.progress import ProgressLine
+from raftviz.errors import Error, OptionError, meant, shown
+from raftviz.explore import Aim, Report
+from raftviz.i18n.console import printed
+from raftviz.i18n.locale import system_language
+from raftviz.simulation import PROTOCOLS, USUAL, Simulation
+from raftviz.utils import files
+from raftviz.utils.program_name import program_name
+
+FOUND, NOTHING = 1, 0
+EVENTS = 6_000_000
+"""About a minute on two cores: enough for each of the mistakes."""
+EVENTS_MOST = 1_000_000_000
+WORKERS_MOST = 64
+
+
+def add_to(commands: Any) -> None:
+    """Make the command known to the parser of the command line."""
+    parser = commands.add_parser(
+        "explore",
+        help="search for a run that breaks a safety property, and write it as a lesson",
+        description=_wrapped(
+            "Try random schedules until one breaks a safety property, shorten that one, "
+            "and write it as a lesson. The same seed finds the same, with any number of workers. "
+            "Exit code 0: nothing was found; 1: something was found; 2: the command is wrong."
+        ),
+        formatter_class=argparse.RawDescriptionHelpFormatter,
+    )
+    parser.add_argument(
+        "--protocol",
+        choices=tuple(PROTOCOLS),
+        default=USUAL,
+        help=f"the protocol to search (default: {USUAL})",
+    )
+    parser.add_argument(
+        "--bugs", default="", metavar="NAME,…",
+        help="mistakes to make on purpose",
+    )  # fmt: skip
+    parser.add_argument(
+        "--faults", default="", metavar="NAME,…",
+        help=f"faults that no protocol tolerates, to include: {', '.join(explore.FAULTS)}",
+    )  # fmt: skip
+    parser.add_argument(
+        "--budget", type=_whole(1, EVENTS_MOST), default=EVENTS, metavar="N",
+        help=f"stop after so many events (default: {EVENTS:,})",
+    )  # fmt: skip
+    parser.add_argument(
+        "--seed",
+        type=_whole(0, 2**53),
+        default=1,
+        metavar="N",
+        help="where chance begins (default: 1)",
+    )
+    parser.add_argument(
+        "--workers", type=_whole(1, WORKERS_MOST), default=None, metavar="N",
+        help="how many processes search (default: one for each core)",
+    )  # fmt: skip
+    parser.add_argument(
+        "--nodes",
+        type=_whole(2, 7),
+        default=None,
+        metavar="N",
+        help="how many servers (default: 3 to 5, at random)",
+    )
+    parser.add_argument(
+        "--options",
+        default="",
+        metavar="NAME=VALUE,…",
+        help="options of the protocol, for all servers",
+    )
+    parser.add_argument(
+        "--property", default=None, metavar="NAME",
+        help="the property to break (default: the one that the mistake breaks, otherwise any)",
+    )  # fmt: skip
+    parser.add_argument(
+        "-o", "--output", default="found.yaml", metavar="FILE",
+        help="where to write the lesson, - for standard output (default: found.yaml)",
+    )  # fmt: skip
+    parser.add_argument("--force", action="store_true", help="replace a file that exists")
+    for name, protocol in PROTOCOLS.items():
+        parser.add_argument_group(f"mistakes of {name}", _wrapped(", ".join(protocol.mistakes)))
+    parser.set_defaults(run=run)
+
+
+def _wrapped(text: str) -> str:
+    """Break a text of the help into lines, but no name at its hyphens."""
+    return textwrap.fill(text, 76, break_on_hyphens=False)
+
+
+def run(arguments: argparse.Namespace) -> int:
+    """Search, and tell what came of it. Raises Error for what cannot be searched."""
+    aim = _aim(arguments)
+    workers = arguments.workers or os.cpu_count() or 1
+    output, told = arguments.output, files.aside(arguments.output)
+    folder = Path(output).parent
+    if not folder.is_dir():
+        raise Error(kind="folder", where="--output", name=shown(str(folder)))
+    files.check_free(output, arguments.force, _is_found)
+    began, lang = time.monotonic(), system_language()
+    progress = ProgressLine()
+
+    def tell(report: Report) -> None:
+        seconds = time.monotonic() - began
+        progress.tell(lambda: _how_far(report, arguments.budget, seconds, lang))
+
+    report = explore.search(aim, arguments.budget, workers, tell)
+    progress.end()
+    for line in _tell(report, time.monotonic() - began, lang):
+        print(line, file=told)
+    if report.finding is None:
+        return NOTHING
+    text = explore.lesson_text(report.finding, arguments.seed)
+    sealed = files.sealed(text, "explore", "# {}")
+    files.write(output, sealed, arguments.force, own=_is_found)
+    if output != files.STANDARD:
+        print()
+        for key in ("explore.written", "explore.browser"):
+            print(printed(key, lang, path=output, program=program_name()))
+    return FOUND
+
+
+def _is_found(text: str) -> bool:
+    """Whether a file is one that this command wrote, and nobody has changed."""
+    return files.is_sealed(text, "explore")
+
+
+def _aim(arguments: argparse.Namespace) -> Aim:
+    options = _options(arguments.options)
+    bugs = [name for name in arguments.bugs.split(",") if name]
+    if bugs:
+        options["bugs"] = bugs
+    protocol = arguments.protocol
+    Simulation(
+        arguments.nodes or 3, protocol=protocol, options=options
+    )  # refuses what there is not
+    properties: tuple[str, ...] = (arguments.property,) if arguments.property else ()
+    if not properties and len(bugs) == 1:
+        properties = explore.promises_of(bugs[0], protocol)
+    promises = explore.promises(protocol)
+    for name in properties:
+        if name not in promises:
+            raise Error(
+                kind="property",
+                where="--property",
+                name=shown(name),
+                **meant(name, promises),
+            )
+    faults = tuple(name for name in arguments.faults.split(",") if name)
+    known = explore.faults(protocol)
+    for name in faults:
+        if name not in known:
+            raise Error(kind="fault", where="--faults", name=shown(name), **meant(name, known))
+    return Aim(arguments.seed, arguments.nodes, options, properties, faults, protocol)
+
+
+def _options(text: str) -> dict[str, Any]:
+    options: dict[str, Any] = {}
+    for pair in filter(None, text.split(",")):
+        name, equals, value = pair.partition("=")
+        if not equals:
+            raise OptionError(kind="option.pair", where="--options", pair=shown(pair), name=name)
+        options[name.strip()] = yaml.safe_load(value)
+    return options
+
+
+def _whole(low: int, high: int) -> Callable[[str], int]:
+    def parse(text: str) -> int:
+        if not text.isascii() or not text.isdigit() or not low <= int(text) <= high:
+            misfit = Error(kind="whole", text=repr(text), least=str(low), most=high)
+            raise argparse.ArgumentTypeError(str(misfit))
+        return int(text)
+
+    return parse
+
+
+def _how_far(report: Report, budget: int, seconds: float, lang: str) -> str:
+    return printed(
+        "explore.progress",
+        lang,
+        share=f"{min(1.0, report.events / budget):4.0%}",
+        schedules=report.schedules,
+        events=report.events,
+        rate=round(report.events / max(0.1, seconds)),
+    )
+
+
+def _tell(report: Report, seconds: float, lang: str) -> Iterator[str]:
+    """What came of a search, line by line."""
+    yield printed(
+        "explore.done",
+        lang,
+        schedules=report.schedules,
+        events=report.events,
+        seconds=f"{seconds:.1f}",
+        rate=round(report.events / max(seconds, 0.001)),
+    )
+    seen = sorted(report.reached.items(), key=lambda pair: -pair[1])
+    goals = [f"{_goal(name, lang)} {count:,}" for name, count in seen]
+    if goals:
+        yield printed("explore.reached", lang, goals=goals)
+    finding = report.finding
+    if finding is None:
+        yield printed("explore.none", lang)
+        return
+    found, schedule = finding.found, finding.schedule
+    yield ""
+    yield printed(
+        "explore.found",
+        lang,
+        property=found.property,
+        number=str(finding.number),
+        what=narrate.text(found.said, lang) if found.said else found.message,
+        before=str(finding.commands),
+        after=str(len(schedule.commands)),
+    )
+    yield f"    {printed('explore.cluster', lang, cluster=schedule.cluster)}"
+    for command in schedule.commands:
+        yield f"    {command}"
+    if finding.ending:
+        yield printed("explore.stuck", lang)
+    if finding.mistakes:
+        yield printed("explore.mistakes", lang, names=finding.mistakes)
+
+
+def _goal(name: str, lang: str) -> str:
+    return printed(f"goal.{name.lower().replace(' ', '_')}", lang)

@@ -1,0 +1,77 @@
+"""The command `export`: a lesson or a saved session as one HTML file that plays without a server."""
+
+from __future__ import annotations
+
+import argparse
+from pathlib import Path
+from typing import Any
+
+from raftviz import lessons, narrate
+from raftviz.cli.exit_codes import OK
+from raftviz.cli.language import add_lang, asked
+from raftviz.cli.options import add_output
+from raftviz.cli.saved_session import in_file, read_session
+from raftviz.errors import SessionError
+from raftviz.i18n.console import printed
+from raftviz.i18n.locale import system_language
+from raftviz.utils import files
+
+
+def add_to(commands: Any) -> None:
+    """Give the command line its command."""
+    export = commands.add_parser(
+        "export", help="write a lesson or a saved session as one HTML file that plays offline"
+    )
+    export.add_argument(
+        "what", metavar="LESSON", help="the id of a lesson, its file, or a saved session (.json)"
+    )
+    add_output(export, "the lesson's id, or the session's name, with .html")
+    export.add_argument(
+        "--step", type=int, default=None, help="open the lesson at this step, counted from 1"
+    )
+    add_lang(export)
+    export.set_defaults(run=_export)
+
+
+def page(what: str, tongue: str, step: int | None = None) -> tuple[str, str]:
+    """Return the HTML of a lesson or saved session, and a name for it.
+
+    Raises raftviz.Error where it cannot be read or run.
+    """
+    from raftviz.server import export as offline
+
+    tongue = narrate.spoken(tongue)
+    piped = read_session(what) if what == files.STANDARD else ""
+    if what.lower().endswith(".json") or lessons.is_session(piped):
+        if step is not None:
+            raise SessionError(kind="session.step.export", where="--step")
+        text = piped or read_session(what)
+        with in_file(what):
+            page = offline.session_page(text, tongue, lessons.library())
+            return page, Path(files.called(what)).stem
+    lesson = lessons.loads(piped, files.called(what)) if piped else lessons.find(what)
+    if step is not None and not 1 <= step <= len(lesson.steps):
+        raise SessionError(
+            kind="step.none",
+            where="--step",
+            lesson=lesson.id,
+            step=str(step),
+            last=str(len(lesson.steps)),
+        )
+    return offline.lesson_page(lesson, tongue, step), lesson.id
+
+
+def _export(arguments: argparse.Namespace) -> int:
+    html, name = page(arguments.what, asked(arguments), arguments.step)
+    path = arguments.output or f"{name}.html"
+    html = files.sealed(html, "export", "<!-- {} -->")
+    files.write(path, html, arguments.force, own=_is_exported)
+    made = printed("export.made", system_language(), path=path, bytes=len(html.encode()))
+    print(made, file=files.aside(path))
+    return OK
+
+
+def _is_exported(text: str) -> bool:
+    """Whether a file is one that this command wrote; it has not always sealed them."""
+    unsealed = 'data-baked="recording"' in text and text.rstrip().endswith("</html>")
+    return unsealed or files.is_sealed(text, "export")

@@ -1,0 +1,24 @@
+"""The command `lessons`: the lessons that there are, by id and title."""
+
+from __future__ import annotations
+
+import argparse
+from typing import Any
+
+from raftviz import lessons
+from raftviz.cli.exit_codes import OK
+from raftviz.cli.language import add_lang, asked
+
+
+def add_to(commands: Any) -> None:
+    """Give the command line its command."""
+    listing = commands.add_parser("lessons", help="list the lessons, each with its id and title")
+    add_lang(listing)
+    listing.set_defaults(run=_lessons)
+
+
+def _lessons(arguments: argparse.Namespace) -> int:
+    lang = asked(arguments)
+    for lesson in lessons.library():
+        print(f"{lesson.id:<24}{lesson.texts.get(lang, lesson).title}")
+    return OK

@@ -1,0 +1,45 @@
+"""The command `new`: a small lesson that works, to begin with. Its language is that of the file alone."""
+
+from __future__ import annotations
+
+import argparse
+import re
+import sys
+from typing import Any
+
+from raftviz import lessons
+from raftviz.cli.exit_codes import OK
+from raftviz.cli.language import add_lang, asked
+from raftviz.cli.options import add_output
+from raftviz.errors import LessonError
+from raftviz.i18n.console import printed
+from raftviz.i18n.locale import system_language
+from raftviz.utils import files
+from raftviz.utils.program_name import program_name
+
+
+def add_to(commands: Any) -> None:
+    """Give the command line its command."""
+    new = commands.add_parser("new", help="start a lesson: write a small one that works")
+    new.add_argument(
+        "id", metavar="ID", help="the lesson's id: a-z, 0-9 and hyphens, such as my-lesson"
+    )
+    add_output(new, "ID.yaml")
+    add_lang(new)
+    new.set_defaults(run=_new)
+
+
+def _new(arguments: argparse.Namespace) -> int:
+    name, lang = arguments.id, asked(arguments)
+    if not re.fullmatch(r"[a-z0-9]+(-[a-z0-9]+)*", name) or len(name) > 60:
+        raise LessonError(kind="new.id", name=repr(name))
+    path = arguments.output or f"{name}.yaml"
+    if any(lesson.id == name for lesson in lessons.library()):
+        print(f"raftviz: {printed('new.shipped', system_language(), name=name)}", file=sys.stderr)
+    title = name.replace("-", " ").capitalize()
+    files.write(path, lessons.beginning(name, title, lang), arguments.force)
+    if path != files.STANDARD:
+        facts = {"path": path, "margin": " " * len(path), "program": program_name()}
+        for key in ("new.run", "new.check", "new.serve"):
+            print(printed(key, system_language(), **facts))
+    return OK

@@ -1,0 +1,58 @@
+"""The command `record`: a lesson made of a saved session. Its language is that of the file alone."""
+
+from __future__ import annotations
+
+import argparse
+import sys
+from pathlib import Path
+from typing import Any
+
+from raftviz import lessons
+from raftviz.cli.exit_codes import FAILED, OK
+from raftviz.cli.language import add_lang, asked
+from raftviz.cli.options import add_max_events, add_output
+from raftviz.cli.saved_session import in_file, open_session
+from raftviz.i18n.console import printed
+from raftviz.i18n.locale import system_language
+from raftviz.utils import files
+
+
+def add_to(commands: Any) -> None:
+    """Give the command line its command."""
+    record = commands.add_parser("record", help="turn a saved session into a lesson")
+    record.add_argument("file", metavar="FILE", help="a saved session")
+    record.add_argument("--id", default=None, help="the lesson's id (default: made from its title)")
+    record.add_argument(
+        "--branch",
+        default=None,
+        help="the branch to use (default: the one that was on the screen when it was saved)",
+    )
+    add_output(record, "ID.yaml")
+    add_max_events(record)
+    add_lang(record)
+    record.set_defaults(run=_record)
+
+
+def _record(arguments: argparse.Namespace) -> int:
+    lang = asked(arguments)
+    loaded = open_session(arguments.file, system_language(), arguments.max_events)
+    with in_file(arguments.file):
+        line = loaded.line(arguments.branch)
+    title = loaded.title or Path(files.called(arguments.file)).stem
+    name = arguments.id or lessons.id_of(title)
+    text = lessons.recorded(line.simulation, name, title, lang, _script(loaded.lesson))
+    run = lessons.run(lessons.loads(text, f"{name}.yaml"))
+    path = arguments.output or f"{name}.yaml"
+    files.write(path, text, arguments.force)
+    made = printed(
+        "record.made", system_language(), path=path, steps=len(run.steps), branch=line.id
+    )
+    print(made, file=files.aside(path))
+    for failure in run.failures:
+        print(f"raftviz: {failure}", file=sys.stderr)
+    return OK if run.ok else FAILED
+
+
+def _script(name: str | None) -> lessons.Lesson | None:
+    """The lesson of the library that a session began as, if it did."""
+    return next((lesson for lesson in lessons.library() if lesson.id == name), None)

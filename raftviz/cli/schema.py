@@ -1,0 +1,39 @@
+"""The command `schema`: the JSON Schema of lessons and of saved sessions."""
+
+from __future__ import annotations
+
+import argparse
+import json
+from typing import Any
+
+from raftviz import lessons
+from raftviz.cli.exit_codes import OK
+from raftviz.session import schema as session_shape
+from raftviz.utils import files
+
+
+def add_to(commands: Any) -> None:
+    """Give the command line its command."""
+    schema = commands.add_parser("schema", help="print a JSON Schema, for editors and programs")
+    schema.add_argument(
+        "of",
+        nargs="?",
+        choices=("lesson", "session"),
+        default="lesson",
+        help="what the schema describes (default: lesson)",
+    )
+    schema.add_argument(
+        "--texts", action="store_true",
+        help="print the schema for a lesson's texts in another language, such as lesson.zh.yaml",
+    )  # fmt: skip
+    schema.set_defaults(run=_schema)
+
+
+def _schema(arguments: argparse.Namespace) -> int:
+    files.as_data()
+    if arguments.of == "session":
+        schema = session_shape.session_schema()
+    else:
+        schema = lessons.texts_schema() if arguments.texts else lessons.lesson_schema()
+    print(json.dumps(schema, indent=2, ensure_ascii=False))
+    return OK

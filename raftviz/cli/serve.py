@@ -1,0 +1,47 @@
+"""The command `serve`: the server for browsers."""
+
+from __future__ import annotations
+
+import argparse
+import sys
+from typing import Any
+
+from raftviz import lessons
+from raftviz.cli.language import of_people
+from raftviz.errors import Error, LessonError
+from raftviz.utils import files as text_files
+
+OPTIONS = ("--host", "--port", "--lesson")
+"""Options that mean `serve` where no command is named."""
+
+
+def add_to(commands: Any) -> None:
+    """Give the command line its command."""
+    serve = commands.add_parser("serve", help="start the server for browsers")
+    serve.add_argument("--host", default=None, help="address to listen on (default: 127.0.0.1)")
+    serve.add_argument("--port", type=_port, default=None, help="port to listen on (default: 5000)")
+    serve.add_argument(
+        "--lesson", action="append", default=[], metavar="FILE",
+        help="also offer this lesson; can be given several times",
+    )  # fmt: skip
+    serve.set_defaults(run=_serve)
+
+
+def _port(text: str) -> int:
+    if not text.isdigit() or not 0 <= int(text) <= 65535:
+        raise argparse.ArgumentTypeError(str(Error(kind="port", text=repr(text))))
+    return int(text)
+
+
+def _serve(arguments: argparse.Namespace) -> int:
+    from raftviz.server import serve
+
+    for file in arguments.lesson:
+        if file == text_files.STANDARD:
+            raise LessonError(kind="serve.input")
+        # A mistake in it is told here, before a server starts.
+        for warning in lessons.load(file).warnings:
+            print(f"raftviz: {warning.said(of_people(arguments))}", file=sys.stderr)
+    # The lessons of the library are there in any case.
+    files = [file for file in arguments.lesson if not lessons.is_shipped(file)]
+    serve(host=arguments.host, port=arguments.port, lesson_files=files)

@@ -1,0 +1,84 @@
+"""The command `why`: what waits in a lesson or a saved session, for what, and what ends it."""
+
+from __future__ import annotations
+
+import argparse
+from collections.abc import Iterator
+from typing import Any
+
+from raftviz import lessons, narrate
+from raftviz.cli import plain_output
+from raftviz.cli.exit_codes import OK
+from raftviz.cli.language import add_lang, asked
+from raftviz.cli.options import add_max_events
+from raftviz.cli.saved_session import open_session
+from raftviz.engine.diagnosis import WaitAnswer
+from raftviz.errors import Error
+from raftviz.simulation import Simulation
+
+
+def add_to(commands: Any) -> None:
+    """Give the command line its command."""
+    why = commands.add_parser(
+        "why", help="explain what waits in a lesson or a saved session, and for what"
+    )
+    why.add_argument(
+        "what", metavar="LESSON", help="the id of a lesson, its file, or a saved session (.json)"
+    )
+    moment = why.add_mutually_exclusive_group()
+    moment.add_argument(
+        "--step", type=int, help="everything that waits at the end of this step, counted from 1"
+    )
+    moment.add_argument(
+        "--event", type=int, help="everything that waits after the event with this number"
+    )
+    add_max_events(why)
+    add_lang(why)
+    why.set_defaults(run=_why)
+
+
+def _why(arguments: argparse.Namespace) -> int:
+    lang = asked(arguments)
+    for title, simulation, seq in _moments(arguments):
+        if title:
+            print(f"\n{title}")
+        everything = arguments.step is not None or arguments.event is not None
+        for answer in simulation.waiting(seq):
+            if answer.main or (everything and answer.about[0] != "link"):
+                print(_heading(answer, lang))
+                plain_output.paragraph(
+                    plain_output.reason(answer, lang), narrate.wait_sources(answer.reason.said)
+                )
+    return OK
+
+
+def _moments(arguments: argparse.Namespace) -> Iterator[tuple[str, Simulation, int | None]]:
+    """The moments that are asked about: a heading, the run, and the event."""
+    if arguments.what.lower().endswith(".json"):
+        if arguments.step is not None:
+            raise Error(kind="session.step.why", where="--step")
+        line = open_session(arguments.what, asked(arguments), arguments.max_events).line(None)
+        yield "", line.simulation, arguments.event
+        return
+    run = lessons.told_in(lessons.run(lessons.find(arguments.what)), asked(arguments))
+    if arguments.event is not None:
+        yield "", run.simulation, arguments.event
+        return
+    steps = run.steps
+    if arguments.step is not None:
+        if not 1 <= arguments.step <= len(steps):
+            raise Error(
+                kind="step.none",
+                where="--step",
+                lesson=run.lesson.id,
+                step=str(arguments.step),
+                last=str(len(steps)),
+            )
+        steps = steps[arguments.step - 1 : arguments.step]
+    for step in steps:
+        yield f"{step.index + 1}. {step.title}", run.simulation, step.end_seq
+
+
+def _heading(answer: WaitAnswer, lang: str) -> str:
+    topic = narrate.say_topic(answer.about)
+    return str(answer.about[1]) if topic is None else narrate.text(topic, lang)

@@ -1,0 +1,174 @@
+"""What each command does to a cluster. Every action first finds what could forbid it, then acts.
+
+An action gets the cluster, its argument in normal form, and the number of the command's event,
+which is the cause of all that it does itself.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import Any
+
+from raftviz.engine.actions import clients, disks, duel, messages, network, options, timers
+from raftviz.engine.actions import nodes as node_actions
+from raftviz.engine.actions.guards import known
+from raftviz.engine.core import loop
+from raftviz.engine.core.clock import from_ms
+from raftviz.engine.core.cluster import Cluster
+from raftviz.errors import CommandError, Part, ScriptError, meant, shown
+from raftviz.protocols.base import NodeId
+from raftviz.protocols.description import LEADER
+
+Action = Callable[[Cluster, Any, int], None]
+
+DEFAULT_WITHIN_MS = 60_000
+
+
+# Time.
+
+
+def settle(cluster: Cluster, _: bool, cause: int) -> None:
+    """Deliver what is in flight and what that sends; no timer fires."""
+    while loop.run_next_message(cluster):
+        pass
+
+
+def step(cluster: Cluster, count: int, cause: int) -> None:
+    """The next occurrences in virtual time."""
+    for done in range(count):
+        if not loop.run_next(cluster):
+            raise ScriptError(
+                kind=f"step.{_nothing_pending(cluster)}",
+                where="step",
+                done=str(done),
+                of=str(count),
+            )
+
+
+def _nothing_pending(cluster: Cluster) -> str:
+    """Why nothing happens by itself: timers wait for commands ("manual"), or there is nothing at all."""
+    by_hand = [key for key, timer in cluster.timers.items() if timer.due_us is None]
+    armed = any(isinstance(key, tuple) and not cluster.stands_still(key[0]) for key in by_hand)
+    return "manual" if armed else "quiet"
+
+
+def run_to(cluster: Cluster, time_us: int) -> None:
+    """Let virtual time pass until `time_us`."""
+    while loop.run_next(cluster, time_us):
+        pass
+    cluster.now_us = max(cluster.now_us, time_us)
+
+
+def advance(cluster: Cluster, ms: float, cause: int) -> None:
+    """Let virtual time pass."""
+    run_to(cluster, cluster.now_us + from_ms(ms))
+
+
+def run_until(cluster: Cluster, wanted: dict[str, Any], cause: int) -> None:
+    """Let virtual time pass until all that is wanted holds together."""
+    _check_wanted(cluster, wanted)
+    within_ms = wanted.get("within", DEFAULT_WITHIN_MS)
+    end = cluster.now_us + from_ms(within_ms)
+    led = _leading(cluster)
+    while not _holds(cluster, wanted, led):
+        due = cluster.agenda.next_time()
+        if due is None:
+            raise ScriptError(
+                kind=f"until.{_nothing_pending(cluster)}",
+                where="run_until",
+                wanted=_phrases(wanted),
+            )
+        if due > end:
+            raise ScriptError(
+                kind="until.late",
+                where="run_until",
+                wanted=_phrases(wanted),
+                within=f"{within_ms:g}",
+            )
+        loop.run_next(cluster)
+
+
+def _check_wanted(cluster: Cluster, wanted: dict[str, Any]) -> None:
+    if wanted.keys() == {"within"}:
+        raise CommandError(
+            kind="until.nothing",
+            where="run_until",
+            known=["leader", "elected", "committed", "state", "quiet"],
+        )
+    if isinstance(wanted.get("leader"), str):
+        known(cluster, wanted["leader"], "run_until.leader")
+    for node_id, role in wanted.get("state", {}).items():
+        known(cluster, node_id, "run_until.state")
+        roles = cluster.protocol.role_names
+        if role not in roles:
+            raise CommandError(
+                kind="until.role",
+                where=f"run_until.state.{node_id}",
+                role=shown(role),
+                **meant(role, roles),
+            )
+
+
+def _phrases(wanted: dict[str, Any]) -> list[Part]:
+    roles = wanted.get("state", {})
+    return [
+        Part(f"wanted.{name}{'.any' if value is True else ''}", value=str(value))
+        for name, value in wanted.items()
+        if name not in ("within", "state")
+    ] + [Part("wanted.state", node=node_id, value=role) for node_id, role in roles.items()]
+
+
+def _leading(cluster: Cluster) -> dict[NodeId, int]:
+    """Who leads, each with its term. After a partition there can be several."""
+    rules, nodes = cluster.rules, cluster.nodes
+    return {
+        node: rules.term(nodes[node].state)
+        for node in cluster.node_ids
+        if not cluster.crashed[node] and rules.role(nodes[node].state) == LEADER
+    }
+
+
+def _holds(cluster: Cluster, wanted: dict[str, Any], led: dict[NodeId, int]) -> bool:
+    """Tell whether all that is wanted is so, where those of `led` were leading before."""
+    rules, nodes = cluster.rules, cluster.nodes
+    up = [node for node in cluster.node_ids if not cluster.crashed[node]]
+    leaders = _leading(cluster)
+    leader = wanted.get("leader")
+    if (leader is True and not leaders) or (isinstance(leader, str) and leader not in leaders):
+        return False
+    if wanted.get("elected") and leaders.items() <= led.items():
+        return False
+    index = wanted.get("committed")
+    if index is not None and all(rules.commit_index(nodes[node].state) < index for node in up):
+        return False
+    for node_id, role in wanted.get("state", {}).items():
+        if node_id not in up or rules.role(nodes[node_id].state) != role:
+            return False
+    return not (wanted.get("quiet") and loop.on_its_way(cluster))
+
+
+def check(cluster: Cluster, name: str, cause: int) -> None:
+    """Judge what can only be judged of a whole run, such as the clients' history."""
+    assert cluster.judge is not None
+    cluster.judge(name, cause)
+    cluster.boundary()
+
+
+ACTIONS: dict[str, Action] = {
+    "check": check,
+    "settle": settle,
+    "step": step,
+    "advance": advance,
+    "run_until": run_until,
+    **timers.ACTIONS,
+    **duel.ACTIONS,
+    **messages.ACTIONS,
+    **network.ACTIONS,
+    **node_actions.ACTIONS,
+    **disks.ACTIONS,
+    **options.ACTIONS,
+    **clients.ACTIONS,
+}
+
+RUNS_MESSAGES_ONLY = ("settle",)
+RUNS_ALL: Sequence[str] = ("step", "advance", "run_until")

@@ -1,0 +1,57 @@
+"""Commands that befall disks: they are copied, and set back to the copy."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from raftviz.engine.actions import nodes
+from raftviz.engine.actions.guards import known
+from raftviz.engine.core.cluster import Cluster
+from raftviz.errors import CommandError
+from raftviz.protocols.base import NodeId
+
+
+def backup(cluster: Cluster, node_id: NodeId, cause: int) -> None:
+    """Keep a copy of what a disk holds, as a backup or a virtual machine's snapshot does."""
+    known(cluster, node_id, "backup")
+    before = None
+    if node_id in cluster.backups:
+        before = cluster.rules.disk_view(cluster.backups[node_id])
+    cluster.backups[node_id] = cluster.disks.get(node_id)
+    copied = cluster.disk_views[node_id]
+    change = (("nodes", node_id, "backup"), before, copied)
+    cluster.emit("disk_copied", node_id, cause, copied, (change,))
+    cluster.boundary()
+
+
+def restore(cluster: Cluster, node_id: NodeId, cause: int) -> None:
+    """A disk is set back to its copy: what was written since is forgotten, votes and acknowledged
+    entries too, though others count on them (Raft Fig. 2, State). The node starts with it.
+    """
+    known(cluster, node_id, "restore")
+    if node_id not in cluster.backups:
+        raise CommandError(
+            kind="backup",
+            where="restore",
+            node=node_id,
+        )
+    if not cluster.crashed[node_id]:
+        nodes.go_down(cluster, node_id, cause)
+    durable = cluster.backups[node_id]
+    cluster.disks[node_id] = durable
+    old_disk, disk = cluster.disk_views[node_id], cluster.rules.disk_view(durable)
+    cluster.disk_views[node_id] = disk
+    old = cluster.shown[node_id]
+    node = cluster.nodes[node_id] = cluster.rules_of(node_id).node(node_id, durable)
+    cluster.shown[node_id] = node.state
+    changes = (
+        (("nodes", node_id, "disk"), old_disk, disk),
+        *cluster.rules.changes(node_id, old, node.state),
+    )
+    cluster.emit("disk_restored", node_id, cause, disk, changes)
+    nodes.start(cluster, node_id, cause)
+    cluster.boundary()
+
+
+ACTIONS: dict[str, Callable[[Cluster, Any, int], None]] = {"backup": backup, "restore": restore}

@@ -1,0 +1,104 @@
+"""The command `option`: protocol options change for all nodes, or for one alone.
+
+What a node has of its own differs from the cluster's options. Once all nodes have the same, as at the end
+of a rolling upgrade, it is the cluster's.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from raftviz.engine.actions.guards import known
+from raftviz.engine.core.cluster import Cluster
+from raftviz.errors import CommandError
+from raftviz.protocols.base import Change, NodeId
+from raftviz.protocols.bugs import OPTION, do_harm
+from raftviz.protocols.rules import Rules
+
+
+def option(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
+    """Change protocol options. Raises OptionError."""
+    options = {name: value for name, value in argument.items() if name != "node"}
+    if "node" not in argument:
+        _of_all(cluster, options, cause)
+    elif options:
+        _of_one(cluster, known(cluster, argument["node"], "option.node"), options, cause)
+    else:
+        raise CommandError(
+            kind="option.none",
+            where="option",
+            node=argument["node"],
+        )
+    cluster.boundary()
+
+
+def _of_all(cluster: Cluster, options: Mapping[str, Any], cause: int) -> None:
+    """All nodes have these options from now on, also those that had others of their own."""
+    before = cluster.rules.options()
+    states = [node.state for node in cluster.nodes.values()]
+    rules = cluster.rules.with_options(options, states)
+    own = {
+        node_id: rules.with_own(_without(cluster.own_options(node_id), options))
+        for node_id in cluster.own
+    }
+    after = rules.options()
+    shown = {node_id: cluster.own_options(node_id) for node_id in cluster.own}
+    _install(cluster, rules, own)
+    for name in options:
+        changes: list[Change] = [(("options", name), before[name], after[name])]
+        for node_id, theirs in shown.items():
+            changes += _changes(node_id, theirs, _without(theirs, (name,)))
+            shown[node_id] = _without(theirs, (name,))
+        data = {"name": name, "value": after[name]}
+        cluster.emit("option_changed", None, cause, data, tuple(changes))
+
+
+def _of_one(cluster: Cluster, node_id: NodeId, options: Mapping[str, Any], cause: int) -> None:
+    """One node has these options, whatever the others have."""
+    shown = cluster.own_options(node_id)
+    changed = cluster.rules.with_own({**shown, **options})
+    _install(cluster, cluster.rules, {**cluster.own, node_id: changed})
+    after, general = changed.options(), cluster.rules.options()
+    for name in options:
+        value = after[name]
+        theirs = _without(shown, (name,))
+        if value != general[name]:
+            theirs[name] = value
+        data = {"name": name, "value": value}
+        changes = tuple(_changes(node_id, shown, theirs))
+        cluster.emit("option_changed", node_id, cause, data, changes)
+        shown = theirs
+    all_options = [cluster.rules_of(each).options() for each in cluster.node_ids]
+    everywhere = {
+        name: value
+        for name, value in shown.items()
+        if all(each[name] == value for each in all_options)
+    }
+    if everywhere:
+        _of_all(cluster, everywhere, cause)
+
+
+def _install(cluster: Cluster, rules: Rules, own: Mapping[NodeId, Rules]) -> None:
+    """Let the nodes go on by these rules, some by their own."""
+    cluster.rules = rules
+    cluster.own = {
+        node_id: theirs for node_id, theirs in own.items() if theirs.options() != rules.options()
+    }
+    made = (theirs.options().get(OPTION, ()) for theirs in (rules, *own.values()))
+    cluster.mistaken = cluster.mistaken or any(map(do_harm, made))
+    for node_id, node in cluster.nodes.items():
+        cluster.nodes[node_id] = cluster.rules_of(node_id).resume(node_id, node.state)
+
+
+def _without(options: Mapping[str, Any], names: Any) -> dict[str, Any]:
+    return {name: value for name, value in options.items() if name not in names}
+
+
+def _changes(node_id: NodeId, old: Mapping[str, Any], new: Mapping[str, Any]) -> list[Change]:
+    """What differs visibly; a node without options of its own shows none."""
+    path = ("nodes", node_id, "options")
+    return [(path, dict(old) or None, dict(new) or None)] if old != new else []
+
+
+ACTIONS: dict[str, Callable[[Cluster, Any, int], None]] = {"option": option}

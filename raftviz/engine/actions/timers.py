@@ -1,0 +1,52 @@
+"""Commands that let timers fire."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from raftviz.engine.actions.guards import running
+from raftviz.engine.core import loop
+from raftviz.engine.core.cluster import Cluster
+from raftviz.errors import CommandError, named
+from raftviz.protocols.base import NodeId
+
+
+def fire_timer(cluster: Cluster, node_id: NodeId, name: str, cause: int, where: str) -> None:
+    """Fire a timer that the node has armed."""
+    running(cluster, node_id, where)
+    armed = [key[1] for key in cluster.timers if isinstance(key, tuple) and key[0] == node_id]
+    if name not in armed:
+        role = cluster.rules.role(cluster.nodes[node_id].state)
+        raise CommandError(
+            kind="timer",
+            where=where,
+            node=node_id,
+            role=named("role", role),
+            name=named("timer", name),
+            timers=[named("timer", each) for each in armed],
+        )
+    loop.fire(cluster, (node_id, name), cause)
+    cluster.boundary()
+
+
+def timeout(cluster: Cluster, node_id: NodeId, cause: int) -> None:
+    """Its election timer fires now (Raft §5.2)."""
+    fire_timer(cluster, node_id, "election", cause, "timeout")
+
+
+def heartbeat(cluster: Cluster, node_id: NodeId, cause: int) -> None:
+    """A leader's heartbeat timer fires now (Raft §5.2)."""
+    fire_timer(cluster, node_id, "heartbeat", cause, "heartbeat")
+
+
+def timer(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
+    """A named timer of a node fires now."""
+    fire_timer(cluster, argument["node"], argument["name"], cause, "timer")
+
+
+ACTIONS: dict[str, Callable[[Cluster, Any, int], None]] = {
+    "timeout": timeout,
+    "heartbeat": heartbeat,
+    "timer": timer,
+}

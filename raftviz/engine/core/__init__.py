@@ -1,0 +1,1 @@
+"""Cluster state and the discrete-event loop: scheduler, network, timers, clients and events."""

@@ -1,0 +1,67 @@
+"""The effects that a node asks for, carried out strictly in order, each with the event that it makes."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+from typing import Any
+
+from raftviz.engine.core import messages, timers
+from raftviz.engine.core.cluster import Blocked, Cluster
+from raftviz.engine.core.replies import answer
+from raftviz.protocols.base import Effect, NodeId, Note, Persist, Reply, Send, SetTimer
+
+
+def perform(cluster: Cluster, node_id: NodeId, effects: Sequence[Effect], cause: int) -> None:
+    """What a node asks for, in order. A note is caused by the input; what is applied, by the
+    commitment; a message, timer or answer, by the last thing noted.
+    """
+    _go_on(cluster, node_id, effects, cause, cause, cause)
+
+
+def unblock(cluster: Cluster, node_id: NodeId) -> None:
+    """The disk goes on, and with it what waited for it."""
+    waiting = cluster.blocked.pop(node_id, None)
+    if waiting is not None:
+        _go_on(cluster, node_id, waiting.effects, waiting.cause, waiting.noted, waiting.committed)
+
+
+def _go_on(
+    cluster: Cluster,
+    node_id: NodeId,
+    effects: Sequence[Effect],
+    cause: int,
+    noted: int,
+    committed: int,
+) -> None:
+    for position, effect in enumerate(effects):
+        kind = type(effect)
+        if kind is Send:
+            messages.send(cluster, node_id, effect.target, effect.message, noted)  # type: ignore[union-attr]
+        elif kind is SetTimer:
+            timers.arm(cluster, node_id, effect, noted)  # type: ignore[arg-type]
+        elif isinstance(effect, Note):
+            changes = partial(cluster.rules.changes, node_id, cluster.shown[node_id], effect.state)
+            cluster.shown[node_id] = effect.state
+            because = committed if effect.kind == "applied" else cause
+            noted = cluster.emit(effect.kind, node_id, because, effect.data, changes)
+            if effect.kind == "index_changed":
+                committed = noted
+        elif isinstance(effect, Persist):
+            if cluster.stalled[node_id]:
+                rest = tuple(effects[position:])
+                cluster.blocked[node_id] = Blocked(rest, cause, noted, committed)
+                return
+            _persist(cluster, node_id, effect.durable, noted)
+        elif isinstance(effect, Reply):
+            answer(cluster, node_id, effect, noted)
+        else:
+            assert not isinstance(effect, (Send, SetTimer))
+            timers.disarm(cluster, node_id, effect.name, noted)
+
+
+def _persist(cluster: Cluster, node_id: NodeId, durable: Any, cause: int) -> None:
+    old, new = cluster.disk_views[node_id], cluster.rules.disk_view(durable)
+    cluster.disks[node_id] = durable
+    cluster.disk_views[node_id] = new
+    cluster.emit("persisted", node_id, cause, new, ((("nodes", node_id, "disk"), old, new),))

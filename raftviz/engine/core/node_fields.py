@@ -1,0 +1,56 @@
+"""What is visible of every server whatever its protocol: whether it runs, its clock, its disk, its timers."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from raftviz.engine.core.cluster import Cluster
+from raftviz.protocols.base import NodeId
+from raftviz.protocols.fields import Field, Holds
+
+
+@dataclass(frozen=True, slots=True)
+class Row(Field):
+    """A field, and how it is read; a rare one that a node does not have is None."""
+
+    read: Callable[[Cluster, NodeId], Any]
+
+
+def _timers(cluster: Cluster, node_id: NodeId) -> dict[str, Any]:
+    return {
+        timer.name: timer.view()
+        for key, timer in cluster.timers.items()
+        if isinstance(key, tuple) and key[0] == node_id
+    }
+
+
+def _backup(cluster: Cluster, node_id: NodeId) -> dict[str, Any] | None:
+    if node_id not in cluster.backups:
+        return None
+    return cluster.rules.disk_view(cluster.backups[node_id])
+
+
+def _options(cluster: Cluster, node_id: NodeId) -> dict[str, Any] | None:
+    return cluster.own_options(node_id) if node_id in cluster.own else None
+
+
+FIELDS = (
+    Row("crashed", Holds.FLAG, lambda cluster, node_id: cluster.crashed[node_id]),
+    Row("paused", Holds.FLAG, lambda cluster, node_id: cluster.paused[node_id]),
+    Row("stalled", Holds.FLAG, lambda cluster, node_id: cluster.stalled[node_id]),
+    Row("clock", Holds.RATE, lambda cluster, node_id: cluster.clocks.get(node_id, 1)),
+    Row("disk", Holds.DISK, lambda cluster, node_id: dict(cluster.disk_views[node_id])),
+    Row("timers", Holds.TIMERS, _timers, expected=False),
+    Row("backup", Holds.DISK, _backup, rare=True),
+    Row("options", Holds.OPTIONS, _options, rare=True),
+)
+
+
+def read(cluster: Cluster, node_id: NodeId) -> dict[str, Any]:
+    """What is visible of a server, beside what its protocol tells."""
+    found = {row.name: row.read(cluster, node_id) for row in FIELDS}
+    return {
+        row.name: found[row.name] for row in FIELDS if not row.rare or found[row.name] is not None
+    }

@@ -1,0 +1,91 @@
+"""Answers that come back to clients, and what an actor makes of silence and refusals."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from raftviz.engine.core.clients import Client
+from raftviz.engine.core.cluster import Cluster
+from raftviz.protocols.base import Change, NodeId, Reply
+
+BACKOFF_US = 50_000
+"""How long an actor waits before it asks again, unless it has just been told whom."""
+
+
+def answer(cluster: Cluster, node_id: NodeId, reply: Reply, cause: int) -> None:
+    """A client gets its answer. One to a request that it no longer waits for changes nothing; a
+    refusal makes an actor ask elsewhere.
+    """
+    client = cluster.clients[reply.client]
+    changes: tuple[Change, ...] = ()
+    waited = client.request.serial == reply.serial and client.waits
+    actor = cluster.actors.get(client.id) if waited else None
+    final = reply.outcome == "ok" or reply.why == "cas_mismatch"
+    goes_on = actor is not None and not final and client.to == node_id
+    if waited and (actor is None or final):
+        new = client.answered(reply, cluster.now_us)
+        cluster.clients[client.id] = new
+        changes = ((("clients", client.id), client.view(), new.view()),)
+    data = {
+        "client": reply.client,
+        "serial": reply.serial,
+        "outcome": reply.outcome,
+        "value": reply.value,
+        "why": reply.why,
+        "hint": reply.hint,
+        "index": reply.index,
+    }
+    seq = cluster.emit("client_reply", node_id, cause, data, changes)
+    if actor is not None and final:
+        cluster.agenda.cancel(client.patience)
+        cluster.agenda.cancel(client.next_attempt)
+        cluster.actors[client.id] = replace(actor, leader=node_id)
+    elif goes_on:
+        uncertain = client.uncertain or reply.outcome == "unknown"
+        _go_on(cluster, replace(client, uncertain=uncertain), reply.hint, seq)
+
+
+def lose_patience(cluster: Cluster, client: Client) -> None:
+    """No answer in time: what was asked for may have happened or not."""
+    data = {"client": client.id, "serial": client.request.serial, "attempt": client.attempt}
+    seq = cluster.emit("client_timed_out", client.to, client.seq, data)
+    _go_on(cluster, replace(client, uncertain=True), None, seq)
+
+
+def _go_on(cluster: Cluster, client: Client, hint: NodeId | None, cause: int) -> None:
+    """Ask again, where a hint leads or else the next node, or give up: with "unknown" if any
+    attempt may have had an effect, with "failed" if none can have.
+
+    One hint is followed at once. Two nodes that send a client to each other, as they may while
+    leadership is handed over, must not use its tries up in no time.
+    """
+    actor = cluster.actors[client.id]
+    cluster.agenda.cancel(client.patience)
+    if client.attempt >= actor.tries:
+        outcome = "unknown" if client.uncertain and not client.reads else "failed"
+        new = replace(client, outcome=outcome, why="gave_up", done_us=cluster.now_us)
+        change = (("clients", client.id), cluster.clients[client.id].view(), new.view())
+        cluster.clients[client.id] = new
+        data = {
+            "client": client.id,
+            "serial": client.request.serial,
+            "outcome": outcome,
+            "attempts": client.attempt,
+        }
+        cluster.emit("client_gave_up", None, cause, data, (change,))
+        return
+    told = hint is not None and hint != client.to
+    nodes = cluster.node_ids
+    next_to = hint if told else nodes[(nodes.index(client.to) + 1) % len(nodes)]
+    at_once = told and not client.redirected
+    cluster.clients[client.id] = replace(client, next_to=next_to, redirected=at_once, seq=cause)
+    cluster.actors[client.id] = replace(actor, leader=next_to)
+    cluster.agenda.schedule(cluster.now_us + (0 if at_once else BACKOFF_US), client.next_attempt)
+
+
+def lose_contact(cluster: Cluster, node_id: NodeId, cause: int) -> None:
+    """A node went down: who waits for its answer will not know the outcome."""
+    for client in list(cluster.clients.values()):
+        if client.waits and client.to == node_id and client.next_attempt not in cluster.agenda:
+            reply = Reply(client.id, client.request.serial, "unknown", why="crashed")
+            answer(cluster, node_id, reply, cause)

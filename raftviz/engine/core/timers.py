@@ -1,0 +1,40 @@
+"""A node's timers: armed for a time drawn from a range, and disarmed.
+
+With manual timers, a timer waits for a command instead. A *passive* timer only marks that time has passed, for example
+since a leader was last heard. It runs out by virtual time even where timers are manual.
+"""
+
+from __future__ import annotations
+
+from raftviz.engine.core.cluster import Cluster
+from raftviz.engine.core.events import Timer, TimerSet
+from raftviz.protocols.base import NodeId, SetTimer
+
+
+def arm(cluster: Cluster, node_id: NodeId, effect: SetTimer, cause: int) -> None:
+    """Set a timer, or set it anew. With manual timers it waits for a command, unless it is passive."""
+    key = (node_id, effect.name)
+    due = None
+    if effect.passive or not cluster.manual:
+        low, high = effect.low_us, effect.high_us
+        wait = low if low == high else cluster.timeouts.between(low, high)
+        if node_id in cluster.clocks:
+            wait = max(1, round(wait / cluster.clocks[node_id]))
+        due = cluster.now_us + wait
+        cluster.agenda.schedule(due, key)
+    seq = cluster.last_seq + 1
+    low, high = effect.low_us, effect.high_us
+    timer = Timer(effect.name, cluster.now_us, due, low, high, seq, effect.awaited)
+    old = cluster.timers.get(key)
+    cluster.timers[key] = timer
+    cluster.emit("timer_set", node_id, cause, TimerSet(timer, old))
+
+
+def disarm(cluster: Cluster, node_id: NodeId, name: str, cause: int) -> None:
+    """Cancel a timer, if it is armed."""
+    key = (node_id, name)
+    timer = cluster.timers.pop(key, None)
+    if timer is not None:
+        cluster.agenda.cancel(key)
+        change = (("nodes", node_id, "timers", name), timer.view(), None)
+        cluster.emit("timer_cancelled", node_id, cause, {"name": name}, (change,))

@@ -1,0 +1,85 @@
+"""The reference of the commands, in Markdown: each with its argument and an example, from their table."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from typing import Any
+
+from raftviz.engine.core.commands import COMMANDS, Spec
+from raftviz.errors import UnknownCommandError, meant, shown
+from raftviz.validation import Schema, wanted
+
+HEAD = """\
+# Commands
+
+Everything that a cluster can be told to do. A lesson writes a command as `do: {crash: node1}`, Python as
+`sim.do({"crash": "node1"})`.
+
+- In place of a node's name, `leader` means whoever leads at that moment.
+- Times are milliseconds of virtual time.
+- Fields in brackets may be left out. A request without `client` comes from a client with the name `client`.
+- [Python](python.md#options) lists the options.
+
+`raftviz commands` prints this page, and `raftviz commands crash` the part about one command.
+"""
+
+
+def reference(name: str | None = None) -> str:
+    """Return what there is to know about all commands, or about one. Raises UnknownCommandError."""
+    if name is None:
+        index = "\n".join(
+            f"| [`{each}`](#{each}) | {spec.help} |" for each, spec in COMMANDS.items()
+        )
+        parts = [HEAD, f"| command | what happens |\n|---|---|\n{index}\n"]
+        return "\n".join(parts + [_section(each, spec) for each, spec in COMMANDS.items()])
+    if name not in COMMANDS:
+        raise UnknownCommandError(kind="command", name=shown(name), **meant(name, COMMANDS))
+    return _section(name, COMMANDS[name])
+
+
+def _section(name: str, spec: Spec) -> str:
+    fields = _fields(spec.argument)
+    lines = [f"- `{field}`: {_said(shape)}" for field, shape in fields.items()]
+    argument = "" if "required" in spec.argument else f"Give {_said(spec.argument)}.\n"
+    parts = [
+        f"## {name}\n\n{spec.help[0].upper()}{spec.help[1:]}.\n",
+        f"    {name}: {_yaml(spec.example)}\n",
+        argument,
+        "\n".join(lines) + "\n" if lines else "",
+    ]
+    return "\n".join(part for part in parts if part)
+
+
+def _fields(shape: Schema) -> dict[str, Schema]:
+    """The fields that an argument may have, those that may be left out in brackets."""
+    if "anyOf" in shape:
+        return {name: each for one in shape["anyOf"] for name, each in _fields(one).items()}
+    needed = shape.get("required", ())
+    return {
+        name if name in needed else f"[{name}]": each
+        for name, each in shape.get("properties", {}).items()
+    }
+
+
+def _said(shape: Schema) -> str:
+    """What a shape takes, in words."""
+    if "anyOf" in shape:
+        return ", or ".join(_said(each) for each in shape["anyOf"])
+    if "enum" in shape:
+        return " or ".join(f"`{name}`" for name in shape["enum"])
+    if shape.get("type") == "array":
+        low, high = shape["minItems"], shape["maxItems"]
+        count = f"{low}" if low == high else f"{low} to {high}"
+        return f"a list of {count}, each {_said(shape['items'])}"
+    words = wanted(shape)
+    return f"`{words}`" if "const" in shape or words.startswith("{") else words
+
+
+def _yaml(value: Any) -> str:
+    """A value as a lesson writes it, on one line."""
+    if isinstance(value, Mapping):
+        return f"{{{', '.join(f'{name}: {_yaml(item)}' for name, item in value.items())}}}"
+    if isinstance(value, list):
+        return f"[{', '.join(map(_yaml, value))}]"
+    return value if isinstance(value, str) else json.dumps(value)

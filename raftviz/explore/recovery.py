@@ -1,0 +1,323 @@
+"""Does a cluster go on once every fault is mended? Carried out at the end of a schedule whose timers
+fire by command, so that nothing but the algorithm can keep it from doing so.
+
+What is done there is part of what was found: it ends the lesson.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from raftviz.checks import PROGRESS, Property, eventually, uncounted_majority
+from raftviz.checks.liveness import EVERYONE_CATCHES_UP, ONE_LEADER, PROMISES
+from raftviz.checks.progress import A_MAJORITY_ELECTS, CHANGES_END, FEW_MESSAGES, WRITES_GO_THROUGH
+from raftviz.engine.core.events import Event
+from raftviz.errors import Error
+from raftviz.explore.moves import WrittenCommand
+from raftviz.i18n.narration import Sentence, sentence, text
+from raftviz.simulation import Simulation
+
+PROMISED = tuple(promise.name for promise in (*PROMISES, *PROGRESS))
+"""What may fall here."""
+
+SETTLE: WrittenCommand = {"settle": True}
+VOTE = "RequestVote"
+WRITES = 20
+"""So many writes follow each other, twice in the time that a message takes."""
+
+MESSAGES_A_WRITE = 4
+"""To each follower and back; and as much again where a limit cuts a request short."""
+
+CALM_MS = 1_000
+"""Longer than any server remembers that it heard a leader."""
+
+
+@dataclass(frozen=True, slots=True)
+class Ending:
+    """A promise that does not hold although everything is mended: what was done to find that out, and
+    the state that shows it, as a lesson expects it.
+    """
+
+    property: str
+    message: str
+    expect: dict[str, Any]
+    commands: tuple[WrittenCommand, ...] = ()
+    """By which everything was mended."""
+    attempt: tuple[WrittenCommand, ...] = ()
+    """What was tried then."""
+    said: Sentence | None = None
+    """The message for any language."""
+
+
+def _ending(name: str, said: Sentence, expect: dict[str, Any]) -> Ending:
+    return Ending(name, text(said), expect, said=said)
+
+
+@dataclass(slots=True)
+class Trying:
+    """A cluster that is being mended and tried, and what was done for that."""
+
+    simulation: Simulation
+    done: list[WrittenCommand] = field(default_factory=list)
+
+    def do(self, command: WrittenCommand) -> list[Event]:
+        """Carry out a command and remember it. Raises Error where it is refused."""
+        events = self.simulation.do(command)
+        self.done.append(command)
+        return events
+
+    def beat(self, leader: str) -> None:
+        """Heartbeats, and all that follows from them; twice, as the first may find what is missing."""
+        for _ in range(2):
+            if self.simulation.state(leader)["state"] == "leader":
+                self.do({"heartbeat": leader})
+                self.do(SETTLE)
+
+
+def try_out(simulation: Simulation) -> tuple[Ending | None, int]:
+    """Mend everything and see if the cluster goes on: None where it does, and how many events that
+    cost beside those of the simulation.
+
+    Clusters whose members have changed are not judged: a server that was removed may rightly go on
+    disturbing the others (dissertation §4.2.3).
+    """
+    trying = Trying(simulation)
+    nodes = simulation.view()["nodes"]
+    attempts = ATTEMPTS.get(simulation.protocol, {})
+    changed = any(
+        node.get("oldMembers") or set(node.get("members", nodes)) != set(nodes)
+        for node in nodes.values()
+    )
+    if changed or not attempts:
+        return None, 0
+    for command in _mending(simulation.view()):
+        trying.do(command)
+    leader = _elect(trying)
+    mended = tuple(trying.done)
+    if leader is None:
+        said = sentence("broken.stuck.leaderless")
+        return replace(_ending(ONE_LEADER.name, said, {"leader": "none"}), commands=mended), 0
+    events = 0
+    for attempt in attempts:
+        # Each on a copy, so that what is found needs nothing of the others.
+        again = Trying(simulation.fork())
+        stuck = attempt(again, leader)
+        events += len(again.simulation.events) - len(simulation.events)
+        if stuck is not None:
+            return replace(stuck, commands=mended, attempt=tuple(again.done)), events
+    return None, events
+
+
+def _mending(view: Mapping[str, Any]) -> Iterator[WrittenCommand]:
+    """Links whole and quick, disks and servers running, clocks right; then all that is under way."""
+    if any(link["cut"] for link in view["links"].values()):
+        yield {"heal": True}
+    for name, link in view["links"].items():
+        changed: dict[str, Any] = {name: 0 for name in ("loss", "duplicate") if link.get(name)}
+        if link.get("latency"):
+            changed["latency"] = [10, 10]
+        if changed:
+            source, target = name.split(">")
+            yield {"link": {"from": source, "to": target, **changed}}
+    for name, node in view["nodes"].items():
+        if node["stalled"]:
+            yield {"resume": {"disk": name}}
+        if node["paused"]:
+            yield {"resume": name}
+        if node["crashed"]:
+            yield {"restart": name}
+    yield SETTLE
+    yield {"advance": CALM_MS}
+
+
+def _leader(simulation: Simulation) -> str | None:
+    """Who leads the latest term that any server is in."""
+    nodes = simulation.view()["nodes"]
+    latest = max(node["term"] for node in nodes.values())
+    for name, node in nodes.items():
+        if node["state"] == "leader" and node["term"] == latest:
+            return str(name)
+    return None
+
+
+def _elect(trying: Trying) -> str | None:
+    """A leader that everybody follows; where there is none, servers campaign, those with the best log
+    first.
+    """
+    simulation = trying.simulation
+    disks = {name: node["disk"] for name, node in simulation.view()["nodes"].items()}
+    best = sorted(disks, key=lambda name: (disks[name]["lastTerm"], disks[name]["lastIndex"]))
+    for name in [*reversed(best)] * 3:
+        leader = _leader(simulation)
+        if leader is None:
+            leads = simulation.state(name)["state"] == "leader"  # of a term that is over
+            trying.do({"heartbeat" if leads else "timeout": name})
+            trying.do(SETTLE)
+            trying.do({"advance": CALM_MS})
+        else:
+            trying.beat(leader)
+            if _leader(simulation) == leader:  # it may have been handing over
+                return leader
+    return None
+
+
+def _join(trying: Trying, leader: str) -> Ending | None:
+    """Under joint consensus a server may join before anything is written."""
+    simulation = trying.simulation
+    options = simulation.options
+    if options["membership"] != "joint" or simulation.state(leader)["log"]:
+        return None
+    joining = f"node{len(simulation.node_ids) + 1}"
+    try:
+        trying.do({"add_node": joining})
+    except Error:
+        return None  # there are as many as there may be
+    trying.do(SETTLE)
+    trying.beat(leader)
+    members = simulation.state(leader)["members"]
+    if joining in members:
+        return None
+    said = sentence("broken.stuck.outside", node=joining)
+    return _ending(CHANGES_END.name, said, {leader: {"members": members}})
+
+
+def _write(trying: Trying, leader: str) -> Ending | None:
+    """Quick writes: all are committed, and the messages are counted."""
+    simulation = trying.simulation
+    peers = len(simulation.node_ids) - 1
+    before = _last_index(simulation, leader)
+    sent = 0
+    for number in range(WRITES):
+        write = {"key": "mended", "value": number, "to": leader, "client": "mender"}
+        for command in ({"write": write}, {"advance": 5}):
+            sent += sum(event.kind == "message_sent" for event in trying.do(command))
+    sent += sum(event.kind == "message_sent" for event in trying.do(SETTLE))
+    most = WRITES * peers * MESSAGES_A_WRITE
+    if sent > most:
+        said = sentence("broken.stuck.dear", writes=WRITES, sent=sent, most=most)
+        return _ending(FEW_MESSAGES.name, said, {"leader": leader})
+    trying.beat(leader)
+    return _uncommitted(simulation, leader, before + WRITES)
+
+
+def _write_and_look(trying: Trying, leader: str) -> Ending | None:
+    """The same; then nothing that was answered is gone, and all have caught up."""
+    stuck = _write(trying, leader)
+    simulation = trying.simulation
+    for violation in [] if stuck else eventually(simulation.view(), simulation.events):
+        node = violation.node or leader
+        return Ending(
+            violation.property, violation.message, _state(simulation, node), said=violation.said
+        )
+    return stuck
+
+
+def _ask_twice(trying: Trying, old: str) -> Ending | None:
+    """A candidate asks for votes in two terms, and what it asked first is refused first."""
+    simulation = trying.simulation
+    new = next((name for name in simulation.node_ids if name != old), None)
+    if new is None:
+        return None
+    for _ in range(2):
+        trying.do({"timeout": new})
+    asked = [each for each in simulation.view()["messages"].values() if each["type"] == VOTE]
+    for message in sorted(asked, key=lambda each: -each["term"]):
+        trying.do({"deliver": {"id": message["id"]}})
+    answers = [each for each in simulation.view()["messages"].values() if each["type"] == VOTE]
+    for message in sorted(answers, key=lambda each: each.get("voteGranted", False)):
+        trying.do({"deliver": {"id": message["id"]}})
+    uncounted = uncounted_majority(simulation.events, len(simulation.node_ids))
+    trying.do(SETTLE)
+    trying.do({"advance": CALM_MS})
+    if uncounted is None:
+        return None
+    return Ending(
+        uncounted.property, uncounted.message, _state(simulation, new), said=uncounted.said
+    )
+
+
+def _lose_first(trying: Trying, old: str) -> Ending | None:
+    """The first entry of a new leader is lost on its way to everybody, and no other message is."""
+    simulation = trying.simulation
+    new = next((name for name in simulation.node_ids if name != old), None)
+    if new is None:
+        return None
+    trying.do({"timeout": new})
+    for reply in (False, True):
+        flying = simulation.view()["messages"].values()
+        if any((each["type"], each["reply"]) == (VOTE, reply) for each in flying):
+            trying.do({"deliver": {"type": VOTE, "reply": reply}})
+    if _leader(simulation) != new:  # a rule beyond Figure 2 keeps it from leading
+        trying.do(SETTLE)
+        trying.do({"advance": CALM_MS})
+        return None
+    index = _last_index(simulation, new) + 1
+    trying.do({"write": {"key": "mended", "value": "lost", "to": new, "client": "mender"}})
+    for message in simulation.view()["messages"].values():
+        if message.get("entries"):
+            trying.do({"drop": {"id": message["id"]}})
+    trying.do(SETTLE)
+    trying.beat(new)
+    return _uncommitted(simulation, new, index)
+
+
+def _uncommitted(simulation: Simulation, leader: str, index: int) -> Ending | None:
+    """Whether the entry at `index` is not committed though all others can be reached."""
+    committed = simulation.state(leader)["commitIndex"]
+    if committed >= index:
+        return None
+    said = sentence("broken.stuck.uncommitted", node=leader, index=committed + 1)
+    return _ending(WRITES_GO_THROUGH.name, said, {leader: {"commitIndex": committed}})
+
+
+def _last_index(simulation: Simulation, node: str) -> int:
+    return int(simulation.state(node)["disk"]["lastIndex"])
+
+
+def _replace_disk(trying: Trying, leader: str) -> Ending | None:
+    """While all others are up and nobody campaigns, a follower with a new disk is filled again."""
+    simulation = trying.simulation
+    followers = [name for name in simulation.node_ids if name != leader]
+    if not followers:
+        return None
+    follower = followers[0]
+    write = {"key": "mended", "value": "kept", "to": leader, "client": "mender"}
+    for command in ({"write": write}, SETTLE, {"wipe": follower}, {"restart": follower}):
+        trying.do(command)
+    trying.beat(leader)
+    applied = simulation.state(follower)["lastApplied"]
+    if applied >= simulation.state(leader)["commitIndex"]:
+        return None
+    said = sentence("broken.stuck.unfilled", node=follower, count=applied)
+    return _ending(EVERYONE_CATCHES_UP.name, said, _state(simulation, follower))
+
+
+def _state(simulation: Simulation, node: str) -> dict[str, Any]:
+    """What a lesson expects of the node that shows it."""
+    shown = simulation.state(node)
+    return {node: {name: shown[name] for name in ("state", "term", "commitIndex")}}
+
+
+ATTEMPTS: Mapping[str, Mapping[Callable[[Trying, str], Ending | None], Sequence[Property]]] = {
+    "raft": {
+        _join: (CHANGES_END,),
+        _write_and_look: (FEW_MESSAGES, WRITES_GO_THROUGH, *PROMISES),
+        _ask_twice: (A_MAJORITY_ELECTS,),
+        _lose_first: (WRITES_GO_THROUGH,),
+        _replace_disk: (EVERYONE_CATCHES_UP,),
+    },
+    "multipaxos": {
+        _write: (FEW_MESSAGES, WRITES_GO_THROUGH),
+        _replace_disk: (EVERYONE_CATCHES_UP,),
+    },
+}
+"""What is tried under each protocol that has leaders, and what may turn out not to hold."""
+
+
+def promised(protocol: str) -> list[str]:
+    """What may fall here under a protocol."""
+    attempts = ATTEMPTS.get(protocol, {}).values()
+    may_fall = [ONE_LEADER, *(promise for each in attempts for promise in each)] if attempts else []
+    return [name for name in PROMISED if any(promise.name == name for promise in may_fall)]

@@ -1,0 +1,35 @@
+"""The language of the system, as far as we speak it."""
+
+from __future__ import annotations
+
+import os
+import sys
+
+from raftviz.i18n.errors import USUAL
+from raftviz.i18n.narration import language
+
+
+def system_language() -> str:
+    """The first language that the system wants and that we speak."""
+    wishes = filter(None, map(language, _wishes()))
+    return next(wishes, USUAL)
+
+
+def _wishes() -> list[str]:
+    """The languages that the system names: the most wanted first."""
+    set_to = next(filter(None, map(os.environ.get, ("LC_ALL", "LC_MESSAGES", "LANG"))), "")
+    if set_to:
+        plain = set_to.partition(".")[0] in ("C", "POSIX")
+        return [set_to] if plain else [*os.environ.get("LANGUAGE", "").split(":"), set_to]
+    return _windows()
+
+
+def _windows() -> list[str]:
+    """The language of Windows, which its environment does not name."""
+    if sys.platform == "win32":
+        import ctypes
+        import locale
+
+        number = ctypes.windll.kernel32.GetUserDefaultUILanguage()
+        return [locale.windows_locale.get(number, "")]
+    return []

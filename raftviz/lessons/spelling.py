@@ -1,0 +1,132 @@
+"""Ordinary spellings that can mean only one thing, brought into that of the format: `Title:`, `state: Leader`,
+`advance: 1s`, `settle: yes`. Names that an author chooses, and texts, stay as they are.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+from typing import Any, TypeVar
+
+from raftviz.engine.core.commands import COMMANDS, MS, TRUE
+from raftviz.lessons.yaml_tree import Path, Tree
+from raftviz.validation import Schema, fitting
+
+Value = TypeVar("Value")
+
+_DURATION = re.compile(r"(\d{1,9}(?:\.\d{1,6})?) ?(ms|s)")
+_TIMING = ("cluster", "timing")
+
+
+def usual(tree: Tree, schema: Schema) -> Tree:
+    """The tree as its author would have written it with the schema at hand; every line stays known."""
+    reader = _Reader(schema)
+    value = reader.read(tree.value, schema, ())
+
+    def kept(of: Mapping[Path, Value]) -> dict[Path, Value]:
+        return (
+            {reader.renamed_path(path): each for path, each in of.items()}
+            if reader.names
+            else {**of}
+        )
+
+    return replace(
+        tree,
+        value=value,
+        lines=kept(tree.lines),
+        plain=kept(tree.plain),
+        comments=kept(tree.comments),
+    )
+
+
+class _Reader:
+    """Goes through a value beside its schema; `names` are the keys that it has changed, by their paths."""
+
+    def __init__(self, root: Schema) -> None:
+        self.root = root
+        self.names: dict[Path, str] = {}
+
+    def renamed_path(self, path: Path) -> Path:
+        """The path with the names that its keys have now."""
+        return tuple(self.names.get(path[: i + 1], part) for i, part in enumerate(path))
+
+    def read(self, value: Any, schema: Schema, path: Path) -> Any:
+        """The value in the usual spelling."""
+        if schema.get("$ref") == "#/$defs/command":
+            return self._command(value, path)
+        if "anyOf" in schema:
+            for branch in schema["anyOf"]:
+                value = self.read(value, branch, path)
+            return value
+        if isinstance(value, str):
+            if "enum" in schema:
+                return _one_of(value, schema["enum"])
+            return _milliseconds(value) if path[:2] == _TIMING else value
+        if isinstance(value, list) and "items" in schema:
+            return [self.read(item, schema["items"], (*path, i)) for i, item in enumerate(value)]
+        if isinstance(value, dict) and ("properties" in schema or "additionalProperties" in schema):
+            known = schema.get("properties", {})
+            others = schema.get("additionalProperties")
+            names = self._keys(value, known if others is False else (), path)
+            inner = others if isinstance(others, dict) else {}
+            return {
+                names[key]: self.read(item, known.get(names[key], inner), (*path, key))
+                for key, item in value.items()
+            }
+        return value
+
+    def _keys(self, value: dict[str, Any], known: Iterable[str], path: Path) -> dict[str, str]:
+        """What each key of a mapping is called; none takes the name of another."""
+        names = {key: _one_of(key, known) for key in value}
+        if len(set(names.values())) < len(names):
+            return {key: key for key in value}
+        self.names |= {(*path, key): name for key, name in names.items() if name != key}
+        return names
+
+    def _command(self, value: Any, path: Path) -> Any:
+        if not isinstance(value, dict):
+            return value
+        names = self._keys(value, COMMANDS, path)
+        return {
+            names[key]: _argument(COMMANDS[names[key]].argument, item)
+            if names[key] in COMMANDS
+            else item
+            for key, item in value.items()
+        }
+
+
+def _argument(shape: Schema, value: Any) -> Any:
+    """A command's argument, with its times as numbers."""
+    if "anyOf" in shape:
+        shape = fitting(value, shape)
+    if shape is MS:
+        return _milliseconds(value)
+    if shape is TRUE:
+        return True if isinstance(value, str) and value.lower() in ("yes", "on") else value
+    if isinstance(value, list) and "items" in shape:
+        return [_argument(shape["items"], item) for item in value]
+    fields = shape.get("properties", {})
+    if fields and isinstance(value, dict):
+        return {
+            key: _argument(fields[key], item) if key in fields else item
+            for key, item in value.items()
+        }
+    return value
+
+
+def _one_of(word: str, known: Iterable[Any]) -> str:
+    """The known word that is the same but for its capitals; else the word itself."""
+    if word in known:
+        return word
+    same = [each for each in known if isinstance(each, str) and each.lower() == word.lower()]
+    return same[0] if len(same) == 1 else word
+
+
+def _milliseconds(value: Any) -> Any:
+    """A time with its unit as the number that a lesson has; anything else as it is."""
+    found = _DURATION.fullmatch(value) if isinstance(value, str) else None
+    if not found:
+        return value
+    time = round(float(found[1]) * (1000 if found[2] == "s" else 1), 6)
+    return int(time) if time.is_integer() else time

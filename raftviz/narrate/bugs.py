@@ -1,0 +1,199 @@
+"""What to say of a rule that a server of Paxos or ZAB breaks on purpose, where the usual reason would be false.
+
+Its events name the mistakes that it makes, and often what the rule asked for.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from raftviz.engine.core.events import Event
+from raftviz.i18n.narration import Value
+from raftviz.narrate.context import Lookup, back, handled
+from raftviz.narrate.formatting import clip, entry
+
+Data = dict[str, Any]
+Facts = dict[str, Value]
+
+SHORT = "majority-minus-one"
+"""One server less than a majority is taken for one."""
+
+
+def makes(data: Data, *names: str) -> bool:
+    """Whether the server of an event makes one of these mistakes."""
+    return any(name in data.get("bugs", ()) for name in names)
+
+
+def short(data: Data) -> str:
+    """The ending for what was decided by one server less than a majority."""
+    return ".short" if makes(data, SHORT) else ""
+
+
+def ending(mistake: str) -> str:
+    """A mistake as keys end with it."""
+    return mistake.replace("-", "_")
+
+
+def lost(event: Event, lookup: Lookup) -> str:
+    """The ending for a crash that takes what the disk lacks; empty where the server has written nothing since it
+    restarted, as it then knows no more than its disk holds.
+    """
+    for earlier in back(event, lookup):
+        if earlier.node == event.node and earlier.kind in ("persisted", "restarted"):
+            return f".{ending(earlier.data['leftOut'])}" if "leftOut" in earlier.data else ""
+    return ""
+
+
+# Paxos.
+
+
+def of_role(data: Data) -> str:
+    """The ending for a role that a proposer should not have got."""
+    if data["why"] != "promises":
+        return ""
+    return ".closed" if "promised" in data else short(data)
+
+
+def of_choice(data: Data) -> str:
+    """The key for a value that is taken for chosen and need not be; empty where it is."""
+    if makes(data, SHORT):
+        return "chosen.short"
+    return "chosen.forgotten" if makes(data, "forget-acceptance") else ""
+
+
+def of_acceptance(event: Event, lookup: Lookup) -> tuple[str, Facts]:
+    """The key for an acceptance or a proposal against the rules, with what it has to tell; empty for others."""
+    data = event.data
+    if "promised" in data and makes(data, "accept-below-promise", "use-closed-ballot"):
+        return "accepted.broken", {"promised": data["promised"]}
+    if "owner" in data:
+        return "accepted.shared", {"owner": clip(data["owner"])}
+    if "movedFrom" in data:
+        return "accepted.moved", {"from": data["movedFrom"]}
+    if "emptySlot" in data:
+        return "accepted.after_gap", {"from": data["emptySlot"]}
+    if "reported" in data:
+        most = "most-copies-win" in data["bugs"] and data["why"] == "reported"
+        return "accepted.copies" if most else "accepted.own", {"reported": entry(data["reported"])}
+    return _by_what_was_lost(event, lookup) if "bugs" in data else ("", {})
+
+
+def _by_what_was_lost(event: Event, lookup: Lookup) -> tuple[str, Facts]:
+    """The same for a server that does not know any more what would have kept it from that."""
+    data = event.data
+    if makes(data, "forget-promise") and "promised" not in data:
+        promised = _forgotten_promise(event, lookup)
+        if promised > data["term"]:
+            return "accepted.forgotten", {"promised": promised}
+    if data["why"] == "asked":
+        return "", {}
+    if makes(data, "drop-gap") and _is_vacated(event, lookup):
+        return "accepted.vacated", {}
+    forgets = makes(data, "forget-acceptance") and data["why"] != "reported"
+    lost = _forgotten_value(event, lookup) if forgets else None
+    if lost is not None:
+        return "accepted.lost", {"other": clip(lost.node), "reported": entry(lost.data["entry"])}
+    return ("accepted.short", {}) if makes(data, SHORT) else ("", {})
+
+
+def _forgotten_promise(event: Event, lookup: Lookup) -> int:
+    """The highest ballot that a server has promised before it crashed."""
+    crashed, highest = False, 0
+    for earlier in back(event, lookup):
+        if earlier.node == event.node:
+            crashed = crashed or earlier.kind == "crashed"
+            if crashed and earlier.kind == "promised":
+                highest = max(highest, earlier.data["to"])
+    return highest
+
+
+def _is_vacated(event: Event, lookup: Lookup) -> bool:
+    """Whether a leader has moved the value of this slot to another one."""
+    for earlier in back(event, lookup):
+        if earlier.node == event.node and earlier.kind == "role_changed":
+            break
+        if earlier.node == event.node and earlier.data.get("movedFrom") == event.data["index"]:
+            return True
+    return False
+
+
+def _forgotten_value(event: Event, lookup: Lookup) -> Event | None:
+    """Which acceptance for this slot a server has forgotten in a crash, as it was not on its disk. None where there
+    is no such thing, or where the slot has been filled again since.
+    """
+    index, crashed = event.data["index"], False
+    held: int | None = None
+    for earlier in back(event, lookup):
+        if earlier.node != event.node:
+            continue
+        if earlier.kind == "crashed":
+            crashed, held = True, None
+        elif crashed and held is None and earlier.kind == "persisted":
+            held = earlier.data["lastIndex"]
+        elif earlier.kind in ("accepted", "learned") and earlier.data["index"] == index:
+            if not crashed or (held is not None and index <= held):
+                return None
+            if held is not None and earlier.kind == "accepted":
+                return earlier
+    return None
+
+
+def is_done_again(event: Event, lookup: Lookup) -> bool:
+    """Whether a server carries out a client's command that it has carried out since it restarted: then it
+    begins anew.
+    """
+    done = event.data["entry"]
+    if not makes(event.data, "retry-twice") or "client" not in done:
+        return False
+    for earlier in back(event, lookup):
+        if earlier.node != event.node:
+            continue
+        if earlier.kind == "restarted":
+            break
+        if earlier.kind == "applied":
+            before = earlier.data["entry"]
+            if (before.get("client"), before.get("serial")) == (done["client"], done["serial"]):
+                return True
+    return False
+
+
+# ZAB.
+
+
+def already_leads(event: Event, lookup: Lookup) -> str | None:
+    """Who has led an epoch before the server that is elected for it now: one server has counted for both."""
+    if not makes(event.data, "share-epoch"):
+        return None
+    for earlier in back(event, lookup):
+        elected = earlier.kind == "role_changed" and earlier.data["why"] == "elected"
+        if elected and earlier.data["term"] == event.data["term"] and earlier.node != event.node:
+            return earlier.node
+    return None
+
+
+def accepted_from(event: Event, lookup: Lookup) -> str | None:
+    """From which other leader the server that answers has accepted the epoch; None where it is the right one."""
+    if not makes(event.data, "share-epoch"):
+        return None
+    epoch = handled(event, lookup).data["term"]
+    for earlier in back(event, lookup):
+        accepted = earlier.kind == "epoch_accepted" and earlier.node == event.data["from"]
+        if accepted and earlier.data["to"] == epoch:
+            by = str(earlier.data["by"])
+            return None if by in (event.node, earlier.node) else by
+    return None
+
+
+def cuts_again(event: Event, lookup: Lookup) -> bool:
+    """Whether a server removes what it has stored since it took over this leader's history."""
+    if not makes(event.data, "cut-again") or event.cause is None:
+        return False
+    epoch = lookup(event.cause).data.get("term")
+    for earlier in back(event, lookup):
+        if earlier.node != event.node:
+            continue
+        if earlier.kind == "crashed" and earlier.data.get("wiped"):
+            return False
+        if earlier.kind in ("term_changed", "disk_restored"):
+            return bool(earlier.data["to" if earlier.kind == "term_changed" else "term"] == epoch)
+    return False

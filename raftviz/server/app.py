@@ -1,0 +1,122 @@
+"""Putting the server together."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Sequence
+
+import flask
+from flask_socketio import SocketIO
+
+from raftviz.server.content.drafts import DraftRunner
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.reload import LessonFiles
+from raftviz.server.core import logs
+from raftviz.server.core.limits import Limits
+from raftviz.server.core.paths import WEB
+from raftviz.server.core.proxy import Deployment, IpNetwork, is_local, is_own_page
+from raftviz.server.http import assets, locale, visitors
+from raftviz.server.http.middleware import OutermostLayer
+from raftviz.server.manager.metrics import Metrics
+from raftviz.server.manager.readiness import Readiness
+from raftviz.server.manager.registry import Rooms
+from raftviz.server.patches import SharedFrames, WirePacket, guard_packets, guard_websockets
+from raftviz.server.routes import api, errors, health, join, pages
+from raftviz.server.sockets.dispatch import Sockets
+from raftviz.server.storage import RoomsOnDisk
+from raftviz.server.wire.frames import FramePacker
+
+PING_SECONDS = 3
+"""A proxy finds out by them that a process is frozen: deploy/nginx.conf waits a little longer."""
+PING_PATIENCE_SECONDS = 8
+"""A laptop that sleeps says nothing: a class is told so soon."""
+
+
+def create_app(
+    limits: Limits | None = None,
+    lesson_files: Sequence[str] = (),
+    deployment: Deployment | None = None,
+    disk: RoomsOnDisk | None = None,
+    metrics_readers: Sequence[IpNetwork] = (),
+    manager: SharedFrames | None = None,
+) -> flask.Flask:
+    """Make the application: pages, socket, and nothing running yet. `lesson_files` are lessons to
+    offer beside those that raftviz ships; one with the id of a shipped one takes its place. `deployment` says
+    how it is reached. Rooms are kept on `disk`, or else in memory alone. `metrics_readers` may see /metrics. Where
+    several processes share the rooms, `manager` carries messages between these.
+
+    Its Socket.IO server is at `app.extensions["socketio"]`. Raises LessonError when a lesson cannot
+    be read.
+    """
+    limits = limits or Limits()
+    served = ServedLessons(files=LessonFiles(lesson_files))
+    rooms = Rooms(limits, time.perf_counter, disk)
+    deployment = deployment or Deployment()
+    metrics = Metrics(rooms)
+    app = pages_alone(served, rooms, limits, deployment, metrics)
+    readiness = app.extensions["readiness"] = Readiness(rooms)
+    app.register_blueprint(health.blueprint(rooms, readiness, metrics, metrics_readers))
+    socketio = SocketIO(
+        app,
+        client_manager=manager,
+        serializer=WirePacket,
+        async_handlers=False,
+        manage_session=False,
+        cors_allowed_origins=is_own_page,
+        max_http_buffer_size=limits.message_bytes,
+        ping_interval=PING_SECONDS,
+        ping_timeout=PING_PATIENCE_SECONDS,
+        logger=logs.quiet("raftviz.socketio"),
+        engineio_logger=logs.quiet("raftviz.engineio"),
+    )
+    guard_websockets(socketio.server, limits)
+    guard_packets(socketio.server)
+    app.extensions["rooms"] = rooms
+    sockets = Sockets(
+        socketio, rooms, served, limits, time.monotonic, app.extensions["frame_packer"], metrics
+    )
+    if lesson_files:
+        app.before_request(sockets.upkeep.refresh)
+    app.wsgi_app = OutermostLayer(  # type: ignore[method-assign]
+        app.wsgi_app, limits.message_bytes, deployment
+    )
+    return app
+
+
+def pages_alone(
+    served: ServedLessons,
+    rooms: Rooms,
+    limits: Limits,
+    deployment: Deployment | None = None,
+    metrics: Metrics | None = None,
+) -> flask.Flask:
+    """Make the part of the application that answers over HTTP: pages, files, addresses for programs."""
+    app = flask.Flask(
+        "raftviz",
+        root_path=str(WEB),
+        template_folder=str(WEB / "templates"),
+        static_folder=str(WEB / "static"),
+        static_url_path="/static",
+    )
+    app.config["MAX_CONTENT_LENGTH"] = limits.body_bytes
+    app.json.sort_keys = False  # type: ignore[attr-defined]
+    app.jinja_env.trim_blocks = True
+    app.jinja_env.lstrip_blocks = True
+    frame_packer = app.extensions["frame_packer"] = FramePacker()
+    app.register_blueprint(pages.blueprint(served, rooms, limits))
+    app.register_blueprint(
+        api.blueprint(served, DraftRunner(limits, time.monotonic, time.sleep), frame_packer)
+    )
+    app.register_blueprint(join.blueprint(served, rooms, limits, deployment))
+    shared = deployment.shared if deployment else ""
+    app.context_processor(
+        lambda: {
+            "base": flask.request.script_root,
+            "shared": shared if is_local(flask.request.host) else "",
+        }
+    )
+    locale.install(app)
+    visitors.install(app)
+    assets.install(app)
+    errors.install(app, metrics or Metrics(rooms))
+    return app

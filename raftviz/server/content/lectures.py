@@ -1,0 +1,47 @@
+"""Plans for lectures, and exercises, as pages offer them: told in the page's language, and found by their ids."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from raftviz.lessons import Lesson
+from raftviz.lessons.exercises import exercises
+from raftviz.lessons.lectures import lecture_plans
+from raftviz.server.content.library import ServedLessons, lesson_title
+from raftviz.server.core.errors import NoLesson
+
+
+def told_plans(served: ServedLessons, language: str) -> list[dict[str, Any]]:
+    """Return the plans with all that the page says of their lessons, such as their titles and minutes."""
+    cards = {card["id"]: card for card in served.cards(language)}
+
+    def lecture(planned: dict[str, Any]) -> dict[str, Any]:
+        stops = [{**stop, "lesson": cards[stop["lesson"]]} for stop in planned["lessons"]]
+        minutes = sum(stop["lesson"]["minutes"] or 0 for stop in stops)
+        return {**planned, "lessons": stops, "minutes": minutes}
+
+    return [
+        {**plan, "lectures": [lecture(each) for each in plan["lectures"]]}
+        for plan in lecture_plans(language)
+    ]
+
+
+def find_exercise(exercise_id: str) -> Lesson:
+    """Return an exercise by its id. Raises Refusal."""
+    known = exercises()
+    if exercise_id not in known:
+        raise NoLesson(exercise_id, known, what="exercise")
+    return known[exercise_id]
+
+
+def exercise_cards(language: str) -> list[dict[str, Any]]:
+    """Describe all exercises, in their order; `lessons` are the ids of those that each goes with."""
+    return [
+        {
+            "id": exercise.id,
+            "title": lesson_title(exercise, language),
+            "summary": exercise.texts.get(language, exercise).summary,
+            "lessons": exercise.needs,
+        }
+        for exercise in exercises().values()
+    ]

@@ -1,0 +1,237 @@
+"""The lessons that this server offers, each run once, and how they are described to the browser."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import cached_property
+from typing import Any
+
+from raftviz import lessons
+from raftviz.errors import shown
+from raftviz.lessons import Lesson, Run, Texts
+from raftviz.lessons.translations import sources_in
+from raftviz.server.content.older_rules import run_as_before
+from raftviz.server.content.reload import LessonFiles, edition
+from raftviz.server.content.sandbox import sandbox_title
+from raftviz.server.core.errors import Code, NoLesson, Refusal
+from raftviz.server.room.branches import Branch
+from raftviz.server.room.start import RoomStart, describe
+from raftviz.server.wire.lesson_json import ends, notes, outcome, wire_step
+from raftviz.session import digest
+from raftviz.simulation import Simulation
+
+
+class ServedLessons:
+    """The lessons of this server. Each is run once, when first asked for, and shared by all rooms.
+
+    A lesson's own branch never changes (acting on it forks), so sharing is safe.
+    """
+
+    def __init__(
+        self,
+        library: Sequence[Lesson] | None = None,
+        runs: Sequence[Run] = (),
+        files: LessonFiles | None = None,
+    ) -> None:
+        self._library = library
+        self._runs = {run.lesson.id: run for run in runs}
+        self._starts: dict[str, RoomStart] = {}
+        self._outcomes: dict[tuple[str, int], dict[str, Any]] = {}
+        self._files = files
+        self._own = {each.id: each for each in files.lessons.values()} if files else {}
+        self._editions = {name: edition(lesson) for name, lesson in self._own.items()}
+
+    @cached_property
+    def _lessons(self) -> dict[str, Lesson]:
+        """All lessons by their ids. They are read when first asked for: that takes a third of a server's start."""
+        library = lessons.library() if self._library is None else self._library
+        return {lesson.id: lesson for lesson in library} | self._own
+
+    def refresh(self) -> list[str]:
+        """Take in the lessons whose files have changed, and return their ids."""
+        found = []
+        for before, run in self._files.changed() if self._files else ():
+            lesson = run.lesson
+            self._lessons = {
+                lesson.id if name == before else name: lesson if name == before else each
+                for name, each in self._lessons.items()
+            }
+            self._runs[lesson.id] = run
+            self._starts.pop(lesson.id, None)
+            self._outcomes = {
+                key: value for key, value in self._outcomes.items() if key[0] != lesson.id
+            }
+            self._editions.pop(before, None)
+            self._editions[lesson.id] = edition(lesson)
+            found += [before] if before == lesson.id else [before, lesson.id]
+        return found
+
+    @property
+    def follows(self) -> bool:
+        """Whether any lesson may change while the server runs."""
+        return bool(self._editions)
+
+    def edition(self, lesson_id: str) -> str | None:
+        """Return what tells a lesson from the same one as its file was before; None where it stays as it is."""
+        return self._editions.get(lesson_id)
+
+    def cards(self, language: str = "en") -> list[dict[str, Any]]:
+        """Describe all lessons, in their order, without their steps; in `language` where they can."""
+        return [self._card(lesson, language) for lesson in self._lessons.values()]
+
+    def lessons(self) -> list[Lesson]:
+        """Return all lessons, in their order."""
+        return list(self._lessons.values())
+
+    def find(self, lesson_id: str) -> Lesson:
+        """Return a lesson by its id. Raises Refusal."""
+        lesson = self._lessons.get(lesson_id)
+        if lesson is None:
+            raise NoLesson(lesson_id, self._lessons)
+        return lesson
+
+    def texts(self, lesson_id: str, language: str) -> dict[str, Any]:
+        """Return a lesson's texts in another language, a step for each of its steps, to be laid over
+        what a room tells of it. Raises Refusal, LessonError.
+        """
+        lesson = self.find(lesson_id)
+        if language not in lesson.texts:
+            raise Refusal(
+                Code.LESSON,
+                kind="texts.none",
+                where="language",
+                lesson=lesson_id,
+                lang=shown(language),
+                known=list(lesson.texts),
+            )
+        told = lessons.told_in(self._run(lesson), language)
+        card = {**self._card(lesson, language), **ends(told.lesson)}
+        return {
+            **{name: card[name] for name in _TEXTS},
+            "steps": [{name: wire_step(step)[name] for name in _STEP_TEXTS} for step in told.steps],
+        }
+
+    def notes(self, lesson_id: str, language: str) -> list[dict[str, Any]]:
+        """Return what whoever presents a lesson is told at each step, in a language where it can be.
+
+        Raises Refusal, LessonError.
+        """
+        return notes(lessons.told_in(self._run(self.find(lesson_id)), language))
+
+    def outcome(self, lesson_id: str, step: int) -> dict[str, Any]:
+        """Return what happens where a lesson's step (from 1) asks for a prediction. Raises Refusal, LessonError."""
+        run = self._run(self.find(lesson_id))
+        key = (lesson_id, step)
+        if key not in self._outcomes:
+            found = outcome(run, step - 1) if 1 <= step <= len(run.steps) else None
+            if found is None:
+                asking = [str(each.index + 1) for each in run.steps if each.predict]
+                raise Refusal(
+                    Code.LESSON,
+                    kind="step.predicts",
+                    where="step",
+                    step=str(step),
+                    lesson=lesson_id,
+                    known=asking,
+                )
+            self._outcomes[key] = found
+        return self._outcomes[key]
+
+    def title(self, session: dict[str, Any], language: str) -> str:
+        """Return what a session is called in a language."""
+        lesson = session.get("lesson")
+        if session.get("draft"):
+            return str(session["title"])
+        if lesson:
+            return lesson_title(self.find(lesson["id"]), language)
+        return sandbox_title(len(session["nodes"]), session["cluster"]["protocol"], language)
+
+    def start(self, lesson_id: str) -> RoomStart:
+        """Return the beginning of a room for a lesson. Raises Refusal, LessonError."""
+        lesson = self.find(lesson_id)
+        if lesson_id not in self._starts:
+            self._starts[lesson_id] = self._begin(self._run(lesson))
+        kept = self._starts[lesson_id]
+        branch = Branch(
+            "main", "The lesson", kept.branch.simulation, lesson=True, encoded=kept.branch.encoded
+        )
+        return RoomStart(kept.session, branch)
+
+    def start_as_saved(self, lesson_id: str, saved: Simulation) -> RoomStart | None:
+        """Return the beginning of a room for a lesson of which a run was saved; None where the lesson goes
+        differently by now. Raises Refusal, LessonError.
+        """
+        start = self.start(lesson_id)
+        if digest(start.branch.simulation) == digest(saved):
+            return start
+        run = run_as_before(self.find(lesson_id), saved)
+        return self._begin(run, shared=False) if run else None
+
+    def run(self, lesson_id: str) -> Run:
+        """Return a lesson as it goes, from its start to its end. Raises Refusal, LessonError."""
+        return self._run(self.find(lesson_id))
+
+    def _run(self, lesson: Lesson) -> Run:
+        if lesson.id not in self._runs:
+            self._runs[lesson.id] = lessons.run(lesson)
+        return self._runs[lesson.id]
+
+    def _begin(self, run: Run, shared: bool = True) -> RoomStart:
+        lesson = run.lesson
+        branch = Branch("main", "The lesson", run.simulation, lesson=True, shared=shared)
+        branch.collect()
+        session = describe("lesson", lesson.title, run.simulation)
+        session["lesson"] = {
+            **self._card(lesson),
+            **ends(lesson),
+            "steps": [wire_step(step) for step in run.steps],
+        }
+        return RoomStart(session, branch)
+
+    def _card(self, lesson: Lesson, language: str = "en") -> dict[str, Any]:
+        ids = list(self._lessons)
+        number = ids.index(lesson.id) + 1
+        told = _texts(lesson, language)
+        after = self._lessons[ids[number]] if number < len(ids) else None
+        return {
+            "id": lesson.id,
+            "title": told.title,
+            "summary": told.summary,
+            "goal": told.goal,
+            "level": lesson.level,
+            "minutes": lesson.minutes,
+            "sources": list(sources_in(lesson.sources, language)),
+            "number": number,
+            "of": len(ids),
+            "next": after and after.id,
+            "builds": [
+                {"id": each, "title": lesson_title(self._lessons[each], language)}
+                for each in lesson.needs or ()
+                if each in self._lessons
+            ],
+            "nextTitle": after and lesson_title(after, language),
+            "leads": [
+                {"id": each.id, "title": lesson_title(each, language)}
+                for each in self._follow(lesson, after)
+            ],
+        }
+
+    def _follow(self, lesson: Lesson, after: Lesson | None) -> list[Lesson]:
+        """Return where a lesson leads: to those it names, or else to the one after it."""
+        named = [self._lessons[each] for each in lesson.follow if each in self._lessons]
+        return named or ([after] if after else [])
+
+
+#: What of a lesson, and what of a step, is said in each language.
+_TEXTS = ("title", "summary", "goal", "recap", "try", "nextTitle", "leads", "builds")
+_STEP_TEXTS = ("title", "html", "sources", "differs", "ask", "predict")
+
+
+def lesson_title(lesson: Lesson, language: str) -> str:
+    """Return what a lesson is called in a language, or else in its own."""
+    return _texts(lesson, language).title
+
+
+def _texts(lesson: Lesson, language: str) -> Lesson | Texts:
+    """Return who knows the lesson's title and summary in a language: if nobody else, the lesson."""
+    return lesson.texts.get(language, lesson)

@@ -1,0 +1,1 @@
+"""Settings, limits, errors, authentication and logging for the whole server."""

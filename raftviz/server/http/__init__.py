@@ -1,0 +1,1 @@
+"""HTTP plumbing: static files, compression, response headers and locale negotiation."""

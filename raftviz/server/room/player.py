@@ -1,0 +1,163 @@
+"""Playing in a room: virtual time passes on the active branch, within bounds, until something makes it stop."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable, Collection
+from typing import Any
+
+from raftviz.errors import Error, Part
+from raftviz.server.core.errors import internal
+from raftviz.server.core.logs import about
+from raftviz.server.room.branches import Branch, Branches
+from raftviz.server.room.diagnosis import why_quiet
+from raftviz.server.room.outbox import RoomMessages
+from raftviz.server.room.playback import Playback
+from raftviz.server.room.quota import RoomQuota
+
+SLICE_US = 5_000
+EVENTS_PER_SLICE = 20_000
+EVENTS_PER_TICK = 2_000
+SECONDS_PER_TURN = 0.010
+"""How long one room may work before others have their turn."""
+SECONDS_UNWATCHED = 10.0
+
+_log = logging.getLogger("raftviz.room")
+
+
+class RoomPlayer:
+    """Plays the active branch of a room. `members` are those who watch, `stopwatch()` gives seconds."""
+
+    def __init__(
+        self,
+        room_id: str,
+        branches: Branches,
+        playback: Playback,
+        quota: RoomQuota,
+        messages: RoomMessages,
+        members: Collection[str],
+        stopwatch: Callable[[], float],
+    ) -> None:
+        self._room_id = room_id
+        self._branches = branches
+        self._playback = playback
+        self._quota = quota
+        self._messages = messages
+        self._members = members
+        self._stopwatch = stopwatch
+        self._unwatched_since: float | None = None
+        self._beside = False
+        """Whether a run that is shown beside this one has something left to happen."""
+
+    def start(self, rate: float | None, now: float, beside: bool = False) -> dict[str, Any]:
+        """Play, where anything may happen by itself, here or in the run `beside`. Raises Refusal where there is no
+        room for more.
+        """
+        self._quota.need()
+        self._beside = beside
+        active = self._branches.active
+        if self._is_over(active):
+            self._playback.rate = self._playback.rate if rate is None else rate
+            self._stop("quiet")
+        else:
+            if active.lesson:
+                branch = self._branches.fork(active, active.last)
+                self._branches.add(branch)
+                self.switch_to(branch, now)
+            self._playback.start(now, self._branches.active.simulation.now_us, rate)
+            self._unwatched_since = None
+            self._messages.playing()
+        return {"ok": True, "playing": self._playback.to_json()}
+
+    def pause(self) -> dict[str, Any]:
+        """Stop playing."""
+        self._stop(None)
+        return {"ok": True, "playing": self._playback.to_json()}
+
+    def switch_to(self, branch: Branch, now: float) -> None:
+        """Make a branch the active one and announce it, after what is still to be told of the one before."""
+        if branch is self._branches.active:
+            return
+        self._messages.flush()
+        gone = self._branches.activate(branch)
+        self._messages.branch(branch, gone)
+        if self._playback.on:
+            self._playback.anchor(now, branch.simulation.now_us)
+
+    def acted(self, branch: Branch, broke: bool, now: float) -> None:
+        """Go on from what a command has changed, or stop where it broke a promise."""
+        if self._playback.on:
+            self._playback.anchor(now, branch.simulation.now_us)
+            if broke:
+                self._stop("violation")
+
+    def play(self, now: float, started: float) -> None:
+        """Let virtual time catch up, if it is time to; if that fails, stop playing and say so."""
+        if not self._playback.due(now):
+            return
+        try:
+            self._play(now, started)
+        except Error as error:
+            self._stop(None)
+            self._messages.notice("warn", Error(kind="stopped", why=error))
+        except Exception:
+            _log.exception("playing failed", extra=about(self._room_id))
+            self._stop(None)
+            self._messages.notice("error", internal())
+
+    def _stop(self, why: str | None) -> None:
+        """Stop playing and say so, and why, after a last frame."""
+        self._playback.stop()
+        self._messages.flush()
+        reason: dict[str, Any] = {} if why is None else {"why": why}
+        if why == "quiet":
+            reason["say"] = why_quiet(self._branches.active.simulation)
+        self._messages.playing(**reason)
+        if why == "limit":
+            self._messages.notice("warn", Error(kind="stopped.full", why=Part("full.server")))
+
+    def _play(self, now: float, started: float) -> None:
+        self._playback.ticked(now)
+        if self._unwatched(now):
+            self._stop(None)
+            return
+        branch = self._branches.active
+        simulation = branch.simulation
+        target = self._playback.target(now)
+        self._messages.time_passed = True
+        begun = branch.last
+        why: str | None = None
+        while why is None and simulation.now_us < target:
+            if self._quota.left <= 0:
+                why = "limit"
+                break
+            broken = len(simulation.violations)
+            simulation.run_to(min(target, simulation.now_us + SLICE_US), EVENTS_PER_SLICE)
+            self._quota.collect(branch)
+            if len(simulation.violations) > broken:
+                why = "violation"
+            elif self._is_over(branch):
+                why = "quiet"
+            if (
+                branch.last - begun >= EVENTS_PER_TICK
+                or self._stopwatch() - started > SECONDS_PER_TURN
+            ):
+                break
+        if simulation.now_us < target:
+            self._playback.anchor(now, simulation.now_us)
+        self._playback.look(now, simulation.now_us)
+        if why is not None:
+            self._stop(why)
+
+    def _is_over(self, branch: Branch) -> bool:
+        """Tell whether time would pass for nothing."""
+        return branch.simulation.nothing_pending and not self._beside
+
+    def _unwatched(self, now: float) -> bool:
+        """Tell whether nobody has been here for a while."""
+        if self._members:
+            self._unwatched_since = None
+            return False
+        if self._unwatched_since is None:
+            self._unwatched_since = now
+        return now - self._unwatched_since > SECONDS_UNWATCHED

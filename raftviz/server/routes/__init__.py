@@ -1,0 +1,1 @@
+"""Flask routes: pages, the JSON API, health checks and error pages."""

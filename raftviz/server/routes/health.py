@@ -1,0 +1,49 @@
+"""What those who run a server ask it: whether it is well, whether it is ready, and its figures."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+import flask
+
+from raftviz.errors import Error
+from raftviz.server.core.errors import Code, Refusal, failure
+from raftviz.server.core.proxy import IpNetwork, is_within
+from raftviz.server.manager.metrics import CONTENT_TYPE, Metrics
+from raftviz.server.manager.readiness import Readiness
+from raftviz.server.manager.registry import Rooms
+
+
+def blueprint(
+    rooms: Rooms, readiness: Readiness, metrics: Metrics, readers: Sequence[IpNetwork]
+) -> flask.Blueprint:
+    """Return their addresses. Only `readers` may see the figures."""
+    health = flask.Blueprint("health", __name__)
+
+    @health.after_request
+    def fresh(answer: flask.Response) -> flask.Response:
+        answer.cache_control.no_store = True
+        return answer
+
+    @health.get("/healthz")
+    def well() -> flask.Response:
+        return flask.jsonify(ok=True, rooms=len(rooms))
+
+    @health.get("/readyz")
+    def ready() -> tuple[flask.Response, int]:
+        try:
+            readiness.check()
+        except Error as error:
+            return flask.jsonify(failure(error)), 503
+        return flask.jsonify(ok=True), 200
+
+    @health.get("/metrics")
+    def figures() -> flask.Response:
+        # What comes through a proxy is never meant for one process of several, and a proxy that the server was not
+        # told of would lend its own address to everybody.
+        forwarded = "X-Forwarded-For" in flask.request.headers
+        if forwarded or not is_within(flask.request.remote_addr or "", readers):
+            raise Refusal(Code.FORBIDDEN, kind="metrics")
+        return flask.Response(metrics.text(), content_type=CONTENT_TYPE)
+
+    return health

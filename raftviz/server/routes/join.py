@@ -1,0 +1,82 @@
+"""How a class finds its room over HTTP: by a code that was said aloud, or by a picture that phones read."""
+
+from __future__ import annotations
+
+import io
+import time
+import unicodedata
+from typing import Any
+
+import flask
+import segno
+
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.limits import Limits
+from raftviz.server.core.proxy import Deployment, is_local
+from raftviz.server.http.visitors import Allowances, Rate, visitor
+from raftviz.server.manager.registry import Rooms, gone
+from raftviz.server.room.classroom import CODE_DIGITS
+
+QUIET_MODULES = 4
+"""The white edge that readers need, in dots of the picture."""
+
+
+def blueprint(
+    served: ServedLessons, rooms: Rooms, limits: Limits, deployment: Deployment | None
+) -> flask.Blueprint:
+    """Return the pages by which a class finds its room."""
+    pages = flask.Blueprint("classes", __name__)
+    wrong = Allowances(
+        Rate(limits.codes_per_second, limits.codes_burst),
+        Rate(limits.address_codes_per_second, limits.address_codes_burst),
+    )
+
+    @pages.get("/join")
+    def join() -> Any:
+        typed = flask.request.args.get("code", "")[:40]
+        code = digits(typed)
+        if wrong.wait(visitor(), time.monotonic()):
+            raise Refusal(Code.LIMIT, kind="class.codes")
+        room_id = rooms.by_code(code) if len(code) == CODE_DIGITS else None
+        if room_id is None:
+            wrong.take(visitor(), time.monotonic())
+            raise Refusal(Code.GONE, kind="class.code", typed=typed, digits=str(CODE_DIGITS))
+        return flask.redirect(flask.url_for("pages.watch", room_id=room_id), 303)
+
+    @pages.get("/room/<room_id>/qr.svg")
+    def picture(room_id: str) -> flask.Response:
+        if rooms.session(room_id) is None:  # Pictures lead to our own rooms alone.
+            raise gone()
+        request = flask.request
+        home = request.host_url.rstrip("/")
+        if deployment and deployment.shared and is_local(request.host):
+            home = deployment.shared
+        elif request.args.get("https") == "1":  # Proxies do not say how the browser speaks to them.
+            home = home.replace("http://", "https://", 1)
+        address = f"{home}{request.script_root}/room/{room_id}"
+        out = io.BytesIO()
+        segno.make(address, micro=False, error="m").save(
+            out, "svg", border=QUIET_MODULES, light="#fff", xmldecl=False, omitsize=True
+        )
+        answer = flask.Response(out.getvalue(), mimetype="image/svg+xml")
+        answer.cache_control.no_store = True
+        return answer
+
+    @pages.get("/api/rooms/<room_id>.json")
+    def room(room_id: str) -> dict[str, Any]:
+        session = rooms.session(room_id)
+        if session is None:
+            raise gone()
+        return {"title": session["title"], "kind": session["kind"], "nodes": len(session["nodes"])}
+
+    return pages
+
+
+def digits(typed: str) -> str:
+    """Return the code in what somebody typed: with gaps, dashes, or the digits of another script."""
+    return "".join(
+        str(unicodedata.decimal(each))
+        for each in typed
+        if unicodedata.decimal(each, None) is not None
+    )

@@ -1,0 +1,61 @@
+"""Ending the server when a person or the system asks for it: what was begun is finished, and everybody is told."""
+
+from __future__ import annotations
+
+import logging
+import os
+import signal
+import socket
+import sys
+import time
+from contextlib import suppress
+from types import FrameType
+from typing import Any
+
+from raftviz.errors import Error
+from raftviz.server.core.errors import told
+from raftviz.server.manager.readiness import Readiness
+from raftviz.server.manager.registry import Rooms
+
+LONGEST_SECONDS = 5.0
+TELL_SECONDS = 0.1
+"""How long the last words take on their way."""
+
+_log = logging.getLogger("raftviz.rooms")
+
+
+def end_when_asked(socketio: Any, rooms: Rooms, readiness: Readiness) -> None:
+    """Wait for SIGINT or SIGTERM, then end. A second one ends at once."""
+    asked, ask = socket.socketpair()
+    signals: list[int] = []
+
+    def on_signal(number: int, _frame: FrameType | None) -> None:
+        """Only wake the task below: a handler comes in the middle of whatever is being done."""
+        if signals:
+            os._exit(1)
+        signals.append(number)
+        ask.send(b".")
+
+    for number in (signal.SIGINT, signal.SIGTERM):
+        signal.signal(number, on_signal)
+    asked.recv(1)
+    readiness.end()
+    until = time.monotonic() + LONGEST_SECONDS
+    while rooms.busy and time.monotonic() < until:
+        socketio.sleep(0.01)
+    if len(rooms):
+        kind = "ending.kept" if rooms.disk else "ending"
+        socketio.emit("notice", {"level": "info", **told(Error(kind=kind))}, ignore_queue=True)
+        socketio.sleep(TELL_SECONDS)
+    if rooms.disk:
+        if len(rooms):
+            where = (
+                "are left to the other processes" if rooms.shared else "are kept for the next start"
+            )
+            _log.info("%d rooms %s", len(rooms), where)
+        rooms.disk.close()
+    if sys.stdout.isatty():
+        with suppress(OSError):  # Whoever read it may be gone.
+            sys.stdout.write("\n")  # after the ^C
+            sys.stdout.flush()
+    os._exit(0)

@@ -1,0 +1,1 @@
+"""Socket.IO handlers, broadcasts, and the relay between server processes."""

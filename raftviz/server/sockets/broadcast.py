@@ -1,0 +1,119 @@
+"""What a room tells everyone in it, within what each of them reads."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable, Mapping
+from functools import cache
+from typing import Any
+
+from raftviz.server.core.limits import Limits
+from raftviz.server.core.logs import about
+from raftviz.server.manager.metrics import Metrics
+from raftviz.server.patches import end_connection, send_bytes, unread_packets
+from raftviz.server.room.outbox import RoomMessage
+from raftviz.server.room.room import Room
+from raftviz.server.sockets.client import ConnectedClient
+from raftviz.server.sockets.slow_clients import SlowClients
+from raftviz.server.wire.frames import FramePacker
+from raftviz.server.wire.serialize import Encoded, written_bytes
+
+_log = logging.getLogger("raftviz.socket")
+
+
+class Broadcasts:
+    """Sends the messages of rooms to `clients`, which are all that are connected, by their ids."""
+
+    def __init__(
+        self,
+        socketio: Any,
+        clients: Mapping[str, ConnectedClient],
+        limits: Limits,
+        clock: Callable[[], float],
+        frame_packer: FramePacker,
+        metrics: Metrics,
+    ) -> None:
+        self._io = socketio
+        self._clients = clients
+        self._clock = clock
+        self._frame_packer = frame_packer
+        self.send_on: Callable[[str, bytes], object] | None = None
+        """Sends a room's frame to those in it who are connected to other processes."""
+        self._slow_clients = SlowClients(limits)
+        self._metrics = metrics
+
+    def tell(self, room: Room, message: RoomMessage) -> None:
+        """Send a message to those in the room whom it is for.
+
+        Frames do not go to those who do not read. They notice the gap once they read again, and ask for the rest.
+        """
+        if message.name == "frame":
+            self._tell_frame(room, message.payload)
+            if message.since is not None:
+                self._metrics.delayed(self._clock() - message.since)
+        elif message.steers is None:
+            self._io.emit(message.name, message.payload, to=room.id)
+        else:
+            leaders = [sid for sid, role in room.members.items() if role.steers]
+            if message.steers:
+                for sid in leaders:
+                    self._io.emit(message.name, message.payload, to=sid)
+            else:
+                self._io.emit(message.name, message.payload, to=room.id, skip_sid=leaders)
+
+    def forget(self, sid: str) -> None:
+        """Forget a client that has left."""
+        self._slow_clients.forget(sid)
+
+    def _tell_frame(self, room: Room, frame: dict[str, Any]) -> None:
+        there = {sid: self._clients[sid] for sid in room.members if sid in self._clients}
+        packed = cache(lambda: self._frame_packer.pack(frame))
+        self.pass_on(room.id, there, packed, lambda: frame)
+        if self.send_on and len(there) < len(room.members):
+            self.send_on(room.id, packed())
+
+    def pass_on(
+        self,
+        room_id: str,
+        there: Mapping[str, ConnectedClient],
+        packed_frame: Callable[[], bytes],
+        frame: Callable[[], dict[str, Any]],
+    ) -> None:
+        """Send a room's frame to those who are `there`, as each of them reads it."""
+        behind = self._left_out(room_id, there)
+        packed = [
+            client.connection
+            for sid, client in there.items()
+            if client.unpacks and sid not in behind
+        ]
+        if packed:
+            data = packed_frame()
+            send_bytes(self._io.server, packed, data)
+            self._metrics.sent(len(packed), len(data))
+        plain = [sid for sid, client in there.items() if not client.unpacks and sid not in behind]
+        if plain:
+            events = frame()["events"]
+            size = len(events.text()) if isinstance(events, Encoded) else written_bytes(events)
+            self._metrics.sent(len(plain), size)
+        if len(plain) > len(packed):  # Whoever is left out costs a look for everybody.
+            others = [sid for sid in there if sid not in plain]
+            self._io.emit("frame", frame(), to=room_id, skip_sid=others, ignore_queue=True)
+        else:
+            for sid in plain:
+                self._io.emit("frame", frame(), to=sid, ignore_queue=True)
+
+    def _left_out(self, room_id: str, there: Mapping[str, ConnectedClient]) -> set[str]:
+        """Return the clients that have too much unread; disconnect those that never catch up."""
+        connections = {sid: client.connection for sid, client in there.items()}
+        unread = unread_packets(self._io.server, connections)
+        now = self._clock()
+        behind, lost = self._slow_clients.judge(unread, now)
+        for sid in behind:
+            self._clients[sid].left_out = now
+        for sid in lost:
+            client = self._clients[sid]
+            _log.warning(
+                "disconnected a client that does not read what it is sent", extra=about(room_id)
+            )
+            end_connection(self._io.server, client.connection)
+        return set(behind)

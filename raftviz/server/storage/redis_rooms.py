@@ -1,0 +1,275 @@
+"""Rooms in Redis: written as on disk, but to a stream for each room, and only by the process that owns the room."""
+
+from __future__ import annotations
+
+import json
+import logging
+import math
+import threading
+import time
+from collections.abc import Generator
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any
+
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.core.elsewhere import ElsewhereError
+from raftviz.server.core.errors import Refusal
+from raftviz.server.core.limits import Limits
+from raftviz.server.core.logs import about
+from raftviz.server.room.room import Room
+from raftviz.server.storage import Database, KeptRoom, RoomsOnDisk, scripts
+from raftviz.server.storage.changes import Changes, Written
+from raftviz.server.storage.redis import AGAIN_SECONDS, PATIENCE_SECONDS, Store
+from raftviz.server.storage.scripts import BEGINS, CODE, LOG, ROOM
+from raftviz.server.storage.sqlite_rooms import FREED, FULL, packed_beginning, unpacked, write_rows
+
+DAY = 86_400
+SCRATCH_BYTES = 2_000_000_000
+SPACE_SECONDS = 1_800
+"""How long nothing more is deleted to make space."""
+MOST_ENTRIES = 1_000
+"""A log that is as long begins anew, with one entry that says how everything stands."""
+
+_log = logging.getLogger("raftviz.shared")
+
+
+@dataclass(slots=True)
+class _Owned:
+    """A room of this process."""
+
+    fence: str
+    passing: str = ""
+    """What Redis has of what passed by itself since the last entry of the log."""
+    entries: int = 0
+    """How long the log is."""
+    writing: threading.Event | None = None
+
+
+class RoomsInRedis(RoomsOnDisk):
+    """All rooms of several processes. A log is read by way of a database in memory, so that a room is taken up just as
+    from a disk.
+    """
+
+    shared = True
+
+    def __init__(self, store: Store, limits: Limits) -> None:
+        super().__init__(Database(":memory:", SCRATCH_BYTES), limits)
+        self.store = store
+        self._seconds = round(limits.days_kept * DAY)
+        self._owned: dict[str, _Owned] = {}
+        self._made_space = 0.0
+
+    # Out.
+
+    def add(self, room: Room) -> bool:
+        """Write a new room down. Raises Refusal where that cannot be done: nobody else could find the room."""
+        self._hold()
+        first = next(iter(room.branches))
+        digest = self._digest(room.session, first)
+        session, log = packed_beginning(room.session, first)
+        new = json.dumps(["new", room.id, digest, room.key, room.active.id, self.date()])
+        self.store.run(
+            scripts.MAKE,
+            [ROOM + room.id, BEGINS + digest],
+            *(self.store.process, digest, new, self._seconds, session, log or b""),
+        )
+        self._written[room.id] = Written()
+        self._owned[room.id] = _Owned("1")
+        self.keep(room)
+        return True
+
+    def _hold(self) -> None:
+        """See to it that our lease lasts, as a room without one is anybody's."""
+        if not self.store.lasts:
+            self.store.renew()
+
+    def keep(self, room: Room) -> None:
+        """Write down what has changed in a room. While Redis is away, wait: nobody is told before it is written.
+
+        Raises ElsewhereError where another process has taken the room over.
+        """
+        owned = self._owned.get(room.id)
+        if owned is None:
+            raise ElsewhereError
+        writing = owned.writing = threading.Event()
+        try:
+            if owned.entries >= MOST_ENTRIES or not self._keep_changes(room, owned):
+                self._begin_anew(room, owned)
+                self._keep_changes(room, owned)
+        finally:
+            owned.writing = None
+            writing.set()
+
+    def _keep_changes(self, room: Room, owned: _Owned) -> bool:
+        """Write down what is new, if anything is; return False where Redis has lost what was written before."""
+        changes = Changes(room, self._written[room.id])
+        rows = json.dumps([*changes.rows()], separators=(",", ":")) if changes.any else ""
+        if rows in ("", owned.passing):
+            return True
+        if not self._write(room, owned, rows, changes.by_people):
+            return False
+        owned.passing = "" if changes.by_people else rows
+        if changes.by_people:
+            owned.entries += 1
+            changes.done()
+        return True
+
+    def _begin_anew(self, room: Room, owned: _Owned) -> None:
+        """See to it that everything is written once more: the log is too long, or not whole."""
+        self._written[room.id] = Written()
+        owned.passing, owned.entries = "", 0
+        for question in room.classroom.questions:
+            question.fresh.update(question.votes)
+
+    def _write(self, room: Room, owned: _Owned, rows: str, lasts: bool) -> bool:
+        events = sum(branch.last - (branch.at or 0) for branch in room.branches)
+        seconds = self._seconds if lasts else ""
+        about = [room.classroom.code or "", room.id, owned.entries]
+        values = [owned.fence, rows, events, seconds, *about]
+        while True:
+            try:
+                said = self.store.run(scripts.KEEP, [ROOM + room.id, LOG + room.id], *values)
+            except Refusal:
+                time.sleep(AGAIN_SECONDS)
+                continue
+            if said == b"elsewhere":
+                raise ElsewhereError
+            return bool(said == b"written")
+
+    def visited(self, *room_ids: str) -> None:
+        """Somebody is in these rooms, so the time for which they are kept begins anew."""
+        for room_id in room_ids:
+            self.store.run(scripts.VISITED, [ROOM + room_id, LOG + room_id], self._seconds)
+
+    def rest(self, room_id: str) -> None:
+        """A room has left memory: any process may take it up."""
+        super().rest(room_id)
+        owned = self._owned.pop(room_id, None)
+        if owned is not None:
+            with suppress(Refusal):  # It is free as soon as we are gone, or we take it up again.
+                self.store.run(scripts.REST, [ROOM + room_id], owned.fence)
+
+    def delete(self, *room_ids: str) -> None:
+        """Keep nothing of rooms: of our own, and of those that nobody has."""
+        for room_id in room_ids:
+            keys = [ROOM + room_id, LOG + room_id]
+            owned = self._owned.get(room_id)
+            if owned is None:
+                self.store.run(scripts.DELETE_ASLEEP, keys)
+                continue
+            if not self.store.run(scripts.DELETE, keys, owned.fence):
+                raise ElsewhereError
+            del self._owned[room_id], self._written[room_id]
+
+    def old(self, before: float, here: set[str]) -> list[str]:
+        """Return the rooms that were visited longest ago where Redis is nearly full. It deletes by itself what nobody
+        has visited since `before`. What else it may hold is not ours, so it gets no more space than once a while.
+        """
+        used, most = self.store.run(scripts.MEMORY, [])
+        if used <= FULL * most or not most or self.date() - self._made_space < SPACE_SECONDS:
+            return []
+        self._made_space = self.date()
+        rooms = self._asleep()
+        spare = math.ceil(len(rooms) * (used - FREED * most) / used)
+        _log.warning("Redis is nearly full: %d old rooms are deleted", spare)
+        return [room_id for _, room_id in sorted(rooms)[:spare]]
+
+    def _asleep(self) -> list[tuple[int, str]]:
+        """Return the rooms that nobody has, with the seconds for which they would still be kept."""
+        found: list[tuple[int, str]] = []
+        cursor = b"0"
+        while True:
+            cursor, rooms = self.store.run(scripts.SLEEPERS, [], cursor)
+            found += [(seconds, key.decode().removeprefix(ROOM)) for seconds, key in rooms]
+            if cursor == b"0":
+                return found
+
+    # Whose.
+
+    def holds(self, room_id: str) -> bool:
+        """Tell whether a room in memory is still ours, and as Redis has it. Raises Refusal where nobody knows."""
+        if self.store.trouble:
+            raise self.store.refusal()
+        owned = self._owned.get(room_id)
+        until = time.monotonic() + PATIENCE_SECONDS
+        while owned is not None and owned.writing is not None:
+            if not owned.writing.wait(max(0.0, until - time.monotonic())):
+                raise self.store.refusal()
+        if owned is None or (self.store.lasts and not self.store.lapsed):
+            return owned is not None
+        return self._fence(room_id) == owned.fence
+
+    def lost(self) -> list[str]:
+        """Return the rooms in memory that another process has taken over."""
+        return [each for each, owned in [*self._owned.items()] if self._fence(each) != owned.fence]
+
+    def _fence(self, room_id: str) -> str:
+        return (self.store.do("HGET", ROOM + room_id, "fence") or b"").decode()
+
+    def check(self) -> None:
+        """See that rooms can be written now. Raises Refusal."""
+        self.store.renew()
+        if self.store.trouble:
+            raise self.store.refusal()
+
+    def close(self) -> None:
+        """Leave all rooms to the other processes."""
+        with suppress(Refusal):
+            self.store.end(self.store.process)
+
+    # In.
+
+    def __contains__(self, room_id: object) -> bool:
+        return bool(self.store.do("EXISTS", f"{ROOM}{room_id}"))
+
+    def session(self, room_id: str) -> dict[str, Any] | None:
+        """Return what the browser is told of a room besides its events; None where there is no such room."""
+        digest = self.store.do("HGET", ROOM + room_id, "begins")
+        packed = digest and self.store.do("HGET", BEGINS + digest.decode(), "session")
+        return unpacked(packed) if packed else None
+
+    def events(self, room_id: str) -> int:
+        """Return how many events have to be carried out anew to take a room up again."""
+        return int(self.store.do("HGET", ROOM + room_id, "events") or 0)
+
+    def by_code(self, code: str) -> str | None:
+        """Return the room that a class finds by a code."""
+        found = self.store.do("GET", CODE + code)
+        return found.decode() if found else None
+
+    def load(self, room_id: str, served: ServedLessons) -> Generator[None, None, KeptRoom | None]:
+        """Take a room over, piece by piece; None where there is no such room.
+
+        Raises ElsewhereError where a living process has it.
+        """
+        begun = time.monotonic()
+        self._hold()
+        said, value = self.store.run(
+            scripts.CLAIM, [ROOM + room_id, LOG + room_id], self.store.process
+        )
+        if said == b"gone":
+            return None
+        if said == b"elsewhere":
+            raise ElsewhereError(value.decode(), room_id)
+        self.visited(room_id)
+        entries = self._read(room_id)
+        try:
+            kept = yield from super().load(room_id, served)
+        finally:
+            super().delete(room_id)
+        self._owned[room_id] = _Owned(value.decode(), entries=entries)
+        seconds = time.monotonic() - begun
+        _log.info("this process has the room now; that took %.1f s", seconds, extra=about(room_id))
+        return kept
+
+    def _read(self, room_id: str) -> int:
+        """Put a room's log into the database, and return how many entries it has."""
+        digest, new = self.store.do("HMGET", ROOM + room_id, "begins", "new")
+        session, log = self.store.do("HMGET", BEGINS + digest.decode(), "session", "log")
+        entries = self.store.do("XRANGE", LOG + room_id, "-", "+")
+        rows = [row for _, entry in entries for row in json.loads(entry[b"rows"])]
+        with self.database.write() as connection:
+            begins = ("begins", digest.decode(), session, log or None)
+            write_rows(connection, [begins, json.loads(new), *rows])
+        return len(entries)

@@ -1,0 +1,157 @@
+"""The file in which rooms are kept: a database of SQLite that belongs to one server alone."""
+
+from __future__ import annotations
+
+import logging
+import os
+import sqlite3
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+from raftviz.errors import Error
+from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.logs import one_line
+from raftviz.server.storage.tables import FORMAT, STEPS
+
+PAGE_BYTES = 4096
+SPARE_PAGES = 64
+"""What a file may grow beyond its limit, so that there is room to delete."""
+
+_log = logging.getLogger("raftviz.rooms")
+
+
+class Database:
+    """Opens the file, or makes it. Raises Error where that cannot be done, or another server has it.
+
+    SQLite drops what was half written when a process or the machine stopped. `most_bytes` bounds the file.
+    """
+
+    def __init__(
+        self,
+        path: str | Path,
+        most_bytes: int,
+        steps: Mapping[int, str] = STEPS,
+        newest: int = FORMAT,
+    ) -> None:
+        self.path = str(path)
+        self.most_bytes = most_bytes
+        try:
+            if self.path != ":memory:":
+                os.makedirs(os.path.dirname(self.path), mode=0o700, exist_ok=True)
+            self._connection = self._open()
+            self._check()
+        except (OSError, sqlite3.OperationalError) as error:
+            raise Error(kind="rooms.file", where=self.path, why=one_line(error)) from None
+        except sqlite3.DatabaseError as error:
+            self._put_aside(error)
+        try:
+            self._migrate(steps, newest)
+        except BaseException:
+            self.close()
+            raise
+        most = most_bytes // PAGE_BYTES + SPARE_PAGES
+        self._connection.execute(f"PRAGMA max_page_count = {most}")
+
+    def _open(self) -> sqlite3.Connection:
+        connection = sqlite3.connect(self.path, timeout=0, isolation_level=None)
+        for setting in (
+            "locking_mode = EXCLUSIVE",
+            "journal_mode = WAL",
+            f"page_size = {PAGE_BYTES}",
+            "auto_vacuum = INCREMENTAL",
+            "foreign_keys = ON",
+            "cache_size = -4000",
+        ):
+            connection.execute(f"PRAGMA {setting}")
+        connection.execute("BEGIN IMMEDIATE")  # from here on it is ours
+        connection.execute("COMMIT")
+        if self.path != ":memory:":
+            os.chmod(self.path, 0o600)
+        return connection
+
+    def _check(self) -> None:
+        found = self._connection.execute("PRAGMA quick_check(1)").fetchone()[0]
+        if found != "ok":
+            raise sqlite3.DatabaseError(found)
+
+    def _put_aside(self, error: Exception) -> None:
+        """Keep a damaged file for whoever can read it, and begin with a new one."""
+        number = 1
+        while os.path.exists(aside := f"{self.path}.damaged-{number}"):
+            number += 1
+        _log.error("%s is damaged (%s) and is now %s", self.path, one_line(error), aside)
+        os.replace(self.path, aside)
+        for ending in ("-wal", "-shm"):
+            if os.path.exists(self.path + ending):
+                os.replace(self.path + ending, aside + ending)
+        self._connection = self._open()
+
+    def _migrate(self, steps: Mapping[int, str], newest: int) -> None:
+        """Bring the file into today's format, all at once or not at all. Raises Error for one of a later version."""
+        known = self._connection.execute("PRAGMA user_version").fetchone()[0]
+        if known > newest:
+            raise Error(kind="rooms.newer", where=self.path, format=str(known), ours=str(newest))
+        for number in range(known + 1, newest + 1):
+            with self.write():
+                for statement in _statements(steps[number]):
+                    self._connection.execute(statement)
+                self._connection.execute(f"PRAGMA user_version = {number}")
+
+    @contextmanager
+    def write(self, outlasts_power: bool = True) -> Iterator[sqlite3.Connection]:
+        """Write all of it or nothing. Once it is over, no end of this process can undo it; where it
+        `outlasts_power`, no power cut either, which takes longer.
+
+        Raises Refusal where the disk is full, or broken.
+        """
+        connection = self._connection
+        connection.execute(f"PRAGMA synchronous = {'FULL' if outlasts_power else 'NORMAL'}")
+        try:
+            connection.execute("BEGIN IMMEDIATE")
+            yield connection
+            connection.execute("COMMIT")
+        except BaseException as error:
+            if connection.in_transaction:
+                connection.execute("ROLLBACK")
+            if isinstance(error, sqlite3.OperationalError):
+                _log.error("nothing can be written to %s: %s", self.path, one_line(error))
+                raise Refusal(Code.BUSY, kind="rooms.full", why=one_line(error)) from None
+            raise
+
+    def try_writing(self) -> None:
+        """Write what stands there already. Raises Refusal as `write` does."""
+        ((known,),) = self.read("PRAGMA user_version")
+        with self.write(outlasts_power=False) as connection:
+            connection.execute(f"PRAGMA user_version = {known}")
+
+    def read(self, query: str, *values: Any) -> list[tuple[Any, ...]]:
+        """Return the rows that a query finds."""
+        return self._connection.execute(query, values).fetchall()
+
+    @property
+    def bytes(self) -> int:
+        """How much of the file is in use."""
+        ((pages,),) = self.read("PRAGMA page_count")
+        ((free,),) = self.read("PRAGMA freelist_count")
+        return int((pages - free) * PAGE_BYTES)
+
+    def shrink(self) -> None:
+        """Give back to the disk what is not in use any more."""
+        self._connection.execute("PRAGMA incremental_vacuum").fetchall()
+        self._connection.execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchall()
+
+    def close(self) -> None:
+        """Put everything into the one file, and let go of it."""
+        self._connection.close()
+
+
+def _statements(script: str) -> Iterator[str]:
+    """The statements of a script, which `executescript` would carry out outside of our transaction."""
+    statement = ""
+    for part in script.split(";"):
+        statement += f"{part};"
+        if sqlite3.complete_statement(statement):
+            yield statement
+            statement = ""

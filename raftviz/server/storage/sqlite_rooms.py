@@ -1,0 +1,306 @@
+"""Rooms as they stand in the file: written as they change, and carried out anew when somebody comes back."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import logging
+import sqlite3
+import time
+import zlib
+from collections.abc import Callable, Generator, Iterable, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.saved_session import collecting
+from raftviz.server.core.errors import Refusal
+from raftviz.server.core.limits import Limits
+from raftviz.server.core.logs import about
+from raftviz.server.room.branches import Branch
+from raftviz.server.room.classroom import Classroom
+from raftviz.server.room.polls import Question, Questions
+from raftviz.server.room.room import Room
+from raftviz.server.room.start import RoomStart
+from raftviz.server.storage.changes import Changes, Written
+from raftviz.server.storage.sqlite import Database
+from raftviz.server.storage.tables import ROWS
+from raftviz.session import Line, redo
+
+BEGINNINGS_KNOWN = 200
+"""Of so many beginnings it is known under which digest the file has them."""
+
+FULL, FREED = 0.9, 0.75
+"""From which share of its limit on old rooms are deleted from the file, and to which."""
+
+_log = logging.getLogger("raftviz.rooms")
+
+
+@dataclass(frozen=True, slots=True)
+class KeptRoom:
+    """A room as it was written down last."""
+
+    id: str
+    key: str
+    start: RoomStart
+    classroom: Classroom
+    made: int
+    """How many branches were made in it."""
+    playing: dict[str, Any]
+
+
+class RoomsOnDisk:
+    """All rooms of a server in its `database`. `date` tells the time in seconds since 1970."""
+
+    shared = False
+    """Whether several processes keep their rooms there."""
+
+    def __init__(
+        self, database: Database, limits: Limits, date: Callable[[], float] = time.time
+    ) -> None:
+        self.date = date
+        self.database = database
+        self._limits = limits
+        self._written: dict[str, Written] = {}
+        self._beginnings: dict[int, tuple[Any, str]] = {}
+
+    # Out.
+
+    def add(self, room: Room) -> bool:
+        """Write a new room down; return whether that could be done. Where it could not, the room lives in memory."""
+        self._written[room.id] = Written()
+        try:
+            with self.database.write(outlasts_power=False) as connection:
+                begins = self._begin(connection, room)
+                new = ("new", room.id, begins, room.key, room.active.id, self.date())
+                write_rows(connection, [new])
+            self.keep(room)
+        except Refusal:
+            self.rest(room.id)
+            return False
+        return True
+
+    def _begin(self, connection: sqlite3.Connection, room: Room) -> str:
+        """Write down how a room begins, if the file does not have it yet; return under which digest."""
+        session, first = room.session, next(iter(room.branches))
+        digest = self._digest(session, first)
+        if not self.database.read("SELECT 1 FROM beginnings WHERE digest = ?", digest):
+            write_rows(connection, [("begins", digest, *packed_beginning(session, first))])
+        return digest
+
+    def _digest(self, session: dict[str, Any], first: Branch) -> str:
+        """Return under which digest the file has what begins so. That of a lesson is worked out once."""
+        known = self._beginnings.get(id(session))
+        if known is not None:
+            return known[1]
+        told, log = _beginning(session, first)
+        digest = hashlib.sha256(told + b"\n" + (log or b"")).hexdigest()
+        if first.lesson:
+            self._beginnings[id(session)] = session, digest
+            if len(self._beginnings) > BEGINNINGS_KNOWN:
+                del self._beginnings[next(iter(self._beginnings))]
+        return digest
+
+    def keep(self, room: Room) -> None:
+        """Write down what has changed in a room. Raises Refusal where the disk is full; nothing is written then."""
+        written = self._written.get(room.id)
+        if written is None:
+            return
+        changes = Changes(room, written)
+        if not changes.any:
+            return
+        with self.database.write(outlasts_power=changes.by_people) as connection:
+            write_rows(connection, changes.rows())
+        changes.done()
+
+    def check(self) -> None:
+        """Raise Refusal where nothing can be written at the moment."""
+        self.database.try_writing()
+
+    def visited(self, *room_ids: str) -> None:
+        """Somebody is in these rooms, so the time for which they are kept begins anew."""
+        with self.database.write(outlasts_power=False) as connection:
+            connection.executemany(
+                "UPDATE rooms SET visited = ? WHERE id = ?",
+                [(self.date(), room_id) for room_id in room_ids],
+            )
+
+    def rest(self, room_id: str) -> None:
+        """A room has left memory."""
+        self._written.pop(room_id, None)
+
+    def delete(self, *room_ids: str) -> None:
+        """Keep nothing of rooms."""
+        with self.database.write() as connection:
+            for room_id in room_ids:
+                self._written.pop(room_id, None)
+                connection.execute("DELETE FROM rooms WHERE id = ?", (room_id,))
+            connection.execute(
+                "DELETE FROM beginnings WHERE digest NOT IN (SELECT beginning FROM rooms)"
+            )
+        self.database.shrink()
+
+    def old(self, before: float, here: set[str]) -> list[str]:
+        """Return the rooms that nobody has visited since `before`; and where the file is nearly as large as it may
+        be, also those that were visited longest ago. None that is `here`, in memory.
+        """
+        rows = self.database.read("SELECT id, visited FROM rooms ORDER BY visited")
+        absent = [(room, visited) for room, visited in rows if room not in here]
+        found = [room for room, visited in absent if visited < before]
+        size = self.database.bytes
+        if size > FULL * self.database.most_bytes and rows:
+            too_much = size - FREED * self.database.most_bytes
+            spare = round(len(rows) * too_much / size)  # as if all were alike
+            found = [room for room, _ in absent[: max(spare, len(found), 1)]]
+        return found
+
+    def holds(self, _room_id: str) -> bool:
+        """Tell whether a room that is in memory is still ours: the file belongs to one server alone."""
+        return True
+
+    def close(self) -> None:
+        """Let go of the file."""
+        self.database.close()
+
+    # In.
+
+    def __contains__(self, room_id: object) -> bool:
+        return bool(self.database.read("SELECT 1 FROM rooms WHERE id = ?", room_id))
+
+    def session(self, room_id: str) -> dict[str, Any] | None:
+        """Return what the browser is told of a room besides its events; None where there is no such room."""
+        rows = self.database.read(
+            "SELECT session FROM rooms JOIN beginnings ON digest = beginning WHERE id = ?", room_id
+        )
+        return unpacked(rows[0][0]) if rows else None
+
+    def events(self, room_id: str) -> int:
+        """Return how many events have to be carried out anew to take a room up again."""
+        rows = self.database.read(
+            "SELECT sum(events - ifnull(at, 0)) FROM branches WHERE room = ?", room_id
+        )
+        return int(rows[0][0] or 0)
+
+    def by_code(self, code: str) -> str | None:
+        """Return the room that a class finds by a code."""
+        rows = self.database.read("SELECT id FROM rooms WHERE code = ?", code)
+        return rows[0][0] if rows else None
+
+    def load(self, room_id: str, served: ServedLessons) -> Generator[None, None, KeptRoom | None]:
+        """Take a room up again as it was written down last, piece by piece; None where there is no such room."""
+        rows = self.database.read("SELECT * FROM rooms WHERE id = ?", room_id)
+        if not rows:
+            return None
+        _, beginning, key, code, active, made, playing, told_class, _ = rows[0]
+        packed, log = self.database.read(
+            "SELECT session, log FROM beginnings WHERE digest = ?", beginning
+        )[0]
+        session = unpacked(packed)
+        saved = [
+            {
+                "id": name,
+                "name": called,
+                **({} if parent is None else {"parent": parent, "at": at}),
+                "log": self._log_of(room_id, name),
+                "events": events,
+            }
+            for name, called, parent, at, events in self.database.read(
+                "SELECT id, name, parent, at, events FROM branches WHERE room = ? ORDER BY place",
+                room_id,
+            )
+        ]
+        branches: dict[str, Branch] = {}
+        known: list[Line] = []
+        if log is not None:
+            shared = self._shared(session, beginning, served)
+            if shared is not None:
+                session, branches["main"] = shared.session, shared.branch
+                shared.branch.name = saved[0]["name"]
+                known = [shared.branch.line()]
+                saved = saved[1:]
+            else:
+                saved[0]["log"] = unpacked(log)
+        later = {each["id"]: each["events"] - self._limits.events_sent_whole for each in saved}
+        follow = collecting(branches, self._limits, later)
+        work = redo(
+            {"cluster": session["cluster"], "branches": saved},
+            max_events=self._limits.events_at_once,
+            follow=follow,
+            known=known,
+        )
+        while True:
+            try:
+                next(work)
+            except StopIteration as done:
+                differs = done.value.differs
+                break
+            yield
+        for branch in branches.values():
+            branch.collect()  # It may have become shorter than it was.
+        if differs:
+            _log.error("it goes differently by now on %s", ", ".join(differs), extra=about(room_id))
+        first, *others = branches.values()
+        first.lesson = log is not None
+        start = RoomStart(session, first, tuple(others), active if active in branches else None)
+        classroom = Classroom(
+            self._limits, {**json.loads(told_class), "code": code}, self._questions(room_id)
+        )
+        return KeptRoom(room_id, key, start, classroom, made, json.loads(playing))
+
+    def taken_up(self, room: Room) -> None:
+        """A room that was loaded is in memory again: the file has it as it stands."""
+        written = self._written[room.id] = Written()
+        changes = Changes(room, written)
+        changes.done()
+
+    def _shared(
+        self, session: dict[str, Any], beginning: str, served: ServedLessons
+    ) -> RoomStart | None:
+        """Return the lesson of the server if a room began as just this one."""
+        lesson = session.get("lesson")
+        if not lesson or lesson["id"] not in [each.id for each in served.lessons()]:
+            return None
+        start = served.start(lesson["id"])
+        return start if self._digest(start.session, start.branch) == beginning else None
+
+    def _log_of(self, room_id: str, branch: str) -> list[dict[str, Any]]:
+        rows = self.database.read(
+            "SELECT done FROM log WHERE room = ? AND branch = ? ORDER BY place", room_id, branch
+        )
+        return [json.loads(done) for (done,) in rows]
+
+    def _questions(self, room_id: str) -> Questions:
+        found = []
+        for number, asked in self.database.read(
+            "SELECT id, asked FROM questions WHERE room = ? ORDER BY id", room_id
+        ):
+            votes = self.database.read(
+                "SELECT who, choice FROM answers WHERE room = ? AND question = ?", room_id, number
+            )
+            told = json.loads(asked)
+            found.append(Question(number, told["asked"], told["open"], dict(votes)))
+        return Questions(found)
+
+
+def _beginning(session: dict[str, Any], first: Branch) -> tuple[bytes, bytes | None]:
+    """Return what the file has of a beginning: the session, and what its lesson does if it has one."""
+    told = json.dumps(session, separators=(",", ":")).encode()
+    log = json.dumps(first.simulation.command_log).encode() if first.lesson else None
+    return told, log
+
+
+def packed_beginning(session: dict[str, Any], first: Branch) -> tuple[bytes, bytes | None]:
+    """Return the same as the file has it."""
+    told, log = _beginning(session, first)
+    return zlib.compress(told, 6), log and zlib.compress(log, 6)
+
+
+def write_rows(connection: sqlite3.Connection, rows: Iterable[Sequence[Any]]) -> None:
+    """Write rows down, within a transaction."""
+    for name, *values in rows:
+        connection.execute(ROWS[name], values)
+
+
+def unpacked(packed: bytes) -> Any:
+    """Return JSON that was deflated."""
+    return json.loads(zlib.decompress(packed))

@@ -1,0 +1,1 @@
+"""Socket message parsing, and serialization of events and lessons for the browser."""

@@ -1,0 +1,403 @@
+"""Sessions as files: a run with all its branches, as what was done and not as what came of it.
+
+A saved session is plain JSON: what the cluster was made of, and for each branch where it left its
+parent and the command log since. Loading carries all of it out anew; a digest of each branch's final
+state tells whether the same came of it. Nothing in a file is ever executed but commands of the
+vocabulary.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from raftviz.engine.core.commands import validate
+from raftviz.engine.core.events import Event
+from raftviz.errors import Error, SessionError, shown
+from raftviz.session import parsing
+from raftviz.session.migrations import left_at, not_yet_corrected, with_mistakes
+from raftviz.session.schema import COMMANDS_MOST, DONE, FORMAT, READABLE, SHAPE, VERSION
+from raftviz.simulation import CORRECTED, Simulation
+from raftviz.utils.generators import finish
+from raftviz.validation import check
+
+parse = parsing.parse
+
+EVENTS_AT_ONCE = 1_000_000
+"""What one command of a file may cause, unless whoever loads it says less."""
+
+ENTRIES_AT_ONCE = 500
+"""How much of what was done is looked at before others have their turn."""
+
+SLICE_US = 5_000
+SLICE_EVENTS = 1_000
+"""Passing time is carried out in slices of about so many events."""
+
+
+@dataclass(frozen=True, slots=True)
+class Line:
+    """One branch: its simulation, and where it left its parent.
+
+    `inherited` is its command log as it stood when it left; what follows there is its own.
+    """
+
+    id: str
+    name: str
+    simulation: Simulation
+    parent: str | None = None
+    at: int | None = None
+    inherited: Sequence[Mapping[str, Any]] = ()
+
+    def own_log(self) -> list[dict[str, Any]]:
+        """What was done on it, and not on its parent."""
+        log = self.simulation.command_log
+        count = len(self.inherited)
+        if count and log[count - 1] != self.inherited[-1]:
+            count -= 1  # the time that was passing there has gone on
+        return log[count:]
+
+
+@dataclass(frozen=True, slots=True)
+class Moment:
+    """A place in a session: right after event `event` of a branch."""
+
+    branch: str
+    event: int
+
+
+@dataclass(frozen=True, slots=True)
+class Session:
+    """A run with its branches, parents first. `differs` names those of which something else came
+    than when they were saved.
+    """
+
+    lines: tuple[Line, ...]
+    title: str = ""
+    lesson: str | None = None
+    moment: Moment | None = None
+    differs: tuple[str, ...] = ()
+
+    @classmethod
+    def of(cls, simulation: Simulation, title: str = "", lesson: str | None = None) -> Session:
+        """The session of one simulation, without branches."""
+        return cls((Line("main", "Main", simulation),), title, lesson)
+
+    def line(self, branch: str | None = None) -> Line:
+        """A branch by its id; else the one looked at, else the last. Raises SessionError."""
+        wanted = branch or (self.moment.branch if self.moment else self.lines[-1].id)
+        for line in self.lines:
+            if line.id == wanted:
+                return line
+        raise SessionError(
+            kind="branch",
+            where="session",
+            id=shown(wanted),
+            known=[line.id for line in self.lines],
+        )
+
+
+def digest(simulation: Simulation, unsaid: Sequence[str] = ()) -> str:
+    """A fingerprint of the state in which a run ends, messages in flight and timers included.
+
+    `unsaid` are mistakes that are made, and that whoever took the fingerprint did not know of.
+    """
+    view = simulation.view()
+    if unsaid:
+        said = [name for name in view["options"]["bugs"] if name not in unsaid]
+        view = {**view, "options": {**view["options"], "bugs": said}}
+    text = json.dumps(view, sort_keys=True, separators=(",", ":"), allow_nan=False)
+    return hashlib.sha256(text.encode()).hexdigest()[:32]
+
+
+# Out.
+
+
+def save(session: Session) -> dict[str, Any]:
+    """The session as JSON values."""
+    saved: dict[str, Any] = {"format": FORMAT, "version": VERSION}
+    if session.title:
+        saved["title"] = session.title
+    if session.lesson is not None:
+        saved["lesson"] = session.lesson
+    saved["cluster"] = cluster(session.lines[0].simulation)
+    saved["branches"] = [_saved_line(line) for line in session.lines]
+    if session.moment is not None:
+        saved["moment"] = {"branch": session.moment.branch, "event": session.moment.event}
+    return saved
+
+
+def cluster(simulation: Simulation) -> dict[str, Any]:
+    """What a simulation was made of, as JSON values, and which rules were corrected by then."""
+    start = simulation.events[0].data["command"]["start"]
+    given: dict[str, Any] = {name: value for name, value in start.items() if value is not None}
+    plain: dict[str, Any] = json.loads(json.dumps(given))
+    return {**plain, "corrected": list(CORRECTED[plain["protocol"]])}
+
+
+def _saved_line(line: Line) -> dict[str, Any]:
+    saved: dict[str, Any] = {"id": line.id, "name": line.name}
+    if line.parent is not None:
+        saved |= {"parent": line.parent, "at": line.at}
+    return {
+        **saved,
+        "log": line.own_log(),
+        "events": len(line.simulation.events),
+        "digest": digest(line.simulation),
+    }
+
+
+def dumps(session: Session) -> str:
+    """The session as the text of a file."""
+    return json.dumps(save(session), ensure_ascii=False, indent=1) + "\n"
+
+
+# In.
+
+Check = Callable[[dict[str, Any], str], None]
+"""Looks at a command of a file, whose place is named; raises Error to refuse it."""
+
+
+def events_in(value: Any) -> int:
+    """How many events there are in a session by what its JSON values say, before it is carried out."""
+    branches = value.get("branches") if isinstance(value, Mapping) else None
+    spans = [
+        (branch.get("events"), branch.get("at", 0))
+        for branch in (branches if isinstance(branches, Sequence) else ())
+        if isinstance(branch, Mapping)
+    ]
+    return sum(max(0, end - at) for end, at in spans if type(end) is type(at) is int)
+
+
+def loads(text: str) -> Session:
+    """A session from the text of a file. Raises SessionError."""
+    return load(parse(text))
+
+
+def load(value: Any) -> Session:
+    """A session from JSON values, carried out anew. Raises SessionError."""
+    return finish(replay(value))
+
+
+def replay(
+    value: Any,
+    check: Check | None = None,
+    max_events: int = EVENTS_AT_ONCE,
+    on_event: Callable[[Event], object] | None = None,
+    follow: Callable[[Line], object] | None = None,
+) -> Generator[int, None, Session]:
+    """Load a session piece by piece: yields after each piece how many events were written since
+    the last, and returns the session. No command may cause more than `max_events`.
+    `on_event` is told of each event that a log causes, as one command may be a long piece. `follow` is
+    given each branch after each piece, and may let go of what it no longer needs.
+
+    Raises SessionError, naming the place in the file.
+    """
+    saved = yield from _checked_in_turns(value)
+    return (yield from redo(saved, check, max_events, on_event, follow))
+
+
+def redo(
+    saved: dict[str, Any],
+    check: Check | None = None,
+    max_events: int = EVENTS_AT_ONCE,
+    on_event: Callable[[Event], object] | None = None,
+    follow: Callable[[Line], object] | None = None,
+    known: Iterable[Line] = (),
+) -> Generator[int, None, Session]:
+    """As `replay`, of values that are known to have the shape of a session. The branches that are `known` need not be
+    carried out again: those of `saved` come after them.
+    """
+    unsaid = not_yet_corrected(saved["cluster"])
+    saved = with_mistakes(saved, unsaid)
+    lines = {line.id: line for line in known}
+    differs: list[str] = []
+    for place, branch in enumerate(saved["branches"]):
+        where = f"session.branches[{place}]"
+        line = _begin(saved["cluster"], branch, lines, where, max_events)
+        if follow is not None:
+            follow(line)
+        yield len(line.simulation.events) - (line.at or 0)
+        line.simulation.on_event = on_event
+        for number, done in enumerate(branch["log"]):
+            for written in _redo(line.simulation, done, f"{where}.log[{number}]", check):
+                if follow is not None:
+                    follow(line)
+                yield written
+        line.simulation.on_event = None
+        lines[line.id] = line
+        said = branch.get("digest")
+        same = len(line.simulation.events) == branch["events"]
+        if not same or (said is not None and said != digest(line.simulation, unsaid)):
+            differs.append(line.id)
+    moment = _moment(saved, lines, differs)
+    return Session(
+        tuple(lines.values()),
+        saved.get("title", ""),
+        saved.get("lesson"),
+        moment,
+        tuple(differs),
+    )
+
+
+def _checked_in_turns(value: Any) -> Generator[int, None, dict[str, Any]]:
+    """As `_checked`; what was done is looked at bit by bit, as it may be a lot. Raises SessionError."""
+    branches = value.get("branches") if isinstance(value, Mapping) else None
+    logs = [
+        branch.get("log") if isinstance(branch, Mapping) else None
+        for branch in (branches if isinstance(branches, list) else ())
+    ]
+    if not any(
+        isinstance(log, list) and ENTRIES_AT_ONCE < len(log) <= COMMANDS_MOST for log in logs
+    ):
+        return _checked(value)
+    saved = _checked(
+        {**value, "branches": [{**branch, "log": []} for branch in value["branches"]]}
+        if all(isinstance(log, list) for log in logs)
+        else value
+    )
+    for place, log in enumerate(logs):
+        for at in range(0, len(log or ()), ENTRIES_AT_ONCE):
+            for number, done in enumerate((log or [])[at : at + ENTRIES_AT_ONCE], at):
+                where = f"session.branches[{place}].log[{number}]"
+                saved["branches"][place]["log"].append(check(done, DONE, where, SessionError))
+            yield 0
+    return saved
+
+
+def _checked(value: Any) -> dict[str, Any]:
+    """The values, once they have the shape of a session. Raises SessionError."""
+    if not isinstance(value, Mapping) or value.get("format") != FORMAT:
+        raise SessionError(
+            kind="session.format",
+            where="session.format",
+            format=FORMAT,
+        )
+    version = value.get("version")  # of another kind, its shape says what is wrong
+    if not isinstance(version, str) and (type(version) is not int or version not in READABLE):
+        raise SessionError(
+            kind="session.version",
+            where="session.version",
+            version=shown(value.get("version")),
+            ours=str(VERSION),
+        )
+    saved: dict[str, Any] = check(value, SHAPE, "session", SessionError)
+    return saved
+
+
+def _begin(
+    cluster: dict[str, Any],
+    branch: dict[str, Any],
+    lines: dict[str, Line],
+    where: str,
+    max_events: int,
+) -> Line:
+    """A branch as it stood when it left its parent. Raises SessionError."""
+    parent, at = branch.get("parent"), branch.get("at")
+    if branch["id"] in lines:
+        raise SessionError(
+            kind="session.twice",
+            where=f"{where}.id",
+            id=shown(branch["id"]),
+        )
+    if (parent is None) != (at is None) or (parent is None) != (not lines):
+        raise SessionError(
+            kind="session.begin",
+            where=where,
+        )
+    try:
+        if parent is None:
+            made = {name: value for name, value in cluster.items() if name != "corrected"}
+            simulation = Simulation(**made, max_events=max_events)
+        elif parent in lines:
+            at = left_at(cluster, lines[parent].simulation, at)
+            simulation = lines[parent].simulation.fork(at=at)
+        else:
+            raise SessionError(
+                kind="session.parent",
+                where=f"{where}.parent",
+                id=shown(parent),
+                known=list(lines),
+            )
+    except SessionError:
+        raise
+    except Error as error:
+        raise _at(error, "session.cluster" if parent is None else f"{where}.at") from None
+    simulation.max_events = max_events
+    inherited = simulation.command_log if parent is not None else ()
+    return Line(branch["id"], branch["name"], simulation, parent, at, inherited)
+
+
+def _redo(
+    simulation: Simulation, done: dict[str, Any], where: str, check: Check | None
+) -> Generator[int, None, None]:
+    """Carry out one entry of a log, time in slices. Raises SessionError."""
+    if ("command" in done) == ("run_to" in done):
+        raise SessionError(
+            kind="session.done",
+            where=where,
+        )
+    stop = done.get("stop")
+    try:
+        if "command" in done:
+            command = validate(done["command"]).to_json()
+            if check is not None:
+                check(command, f"{where}.command")
+            yield len(simulation.redo(command, stop))
+            return
+        slice_us = SLICE_US
+        until = done["run_to"]
+        while True:
+            next_us = until
+            if not simulation.nothing_pending:
+                next_us = min(until, simulation.now_us + slice_us)
+            events = simulation.run_to(next_us, stop=stop)
+            yield len(events)
+            if simulation.now_us >= until or _stopped(simulation, events, stop):
+                return
+            slice_us = slice_us * 2 if len(events) < SLICE_EVENTS else max(1_000, slice_us // 2)
+    except SessionError:
+        raise
+    except Error as error:
+        raise _at(error, where) from None
+
+
+def _stopped(simulation: Simulation, events: Sequence[Event], stop: int | None) -> bool:
+    """Whether time came to stand still: where the file says so, or since a property fell."""
+    fell = any(event.kind == "invariant_violated" for event in events)
+    return fell or (stop is not None and len(simulation.events) >= stop)
+
+
+def _moment(
+    saved: dict[str, Any], lines: Mapping[str, Line], differs: Sequence[str]
+) -> Moment | None:
+    """The moment at which the session was saved. Raises SessionError where there is none such."""
+    moment = saved.get("moment")
+    if moment is None:
+        return None
+    line = lines.get(moment["branch"])
+    if line is None:
+        raise SessionError(
+            kind="branch",
+            where="session.moment.branch",
+            id=shown(moment["branch"]),
+            known=list(lines),
+        )
+    last = len(line.simulation.events)
+    if moment["event"] > last and line.id not in differs:
+        raise SessionError(
+            kind="session.moment",
+            where="session.moment.event",
+            event=str(moment["event"]),
+            branch=line.id,
+            last=str(last),
+        )
+    return Moment(line.id, min(moment["event"], last))
+
+
+def _at(error: Error, where: str | None = None) -> SessionError:
+    """The same error, as one of a file: `where` is the place that it stands in."""
+    place = error.where if where is None else f"{where}: {error.where}" if error.where else where
+    return SessionError.of(error, place)

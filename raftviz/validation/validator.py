@@ -1,0 +1,337 @@
+"""Does a value have the shape that a JSON Schema asks for? If not: where it differs, how, and what would be right.
+
+This understands the part of JSON Schema that we use. `title` names a thing ("a step"), `description` says
+what would be right. A problem is said in one of two ways: of an argument, by whoever called (`check`), or of a
+file, whose lines people know better than the paths in it (`Problem.in_file`).
+"""
+
+from __future__ import annotations
+
+import functools
+import math
+import re
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from typing import Any
+
+from raftviz.errors import CommandError, Error, Part, meant, nearest, shown
+from raftviz.validation.builders import ONE_LINE, Schema, one_of_kinds
+
+Path = tuple[str | int, ...]
+
+_TYPES: dict[str, type | tuple[type, ...]] = {
+    "object": dict,
+    "array": list,
+    "string": str,
+    "integer": int,
+    "number": (int, float),
+    "boolean": bool,
+    "null": type(None),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Problem:
+    """Where a value differs from its schema and how: `kind`, with the `facts` of it."""
+
+    kind: str
+    path: Path
+    value: Any
+    schema: Schema
+    facts: dict[str, Any] = field(default_factory=dict)
+
+    @property
+    def right(self) -> str:
+        """What would be right; empty where the schema does not say it."""
+        found: str = self.schema.get("description", "")
+        return found
+
+    def in_call(self) -> dict[str, Any]:
+        """The kind of error and its facts, for whoever gave the value as an argument."""
+        facts = self.facts
+        match self.kind:
+            case "unknown":
+                return {
+                    "kind": "shape.field",
+                    "name": shown(facts["key"]),
+                    **meant(facts["key"], facts["known"]),
+                }
+            case "missing":
+                return {"kind": "missing", "name": facts["key"], "wanted": _wanted(facts["schema"])}
+            case "empty" if "properties" in self.schema:
+                return {"kind": "shape.least", "names": list(self.schema["properties"])}
+            case "long" | "short" if "minLength" in self.schema:
+                return {
+                    "kind": "shape.length",
+                    "count": len(self.value),
+                    "most": self.schema["maxLength"],
+                }
+            case "long":
+                return {
+                    "kind": "shape.value",
+                    "count": len(self.value),
+                    "most": self.schema["maxLength"],
+                }
+            case "pattern" if self.schema["pattern"] == ONE_LINE:
+                return {"kind": "shape.control"}
+            case "choice":
+                return {
+                    "kind": "shape",
+                    "value": shown(self.value),
+                    **meant(self.value, self.schema["enum"]),
+                }
+        return {"kind": "shape", "value": shown(self.value), "wanted": _wanted(self.schema)}
+
+    def in_file(self, root: Schema) -> dict[str, Any]:
+        """The kind of error and its facts, for whoever wrote the file that `root` describes."""
+        name = _named(self.path, root if self.kind == "type" else None)
+        facts = {"name": name, "value": pictured(self.value), "right": self.right, **self.facts}
+        if self.value is None and self.kind in ("type", "none", "constant"):
+            return {**facts, "kind": "file.empty"}
+        match self.kind:
+            case "unknown":
+                known = facts.pop("known")
+                right = Part(
+                    "file.may_have", what=facts["what"], names=[str(each) for each in known]
+                )
+                return {**facts, "kind": "file.unknown", "right": hint(facts["key"], known, right)}
+            case "missing":
+                needed = _resolved(facts["schema"], root).get("description")
+                return {
+                    **facts,
+                    "kind": "file.missing" if needed else "file.missing.any",
+                    "right": needed,
+                }
+            case "choice":
+                names = self.schema["enum"]
+                right = Part("known", known=[str(each) for each in names])
+                if self.value is None:
+                    return {**facts, "kind": "file.empty", "right": right}
+                return {**facts, "kind": "file.value", "right": hint(self.value, names, right)}
+            case "type":
+                kinds = self.schema["type"]
+                kinds = kinds if isinstance(kinds, list) else [kinds]
+                if "string" in kinds and isinstance(self.value, int | float | dict):
+                    facts["right"] = (
+                        Part("file.quotes", right=self.right)
+                        if self.right
+                        else Part("file.quotes.only")
+                    )
+                return {**facts, "kind": "file.type", "wanted": one_of_kinds(kinds)}
+        return {**facts, "kind": _IN_FILES[self.kind]}
+
+
+_IN_FILES = {
+    "constant": "file.constant",
+    "none": "file.value",
+    "pattern": "file.value",
+    "name": "file.name",
+    "empty": "file.empty",
+    "short": "file.empty",
+    "long": "file.long",
+    "few": "file.few",
+    "many": "file.many",
+    "least": "file.least",
+    "most": "file.most",
+}
+
+
+def check(value: Any, schema: Schema, where: str, error: type[Error] = CommandError) -> Any:
+    """The value, if it has the shape; `where` is what it is called. Raises an error of the class that is given."""
+    problem = find_problem(value, schema)
+    if problem is None:
+        return value
+    path = problem.path[:-1] if problem.kind == "unknown" else problem.path
+    raise error(where=_place(where, path), **problem.in_call())
+
+
+def find_problem(
+    value: Any, schema: Schema, root: Schema | None = None, path: Path = ()
+) -> Problem | None:
+    """The first thing in `value` that `schema` does not allow; `root` holds the `$defs`."""
+    root = schema if root is None else root
+    if "$ref" in schema:
+        schema = _resolved(schema, root)
+    if "anyOf" in schema:
+        return _any_of(value, schema, root, path)
+    if "const" in schema and not _same(value, schema["const"]):
+        return Problem("constant", path, value, schema, {"constant": pictured(schema["const"])})
+    if "enum" in schema and not any(_same(value, one) for one in schema["enum"]):
+        return Problem("choice", path, value, schema)
+    if "type" in schema and not _is_of(value, schema["type"]):
+        return Problem("type", path, value, schema)
+    if isinstance(value, dict):
+        return _object(value, schema, root, path)
+    if isinstance(value, list):
+        return _array(value, schema, root, path)
+    if isinstance(value, str):
+        return _string(value, schema, path)
+    if isinstance(value, int | float) and not isinstance(value, bool):
+        return _number(value, schema, path)
+    return None
+
+
+def fitting(value: Any, schema: Schema) -> Schema:
+    """The shape among several that a value of its type is meant to have; a single one as it is."""
+    shapes = schema.get("anyOf", (schema,))
+    return next((each for each in shapes if _is_alike(value, each)), schema)
+
+
+def hint(word: Any, known: Iterable[Any], right: str) -> str:
+    """What would be `right`; and before it the one of `known` that `word` looks like, if any."""
+    near = nearest(word, [str(one) for one in known])
+    return Part("file.near", near=near, right=right) if near else right
+
+
+def pictured(value: Any) -> str:
+    """A short picture of a value in a file."""
+    if isinstance(value, dict | list):
+        kind = "mapping" if isinstance(value, dict) else "list"
+        if not value:
+            return Part(f"file.{kind}.empty")
+        return Part("file.mapping") if kind == "mapping" else Part("file.list", count=len(value))
+    if value is None:
+        return Part("file.nothing")
+    if isinstance(value, bool):
+        return "true" if value else "false"
+    if isinstance(value, str):
+        text = " ".join(value.split())
+        return Part("file.text", text=f"{text[:40]!r}" + ("…" if len(text) > 40 else ""))
+    return str(value)
+
+
+def _wanted(schema: Schema) -> str:
+    facts = getattr(schema.get("description"), "facts", {})
+    found: str = facts.get("wanted") or schema.get("description", "")
+    return found
+
+
+def _place(where: str, path: Path) -> str:
+    return where + "".join(f"[{part}]" if isinstance(part, int) else f".{part}" for part in path)
+
+
+def _named(path: Path, root: Schema | None) -> str:
+    """`steps[2].title` is told as `title`, an item as `item 3 of do`, the whole by its title."""
+    if not path:
+        return str(root.get("title", "")) or Part("file.this") if root else Part("thing.lesson")
+    last = path[-1]
+    if isinstance(last, str):
+        return f"`{last}`"
+    if len(path) > 1 and isinstance(path[-2], str):
+        return Part("file.item", place=str(last + 1), of=path[-2])
+    return Part("file.item.only", place=str(last + 1))
+
+
+def _resolved(schema: Schema, root: Schema) -> Schema:
+    while "$ref" in schema:
+        found: Any = root
+        for part in schema["$ref"].removeprefix("#/").split("/"):
+            found = found[part]
+        schema = {**found, **{key: value for key, value in schema.items() if key != "$ref"}}
+    return schema
+
+
+_pattern = functools.cache(re.compile)
+
+
+def _same(value: Any, other: Any) -> bool:
+    return type(value) is type(other) and bool(value == other)
+
+
+def _is_of(value: Any, kinds: str | list[str]) -> bool:
+    kinds = [kinds] if isinstance(kinds, str) else kinds
+    if isinstance(value, bool):
+        return "boolean" in kinds
+    if isinstance(value, float) and not math.isfinite(value):
+        return False
+    return any(isinstance(value, _TYPES[kind]) for kind in kinds)
+
+
+def _is_alike(value: Any, schema: Schema) -> bool:
+    """Whether a value is of the type that a shape takes, so that its complaint is the apt one."""
+    if "type" in schema:
+        kinds = schema["type"]
+        return _is_of(value, kinds) or ("integer" in kinds and _is_of(value, "number"))
+    constants = [schema["const"]] if "const" in schema else schema.get("enum", ())
+    return any(type(value) is type(each) for each in constants)
+
+
+def _any_of(value: Any, schema: Schema, root: Schema, path: Path) -> Problem | None:
+    """If no branch fits, tell of the branch of the right type, when there is one."""
+    near: Problem | None = None
+    for branch in schema["anyOf"]:
+        problem = find_problem(value, branch, root, path)
+        if problem is None:
+            return None
+        if near is None and (problem.path != path or _is_alike(value, _resolved(branch, root))):
+            near = problem
+    if near is None:
+        return Problem("none", path, value, schema)
+    if near.path == path and not near.right and near.kind not in ("unknown", "missing"):
+        return Problem("none", path, value, schema)
+    return near
+
+
+def _object(value: dict[Any, Any], schema: Schema, root: Schema, path: Path) -> Problem | None:
+    known: Schema = schema.get("properties", {})
+    others = schema.get("additionalProperties", True)
+    what = schema.get("title") or Part("file.mapping.this")
+    names = schema.get("propertyNames", {}).get("pattern")
+    for key in value:
+        if key in known:
+            continue
+        if others is False:
+            facts = {"key": key, "known": list(known), "what": what}
+            return Problem("unknown", (*path, key), key, schema, facts)
+        if not isinstance(key, str):
+            return Problem("type", path, value, schema)
+        if names and not _pattern(names).search(key):
+            return Problem(
+                "name", (*path, key), key, schema["propertyNames"], {"key": key, "what": what}
+            )
+    for key in schema.get("required", ()):
+        if key not in value:
+            facts = {"key": key, "schema": known.get(key, {}), "what": what}
+            return Problem("missing", path, None, schema, facts)
+    for key, item in value.items():
+        inner = known.get(key, others)
+        if isinstance(inner, dict) and (problem := find_problem(item, inner, root, (*path, key))):
+            return problem
+    if len(value) < schema.get("minProperties", 0):
+        return Problem("empty", path, value, schema)
+    if len(value) > schema.get("maxProperties", len(value)):
+        return Problem(
+            "many", path, value, schema, {"count": len(value), "most": schema["maxProperties"]}
+        )
+    return None
+
+
+def _array(value: list[Any], schema: Schema, root: Schema, path: Path) -> Problem | None:
+    least, most = schema.get("minItems", 0), schema.get("maxItems", len(value))
+    if not least <= len(value) <= most:
+        kind = "few" if len(value) < least else "many"
+        return Problem(
+            kind, path, value, schema, {"count": len(value), "least": least, "most": most}
+        )
+    for index, item in enumerate(value):
+        if problem := find_problem(item, schema.get("items", {}), root, (*path, index)):
+            return problem
+    return None
+
+
+def _string(value: str, schema: Schema, path: Path) -> Problem | None:
+    if len(value) < schema.get("minLength", 0):
+        return Problem("short", path, value, schema)
+    if len(value) > schema.get("maxLength", len(value)):
+        return Problem("long", path, value, schema, {"most": schema["maxLength"]})
+    if "pattern" in schema and not _pattern(schema["pattern"]).search(value):
+        return Problem("pattern", path, value, schema)
+    return None
+
+
+def _number(value: float, schema: Schema, path: Path) -> Problem | None:
+    if value < schema.get("minimum", value):
+        return Problem("least", path, value, schema, {"least": str(schema["minimum"])})
+    if value > schema.get("maximum", value):
+        return Problem("most", path, value, schema, {"most": str(schema["maximum"])})
+    return None
