@@ -2,6 +2,6 @@
 
 import { readFileSync } from 'node:fs';
 
-import { setLanguage } from '../../static/js/lib/words.js';
+import { setLanguage } from '../../static/js/lib/i18n.js';
 
 setLanguage('en', JSON.parse(readFileSync(new URL('../../static/words/en.json', import.meta.url), 'utf8')));

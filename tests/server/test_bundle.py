@@ -19,9 +19,9 @@ ENTRIES = ("main.js", "home.js", "edit.js", "embed.js")
 
 def test_each_form_of_import_and_export() -> None:
     made, later = joined(
-        "js/main.js",
+        "js/pages/main.js",
         {
-            "js/main.js": "import { a as one, B } from './lib/a.js';\nimport { io } from '../vendor/io.js';\n"
+            "js/pages/main.js": "import { a as one, B } from './lib/a.js';\nimport { io } from '../vendor/io.js';\n"
             "await one(io);\nimport('./late.js').then(({ f }) => f());\nexport {};",
             "js/lib/a.js": "import './side.js';\nexport async function a() {}\nexport const B = 1;",
             "js/lib/side.js": "/** @type {import('./a.js').X} */\nexport class C {}",
@@ -53,7 +53,7 @@ def test_each_form_of_import_and_export() -> None:
 
 
 def test_a_script_without_later_parts_fetches_nothing() -> None:
-    made, later = joined("js/main.js", {"js/main.js": "import './a.js';", "js/a.js": "a();"})
+    made, later = joined("js/pages/main.js", {"js/pages/main.js": "import './a.js';", "js/a.js": "a();"})
     assert later == ""
     assert "import(" not in made
 
@@ -63,7 +63,7 @@ def test_a_script_without_later_parts_fetches_nothing() -> None:
 )
 def test_a_form_that_is_not_known_is_refused_by_name(line: str) -> None:
     with pytest.raises(ValueError, match=r"js/a\.js: `(export|import)"):
-        joined("js/main.js", {"js/main.js": "import './a.js';", "js/a.js": line})
+        joined("js/pages/main.js", {"js/pages/main.js": "import './a.js';", "js/a.js": line})
 
 
 @pytest.mark.parametrize("entry", ENTRIES)
@@ -78,11 +78,11 @@ def test_all_that_a_page_needs_is_in_it(entry: str) -> None:
     assert set(re.findall(r'\$module\("([^"]+)"\)', made.at_once)) == at_once
     assert not at_once & later
     assert "/**" not in both and "\n\n" not in both, "nobody needs them there"
-    assert entry != "main.js" or {"js/slideshow.js", "js/takeaway/dialog.js"} <= later
+    assert entry != "main.js" or {"js/controllers/slideshow.js", "js/export/dialog.js"} <= later
     of_the_room = (
-        "js/main.js",
+        "js/pages/main.js",
         "js/store/store.js",
-        "js/link/socket.js",
+        "js/net/socket.js",
         "js/views/stage/stage.js",
     )
     assert entry != "home.js" or not given.intersection(of_the_room)
@@ -124,25 +124,25 @@ def test_it_is_made_anew_when_a_file_changes(tmp_path: Path) -> None:
     def get(address: str, **headers: str) -> flask.Response:
         return client.get(address, headers=headers, buffered=True)
 
-    first = get("/static/js/main.js?all")
+    first = get("/static/js/pages/main.js?all")
     tag = {"If-None-Match": first.headers["ETag"]}
     assert b'"js/a.js"() {' in first.data
-    assert b"import {" in get("/static/js/main.js").data, "without `all` it is itself"
-    assert get("/static/js/main.js?all", **tag).status_code == 304
-    plain = get("/static/js/main.js")
+    assert b"import {" in get("/static/js/pages/main.js").data, "without `all` it is itself"
+    assert get("/static/js/pages/main.js?all", **tag).status_code == 304
+    plain = get("/static/js/pages/main.js")
     for of_itself in (
         {"If-None-Match": plain.headers["ETag"]},
         {"If-Modified-Since": plain.headers["Last-Modified"]},
     ):
-        assert get("/static/js/main.js?all", **of_itself).status_code == 200, of_itself
-    asked = client.head("/static/js/main.js?all")
+        assert get("/static/js/pages/main.js?all", **of_itself).status_code == 200, of_itself
+    asked = client.head("/static/js/pages/main.js?all")
     assert asked.headers["ETag"] == first.headers["ETag"]
     assert asked.headers["Content-Length"] == first.headers["Content-Length"]
     assert "Last-Modified" not in first.headers
     assert get("/static/js/none.js?all").status_code == 404
     assert get("/static/../app.py?all").status_code == 404
     (tmp_path / "js/a.js").write_text("export function a() { b(); }\n")
-    second = get("/static/js/main.js?all", **tag)
+    second = get("/static/js/pages/main.js?all", **tag)
     assert second.status_code == 200
     assert b"b();" in second.data
 
@@ -151,7 +151,7 @@ def test_what_comes_later_has_another_address_once_it_changes(tmp_path: Path) ->
     client = serving(tmp_path, main="import('./late.js');\n", late="export const a = 1;\n")
 
     def address() -> str:
-        script = client.get("/static/js/main.js?all", buffered=True).text
+        script = client.get("/static/js/pages/main.js?all", buffered=True).text
         return re.findall(r"main\.js\?later=\w+", script)[0]
 
     first = address()
@@ -205,7 +205,7 @@ def test_every_sheet_of_a_room_is_there() -> None:
 def test_a_vendored_file_has_another_address_once_it_changes(tmp_path: Path) -> None:
     (tmp_path / "vendor/fonts").mkdir(parents=True)
     (tmp_path / "js").mkdir()
-    (tmp_path / "js/main.js").write_text("import { io } from '../vendor/io.js';\nio();\n")
+    (tmp_path / "js/pages/main.js").write_text("import { io } from '../vendor/io.js';\nio();\n")
     (tmp_path / "vendor/io.js").write_text("export const io = 1;")
     (tmp_path / "vendor/fonts.css").write_text('@font-face { src: url("fonts/a.woff2"); }')
     (tmp_path / "vendor/fonts/a.woff2").write_text("a")
@@ -215,7 +215,7 @@ def test_a_vendored_file_has_another_address_once_it_changes(tmp_path: Path) -> 
     def addresses() -> tuple[str, str, str]:
         with app.test_request_context():
             sheet = flask.url_for("static", filename="vendor/fonts.css")
-        script = app.test_client().get("/static/js/main.js?all", buffered=True).text
+        script = app.test_client().get("/static/js/pages/main.js?all", buffered=True).text
         return sheet, re.findall(r'"(\.\./vendor/[^"]+)"', script)[0], sheet.partition("?v=")[2]
 
     first = addresses()

@@ -50,7 +50,7 @@ def test_every_answer_carries_the_headers(server: Server) -> None:
 
 
 def test_parts_of_a_page_do_not_repeat_its_headers(server: Server) -> None:
-    for path in ("/static/js/main.js", "/static/css/tokens.css"):
+    for path in ("/static/js/pages/main.js", "/static/css/tokens.css"):
         headers = get(server, path).headers
         assert headers["X-Content-Type-Options"] == "nosniff"
         assert "Content-Security-Policy" not in headers
@@ -168,7 +168,7 @@ def test_addresses_for_programs(server: Server) -> None:
 
 def test_static_files_are_kept_and_compressed(server: Server) -> None:
     for accepted, coding in (("gzip, deflate, br", "br"), ("gzip", "gzip"), ("identity", None)):
-        answer = get(server, "/static/js/main.js", **{"Accept-Encoding": accepted})
+        answer = get(server, "/static/js/pages/main.js", **{"Accept-Encoding": accepted})
         assert answer.headers.get("Content-Encoding") == coding
         assert answer.text.startswith("\n")  # where its docs were
         assert "Accept-Encoding" in answer.headers["Vary"]
@@ -181,8 +181,8 @@ def test_static_files_are_kept_and_compressed(server: Server) -> None:
     plain = get(server, "/static/css/tokens.css", **{"Accept-Encoding": "identity"})
     assert "Content-Encoding" not in plain.headers
     assert plain.content == own.content
-    script = get(server, "/static/js/home.js")
-    again = get(server, "/static/js/home.js", **{"If-None-Match": script.headers["ETag"]})
+    script = get(server, "/static/js/pages/home.js")
+    again = get(server, "/static/js/pages/home.js", **{"If-None-Match": script.headers["ETag"]})
     assert (again.status_code, again.content) == (304, b"")
     font = get(server, "/static/vendor/fonts/inter-latin-wght-normal.woff2")
     assert "Content-Encoding" not in font.headers
@@ -231,7 +231,7 @@ def test_all_modules_of_a_page_are_named(tmp_path: Path) -> None:
     (js / "a.js").write_text("import { b } from './views/b.js';\nimport gone from './gone.js';\n")
     (js / "views/b.js").write_text("import { a } from '../a.js';\nimport '../../../secret.js';\n")
     (static / "vendor/c.js").write_text("")
-    assert imports(static, "main.js") == ["js/main.js", "js/a.js", "js/views/b.js", "vendor/c.js"]
+    assert imports(static, "main.js") == ["js/pages/main.js", "js/a.js", "js/views/b.js", "vendor/c.js"]
 
 
 def test_other_sites_are_kept_out(server: Server) -> None:

@@ -31,8 +31,8 @@ def constant(script: str, name: str) -> int:
     return int(found[1])
 
 
-LONGEST_SESSION = constant("takeaway/links.js", "LONGEST_SESSION")
-LONGEST_REQUEST = constant("link/protocol.js", "LONGEST_REQUEST")
+LONGEST_SESSION = constant("export/links.js", "LONGEST_SESSION")
+LONGEST_REQUEST = constant("net/protocol.js", "LONGEST_REQUEST")
 
 
 def written(value: Any) -> int:

@@ -7,7 +7,7 @@
 
 import { attr, hide, html, text } from '../lib/dom.js';
 import { urlOf } from '../lib/urls.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 
 /** @typedef {import('../types.js').Model} Model */
 

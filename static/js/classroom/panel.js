@@ -7,7 +7,7 @@
 
 import { html, text } from '../lib/dom.js';
 import { isOnlyHere, sharedHome, urlOf } from '../lib/urls.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { copy } from '../ui/clipboard.js';
 import { spoken } from './bar.js';
 

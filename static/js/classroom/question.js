@@ -7,9 +7,9 @@
 
 import { choiceOrder } from '../lib/choice_order.js';
 import { attr, hide, html, keyed, style, text } from '../lib/dom.js';
-import { judged } from '../lib/judged.js';
+import { judged } from '../lib/choice_verdict.js';
 import { nextButton } from '../lib/next_button.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../store/classroom.js').ClassQuestion} ClassQuestion */

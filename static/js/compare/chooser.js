@@ -6,7 +6,7 @@
 
 import { html } from '../lib/dom.js';
 import { branchName } from '../lib/format.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { asBranch, asProtocol, otherProtocols, ruleSetsOf } from './texts.js';
 
 /** @typedef {import('../types.js').Model} Model */

@@ -5,11 +5,11 @@
  * @module compare/compare
  */
 
-import { describe as refused } from '../lib/refused.js';
-import { t } from '../lib/words.js';
+import { describe as refused } from '../lib/error_text.js';
+import { t } from '../lib/i18n.js';
 import { wallNow } from '../store/clock.js';
 import { createDifferences, turningPoints } from '../store/differences.js';
-import { modelAt } from '../takeaway/model_at.js';
+import { modelAt } from '../export/model_at.js';
 import { createChooser } from './chooser.js';
 import { changesUpTo, createAligner, fetchMore, fetchOtherRun, goesOnThere, isBehind } from './other_run.js';
 import { AFTER_FAILURE, createPace } from './pace.js';
@@ -53,7 +53,7 @@ import { createTwoStages } from './two_stages.js';
  * @property {() => void} tellOther Makes the panels show the other run, or this one again.
  * @property {() => void} swap Moves the other branch to the left. A run under other rules has no branch, so it stays on
  *   the right.
- * @property {() => import('../takeaway/beside.js').Beside|null} beside The other run at this moment, for a picture of
+ * @property {() => import('../export/compared_run.js').Beside|null} beside The other run at this moment, for a picture of
  *   both; null if nothing is compared.
  * @property {(model: Model) => void} update
  */

@@ -6,7 +6,7 @@
  */
 
 import { attr, hide, html, text } from '../lib/dom.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { countUpTo } from '../store/bisect.js';
 
 /**

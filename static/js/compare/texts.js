@@ -7,7 +7,7 @@
 import { branchName } from '../lib/format.js';
 import { termText } from '../lib/protocol.js';
 import { PROTOCOLS } from '../lib/protocols.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { ownRules, rulesInForce, rulesInWords } from '../views/parts/rules.js';
 
 /** @typedef {import('../store/differences.js').Difference} Difference */

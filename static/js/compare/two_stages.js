@@ -6,12 +6,12 @@
 
 import { attr, html, keyed, style, text } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
-import { describe as refused } from '../lib/refused.js';
-import { t } from '../lib/words.js';
-import { createStillStage } from '../takeaway/offscreen_stage.js';
+import { describe as refused } from '../lib/error_text.js';
+import { t } from '../lib/i18n.js';
+import { createStillStage } from '../export/offscreen_stage.js';
 import { icon } from '../views/parts/icons.js';
 import { stageSize } from '../views/parts/when_visible.js';
-import { describeNode } from '../views/stage/node_words.js';
+import { describeNode } from '../views/stage/node_description.js';
 import { createCountLine } from './counts.js';
 import { markDifferences } from './difference_marks.js';
 import { differenceTexts, partsText } from './texts.js';

@@ -34,7 +34,7 @@ import {
   tags,
   yaml,
 } from '../../vendor/codemirror.esm.min.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { anotherCommand, enterInList, hasDash } from './command_list.js';
 import { nodesOf, placeAt, suggestions, usualValue } from './completion.js';
 

@@ -7,9 +7,9 @@
 
 import { LONGEST_DRAFT } from '../lib/draft.js';
 import { failureText } from '../lib/failure_text.js';
-import { describe } from '../lib/refused.js';
+import { describe } from '../lib/error_text.js';
 import { urlOf } from '../lib/urls.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 
 /** How long the text must be unchanged before it is checked, ms. */
 const PAUSE = 450;

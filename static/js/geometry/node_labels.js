@@ -5,7 +5,7 @@
  * @module geometry/node_labels
  */
 
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { placeLabels, textWidth } from './labels.js';
 
 /** @typedef {import('./labels.js').Box} Box */

@@ -4,7 +4,7 @@
  * @module geometry/sides
  */
 
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { linesCross } from './message_path.js';
 
 /** @typedef {{x: number, y: number}} Point */

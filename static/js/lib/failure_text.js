@@ -4,7 +4,7 @@
  * @module lib/failure_text
  */
 
-import { t } from './words.js';
+import { t } from './i18n.js';
 
 /** @param {Pick<import('../types.js').Failure, 'node'|'field'|'expected'|'got'>} failure */
 export const failureText = ({ node, field, expected, got }) =>

@@ -5,7 +5,7 @@
  */
 
 import { fetchResource } from './fetching.js';
-import { t } from './words.js';
+import { t } from './i18n.js';
 
 /**
  * @param {string} address

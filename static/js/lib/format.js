@@ -5,7 +5,7 @@
  */
 
 import { isHeartbeat, protocolOfMessage, termText } from './protocol.js';
-import { t } from './words.js';
+import { t } from './i18n.js';
 
 /** @typedef {import('../types.js').Entry} Entry */
 /** @typedef {import('../types.js').Message} Message */

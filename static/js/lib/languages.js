@@ -5,7 +5,7 @@
  */
 
 import { html } from './dom.js';
-import { language, t } from './words.js';
+import { language, t } from './i18n.js';
 
 /**
  * @param {string} [name] A class for the group.

@@ -4,7 +4,7 @@
  * @module lib/property_names
  */
 
-import { isWord, t } from './words.js';
+import { isWord, t } from './i18n.js';
 
 /** @param {string} name @returns {string} The name as it is used in the catalogue. */
 const slug = (name) => name.toLowerCase().replaceAll(' ', '-');

@@ -6,7 +6,7 @@
  */
 
 import { PROTOCOLS } from './protocols.js';
-import { t } from './words.js';
+import { t } from './i18n.js';
 
 /** @typedef {import('../types.js').NodeView} NodeView */
 

@@ -4,7 +4,7 @@
  * @module lib/text_file
  */
 
-import { t } from './words.js';
+import { t } from './i18n.js';
 
 /**
  * @param {Uint8Array} bytes

@@ -7,7 +7,7 @@
 import { isDecided } from '../lib/log.js';
 import { COMMAND_GAP } from '../lib/presentation_gaps.js';
 import { propertyName } from '../lib/property_names.js';
-import { isWord, t } from '../lib/words.js';
+import { isWord, t } from '../lib/i18n.js';
 
 /** @typedef {import('../types.js').WireEvent} WireEvent */
 /** @typedef {import('../types.js').View} View */

@@ -14,7 +14,7 @@ import { mayDo, noClassroom } from './classroom.js';
 import { shownRound } from './prediction_round.js';
 import { flightsAt, nodesAt } from './queries.js';
 import { createScreens } from './lesson_screen.js';
-import { createStretches } from './stretch.js';
+import { createStretches } from './time_window.js';
 
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../types.js').Session} Session */
@@ -35,7 +35,7 @@ import { createStretches } from './stretch.js';
  *   )
  * > &
  * import('./lesson_screen.js').Reader &
- * {stretches: import('./stretch.js').Stretches, round: import('./prediction_round.js').Round|null}} UiState
+ * {stretches: import('./time_window.js').Stretches, round: import('./prediction_round.js').Round|null}} UiState
  */
 
 /** Remembers that a reader wants to see everything in every lesson. */

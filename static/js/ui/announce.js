@@ -6,7 +6,7 @@
 
 import { branchName } from '../lib/format.js';
 import { isDecided } from '../lib/log.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../types.js').WireEvent} WireEvent */

@@ -7,7 +7,7 @@
  */
 
 import { html } from '../lib/dom.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 
 /** @typedef {import('../types.js').Dispatch} Dispatch */
 

@@ -5,7 +5,7 @@
  * @module ui/gesture_text
  */
 
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 
 /**
  * @param {Array<Record<string, any>>} commands

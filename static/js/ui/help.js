@@ -7,13 +7,13 @@
 import { html } from '../lib/dom.js';
 import { languageLinks } from '../lib/languages.js';
 import { hasPlace } from '../lib/protocol.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { BINDINGS } from './keys.js';
-import { createSigns } from './sign_help.js';
+import { createSigns } from './legend_help.js';
 
 /**
  * Keys of single parts of the page. Each part listens to its own ones while it has the focus.
- * @type {ReadonlyArray<{shown: string, label: import('../lib/words.js').Word}>}
+ * @type {ReadonlyArray<{shown: string, label: import('../lib/i18n.js').Word}>}
  */
 const AT_FOCUS = Object.freeze([
   { shown: 'Tab', label: 'keys.focus.tab' },
@@ -31,7 +31,7 @@ const OF_SERVERS = new Set(['compare', 'leaveCompare', 'otherSide', 'swapSides',
  *   the signs on the stage.
  */
 export function createHelp(tour) {
-  /** @param {ReadonlyArray<{shown: string, label: import('../lib/words.js').Word}>} keys */
+  /** @param {ReadonlyArray<{shown: string, label: import('../lib/i18n.js').Word}>} keys */
   const table = (keys) =>
     html('table', {}, [
       html(

@@ -15,7 +15,7 @@ import { topicAt } from './ask_why.js';
  * @property {boolean} [shift] Whether Shift must be held; left out if the key itself shows it.
  * @property {boolean} [ctrl] Whether Ctrl (or ⌘) must be held.
  * @property {string} shown How the help writes the key.
- * @property {import('../lib/words.js').Word} label What it does, as a key of the text catalogue.
+ * @property {import('../lib/i18n.js').Word} label What it does, as a key of the text catalogue.
  * @property {Action} action
  */
 

@@ -5,7 +5,7 @@
  */
 
 import { fetchResource } from '../lib/fetching.js';
-import { fillIn } from '../lib/words.js';
+import { fillIn } from '../lib/i18n.js';
 
 /** @typedef {import('../types.js').WireEvent} WireEvent */
 /** @typedef {import('../types.js').Sentence} Sentence */

@@ -5,9 +5,9 @@
  */
 
 import { attr, html, style, text } from '../lib/dom.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 
-/** @typedef {import('../lib/words.js').Word} Word */
+/** @typedef {import('../lib/i18n.js').Word} Word */
 /** @typedef {{x: number, y: number, width: number, height: number}} Box px. */
 
 /**

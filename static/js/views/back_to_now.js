@@ -5,7 +5,7 @@
  */
 
 import { hide, html, text } from '../lib/dom.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 
 /** While time runs, the number changes only every so many frames, so that a person can read it. */
 const COUNT_FRAMES = 12;

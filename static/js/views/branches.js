@@ -7,7 +7,7 @@
 import { treeRows, treeStep } from '../geometry/branch_tree.js';
 import { attr, html, keyed, style, text, toggle } from '../lib/dom.js';
 import { branchName, milliseconds } from '../lib/format.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { icon } from './parts/icons.js';
 
 /** @typedef {import('../types.js').Branch} Branch */

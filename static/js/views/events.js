@@ -10,7 +10,7 @@ import { attr, html, keyed, style, text, toggle } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
 import { shownRun } from '../lib/shown_run.js';
 import { whyTopic } from '../lib/why_topic.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { revealLimit } from './parts/reveal_limit.js';
 import { typeScale, whenVisible } from './parts/when_visible.js';
 

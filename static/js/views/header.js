@@ -10,7 +10,7 @@ import { languageLinks } from '../lib/languages.js';
 import { sandboxTitle } from '../lib/protocol.js';
 import { readStored, writeStored } from '../lib/storage.js';
 import { urlOf } from '../lib/urls.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { icon } from './parts/icons.js';
 
 /** @typedef {import('../types.js').Model} Model */

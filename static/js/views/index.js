@@ -11,7 +11,7 @@ import { createBranches } from './branches.js';
 import { createHeader } from './header.js';
 import { createLesson } from './lesson.js';
 import { createLogs } from './logs.js';
-import { createMistakeNotice } from './mistake_notice.js';
+import { createMistakeNotice } from './bug_notice.js';
 import { createObserverBanner } from './observer.js';
 import { createScrub } from './scrub.js';
 import { createSpacetime } from './spacetime.js';
@@ -21,7 +21,7 @@ import { createStatus } from './status.js';
 import { createTabs } from './tabs.js';
 import { createToolbar } from './toolbar.js';
 import { createTransport } from './transport.js';
-import { createTrouble } from './trouble.js';
+import { createTrouble } from './faults.js';
 
 /** @typedef {import('../types.js').Model} Model */
 

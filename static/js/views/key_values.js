@@ -7,7 +7,7 @@
 import { attr, html, keyed, text, toggle } from '../lib/dom.js';
 import { value as printed, withThousands } from '../lib/format.js';
 import { whyTopic } from '../lib/why_topic.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { whenVisible } from './parts/when_visible.js';
 
 /** @typedef {import('../types.js').Model} Model */

@@ -11,7 +11,7 @@ import { milliseconds } from '../lib/format.js';
 import { nextButton } from '../lib/next_button.js';
 import { hasLeaders } from '../lib/protocol.js';
 import { urlOf } from '../lib/urls.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { createGoal, createSummary, createTries } from './parts/lesson_ends.js';
 import { besideInWords, createAfterword, createFailures, createHeadlines, createQuestion } from './parts/narration.js';
 import { createOutcome } from './parts/outcome.js';

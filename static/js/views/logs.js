@@ -18,13 +18,13 @@ import {
 import { attr, html, keyed, style, text, toggle } from '../lib/dom.js';
 import { WHOLE } from '../lib/format.js';
 import { lastIndex } from '../lib/log.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { SNAPSHOT, cellsIn, createCell, cutFor, entryWidth, writeCell } from './parts/log_cells.js';
 import { changedPlaces, spokenPlaces } from './parts/log_changes.js';
 import { createLogKeyboard } from './parts/log_keyboard.js';
 import { createLogLegend } from './parts/log_legend.js';
 import { createAnsweredEntries } from './parts/replication.js';
-import { colourRole } from './parts/role_colour.js';
+import { colourRole } from './parts/role_color.js';
 import { leaderOf } from './parts/roles.js';
 import { typeScale, whenVisible } from './parts/when_visible.js';
 

@@ -6,7 +6,7 @@
  */
 
 import { hide, html, keyed, text } from '../lib/dom.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { heardSays } from './parts/heard_text.js';
 import { icon } from './parts/icons.js';
 

@@ -9,8 +9,8 @@ import { toP, toX } from '../geometry/time_scale.js';
 import { attr, hide, html, style } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
 import { inkOf } from '../lib/protocol.js';
-import { t } from '../lib/words.js';
-import { canvasColours, colourOfSpan } from './parts/canvas_colours.js';
+import { t } from '../lib/i18n.js';
+import { canvasColours, colourOfSpan } from './parts/canvas_colors.js';
 import { nodesWithLines } from './parts/reveal_limit.js';
 
 /** @typedef {import('../types.js').Model} Model */
@@ -24,7 +24,7 @@ const STEP = 0.1;
 
 /**
  * The moments that are drawn here: their colours, and their heights as a share of the bar.
- * @type {Record<string, readonly [keyof import('./parts/canvas_colours.js').CanvasColours, number]>}
+ * @type {Record<string, readonly [keyof import('./parts/canvas_colors.js').CanvasColours, number]>}
  */
 const MOMENTS = {
   violation: ['danger', 1],

@@ -9,7 +9,7 @@ import { attr, html, text, toggle } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
 import { propertyName, propertyText } from '../lib/property_names.js';
 import { shownRun } from '../lib/shown_run.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { icon } from './parts/icons.js';
 import { ON_REQUEST, checkedProperties, propertyOnRequest } from './parts/properties.js';
 import { whenVisible } from './parts/when_visible.js';

@@ -14,7 +14,7 @@ import { momentOf } from '../lib/moment_kinds.js';
 import { moveAlong } from '../lib/motion.js';
 import { termColour } from '../lib/protocol.js';
 import { whyTopic } from '../lib/why_topic.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { revealLimit } from './parts/reveal_limit.js';
 import { typeScale } from './parts/when_visible.js';
 

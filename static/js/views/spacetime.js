@@ -11,13 +11,13 @@ import { attr, hide, html, keyed, style, svg, text, toggle } from '../lib/dom.js
 import { milliseconds } from '../lib/format.js';
 import { moveAlong } from '../lib/motion.js';
 import { whyTopic } from '../lib/why_topic.js';
-import { t } from '../lib/words.js';
-import { canvasColours } from './parts/canvas_colours.js';
+import { t } from '../lib/i18n.js';
+import { canvasColours } from './parts/canvas_colors.js';
 import { createClientLane } from './parts/client_lane.js';
 import { arrowPlace, arrowsIn, drawDiagram, nearestArrow, nextArrow, rowY } from './parts/diagram.js';
 import { listenToDragAndZoom } from './parts/drag_zoom.js';
 import { icon } from './parts/icons.js';
-import { colourRole } from './parts/role_colour.js';
+import { colourRole } from './parts/role_color.js';
 import { linesTo, nodesWithLines, revealLimit } from './parts/reveal_limit.js';
 import { typeScale } from './parts/when_visible.js';
 

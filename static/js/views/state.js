@@ -7,7 +7,7 @@
 
 import { html, keyed, style, text, toggle } from '../lib/dom.js';
 import { whyTopic } from '../lib/why_topic.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { changedFields, comment, documentLines, lineText } from './notation.js';
 import { heardSays } from './parts/heard_text.js';
 import { phaseWord } from './parts/phase_word.js';

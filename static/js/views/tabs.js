@@ -12,7 +12,7 @@
 
 import { attr, html, text, toggle } from '../lib/dom.js';
 import { shownRun } from '../lib/shown_run.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { createBottomSheet } from './parts/bottom_sheet.js';
 import { icon } from './parts/icons.js';
 import { checkedProperties } from './parts/properties.js';

@@ -8,7 +8,7 @@ import { attr, hide, html, text } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
 import { fetchWhenIdle } from '../lib/idle.js';
 import { unusualName } from '../lib/protocol.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { icon } from './parts/icons.js';
 import { currentConfiguration } from './parts/roles.js';
 

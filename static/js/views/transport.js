@@ -7,7 +7,7 @@
 import { attr, html, text } from '../lib/dom.js';
 import { RATES, snapRate, speedText } from '../lib/format.js';
 import { hasPlace } from '../lib/protocol.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { icon } from './parts/icons.js';
 import { createMomentButtons } from './parts/moment_buttons.js';
 import { ownInForce, rulesInForce, rulesInWords } from './parts/rules.js';

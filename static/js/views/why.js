@@ -8,10 +8,10 @@
 import { attr, html } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
 import { whyTopic } from '../lib/why_topic.js';
-import { t } from '../lib/words.js';
+import { t } from '../lib/i18n.js';
 import { causesOf, questionText, sourceEvent } from './parts/causes.js';
 import { comparisonTable } from './parts/comparison_table.js';
-import { refusalIn } from './parts/refusals.js';
+import { refusalIn } from './parts/rejections.js';
 import { waitingSection } from './parts/waiting.js';
 import { whenVisible } from './parts/when_visible.js';
 

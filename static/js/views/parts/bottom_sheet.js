@@ -6,7 +6,7 @@
  */
 
 import { attr, html, style } from '../../lib/dom.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 
 /** From the lowest to the highest; css/grid.css defines the heights. */
 const HEIGHTS = /** @type {const} */ (['low', 'half', 'high']);

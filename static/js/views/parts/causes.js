@@ -7,7 +7,7 @@
 import { entryLabel, value as printed } from '../../lib/format.js';
 import { entryAt } from '../../lib/log.js';
 import { fieldLabel } from '../../lib/protocol.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('../../types.js').Question} Question */

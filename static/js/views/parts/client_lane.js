@@ -6,10 +6,10 @@
  */
 
 import { firstAtLeast, toX } from '../../geometry/time_scale.js';
-import { CLIENT_SIGNS } from '../../lib/client_signs.js';
-import { t } from '../../lib/words.js';
+import { CLIENT_SIGNS } from '../../lib/client_icons.js';
+import { t } from '../../lib/i18n.js';
 
-/** @typedef {import('../../lib/client_signs.js').ClientSign} ClientSign */
+/** @typedef {import('../../lib/client_icons.js').ClientSign} ClientSign */
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('../../types.js').Canvas2D} Canvas2D */
 /** @typedef {import('../../types.js').WireEvent} WireEvent */
@@ -130,7 +130,7 @@ export function createClientLane() {
      * @param {Model} model
      * @param {import('../../geometry/time_scale.js').Window} window
      * @param {{width: number, height: number, scale: number}} size The size of the diagram above the lane.
-     * @param {import('./canvas_colours.js').CanvasColours} colours
+     * @param {import('./canvas_colors.js').CanvasColours} colours
      * @param {number} seen Later events are not drawn.
      * @param {(id: string) => number|null} rowOf The position of a node's line, px from the top.
      */

@@ -8,7 +8,7 @@ import { attr, html } from '../../lib/dom.js';
 import { hasRules, knows } from '../../lib/protocol.js';
 import { PROTOCOLS } from '../../lib/protocols.js';
 import { urlOf } from '../../lib/urls.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 import { costList } from './forced_cluster.js';
 import { choice, clockFields, field, nodeChoice, writeForm } from './forms.js';
 import { configurationOf, currentConfiguration, leaderOf } from './roles.js';

@@ -7,7 +7,7 @@
 
 import { html, text } from '../../lib/dom.js';
 import { hasLeaders } from '../../lib/protocol.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 import { COMMANDS, isKnown, membersOf } from './command_fields.js';
 import { field } from './forms.js';
 

@@ -6,7 +6,7 @@
  */
 
 import { html } from '../../lib/dom.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 
 /**
  * For a copy: counted by the leader (matchIndex); present, but not reported to the leader; missing. For a vote:
@@ -23,7 +23,7 @@ import { t } from '../../lib/words.js';
  * @property {'all'|'new'|'old'} half Which members these are. During joint consensus both groups need a majority.
  */
 
-/** @typedef {import('./refusals.js').Comparison} Comparison */
+/** @typedef {import('./rejections.js').Comparison} Comparison */
 
 /** Each kind has its own shape. @type {Record<Dot, string>} */
 const DOTS = { counted: '●', there: '◐', none: '○', granted: '●', refused: '×', open: '○' };

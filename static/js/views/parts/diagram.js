@@ -8,7 +8,7 @@ import { shapeOf, traceShape } from '../../geometry/message_shapes.js';
 import { crossSize, isQuiet, quietDots, quietOpacity } from '../../geometry/message_weight.js';
 import { everyNth, firstAtLeast, toX } from '../../geometry/time_scale.js';
 import { inkOf, termColour } from '../../lib/protocol.js';
-import { TERM_COLOURS, colourOfMessage, colourOfSpan } from './canvas_colours.js';
+import { TERM_COLOURS, colourOfMessage, colourOfSpan } from './canvas_colors.js';
 import { nodesWithLines, revealLimit } from './reveal_limit.js';
 
 /** @typedef {import('../../types.js').Arrow} Arrow */
@@ -17,7 +17,7 @@ import { nodesWithLines, revealLimit } from './reveal_limit.js';
 /** @typedef {import('../../geometry/time_scale.js').Window} Window */
 /** @typedef {{width: number, height: number, scale: number, dense: number}} Size */
 /** @typedef {{x0: number, y0: number, x1: number, y1: number}} Place The position of an arrow, px. */
-/** @typedef {import('./canvas_colours.js').CanvasColours} CanvasColours */
+/** @typedef {import('./canvas_colors.js').CanvasColours} CanvasColours */
 
 /** The largest number of quiet arrows, and of the others. If there are more, only some are drawn. */
 const MOST = 1400;

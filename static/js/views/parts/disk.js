@@ -5,7 +5,7 @@
  */
 
 import { lastIndex, snapshotIndex } from '../../lib/log.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 
 /** @typedef {import('../../types.js').NodeView} NodeView */
 

@@ -7,7 +7,7 @@
 
 import { html } from '../../lib/dom.js';
 import { entryAt, lastIndex, snapshotIndex } from '../../lib/log.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 import { configurationOf } from './roles.js';
 
 /** @typedef {import('../../types.js').Model} Model */

@@ -6,7 +6,7 @@
 
 import { milliseconds } from '../../lib/format.js';
 import { termText } from '../../lib/protocol.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 
 /** @typedef {import('../../types.js').NodeView} NodeView */
 

@@ -8,7 +8,7 @@
 import { html } from '../../lib/dom.js';
 import { scoreOf, unseenSteps } from '../../lib/lesson_progress.js';
 import { urlOf } from '../../lib/urls.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 import { richText } from './rich_text.js';
 
 /** @typedef {import('../../types.js').LessonInfo} LessonInfo */

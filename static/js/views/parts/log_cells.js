@@ -8,11 +8,11 @@ import { textWidth } from '../../geometry/labels.js';
 import { attr, html, style, text, toggle } from '../../lib/dom.js';
 import { SHORTEST, WHOLE, entryLabel } from '../../lib/format.js';
 import { entryAt, snapshotIndex } from '../../lib/log.js';
-import { makeStage } from '../../lib/log_signs.js';
+import { makeStage } from '../../lib/log_icons.js';
 import { termColour, termText } from '../../lib/protocol.js';
-import { STAGES } from '../../lib/sign_shapes.js';
+import { STAGES } from '../../lib/icon_shapes.js';
 import { whyTopic } from '../../lib/why_topic.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 import { unwrittenFrom } from './log_legend.js';
 import { copiesOf, dotsOf, isCounted, stageOf } from './replication.js';
 import { leaderOf } from './roles.js';
@@ -105,7 +105,7 @@ export function cutFor(entries, type, width) {
  * @property {Entry|null} entry
  * @property {boolean} covered A snapshot covers this index, so the cell only has marks.
  * @property {boolean} committed
- * @property {import('../../lib/log_signs.js').Stage|null} stage How far the entry has come.
+ * @property {import('../../lib/log_icons.js').Stage|null} stage How far the entry has come.
  * @property {boolean} unwritten The entry is not yet on the disk of the node.
  * @property {ReturnType<typeof copiesOf>|null} copies The copies that the leader counts, for its own entries only.
  * @property {boolean} next

@@ -5,10 +5,10 @@
  */
 
 import { attr, html, text } from '../../lib/dom.js';
-import { LOG_MARKS, logMarksOf, logSign } from '../../lib/log_signs.js';
-import { t } from '../../lib/words.js';
+import { LOG_MARKS, logMarksOf, logSign } from '../../lib/log_icons.js';
+import { t } from '../../lib/i18n.js';
 
-/** @typedef {import('../../lib/log_signs.js').LogMark} LogMark */
+/** @typedef {import('../../lib/log_icons.js').LogMark} LogMark */
 /** @typedef {import('../../lib/protocol.js').Protocol} Protocol */
 /** @typedef {import('../../types.js').NodeView} NodeView */
 

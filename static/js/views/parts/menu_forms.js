@@ -8,7 +8,7 @@
 import { groupsWithout, partitionCommand as dropCommand, regroup } from '../../geometry/node_drop.js';
 import { partitionSides } from '../../geometry/sides.js';
 import { html } from '../../lib/dom.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 import { costList } from './forced_cluster.js';
 import { choice, field } from './forms.js';
 import { rulePart } from './rule_forms.js';

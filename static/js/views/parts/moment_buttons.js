@@ -7,7 +7,7 @@
 
 import { html } from '../../lib/dom.js';
 import { ALL_MOMENTS } from '../../lib/moment_kinds.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 import { icon } from './icons.js';
 
 /** @typedef {import('../../types.js').Moment} Moment */

@@ -8,8 +8,8 @@
 import { firstAtLeast } from '../../geometry/time_scale.js';
 import { html } from '../../lib/dom.js';
 import { failureText } from '../../lib/failure_text.js';
-import { judged } from '../../lib/judged.js';
-import { t } from '../../lib/words.js';
+import { judged } from '../../lib/choice_verdict.js';
+import { t } from '../../lib/i18n.js';
 import { richText } from './rich_text.js';
 
 /** @typedef {import('../../types.js').Ask} Ask */

@@ -5,7 +5,7 @@
  */
 
 import { html } from '../../lib/dom.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 
 /** @typedef {import('../../types.js').Aside} Aside */
 /** @typedef {import('../../types.js').Model} Model */

@@ -4,7 +4,7 @@
  * @module views/parts/phase_word
  */
 
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 
 /** The phases between an election and its end. In all others the role says enough. */
 const BETWEEN = /** @type {const} */ (['discovery', 'synchronization']);

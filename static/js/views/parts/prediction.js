@@ -6,7 +6,7 @@
 
 import { html, text } from '../../lib/dom.js';
 import { whyTopic } from '../../lib/why_topic.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('../../store/prediction.js').Field} Field */

@@ -8,7 +8,7 @@ import { configurationOf } from './roles.js';
 
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('../../types.js').NodeView} NodeView */
-/** @typedef {import('../../lib/log_signs.js').Stage} Stage */
+/** @typedef {import('../../lib/log_icons.js').Stage} Stage */
 
 /**
  * The entries whose result a client has received, by node and index. The answer to a client is caused by an applied

@@ -5,7 +5,7 @@
  */
 
 import { entryAt, lastIndex } from '../../lib/log.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 
 /** @typedef {import('../../types.js').Configuration} Configuration */
 /** @typedef {import('../../types.js').Model} Model */

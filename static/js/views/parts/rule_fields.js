@@ -6,7 +6,7 @@
 
 import { html } from '../../lib/dom.js';
 import { propertyName } from '../../lib/property_names.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 import { mistakeText } from './rules.js';
 
 /** @typedef {import('./rules.js').Rule} Rule */

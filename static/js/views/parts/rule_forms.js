@@ -5,7 +5,7 @@
  */
 
 import { html } from '../../lib/dom.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 import { choice, field } from './forms.js';
 import { coupleLease, mistakeFields, ruleField } from './rule_fields.js';
 import { RULES, mistakesInForce } from './rules.js';

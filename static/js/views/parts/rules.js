@@ -5,7 +5,7 @@
  * @module views/parts/rules
  */
 
-import { isWord, t } from '../../lib/words.js';
+import { isWord, t } from '../../lib/i18n.js';
 
 /** @typedef {import('../../lib/protocol.js').Protocol} Protocol */
 
@@ -21,7 +21,7 @@ import { isWord, t } from '../../lib/words.js';
  * @typedef {object} Rule Its texts are in the catalogue: the name under rule.NAME, the explanation under
  *   rule.NAME.hint.
  * @property {RuleName} name The name of the option.
- * @property {Array<[value: string, label: import('../../lib/words.js').Word]>} [choices] The possible values; the first
+ * @property {Array<[value: string, label: import('../../lib/i18n.js').Word]>} [choices] The possible values; the first
  *   is the usual one.
  * @property {number} [most] The largest value, for a whole number from 1 on or nothing.
  * @property {boolean} [shared] All servers share this rule, so no server can have its own.

@@ -4,13 +4,13 @@
  * @module views/stage/clients
  */
 
-import { placeClients, placeWord } from '../../geometry/client_places.js';
+import { placeClients, placeWord } from '../../geometry/client_positions.js';
 import { bendAround, curvePoints } from '../../geometry/message_path.js';
 import { clientBox } from '../../geometry/node_labels.js';
 import { attr, keyed, svg, text, toggle } from '../../lib/dom.js';
 import { value as printed } from '../../lib/format.js';
 import { whyTopic } from '../../lib/why_topic.js';
-import { isWord, t } from '../../lib/words.js';
+import { isWord, t } from '../../lib/i18n.js';
 import { prefersLessMotion } from '../parts/when_visible.js';
 
 /** @typedef {import('../../types.js').ClientView} ClientView */
@@ -76,7 +76,7 @@ export function createClients(lines, boxes, pick) {
   let held = null;
   /** @type {Layout|null} */
   let drawn = null;
-  /** @type {import('../../geometry/client_places.js').PlacedClient[]} */
+  /** @type {import('../../geometry/client_positions.js').PlacedClient[]} */
   let list = [];
   /** @type {import('../../geometry/labels.js').Box[]} */
   let taken = [];

@@ -10,7 +10,7 @@ import { crossedLinks, planCut } from '../../geometry/cut_line.js';
 import { dropTarget, linksBetween, partitionCommand, regroup, sweptNodes } from '../../geometry/node_drop.js';
 import { partitionSides } from '../../geometry/sides.js';
 import { attr, html, svg, text, toggle } from '../../lib/dom.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 import { createSides, sideLayers } from './sides.js';
 
 /** @typedef {import('../../types.js').Dispatch} Dispatch */

@@ -7,7 +7,7 @@
 
 import { laneBetween } from '../../geometry/message_path.js';
 import { attr, svg } from '../../lib/dom.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 import { linkState } from './link_state.js';
 
 /** @typedef {import('../../types.js').Model} Model */

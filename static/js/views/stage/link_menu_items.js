@@ -4,7 +4,7 @@
  * @module views/stage/link_menu_items
  */
 
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 import { leaderOf } from '../parts/roles.js';
 
 /** @typedef {import('../../types.js').Model} Model */

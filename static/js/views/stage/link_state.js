@@ -4,7 +4,7 @@
  * @module views/stage/link_state
  */
 
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 
 /** @typedef {import('../../types.js').Model} Model */
 

@@ -8,7 +8,7 @@
 import { placeLabels, textWidth } from '../../geometry/labels.js';
 import { laneBetween, pointOnLane } from '../../geometry/message_path.js';
 import { attr, svg, text, toggle } from '../../lib/dom.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 
 /** @typedef {import('../../types.js').Dispatch} Dispatch */
 /** @typedef {import('../../types.js').LinkView} LinkView */

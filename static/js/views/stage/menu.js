@@ -6,7 +6,7 @@
 
 import { html } from '../../lib/dom.js';
 import { whyTopic } from '../../lib/why_topic.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 import { clockForm, transferForm, writeForm } from '../parts/forms.js';
 import { icon } from '../parts/icons.js';
 import { delayForm, forceForm, linkForm, ownRulesForm, retryForm, selfForm, sideForm } from '../parts/menu_forms.js';

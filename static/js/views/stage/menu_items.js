@@ -8,7 +8,7 @@ import { clockRate } from '../../lib/format.js';
 import { lastIndex } from '../../lib/log.js';
 import { hasRules, knows, termText } from '../../lib/protocol.js';
 import { topicOfSelection } from '../../lib/why_topic.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 import { diskState, diskText } from '../parts/disk.js';
 import { membershipOf, membershipWord } from '../parts/roles.js';
 import { ownRules } from '../parts/rules.js';

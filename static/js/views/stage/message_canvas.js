@@ -8,13 +8,13 @@
 import { shapeOf, traceShape } from '../../geometry/message_shapes.js';
 import { isQuiet } from '../../geometry/message_weight.js';
 import { hide, html, style, toggle } from '../../lib/dom.js';
-import { canvasColours, colourOfMessage } from '../parts/canvas_colours.js';
-import { messagePlaces } from './message_places.js';
+import { canvasColours, colourOfMessage } from '../parts/canvas_colors.js';
+import { messagePlaces } from './message_positions.js';
 
 /** @typedef {import('../../types.js').Flight} Flight */
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('./layout.js').Layout} Layout */
-/** @typedef {import('../parts/canvas_colours.js').CanvasColours} CanvasColours */
+/** @typedef {import('../parts/canvas_colors.js').CanvasColours} CanvasColours */
 
 /** With the first number of messages the canvas is used, until there are fewer than the second number. */
 const CROWD = Object.freeze({ from: 80, until: 60 });

@@ -13,8 +13,8 @@ import { attr, html, keyed, style, svg, text, toggle } from '../../lib/dom.js';
 import { moveAlong, moveTo } from '../../lib/motion.js';
 import { ownerOf, purposeOf } from '../../lib/protocol.js';
 import { whyTopic } from '../../lib/why_topic.js';
-import { isWord, t } from '../../lib/words.js';
-import { messagePlaces } from './message_places.js';
+import { isWord, t } from '../../lib/i18n.js';
+import { messagePlaces } from './message_positions.js';
 
 /** @typedef {import('../../types.js').Flight} Flight */
 /** @typedef {import('../../types.js').Model} Model */

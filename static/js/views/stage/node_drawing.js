@@ -10,12 +10,12 @@ import { voteDots } from '../../geometry/vote_dots.js';
 import { attr, style, svg, text, toggle } from '../../lib/dom.js';
 import { agreed, inkOf, isAsking, termColour, termText, voteOf } from '../../lib/protocol.js';
 import { whyTopic } from '../../lib/why_topic.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 import { age, heardCommit, heardTerm } from '../parts/heard_text.js';
-import { colourRole } from '../parts/role_colour.js';
+import { colourRole } from '../parts/role_color.js';
 import { configurationOf, isReplaced, membershipOf, voters } from '../parts/roles.js';
-import { clockInWords, makeSigns, placeSigns, signsInWords, unusualState, writeSigns } from './node_signs.js';
-import { condition, joinFacts, roleWords, tally } from './node_words.js';
+import { clockInWords, makeSigns, placeSigns, signsInWords, unusualState, writeSigns } from './node_icons.js';
+import { condition, joinFacts, roleWords, tally } from './node_description.js';
 
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('../../types.js').NodeView} NodeView */

@@ -5,7 +5,7 @@
  */
 
 import { snapshotIndex } from '../../lib/log.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 import { configurationOf, currentConfiguration, leaderOf, membershipOf } from '../parts/roles.js';
 
 /** @typedef {import('../../types.js').Model} Model */

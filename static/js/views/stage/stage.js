@@ -8,7 +8,7 @@
 import { overlap } from '../../geometry/labels.js';
 import { attr, html, style, svg, text, toggle } from '../../lib/dom.js';
 import { createWhenIdle } from '../../lib/idle.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 import { prefersLessMotion, stageSize } from '../parts/when_visible.js';
 import { createClients } from './clients.js';
 import { createGestures } from './gestures.js';
@@ -17,7 +17,7 @@ import { createLayouts } from './layout.js';
 import { createLinks } from './links.js';
 import { createMessageCanvas } from './message_canvas.js';
 import { createMessages } from './messages.js';
-import { describeNode } from './node_words.js';
+import { describeNode } from './node_description.js';
 import { createNodes } from './nodes.js';
 import { createSides, sideLayers } from './sides.js';
 import { createStops } from './wall.js';

@@ -9,7 +9,7 @@ import { overlap, sharedArea, textWidth } from '../../geometry/labels.js';
 import { linesCross } from '../../geometry/message_path.js';
 import { wallBoxes, wallPath } from '../../geometry/wall.js';
 import { attr, keyed, svg, text, toggle } from '../../lib/dom.js';
-import { t } from '../../lib/words.js';
+import { t } from '../../lib/i18n.js';
 
 /** @typedef {import('../../geometry/labels.js').Box} Box */
 /** @typedef {import('../../geometry/message_path.js').Point} Point */

@@ -1,0 +1,91 @@
+/**
+ * Shows what belongs to a class: the bar below the header, the card with a question, and the panels of the teacher. The
+ * parts are loaded when the page first needs them.
+ *
+ * @module controllers/class_view
+ */
+
+import { attr, hide } from '../lib/dom.js';
+import { fetchWhenIdle } from '../lib/idle.js';
+import { t } from '../lib/i18n.js';
+import { hasClass } from '../store/classroom.js';
+import { richText } from '../views/parts/rich_text.js';
+
+/** @typedef {import('../types.js').Model} Model */
+
+/**
+ * @param {{
+ *   model: () => Model,
+ *   ask: (name: 'invite'|'dismiss'|'results', request?: Record<string, any>) => Promise<any>,
+ *   uiState: import('../store/model.js').UiState,
+ *   changed: () => void,
+ * }} source
+ * @param {import('../types.js').Dispatch} dispatch
+ */
+export function createClassView({ model, ask, uiState, changed }, dispatch) {
+  const root = document.getElementById('class');
+  const shownParts = fetchWhenIdle(() =>
+    Promise.all([import('../classroom/bar.js'), import('../classroom/question.js')]),
+  );
+  const panels = fetchWhenIdle(() => import('../classroom/panel.js'));
+  /** @type {Array<{update: (model: Model, previous: Model|null) => void}>} */
+  let parts = [];
+  let coming = false;
+  /** @type {ReturnType<typeof import('../classroom/panel.js').createTeachPanel>|undefined} */
+  let panel;
+  /** @type {ReturnType<typeof import('../classroom/panel.js').createQuestionForm>|undefined} */
+  let form;
+
+  /** @param {unknown} error */
+  function failed(error) {
+    uiState.error = error instanceof Error ? error.message : String(error);
+    changed();
+  }
+
+  async function saveTable() {
+    const heads = ['number', 'question', 'choice', 'answers', 'right'].map((each) =>
+      t(/** @type {any} */ (`class.table.${each}`)),
+    );
+    const [{ table }, { download }] = await Promise.all([
+      ask('results', { heads }),
+      import('../export/session_file.js'),
+    ]);
+    download(new Blob([table], { type: 'text/csv;charset=utf-8' }), `${t('class.table.file')}.csv`);
+  }
+
+  return {
+    showTeaching() {
+      panels()
+        .then(({ createTeachPanel }) => (panel ??= createTeachPanel({ model, dispatch, ask })).show())
+        .catch(failed);
+    },
+    composeQuestion() {
+      panels()
+        .then(({ createQuestionForm }) => (form ??= createQuestionForm({ model, dispatch })).show())
+        .catch(failed);
+    },
+    /** @param {Model} now */
+    update(now) {
+      if (!root) return;
+      const shown = hasClass(now.classroom, now.role) && now.room !== null;
+      hide(root, !shown);
+      const desk = document.querySelector('.desk');
+      const { question, dismissed } = now.classroom;
+      if (desk) attr(desk, 'data-asked', shown && question?.open && question.id > dismissed);
+      if (!shown) return;
+      if (parts.length === 0 && !coming) {
+        coming = true;
+        shownParts()
+          .then(([{ createClassBar }, { createQuestionCard }]) => {
+            const card = createQuestionCard(dispatch, () => void saveTable().catch(failed), richText);
+            desk?.prepend(card.root); // With the keyboard, the question comes first.
+            parts = [createClassBar(root, dispatch), card];
+            changed();
+          })
+          .catch(() => (coming = false)); // The next frame tries again.
+      }
+      for (const each of parts) each.update(now, null);
+      panel?.update(now);
+    },
+  };
+}

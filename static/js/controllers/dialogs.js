@@ -1,0 +1,150 @@
+/**
+ * The dialogs of a room's page, the comparison and the tour. Each is loaded in an idle moment, or when it is first
+ * used, and created once.
+ *
+ * @module controllers/dialogs
+ */
+
+import { createLessonComparison } from '../compare/lesson_comparison.js';
+import { fetchWhenIdle } from '../lib/idle.js';
+
+/**
+ * @template Loaded, Part
+ * @param {() => Promise<Loaded>} load
+ * @param {(loaded: Loaded) => Part} create
+ * @param {(error: unknown) => void} failed
+ */
+function createLatePart(load, create, failed) {
+  const fetch = fetchWhenIdle(load);
+  /** @type {Part|undefined} */
+  let part;
+  return {
+    /** @param {(part: Part) => void} act */
+    use(act) {
+      fetch()
+        .then((loaded) => act((part ??= create(loaded))))
+        .catch(failed);
+    },
+    /** Undefined until it is first used. */
+    get: () => part,
+  };
+}
+
+/**
+ * @typedef {object} Source What the dialogs need from the page.
+ * @property {() => import('../types.js').Model} model
+ * @property {() => import('../store/journal.js').Journal} journal The branch on the screen.
+ * @property {() => import('../export/model_at.js').Span|null} window The range of the space-time diagram.
+ * @property {() => string[]} lines The lines of the state.
+ * @property {(name: 'save'|'record'|'variant'|'resync'|'earlier', request: Record<string, any>) => Promise<any>} ask
+ * @property {import('../store/model.js').UiState} uiState
+ * @property {() => void} changed Asks for a new frame.
+ * @property {import('../store/player.js').Player['stayBehind']} stayBehind
+ */
+
+/**
+ * @param {Source} source
+ * @param {import('../types.js').Dispatch} dispatch
+ * @param {import('../store/store.js').Store} store
+ */
+export function createDialogs(source, dispatch, store) {
+  const { uiState, changed } = source;
+
+  /** @param {unknown} error */
+  function failed(error) {
+    uiState.error = error instanceof Error ? error.message : String(error);
+    changed();
+  }
+
+  /** The run with which this one is compared, for pictures and paper. */
+  const beside = () => comparison.get()?.beside() ?? null;
+
+  const takeAwayDialog = createLatePart(
+    () => import('../export/dialog.js'),
+    ({ createTakeAway }) => createTakeAway({ ...source, print, beside }),
+    failed,
+  );
+  const sharePanel = createLatePart(
+    () => import('../export/share.js'),
+    ({ createShare }) => createShare({ ...source, takeAway, teach: () => dispatch({ type: 'teach' }) }),
+    failed,
+  );
+  const comparison = createLatePart(
+    () => import('../compare/compare.js'),
+    ({ createCompare }) => createCompare({ ...source, dispatch }),
+    failed,
+  );
+  const tourCard = createLatePart(
+    () => Promise.all([import('../ui/tour.js'), import('../geometry/card_position.js')]),
+    ([{ createTour }, { cardPlace }]) => createTour({ place: cardPlace }),
+    failed,
+  );
+  const helpDialog = createLatePart(
+    () => import('../ui/help.js'),
+    ({ createHelp }) => createHelp(tour),
+    failed,
+  );
+  const printer = createLatePart(
+    () => import('../export/print.js'),
+    ({ createPrint }) => createPrint({ ...source, beside }),
+    failed,
+  );
+
+  function takeAway() {
+    if (uiState.room) takeAwayDialog.use((dialog) => dialog.show());
+  }
+
+  function share() {
+    if (uiState.room) sharePanel.use((panel) => panel.show(document.getElementById('share-button')));
+  }
+
+  function print() {
+    if (uiState.room) printer.use((part) => part.print());
+  }
+
+  function tour() {
+    tourCard.use((card) => card.show(store.lesson() ? 'lesson' : 'sandbox'));
+  }
+
+  function help() {
+    helpDialog.use((dialog) => dialog.show(source.model().protocol));
+  }
+
+  /** An exported page has no server that could run the commands under another protocol. */
+  const recorded = 'recorded' in document.body.dataset;
+
+  /** @param {(compare: import('../compare/compare.js').Compare) => void} act */
+  function withComparison(act) {
+    const nothingElse = recorded && store.branches().length < 2;
+    if (uiState.room && !nothingElse) comparison.use(act);
+  }
+
+  /** Compares with what an address names. @param {string} what */
+  const compareWith = (what) => withComparison(({ open }) => void open(what));
+  const lessonComparison = createLessonComparison(uiState, compareWith, () => withComparison(({ close }) => close()));
+
+  return {
+    takeAway,
+    share,
+    print,
+    tour,
+    help,
+    compareWith,
+    /** @param {string|null|undefined} what See `comparisonToRestore`. */
+    beginComparing(what) {
+      if (what !== undefined) lessonComparison.begin(what);
+      if (what) compareWith(what);
+    },
+    comparison: {
+      compare: () => withComparison(({ choose }) => choose(document.getElementById('compare-button'))),
+      leaveCompare: () => comparison.get()?.leave(),
+      otherSide: () => comparison.get()?.tellOther(),
+      swapSides: () => comparison.get()?.swap(),
+    },
+    /** @param {import('../types.js').Model} model */
+    update(model) {
+      if (!recorded) lessonComparison.update(model);
+      comparison.get()?.update(model);
+    },
+  };
+}

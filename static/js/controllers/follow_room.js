@@ -1,0 +1,215 @@
+/**
+ * Keeps the page in step with its room: where the cursor goes when the room is entered, when events arrive, and when
+ * the server begins or stops to play.
+ *
+ * @module controllers/follow_room
+ */
+
+import { goBackTo } from './earlier_events.js';
+import { t } from '../lib/i18n.js';
+import { goToEvent, goToStep, isOutsideStep, restoreVisit } from './start_position.js';
+
+/** @typedef {import('../net/reload_memory.js').Place} Place */
+/** @typedef {import('../net/room.js').Listeners} Listeners */
+/** @typedef {import('../types.js').Opened} Opened */
+/** @typedef {import('../types.js').Playing} Playing */
+
+/** The speed of a lesson and of a sandbox until a person chooses one: virtual seconds per real second. */
+export const START_RATE = Object.freeze({ lesson: 1 / 50, sandbox: 1 / 20 });
+
+/** The message when the server stops playing by itself. */
+const STOPPED = Object.freeze({ quiet: 'stopped.quiet', violation: 'stopped.violation' });
+
+/**
+ * @typedef {object} Page
+ * @property {DOMStringMap} asked What the address asks for, as the server wrote it into the page.
+ * @property {number|null} event The event that the address names.
+ * @property {() => import('../net/room.js').Room} room The connection to the room, once it exists.
+ * @property {ReturnType<typeof import('../store/cursors.js').createCursors>} cursors
+ * @property {ReturnType<typeof import('./run_autosave.js').createRunKeeper>} runKeeper
+ * @property {(answer: Opened) => Place|null} entered Called when a room has been entered for the first time.
+ *   Returns the position to restore.
+ * @property {(answer: Opened) => void} welcome Called when the page shows the room for the first time.
+ * @property {(playing: Playing) => string} reason Why the server stopped, in words.
+ * @property {() => void} noticed Called after events or branches have arrived.
+ * @property {() => number|undefined} longest How long new events may take to be shown, ms.
+ */
+
+/**
+ * @param {Pick<import('./actions.js').Context, 'store'|'player'|'lessonPlayer'|'uiState'|'now'|'changed'>} context
+ * @param {Page} page
+ * @returns {Listeners}
+ */
+export function followRoom({ store, player, lessonPlayer, uiState, now, changed }, page) {
+  const { asked, cursors, runKeeper } = page;
+  let playedBefore = false;
+  /** The last event that had arrived when the connection was lost. */
+  let lastBefore = 0;
+
+  /** @param {Playing} playing */
+  function serverPlays(playing) {
+    if (playing.on && !playedBefore && !store.lesson() && player.atHead()) {
+      if (store.role() === 'viewer') player.setRate(playing.rate, now());
+      player.live(now());
+    } else if (playing.on && player.following() && store.role() === 'viewer') {
+      player.setRate(playing.rate, now());
+    } else if (!playing.on) {
+      player.drain();
+      const why = /** @type {keyof typeof STOPPED} */ (playing.why);
+      const both = why === 'quiet' && uiState.along?.goesOn === false;
+      if (why && STOPPED[why]) uiState.notice = t(both ? 'stopped.both' : STOPPED[why], { why: page.reason(playing) });
+    }
+    playedBefore = playing.on;
+    changed();
+  }
+
+  /** Goes to an event, even if the answer of the room did not contain it. @param {number} seq */
+  function goTo(seq) {
+    void goBackTo({ store, player, uiState, room: page.room(), changed }, seq);
+  }
+
+  /**
+   * Whether the page is where the room is, or on the way there.
+   * @param {number} last The last event that the page had before the latest ones arrived.
+   */
+  function isWithRoom(last) {
+    const end = Math.min(last, player.journal().last());
+    if (uiState.classroom.following || (player.target() ?? end) >= end) return true;
+    return store.playing().on && player.atHead();
+  }
+
+  /** Whether the events are being fetched that lead back to the cursor. */
+  let goingBack = false;
+
+  /**
+   * Where the page lacked too much, only the latest part of the run has come, in a new journal. Who looks at an earlier
+   * moment stays in the old one until the new one reaches back to it.
+   */
+  async function stay() {
+    if (goingBack || player.journal() === store.journal() || !cursors.isOnActive()) return;
+    const seq = player.target() ?? player.seq();
+    goingBack = true;
+    await goBackTo({ store, player, uiState, room: page.room(), changed }, seq);
+    goingBack = false;
+    if (player.journal() === store.journal() || !cursors.isOnActive() || uiState.connection !== 'open') return;
+    if (player.seq() !== seq || player.moving()) {
+      catchUp(player.atHead());
+    } else {
+      cursors.take(store.journal());
+      player.seekSeq(seq);
+    }
+    changed();
+  }
+
+  /**
+   * Shows what has come all at once.
+   * @param {boolean} withRoom Whether to go to the end. Otherwise the cursor stays at its event.
+   */
+  function catchUp(withRoom) {
+    if (!withRoom) {
+      void stay();
+      return;
+    }
+    cursors.take(store.journal());
+    player.seekSeq(player.journal().last());
+    if (store.playing().on) player.live(now());
+  }
+
+  /** Goes to the event that the address names, if any. @param {Opened} answer */
+  function goToAskedEvent(answer) {
+    const { event } = page;
+    if (event === null || isOutsideStep(store.lesson(), asked.step, event)) return;
+    const go = () => {
+      goToEvent({ seekSeq: goTo, journal: player.journal }, uiState, event, store.lesson() !== null);
+      lessonPlayer.locate(asked.step ? Number(asked.step) - 1 : undefined);
+      // The address names a moment, so the cursor does not follow what the server is playing now.
+      playedBefore = store.playing().on;
+      changed();
+    };
+    if (!asked.branch || asked.branch === answer.branch) {
+      go();
+      return;
+    }
+    const room = page.room();
+    const switched = answer.role === 'presenter' ? room.switchTo(asked.branch) : room.visit(asked.branch);
+    switched.then(go, () => {
+      uiState.notice = t('moment.gone');
+      changed();
+    });
+  }
+
+  /** @param {Opened} answer */
+  function firstOpened(answer) {
+    cursors.take(store.journal());
+    const before = page.entered(answer);
+    const lesson = store.lesson();
+    const isLessonPage = lesson !== null && asked.kind === 'lesson';
+    // The run of a lesson is the same in every room.
+    const same = before?.room === answer.room || isLessonPage ? before : null;
+    if (isLessonPage) restoreVisit(lesson, lessonPlayer, uiState, asked.step);
+    if (same) uiState.answers = same.answers;
+    const returns = same && same.branch === answer.branch && !answer.playing.on;
+    if (lesson && !returns) goToStep(lesson, lessonPlayer, uiState, asked.step);
+    if (answer.session.replayed?.differs.length) uiState.notice = t('run.differs');
+    if (returns) {
+      goTo(same.seq);
+      lessonPlayer.locate(same.step);
+    } else {
+      goToAskedEvent(answer);
+    }
+    if (asked.kind === 'room' && answer.session.kind === 'sandbox') player.setRate(START_RATE.sandbox, now());
+    if (answer.playing.on) player.setRate(answer.playing.rate, now());
+    serverPlays(answer.playing);
+    page.welcome(answer);
+  }
+
+  function arrived() {
+    page.noticed();
+    runKeeper.soon();
+    changed();
+  }
+
+  return {
+    opened(answer, again) {
+      uiState.room = answer.room;
+      uiState.trouble = null;
+      if (again && !store.lesson()) catchUp(isWithRoom(lastBefore));
+      if (again) serverPlays(answer.playing);
+      else firstOpened(answer);
+      changed();
+    },
+    connection(connection, message) {
+      uiState.connection = connection;
+      if (connection === 'reconnecting') {
+        player.drain();
+        playedBefore = false;
+        lastBefore = player.journal().last();
+        runKeeper.keep();
+      }
+      uiState.reason = message;
+      if (connection === 'gone') runKeeper.gone(message);
+      uiState.error = connection === 'error' ? message : null;
+      changed();
+    },
+    grew(oldLast) {
+      if (!store.lesson()) {
+        if (player.journal() === store.journal()) player.grew(oldLast, now(), page.longest());
+        else catchUp(isWithRoom(oldLast));
+        store.journal().shorten(player.seq());
+      }
+      if (store.playing().on !== playedBefore) serverPlays(store.playing());
+      arrived();
+    },
+    switched() {
+      if (!goingBack || !cursors.isOnActive()) cursors.take(store.journal());
+      if (store.playing().on && !store.lesson() && player.atHead()) player.live(now());
+      arrived();
+    },
+    playing: serverPlays,
+    notice(message, lasts) {
+      if (lasts !== undefined) uiState.trouble = lasts ? message : null;
+      if (!lasts) uiState.notice = message;
+      changed();
+    },
+  };
+}

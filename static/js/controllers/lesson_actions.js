@@ -1,0 +1,223 @@
+/**
+ * The actions of a lesson beyond its steps: showing the outcome of a prediction, continuing in the sandbox from the
+ * current state, free prediction, and presenting the lesson.
+ *
+ * @module controllers/lesson_actions
+ */
+
+import { createDispatch } from '../lib/dispatch.js';
+import { fetchOrExplain } from '../lib/fetch_or_explain.js';
+import { protocolNamed } from '../lib/protocol.js';
+import { writeStored } from '../lib/storage.js';
+import { urlOf } from '../lib/urls.js';
+import { t } from '../lib/i18n.js';
+import { wallNow } from '../store/clock.js';
+import { focusOf } from '../store/lesson_screen.js';
+import { EVERYTHING } from '../store/model.js';
+import { nextTurn } from '../store/prediction.js';
+import { newRound, pendingGuess, withTurn } from '../store/prediction_round.js';
+
+/** @typedef {import('../lib/dispatch.js').RunAction|import('../lib/dispatch.js').ClassAction} Elsewhere */
+/** @typedef {Omit<import('../lib/dispatch.js').Handlers, Elsewhere>} Handlers */
+/** @typedef {import('../types.js').WireEvent} WireEvent */
+
+/**
+ * @typedef {Pick<
+ *   import('./actions.js').Context,
+ *   'store'|'player'|'lessonPlayer'|'uiState'|'room'|'now'|'changed'
+ * > & {dispatch?: import('../types.js').Dispatch}} Context
+ *   `dispatch` is that of the page, so that the clicker of a slideshow does what a key does.
+ */
+
+/** The longest time that one step of a prediction takes on the screen, ms. */
+const LONGEST_TURN = 1500;
+
+/**
+ * @param {Context} context
+ * @param {ReturnType<typeof import('./actions.js').createHandlers>} made The handlers and functions to extend.
+ * @param {(address: string) => Promise<Response>} [get]
+ * @returns {{
+ *   handlers: Handlers,
+ *   noticed: () => void,
+ *   longest: () => number|undefined,
+ *   part: import('../types.js').ViewPart,
+ * }} The same, extended by what is defined here.
+ */
+export function withLessonActions(
+  { store, player, lessonPlayer, uiState, room, now, changed, dispatch: pageDispatch },
+  { handlers, noticed, longest },
+  get = fetchOrExplain,
+) {
+  /** Every answer that was fetched. @type {Map<string, Promise<{events: WireEvent[], now: number}>>} */
+  const outcomes = new Map();
+
+  /** @param {unknown} error */
+  function failed(error) {
+    uiState.error = error instanceof Error ? error.message : String(error);
+    changed();
+  }
+
+  /** @param {string} address */
+  async function fetchOutcome(address) {
+    const answer = await get(address);
+    if (!answer.ok) throw new Error(t('outcome.gone'));
+    return answer.json();
+  }
+
+  /** @param {number} step */
+  function showOutcome(step) {
+    const lesson = store.lesson();
+    if (!lesson?.steps[step]?.predict) return;
+    const address = urlOf(`/api/lessons/${encodeURIComponent(lesson.id)}/outcome/${step + 1}.json`);
+    const outcome = outcomes.get(address) ?? fetchOutcome(address);
+    outcomes.set(address, outcome);
+    outcome
+      .then(({ events, now: time }) => {
+        if (store.lesson() !== lesson || lessonPlayer.step() !== step) return;
+        lessonPlayer.show(step, events, time, now());
+        changed();
+      })
+      .catch((error) => {
+        outcomes.delete(address);
+        failed(error);
+      });
+  }
+
+  /** @type {Handlers['answer']} */
+  function answer(action) {
+    handlers.answer(action);
+    const predict = store.lesson()?.steps[action.step]?.predict;
+    if (predict && predict.choices[action.choice] !== predict.answer) showOutcome(action.step);
+  }
+
+  /** @param {Omit<import('../store/prediction_round.js').Turn, 'mark'|'changes'>} turn */
+  function play(turn) {
+    if (uiState.round && store.active() === turn.branch) uiState.round = withTurn(uiState.round, turn, store.journal());
+    changed();
+  }
+
+  /** A guess at the head is judged when its events have arrived. */
+  function judge() {
+    const turn = uiState.round?.turn;
+    if (turn && turn.mark === null && store.active() === turn.branch && store.last(turn.branch) >= turn.to) play(turn);
+  }
+
+  /**
+   * A guess that a person has put together but not submitted when the run moves on.
+   * @returns {import('../store/prediction.js').Guess|null|undefined}
+   */
+  const weighed = () =>
+    pendingGuess(
+      uiState.round,
+      player.journal().viewAt(player.seq()),
+      protocolNamed(store.session()?.cluster?.protocol),
+    );
+
+  /** Goes one event forward. If a guess has been put together, this submits it. @type {Handlers['step']} */
+  function step(action) {
+    const made = weighed();
+    if (made === undefined) handlers.step(action);
+    else guess({ type: 'guess', guess: made });
+  }
+
+  /**
+   * Goes to the next step of the lesson. This also submits a guess, which is about the first change on the way.
+   * @type {Handlers['next']}
+   */
+  function next(action) {
+    const made = store.lesson() && !player.moving() && !lessonPlayer.aside() ? weighed() : undefined;
+    const from = player.seq();
+    const to = nextTurn(player.journal(), from);
+    if (made !== undefined && to !== null) play({ guess: made, branch: store.active(), from, to });
+    handlers.next(action);
+  }
+
+  /** @type {Handlers['guess']} */
+  function guess({ guess: made }) {
+    lessonPlayer.rejoin();
+    lessonPlayer.stop();
+    if (player.moving()) player.finish();
+    const branch = store.active();
+    const from = player.seq();
+    const to = nextTurn(player.journal(), from);
+    if (to !== null) {
+      play({ guess: made, branch, from, to });
+      player.moveTo(to, now(), { longest: LONGEST_TURN, arrived: () => lessonPlayer.locate() });
+    } else if (store.lesson() || store.role() === 'viewer') {
+      uiState.notice = t('guess.end');
+    } else {
+      room
+        .ask('do', { command: { step: 1 } })
+        .then((done) => play({ guess: made, branch: done.branch, from, to: done.last }))
+        .catch(failed);
+    }
+  }
+
+  /** Created when it is first used. @type {import('./slideshow.js').Slideshow|null} */
+  let slideshow = null;
+
+  /** @param {(slideshow: import('./slideshow.js').Slideshow) => void} act */
+  function withSlideshow(act) {
+    if (!store.session()?.lesson || store.role() !== 'presenter') {
+      uiState.notice = t('talk.only');
+      return;
+    }
+    import('./slideshow.js')
+      .then(({ createSlideshow }) => {
+        slideshow ??= createSlideshow({ dispatch, ask: (request) => room.ask('notes', request), now: wallNow, failed });
+        act(slideshow);
+        changed();
+      })
+      .catch(failed);
+  }
+
+  /** @type {import('../types.js').Dispatch} */
+  const dispatch = (action) =>
+    (pageDispatch ?? createDispatch(/** @type {import('../lib/dispatch.js').Handlers} */ (all), changed))(action);
+
+  /** @type {Handlers} */
+  const all = {
+    ...handlers,
+    answer,
+    outcome: ({ step }) => showOutcome(step),
+    rejoin: lessonPlayer.rejoin,
+    escape(action) {
+      if (lessonPlayer.aside() && !uiState.error && !uiState.notice && !uiState.selection) lessonPlayer.rejoin();
+      else handlers.escape(action);
+    },
+    tryOut() {
+      lessonPlayer.rejoin();
+      lessonPlayer.stop();
+      room.ask('fork', { at: { branch: store.active(), seq: player.seq() } }).catch(failed);
+    },
+    predict() {
+      uiState.round = uiState.round ? null : newRound();
+    },
+    guess,
+    weigh({ guess: made }) {
+      if (uiState.round) uiState.round = { ...uiState.round, weighed: made };
+    },
+    step,
+    next,
+    swap() {
+      if (uiState.compare) return; // Both runs have the large place.
+      const focus = focusOf(store.lesson()?.steps[Math.max(0, lessonPlayer.step())], uiState.phone);
+      uiState.swapped = uiState.swapped === focus ? null : focus;
+    },
+    everything() {
+      uiState.everything = !uiState.everything;
+      writeStored(EVERYTHING, uiState.everything ? 'yes' : null);
+    },
+    slides: () => withSlideshow((each) => each.slides()),
+    notes: () => withSlideshow((each) => each.notes()),
+  };
+  return {
+    handlers: all,
+    longest,
+    part: { update: (model) => slideshow?.update(model) },
+    noticed() {
+      noticed();
+      judge();
+    },
+  };
+}

@@ -1,0 +1,30 @@
+/**
+ * Opens the run that is contained in a link, so that it needs no room.
+ *
+ * @module controllers/linked_run
+ */
+
+import { urlOf } from '../lib/urls.js';
+import { language, t } from '../lib/i18n.js';
+import { packedIn, unpack } from '../export/links.js';
+
+/**
+ * @param {string} fragment
+ * @returns {Promise<{session: any, texts: string, problem: string|null}>} `texts` is the address of the lesson's texts
+ *   in the page's language; `problem` says why the run could not be opened.
+ */
+export async function openLinkedRun(fragment) {
+  const packed = packedIn(fragment);
+  if (packed === null) return { session: null, texts: '', problem: t('run.empty') };
+  try {
+    const session = await unpack(packed);
+    const told = typeof session?.lesson === 'string' && language() !== 'en';
+    return {
+      session,
+      texts: told ? urlOf(`/api/lessons/${encodeURIComponent(session.lesson)}.${language()}.json`) : '',
+      problem: null,
+    };
+  } catch {
+    return { session: null, texts: '', problem: t('run.damaged') };
+  }
+}

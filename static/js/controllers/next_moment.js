@@ -1,0 +1,68 @@
+/**
+ * The next election and the next commit of a cluster that runs by itself: what to wait for, and what to say if nothing
+ * of that kind comes.
+ *
+ * @module controllers/next_moment
+ */
+
+import { lastIndex } from '../lib/log.js';
+import { hasLeaders, kindOf } from '../lib/protocol.js';
+import { t } from '../lib/i18n.js';
+
+/** @typedef {'election'|'commit'} Wanted */
+/** @typedef {import('../types.js').View} View */
+
+/** How far ahead to look, ms of virtual time. */
+const FURTHEST = 5000;
+
+/** @param {View} view */
+const running = ({ nodes }) => Object.entries(nodes).filter(([, node]) => !node.crashed);
+
+/** @param {View} view @returns {number} The last index that a running node knows to be committed. */
+const committed = (view) => Math.max(0, ...running(view).map(([, node]) => node.commitIndex));
+
+/**
+ * @param {Wanted} kind
+ * @param {View} head
+ * @returns {Record<string, any>} The command that lets time pass until then. If it never comes to that, the server
+ *   refuses, and no time passes.
+ */
+export function untilNext(kind, head) {
+  const wanted = kind === 'election' ? { elected: true } : { committed: committed(head) + 1 };
+  return { run_until: { within: FURTHEST, ...wanted } };
+}
+
+/**
+ * @param {View} view
+ * @returns {string|null} Who leads now and reaches a majority, so that nobody has a reason to replace it.
+ */
+function firmLeader(view) {
+  const up = running(view);
+  const found = up.filter(([, { state }]) => kindOf(state) === 'leading').sort(([, a], [, b]) => b.term - a.term);
+  const isCut = (/** @type {string} */ from, /** @type {string} */ to) => Boolean(view.links[`${from}>${to}`]?.cut);
+  const reached = (/** @type {string} */ leader) =>
+    up.filter(([id]) => !isCut(leader, id) && !isCut(id, leader)).length;
+  const firm = found.find(([id]) => reached(id) * 2 > Object.keys(view.nodes).length);
+  return firm?.[0] ?? null;
+}
+
+/**
+ * @param {Wanted} kind
+ * @param {View} head
+ * @param {import('../lib/protocol.js').Protocol} protocol
+ * @returns {string} Why no such moment comes, and what would bring one.
+ */
+export function noneComes(kind, head, protocol) {
+  const facts = { seconds: FURTHEST / 1000 };
+  if (!hasLeaders(protocol)) {
+    if (committed(head) > 0) return t('note.chosen');
+    if (kind === 'election') return t('note.ballot');
+  }
+  if (kind === 'election') {
+    const node = firmLeader(head);
+    return node === null ? t('note.election.late', facts) : t('note.leads', { node });
+  }
+  const asked = Object.values(head.clients).some(({ outcome }) => outcome === 'waiting');
+  const open = running(head).some(([, node]) => lastIndex(node) > committed(head));
+  return asked || open ? t('note.commit.late', facts) : t('note.nothing');
+}

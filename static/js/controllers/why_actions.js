@@ -1,0 +1,93 @@
+/**
+ * The actions for "why?": asking a question, finding what waited at that moment, and running the commands that would
+ * have ended it.
+ *
+ * @module controllers/why_actions
+ */
+
+import { topicOfSelection } from '../lib/why_topic.js';
+import { t } from '../lib/i18n.js';
+import { questionOf } from '../store/question.js';
+import { momentOf, waitsFor } from '../store/waits.js';
+
+/** @typedef {import('../types.js').Question} Question */
+/** @typedef {import('../store/waits.js').Wait} Wait */
+/**
+ * @typedef {Pick<import('./actions.js').Context, 'store'|'player'|'lessonPlayer'|'uiState'|'room'|'changed'>}
+ *   Context
+ */
+
+/**
+ * @param {Context} context
+ * @param {(commands: Array<Record<string, any>>) => Promise<void>} gesture Runs commands as one action.
+ * @returns {Pick<import('../lib/dispatch.js').Handlers, 'why'|'ask'|'askAgain'|'remedy'>}
+ */
+export function createWhyActions({ store, player, lessonPlayer, uiState, room, changed }, gesture) {
+  /** What waited at each moment that was asked about. @type {Map<string, Promise<Wait[]>>} */
+  const known = new Map();
+
+  /** @param {Question} question The answer is only shown if no other question was asked in the meantime. */
+  function look(question) {
+    uiState.waits = null;
+    const seq = momentOf(question);
+    if (!seq || lessonPlayer.aside()) return;
+    const branch = store.active();
+    if (uiState.connection === 'reconnecting') {
+      uiState.waits = { branch, found: [], problem: t('why.offline'), offline: true };
+      return;
+    }
+    const key = `${uiState.room} ${branch} ${seq} ${seq === player.journal().last() ? player.journal().now() : ''}`;
+    const answer = known.get(key) ?? room.ask('why', { branch, seq }).then(({ waits = [] }) => waits);
+    known.set(key, answer);
+    answer
+      .then((waits) => {
+        if (uiState.question !== question || momentOf(question) !== seq) return;
+        uiState.waits = { branch, found: waitsFor(question, waits, player.journal().viewAt(seq)), problem: null };
+        changed();
+      })
+      .catch((error) => {
+        known.delete(key);
+        if (uiState.question !== question || momentOf(question) !== seq) return;
+        uiState.waits = { branch, found: [], problem: error.message, offline: uiState.connection === 'reconnecting' };
+        changed();
+      });
+  }
+
+  /** @param {{question: Question}} action */
+  function why({ question }) {
+    uiState.question = question;
+    uiState.selection = null;
+    look(question);
+  }
+
+  return {
+    why,
+    ask({ about }) {
+      const text = about ?? topicOfSelection(uiState.selection);
+      const seq = player.seq();
+      const question = text
+        ? questionOf(text, player.journal(), seq)
+        : seq > 0 && /** @type {const} */ ({ kind: 'event', seq });
+      if (question) why({ question });
+      else uiState.notice = t('why.ask');
+    },
+    askAgain() {
+      const { question } = uiState;
+      if (!question || question.kind === 'event' || (player.moving() && !uiState.waits?.offline)) return;
+      // Keeps the question object, because a new one would bring its panel to the front.
+      if (question.kind === 'all') question.at = player.seq();
+      look(question);
+    },
+    remedy({ commands }) {
+      const { question } = uiState;
+      // A remedy for another moment could do harm at this one.
+      if (!question || momentOf(question) !== player.seq()) return;
+      const byHand = store.session()?.timers === 'manual';
+      void gesture(byHand ? commands.flatMap((command) => [command, { settle: true }]) : commands).then(() => {
+        if (uiState.question === question) {
+          why({ question: /** @type {Question} */ ({ ...question, at: player.journal().last() }) });
+        }
+      });
+    },
+  };
+}

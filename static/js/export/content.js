@@ -1,0 +1,204 @@
+/**
+ * What the dialog "Take away" saves: it turns the chosen options into a range of the run, and this into a figure, a
+ * film or a file.
+ *
+ * @module export/content
+ */
+
+import { storeDraft } from '../lib/draft.js';
+import { speedText } from '../lib/format.js';
+import { language, t } from '../lib/i18n.js';
+import { USUAL, followCursor } from '../store/time_window.js';
+import { revealLimit } from '../views/parts/reveal_limit.js';
+import { bothRuns } from './compared_run.js';
+import { createFigureMaker, describeFigure, drawSideBySide } from './figure.js';
+import { FRAMES_PER_SECOND, LAST, MOST_FRAMES, encodeGif, frameCount, frameTime } from './video.js';
+import { filmRate } from './video_speed.js';
+import { filmWindow, modelAt, pOfTime, stepSpan, withoutEmptyEnd } from './model_at.js';
+import { SECONDS, chosen, isFigure, isFilm } from './options.js';
+import { pngOf } from './raster.js';
+import { sessionFile } from './session_file.js';
+import { encodeWebm } from './webm.js';
+
+/** @typedef {import('../types.js').Model} Model */
+/** @typedef {import('../store/journal.js').Journal} Journal */
+/** @typedef {import('./model_at.js').Span} Span */
+
+/**
+ * @typedef {object} Source What the dialog needs from the page.
+ * @property {() => Model} model
+ * @property {() => Journal} journal
+ * @property {() => Span|null} window The range of the space-time diagram on the screen.
+ * @property {(name: 'save'|'record', request: Record<string, any>) => Promise<any>} ask
+ * @property {() => void} print
+ * @property {() => import('./compared_run.js').Beside|null} beside
+ */
+
+/** @typedef {{span: Span, seen: number}} Range The range of a diagram or film, and the last event that it shows. */
+
+/**
+ * @param {Source} source
+ * @param {Model} model The page when the dialog was opened.
+ * @param {() => [from: number, to: number]|null} typedRange In ms of virtual time; null if it is not valid.
+ */
+export function createContent(source, model, typedRange) {
+  const journal = source.journal();
+  const beside = source.beside();
+
+  /** @param {Span|null} span The range of the film; null if it has a fixed length in seconds. */
+  const rateOf = (span) => filmRate(chosen.speed, chosen.take === 'here' ? null : span, model.rate);
+
+  /** @param {Span} span @returns {Range} */
+  const until = (span) => ({ span, seen: journal.seqAt(span.p1) });
+
+  /** @returns {Range|string} The typed range, or what is wrong with it. */
+  function rangeBetween() {
+    const typed = typedRange();
+    const [p0, p1] = typed ? typed.map((ms) => pOfTime(journal, ms * 1000)) : [0, 0];
+    if (p1 > p0) return until({ p0, p1 });
+    const [least, most] = [journal.timeAt(model.span[0]), journal.now()].map((time) => Math.floor(time / 1000));
+    return t('takeaway.wrong.between', { least, most });
+  }
+
+  /** @returns {Range|string} A few seconds from the current moment on, or what is wrong with it. */
+  function rangeFromHere() {
+    const p1 = Math.min(model.span[1], model.p + SECONDS * 1e6 * rateOf(null));
+    return p1 > model.p ? until({ p0: model.p, p1 }) : t('takeaway.wrong.end');
+  }
+
+  /** @returns {Range|string} The range of the diagram or film, or a text that says what is wrong. */
+  function range() {
+    const kind = isFilm() ? chosen.take : chosen.span;
+    const step = kind === 'step' ? stepSpan(model, journal) : null;
+    if (step) return until(step);
+    if (kind === 'between') return rangeBetween();
+    if (kind === 'here') return rangeFromHere();
+    if (kind === 'whole')
+      return { span: { p0: model.span[0], p1: Math.max(model.span[0] + 1, model.span[1]) }, seen: model.last };
+    const window = source.window() ?? followCursor(null, model.span, model.p, USUAL, 0);
+    const seen = revealLimit(model);
+    return { span: withoutEmptyEnd(model, journal, window, seen), seen };
+  }
+
+  /** @param {Range} range @returns {import('./figure.js').Sheet} */
+  const sheetOf = ({ span, seen }) => ({
+    what: /** @type {any} */ (chosen.what),
+    theme: /** @type {'light'|'dark'} */ (chosen.theme === 'screen' ? model.theme : chosen.theme),
+    legend: chosen.legend,
+    span: isFilm() ? filmWindow(span) : span,
+    seen,
+  });
+
+  /** The current moment, as the page shows it. */
+  const currentMoment = () => ({
+    ...modelAt(model, journal, model.p, model.seq),
+    flights: model.flights,
+    step: model.step,
+  });
+
+  /**
+   * A frame of a film. In a film of a step, all frames have the title of that step.
+   * @param {number} p
+   * @param {number} [seq]
+   */
+  function frame(p, seq) {
+    const at = modelAt(model, journal, p, seq);
+    return chosen.take === 'step' ? { ...at, step: model.step } : at;
+  }
+
+  /**
+   * @param {Range} range
+   * @param {AbortSignal} signal
+   * @param {(part: number) => void} progress From 0 to 1.
+   */
+  async function film(range, signal, progress) {
+    const taken = { span: range.span, rate: rateOf(range.span) };
+    const frames = frameCount(taken);
+    const at = (/** @type {number} */ index) =>
+      frame(frameTime(taken, index), index === frames - 1 ? range.seen : undefined);
+    const maker = createFigureMaker(journal, sheetOf(range));
+    try {
+      /** @type {Set<string>} */
+      const signs = new Set();
+      for (let index = 0; index < frames; index += 1) {
+        for (const each of maker.signs(at(index))) signs.add(each);
+      }
+      const write = chosen.as === 'gif' ? encodeGif : encodeWebm;
+      const figure = (/** @type {number} */ index) => maker.draw(at(index), signs);
+      return await write({ frames, figure, scale: Number(chosen.film), progress, signal });
+    } finally {
+      maker.close();
+    }
+  }
+
+  /** @param {Range} range @param {import('../types.js').Model} moment */
+  function figureOf(range, moment) {
+    const sheet = sheetOf(range);
+    if (beside && !isFilm()) return drawSideBySide(bothRuns({ model: moment, journal, sheet }, beside));
+    const maker = createFigureMaker(journal, sheet);
+    try {
+      return maker.draw(moment);
+    } finally {
+      maker.close();
+    }
+  }
+
+  return {
+    range,
+    hasStep: () => stepSpan(model, journal) !== null,
+    /** @param {Range} range @returns {string} What is wrong with the length of a film; empty if nothing is. */
+    tooLong({ span }) {
+      const rate = rateOf(span);
+      const frames = frameCount({ span, rate });
+      if (!isFilm() || frames <= MOST_FRAMES) return '';
+      const seconds = Math.ceil(frames / FRAMES_PER_SECOND);
+      return t('takeaway.wrong.long', { seconds, rate: speedText(rate), most: MOST_FRAMES / FRAMES_PER_SECOND });
+    },
+    /** @param {Range} range @returns {string} The text about the length of a film. */
+    length({ span }) {
+      const rate = rateOf(span);
+      const seconds = Number(((frameCount({ span, rate }) - 1) / FRAMES_PER_SECOND).toFixed(1));
+      const length = t('takeaway.length', { seconds, rate: speedText(rate), last: LAST / 1000 });
+      return beside ? `${length} ${t('takeaway.length.left', { name: beside.names[0] })}` : length;
+    },
+    /**
+     * @param {Range} range
+     * @returns {{figure: import('./figure.js').Figure, words: string}} The preview, and its description. The preview of
+     *   a film is its last frame.
+     */
+    preview(range) {
+      const moment = isFilm() ? frame(range.span.p1, range.seen) : currentMoment();
+      const sheet = { what: /** @type {any} */ (chosen.what), theme: /** @type {const} */ ('light'), legend: false };
+      const shown = beside && !isFilm() ? [moment, beside.model] : [moment];
+      const words = shown.map((each) => describeFigure(each, { ...sheet, ...range })).join(' | ');
+      return { figure: figureOf(range, moment), words };
+    },
+    /**
+     * @param {AbortSignal} signal
+     * @param {(part: number) => void} progress From 0 to 1.
+     * @returns {Promise<{file: Blob, isDraft: boolean}>} `isDraft` says that the lesson can be edited in this browser.
+     */
+    async create(signal, progress) {
+      if (chosen.as === 'session') {
+        const { session } = await source.ask('save', { moment: { branch: model.branch, seq: model.seq } });
+        return { file: sessionFile(session), isDraft: false };
+      }
+      if (chosen.as === 'lesson') {
+        const request = { branch: model.branch, title: model.session.title, lang: language() };
+        const { lesson } = await source.ask('record', request);
+        return { file: new Blob([lesson], { type: 'application/yaml' }), isDraft: storeDraft(lesson) };
+      }
+      const of = range();
+      if (typeof of === 'string') throw new Error(of);
+      if (isFilm()) return { file: await film(of, signal, progress), isDraft: false };
+      const figure = figureOf(of, currentMoment());
+      const file =
+        chosen.as === 'png'
+          ? await pngOf(figure, Number(chosen.png))
+          : new Blob([figure.svg], { type: 'image/svg+xml' });
+      return { file, isDraft: false };
+    },
+    /** The end of the file's name, for example "event-41". */
+    nameEnd: () => (isFigure() ? `event-${model.seq}` : ''),
+  };
+}

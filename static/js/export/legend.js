@@ -1,0 +1,247 @@
+/**
+ * The legend of a figure: it explains the signs that occur in the figure, and no others.
+ *
+ * @module export/legend
+ */
+
+import { shapePath } from '../geometry/message_shapes.js';
+import { firstAtLeast } from '../geometry/time_scale.js';
+import { MESSAGE_TYPES, ROLE_NAMES, hasOwnersColour, inkOf, ownerOf, purposeOf } from '../lib/protocol.js';
+import { t } from '../lib/i18n.js';
+import { OWNER_COLOURS } from '../views/parts/canvas_colors.js';
+import { endOf, ended } from '../views/parts/diagram.js';
+import { svgElement, widthOf } from './svg_markup.js';
+
+/** @typedef {import('../types.js').Model} Model */
+/** @typedef {import('../types.js').Arrow} Arrow */
+/** @typedef {import('../types.js').RoleSpan} RoleSpan */
+/** @typedef {import('./svg_markup.js').Part} Part */
+/** @typedef {import('./model_at.js').Span} Span */
+/** @typedef {import('./colors.js').Colours} Colours */
+
+/** What else there is besides roles and messages. */
+const AT_NODES = /** @type {const} */ (['timer', 'hand']);
+const OF_MESSAGES = /** @type {const} */ (['owner', 'reply', 'lost', 'open', 'cut', 'stretched']);
+
+/** All signs, in the order of the legend. */
+const SIGNS = [...ROLE_NAMES, 'crashed', ...AT_NODES, ...MESSAGE_TYPES, ...OF_MESSAGES];
+
+/** @param {string} sign @returns {string} What it means. */
+function meaning(sign) {
+  const other = [...AT_NODES, ...OF_MESSAGES].find((each) => each === sign);
+  if (other) return t(`takeaway.sign.${other}`);
+  const role = [...ROLE_NAMES, /** @type {const} */ ('crashed')].find((each) => each === sign);
+  return role ? t(`role.${role}`) : sign;
+}
+
+/**
+ * @param {Model} model
+ * @returns {Set<string>} The signs on the stage at a moment.
+ */
+export function signsOnStage({ view, nodes, flights }) {
+  /** @type {Set<string>} */
+  const found = new Set();
+  for (const id of nodes) {
+    const node = view.nodes[id];
+    if (!node) continue;
+    found.add(node.crashed ? 'crashed' : node.state);
+    if (!node.crashed && hasOwnersColour(node.state)) found.add('owner');
+    const timer = node.timers?.election;
+    if (timer && !node.crashed && node.state !== 'leader') found.add(timer.due === null ? 'hand' : 'timer');
+  }
+  for (const { message, fade } of flights) {
+    if (fade > 0) found.add('lost');
+    else found.add(message.type);
+    if (fade === 0 && ownerOf(message)) found.add('owner');
+    if (message.reply && fade === 0) found.add('reply');
+  }
+  if (Object.values(view.links).some(({ cut }) => cut)) found.add('cut');
+  return found;
+}
+
+/**
+ * @param {Pick<Model, 'arrows'|'roles'>} model
+ * @param {Span} span
+ * @param {number} seen Later events are not shown.
+ * @returns {Set<string>} The signs in the space-time diagram.
+ */
+export function signsInDiagram({ arrows, roles }, span, seen) {
+  /** @type {Set<string>} */
+  const found = new Set();
+  for (const spans of Object.values(roles)) {
+    const first = Math.max(0, firstAtLeast(spans, span.p0, (/** @type {RoleSpan} */ each) => each.p) - 1);
+    for (const { p, seq, role, crashed } of spans.slice(first)) {
+      if (p > span.p1 || seq > seen) break;
+      found.add(crashed ? 'crashed' : role);
+      if (!crashed && hasOwnersColour(role)) found.add('owner');
+    }
+  }
+  for (const arrow of arrows) {
+    const { message, p0, sentSeq, end } = arrow;
+    if (p0 > span.p1 || sentSeq > seen) break;
+    if (endOf(arrow, seen) < span.p0) continue;
+    found.add(message.type);
+    if (ownerOf(message)) found.add('owner');
+    if (message.reply) found.add('reply');
+    if (!ended(arrow, seen)) found.add('open');
+    else if (end === 'dropped') found.add('lost');
+  }
+  return found;
+}
+
+/** The width of a sign, px. */
+const SIGN = 29;
+
+/** The space between two entries of a row, px. */
+const GAP = 20;
+
+/** The height of a row, px. */
+const ROW = 26;
+
+/** The font size, px. */
+const TYPE = 12.5;
+
+/** The colours of several nodes next to each other, for signs that have the colour of one node. */
+const OWNERS = 'url(#owners)';
+
+/** @param {Colours} colours @returns {Part} What `OWNERS` refers to. */
+const owners = (colours) =>
+  svgElement('defs', {}, [
+    svgElement(
+      'linearGradient',
+      { id: 'owners' },
+      [0, 1, 2].flatMap((i) =>
+        [i, i + 1].map((edge) =>
+          svgElement('stop', { offset: `${Math.round((edge / 3) * 100)}%`, 'stop-color': colours[OWNER_COLOURS[i]] }),
+        ),
+      ),
+    ),
+  ]);
+
+/**
+ * @param {string} sign
+ * @param {Colours} inks
+ * @returns {Part[]} Relative to the middle of the sign.
+ */
+function drawn(sign, inks) {
+  const colours = hasOwnersColour(sign) ? { ...inks, candidate: OWNERS, snapshot: OWNERS, accent: OWNERS } : inks;
+  const circle = (/** @type {number} */ r, /** @type {Record<string, any>} */ more) =>
+    svgElement('circle', { r, ...more });
+  switch (MESSAGE_TYPES.includes(sign) ? purposeOf(sign) : inkOf(sign)) {
+    case 'leader':
+      return [
+        circle(9, { fill: 'none', stroke: colours.leader, 'stroke-width': 1.8 }),
+        circle(6, { fill: colours.leader }),
+      ];
+    case 'candidate':
+      return [
+        circle(8, {
+          fill: colours.candidate,
+          stroke: colours.card,
+          'stroke-width': 1.4,
+          'stroke-dasharray': '3.5 2.5',
+        }),
+      ];
+    case 'precandidate':
+      return [
+        circle(7.5, {
+          fill: colours.precandidate,
+          stroke: colours.candidate,
+          'stroke-width': 1.6,
+          'stroke-dasharray': '2 3',
+        }),
+      ];
+    case 'follower':
+      return [circle(7.5, { fill: colours.follower })];
+    case 'crashed':
+      return [
+        circle(7.5, { fill: colours['dead-soft'], stroke: colours.dead, 'stroke-width': 1.2 }),
+        svgElement('path', { d: 'M-5 3L3 -5M-3 5.500L5.500 -3', stroke: colours.dead, 'stroke-width': 1 }),
+      ];
+    case 'timer':
+    case 'hand':
+      return [
+        circle(7.5, { fill: 'none', stroke: colours.lane, 'stroke-width': 2.6 }),
+        svgElement('path', {
+          d: sign === 'timer' ? 'M0 -7.5A7.5 7.5 0 1 1 -7.5 0' : 'M0 -7.5A7.5 7.5 0 1 1 -0.01 -7.5',
+          fill: 'none',
+          stroke: colours.follower,
+          'stroke-width': 2.6,
+          'stroke-opacity': sign === 'hand' ? 0.42 : null,
+        }),
+      ];
+    case 'asks':
+      return [svgElement('path', { d: shapePath('up', 5.4), fill: colours.candidate })];
+    case 'sounds out':
+      return [svgElement('path', { d: shapePath('diamond', 5), fill: colours.question })];
+    case 'hands over':
+      return [svgElement('path', { d: shapePath('down', 5.4), fill: colours.leader })];
+    case 'repairs':
+      return [svgElement('rect', { x: -5.5, y: -5.5, width: 11, height: 11, rx: 1.5, fill: colours.snapshot })];
+    case 'owner':
+      return [-7, 0, 7].map((x, i) => svgElement('circle', { cx: x, r: 3.4, fill: colours[OWNER_COLOURS[i]] }));
+    case 'reply':
+      return [circle(4.8, { fill: colours.card, stroke: colours.accent, 'stroke-width': 2.4 })];
+    case 'lost':
+      return [
+        svgElement('path', {
+          d: 'M-5 -5L5 5M5 -5L-5 5',
+          stroke: colours.danger,
+          'stroke-width': 2.2,
+          'stroke-linecap': 'round',
+        }),
+      ];
+    case 'open':
+      return [
+        svgElement('path', { d: 'M-12 0H0', stroke: colours.accent, 'stroke-width': 1.6 }),
+        svgElement('path', { d: 'M0 0H12', stroke: colours.accent, 'stroke-width': 1.6, 'stroke-opacity': 0.35 }),
+      ];
+    case 'stretched':
+      return [
+        svgElement('path', {
+          d: 'M-11 3H11M-11 3V-4M-7 3V-4M4 3V-4M11 3V-4',
+          fill: 'none',
+          stroke: colours['ink-3'],
+          'stroke-width': 1.2,
+        }),
+      ];
+    case 'cut':
+      return [
+        svgElement('path', { d: 'M-12 0H12', stroke: colours.danger, 'stroke-width': 1.6, 'stroke-dasharray': '4 3' }),
+        svgElement('path', {
+          d: 'M-3.5 -3.5L3.5 3.5M3.5 -3.5L-3.5 3.5',
+          stroke: colours.danger,
+          'stroke-width': 1.8,
+          'stroke-linecap': 'round',
+        }),
+      ];
+    default:
+      return [circle(6, { fill: colours.accent })];
+  }
+}
+
+/**
+ * @param {Set<string>} occurring
+ * @param {number} width The available width, px.
+ * @param {Colours} colours
+ * @returns {{part: Part, height: number}} Rows that use the available width; the height is 0 if there are no signs.
+ */
+export function legend(occurring, width, colours) {
+  /** @type {Part[]} */
+  const children = [];
+  let x = 0;
+  let y = ROW / 2;
+  for (const sign of SIGNS.filter((each) => occurring.has(each))) {
+    const said = meaning(sign);
+    const wide = SIGN + widthOf(said, TYPE);
+    if (x > 0 && x + wide > width) [x, y] = [0, y + ROW];
+    children.push(
+      svgElement('g', { transform: `translate(${x + 11} ${y})` }, drawn(sign, colours)),
+      svgElement('text', { x: x + SIGN, y: y + 4.3, 'font-size': TYPE, fill: colours['ink-2'] }, [said]),
+    );
+    x += wide + GAP;
+  }
+  const height = children.length > 0 ? y + ROW / 2 : 0;
+  if ([...occurring].some(hasOwnersColour)) children.unshift(owners(colours));
+  return { part: svgElement('g', {}, children), height };
+}

@@ -1,0 +1,99 @@
+/**
+ * Creates the model of any moment without moving the cursor. Pictures and the frames of films use it.
+ *
+ * @module export/model_at
+ */
+
+import { flightsAt, nodesAt, stepAt } from '../store/queries.js';
+import { endOf } from '../views/parts/diagram.js';
+
+/** @typedef {import('../types.js').Model} Model */
+/** @typedef {import('../store/journal.js').Journal} Journal */
+
+/**
+ * @param {Model} model The model of the page, for the same branch.
+ * @param {Journal} journal
+ * @param {number} p Presentation time.
+ * @param {number} [seq] The last event to show. If it is left out, it is the last one at this moment.
+ * @returns {Model} Without movement, and with nothing selected.
+ */
+export function modelAt(model, journal, p, seq = journal.seqAt(p)) {
+  const view = journal.viewAt(seq);
+  return {
+    ...model,
+    view,
+    previous: null,
+    p,
+    seq,
+    time: journal.timeAt(p),
+    flights: flightsAt(journal, view, p),
+    nodes: nodesAt(view, model.session),
+    step: model.lesson ? stepAt(model.lesson, seq) : -1,
+    selection: null,
+    question: null,
+    tool: 'select',
+    playing: false,
+    live: false,
+  };
+}
+
+/**
+ * @param {Journal} journal
+ * @param {number} time Virtual time, µs.
+ * @returns {number} The first presentation time with this virtual time; the end of the branch if there is none.
+ */
+export function pOfTime(journal, time) {
+  let low = 0;
+  let high = journal.end();
+  if (journal.timeAt(high) < time) return high;
+  for (let i = 0; i < 60 && high - low > 0.5; i += 1) {
+    const middle = (low + high) / 2;
+    if (journal.timeAt(middle) < time) low = middle;
+    else high = middle;
+  }
+  return Math.round(high);
+}
+
+/** @typedef {{p0: number, p1: number}} Span A range of presentation time, µs. */
+
+/**
+ * @param {Model} model
+ * @param {Journal} journal
+ * @returns {Span|null} The range of the current step of the lesson; null without a lesson, or if nothing happens in the
+ *   step.
+ */
+export function stepSpan(model, journal) {
+  const step = model.lesson?.steps[Math.max(0, model.step)];
+  if (!step || step.end < step.start) return null;
+  const p1 = journal.pOf(step.end);
+  const p0 = Math.min(p1, journal.pOf(step.start - 1));
+  return p1 > p0 ? { p0, p1 } : null;
+}
+
+/**
+ * @param {Model} model
+ * @param {Journal} journal
+ * @param {Span} window
+ * @param {number} last The last event that is shown.
+ * @returns {Span} The range without the empty part at its end, except for what messages in flight need.
+ */
+export function withoutEmptyEnd(model, journal, { p0, p1 }, last) {
+  let end = Math.max(model.p, journal.pOf(last));
+  for (const arrow of model.arrows) {
+    if (arrow.sentSeq > last) break;
+    end = Math.max(end, endOf(arrow, last));
+  }
+  return { p0, p1: Math.max(p0 + 1000, Math.min(p1, end + (end - p0) * 0.02)) };
+}
+
+/** The shortest range of the diagram in a film, presentation µs. */
+const BEFORE = 80_000;
+
+/**
+ * @param {Span} filmed
+ * @returns {Span} The range of the diagram. It starts a little earlier, so that a viewer sees where arriving messages
+ *   came from.
+ */
+export function filmWindow({ p0, p1 }) {
+  return { p0: Math.max(0, Math.min(p0 - (p1 - p0) * 0.06, p1 - BEFORE)), p1: p1 + (p1 - p0) * 0.02 };
+}

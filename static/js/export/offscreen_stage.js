@@ -1,0 +1,113 @@
+/**
+ * Draws a stage that is not on the screen. It uses the same code as the stage of the page, but has its own size and
+ * theme, so that a figure looks the same on every device. `copyStage` turns the result into SVG.
+ *
+ * @module export/offscreen_stage
+ */
+
+import { attr, html, style, svg } from '../lib/dom.js';
+import { createClients } from '../views/stage/clients.js';
+import { createLayouts } from '../views/stage/layout.js';
+import { createLinks } from '../views/stage/links.js';
+import { createMessages } from '../views/stage/messages.js';
+import { createNodes } from '../views/stage/nodes.js';
+import { createSides, sideLayers } from '../views/stage/sides.js';
+import { createStops } from '../views/stage/wall.js';
+
+/** @typedef {import('../types.js').Model} Model */
+/**
+ * @typedef {{width: number, height: number, scale?: number, least?: number}} Size px; `scale` is the size of type and
+ *   lines, the normal one if it is left out, and `least` the smallest font size.
+ */
+
+/**
+ * @typedef {object} Stage
+ * @property {HTMLElement} root
+ * @property {SVGSVGElement} dials The timers, behind the picture.
+ * @property {SVGSVGElement} picture
+ * @property {HTMLElement} air The messages, in front of it.
+ * @property {(model: Model, size: Size) => void} draw
+ */
+
+const nothing = () => {};
+
+/**
+ * A stage for viewing only: nothing on it can be selected.
+ * @param {HTMLElement} root The element that it fills.
+ * @returns {Stage}
+ */
+export function createStillStage(root) {
+  const layer = (/** @type {string} */ name) => svg('g', { class: `layer-${name}` });
+  const layers = {
+    ...sideLayers(),
+    clientLines: layer('client-lines'),
+    links: layer('links'),
+    nodes: layer('nodes'),
+    marks: layer('marks'),
+    clients: layer('clients'),
+  };
+  const hatch = svg(
+    'pattern',
+    { id: 'hatch', width: 7, height: 7, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' },
+    [svg('line', { x1: 0, y1: 0, x2: 0, y2: 7, class: 'hatch-line' })],
+  );
+  const picture = svg('svg', { class: 'stage-picture' }, [
+    svg('defs', {}, [hatch]),
+    layers.areas,
+    layers.clientLines,
+    layers.links,
+    layers.walls,
+    layers.marks,
+    layers.names,
+    layers.signs,
+    layers.nodes,
+    layers.clients,
+  ]);
+  const dials = svg('svg', { class: 'stage-dials' });
+  const air = html('div', { class: 'stage-air' });
+  root.append(dials, picture, air);
+
+  const sides = createSides(layers);
+  const links = createLinks(layers.links, layers.marks, nothing);
+  const nodes = createNodes(layers.nodes, dials, nothing);
+  const messages = createMessages(air, nothing, nothing);
+  const clients = createClients(layers.clientLines, layers.clients, nothing);
+  const layouts = createLayouts();
+  const stops = createStops();
+
+  return {
+    root,
+    dials,
+    picture,
+    air,
+    draw(model, { width, height, scale = 1, least }) {
+      const layout = layouts(model, { width, height, scale, least });
+      for (const each of [picture, dials]) attr(each, 'viewBox', `0 0 ${width} ${height}`);
+      clients.update(model, layout);
+      const { wall, boxes, standing } = sides(model, layout, clients.boxes());
+      const written = [...layout.outlines, ...clients.boxes(), ...boxes];
+      links.update(model, layout, written, wall);
+      nodes.update(model, layout);
+      messages.update(stops(model, wall), layout, [...written, ...standing, ...links.boxes()]);
+    },
+  };
+}
+
+/**
+ * @param {'light'|'dark'} theme
+ * @returns {Stage & {close: () => void}} Invisible, until it is closed.
+ */
+export function createOffscreenStage(theme) {
+  const root = html('div', { class: 'stage studio', 'data-scheme': theme, 'aria-hidden': 'true', inert: true });
+  document.body.append(root);
+  const still = createStillStage(root);
+  return {
+    ...still,
+    draw(model, size) {
+      style(root, 'width', `${size.width}px`);
+      style(root, 'height', `${size.height}px`);
+      still.draw(model, size);
+    },
+    close: () => root.remove(),
+  };
+}

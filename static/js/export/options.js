@@ -1,0 +1,191 @@
+/**
+ * The options of the dialog "Take away": what to save, as which kind of file, and the details of each kind.
+ *
+ * @module export/options
+ */
+
+import { html, text } from '../lib/dom.js';
+import { speedText } from '../lib/format.js';
+import { t } from '../lib/i18n.js';
+import { webmKind } from './video_recorder.js';
+import { FILM_RATES } from './video_speed.js';
+
+/** @typedef {[value: string, name: string]} Option */
+
+/** The length of a film "from here", in seconds. */
+export const SECONDS = 2;
+
+/** The possible resolutions of a picture and of a film. */
+const SCALES = Object.freeze({ png: ['1', '2', '3'], film: ['0.75', '1', '1.5'] });
+
+/** The choices, which stay when the dialog is opened again. */
+export const chosen = {
+  what: 'both',
+  as: 'svg',
+  theme: 'screen',
+  legend: true,
+  png: '2',
+  film: '1',
+  span: 'screen',
+  take: 'step',
+  speed: 'follow',
+};
+
+/** @typedef {keyof typeof chosen} Choice */
+
+/** @returns {boolean} Whether a film is chosen. */
+export const isFilm = () => chosen.as === 'gif' || chosen.as === 'webm';
+
+/** @returns {boolean} Whether a picture or a film is chosen, not a text file. */
+export const isFigure = () => chosen.as !== 'session' && chosen.as !== 'lesson';
+
+/** @param {HTMLInputElement} radio */
+const choiceOf = (radio) => /** @type {Choice} */ (radio.name.replace('takeaway-', ''));
+
+/** @param {() => void} changed Called when a person has changed an option. */
+export function createOptions(changed) {
+  /** @param {Choice} name @param {string} value */
+  function choose(name, value) {
+    Object.assign(chosen, { [name]: value });
+    changed();
+  }
+
+  /**
+   * @param {Choice} name
+   * @param {string} title
+   * @param {Option[]} options
+   */
+  function choices(name, title, options) {
+    const labels = options.map(([value, label]) => {
+      const onchange = () => choose(name, value);
+      const input = html('input', { type: 'radio', name: `takeaway-${name}`, value, onchange });
+      return html('label', {}, [input, html('span', { text: label })]);
+    });
+    return html('fieldset', { class: 'choices', 'data-choice': name }, [
+      html('legend', { text: title }),
+      html('div', { class: 'choice-row' }, labels),
+    ]);
+  }
+
+  /** @param {string[]} scales @returns {Option[]} */
+  const scaleOptions = (scales) => scales.map((each) => [each, `${each}×`]);
+
+  const as = choices('as', t('takeaway.as'), [
+    ['svg', 'SVG'],
+    ['png', 'PNG'],
+    ['gif', 'GIF'],
+    ...(webmKind() ? [/** @type {Option} */ (['webm', 'WebM'])] : []),
+    ['session', t('takeaway.as.session')],
+    ['lesson', t('takeaway.as.lesson')],
+  ]);
+  const what = choices('what', t('takeaway.what'), [
+    ['stage', t('takeaway.what.stage')],
+    ['diagram', t('takeaway.what.diagram')],
+    ['both', t('takeaway.what.both')],
+  ]);
+  const span = choices('span', t('takeaway.span'), [
+    ['screen', t('takeaway.span.screen')],
+    ['step', t('takeaway.span.step')],
+    ['whole', t('takeaway.span.whole')],
+    ['between', t('takeaway.span.between')],
+  ]);
+  const take = choices('take', t('takeaway.take'), [
+    ['step', t('takeaway.span.step')],
+    ['here', t('takeaway.take.here', { count: SECONDS })],
+    ['between', t('takeaway.span.between')],
+  ]);
+  const pngScale = choices('png', t('takeaway.scale'), scaleOptions(SCALES.png));
+  const filmScale = choices('film', t('takeaway.scale'), scaleOptions(SCALES.film));
+  const theme = choices('theme', t('takeaway.theme'), [
+    ['screen', t('takeaway.theme.screen')],
+    ['light', t('takeaway.theme.light')],
+    ['dark', t('takeaway.theme.dark')],
+  ]);
+
+  const pageSpeed = html('option', { value: 'page' });
+  const rate = html('select', { 'aria-describedby': 'takeaway-length', onchange: () => choose('speed', rate.value) }, [
+    html('option', { value: 'follow', text: t('takeaway.speed.follow') }),
+    pageSpeed,
+    ...FILM_RATES.map((each) => html('option', { value: String(each), text: speedText(each) })),
+  ]);
+  const length = html('p', { class: 'takeaway-length', id: 'takeaway-length', 'aria-live': 'polite' });
+  const pace = html('div', { class: 'takeaway-pace' }, [
+    html('label', {}, [html('span', { text: t('takeaway.speed') }), rate]),
+    length,
+  ]);
+
+  /** @param {string} label */
+  const timeField = (label) =>
+    html('input', { type: 'number', min: 0, step: 'any', required: true, 'aria-label': label, oninput: changed });
+  const from = timeField(t('takeaway.from'));
+  const to = timeField(t('takeaway.to'));
+  const between = html('div', { class: 'takeaway-between' }, [
+    html('span', { text: t('takeaway.from') }),
+    from,
+    html('span', { text: t('takeaway.to') }),
+    to,
+    html('span', { text: 'ms' }),
+  ]);
+
+  const withLegend = html('input', {
+    type: 'checkbox',
+    onchange() {
+      chosen.legend = withLegend.checked;
+      changed();
+    },
+  });
+  const legend = html('label', { class: 'tick' }, [withLegend, html('span', { text: t('takeaway.legend') })]);
+
+  const fields = [as, what, span, take, between, pace, pngScale, filmScale, theme, legend];
+  const radios = () =>
+    /** @type {HTMLInputElement[]} */ (fields.flatMap((each) => [...each.querySelectorAll('input[type=radio]')]));
+
+  return {
+    fields,
+    /**
+     * Shows what is chosen, and hides the options that do not apply.
+     * @param {import('../types.js').Model} model
+     * @param {boolean} hasStep Whether the model is at a step of a lesson in which something happens.
+     */
+    update(model, hasStep) {
+      if (!hasStep && chosen.take === 'step') chosen.take = 'here';
+      if (!hasStep && chosen.span === 'step') chosen.span = 'screen';
+      for (const radio of radios()) {
+        radio.disabled = radio.value === 'step' && !hasStep;
+        radio.checked = chosen[choiceOf(radio)] === radio.value;
+      }
+      withLegend.checked = chosen.legend;
+      what.hidden = theme.hidden = legend.hidden = !isFigure();
+      span.hidden = !isFigure() || isFilm() || chosen.what === 'stage';
+      take.hidden = !isFilm();
+      between.hidden = !((!span.hidden && chosen.span === 'between') || (!take.hidden && chosen.take === 'between'));
+      pngScale.hidden = chosen.as !== 'png';
+      filmScale.hidden = pace.hidden = !isFilm();
+      rate.value = chosen.speed;
+      text(pageSpeed, t('takeaway.speed.page', { rate: speedText(model.rate) }));
+    },
+    /** Suggests a range that ends now, unless a person has typed one. @param {number} now Virtual time, ms. */
+    suggestRange(now) {
+      if (from.value !== '') return;
+      from.value = String(Math.max(0, now - 100));
+      to.value = String(Math.max(now, 1));
+    },
+    /** @returns {[from: number, to: number]|null} The typed range in ms of virtual time; null if it is not valid. */
+    typedRange() {
+      const low = from.valueAsNumber;
+      const high = to.valueAsNumber;
+      return low >= 0 && high > low ? [low, high] : null;
+    },
+    /** @param {string} words */
+    sayLength: (words) => text(length, words),
+    /** @param {boolean} disabled */
+    disable(disabled) {
+      for (const each of [as, what, span, take, pngScale, filmScale, theme]) each.disabled = disabled;
+      rate.disabled = disabled;
+    },
+    focus: () =>
+      radios()
+        .find((radio) => radio.checked)
+        ?.focus(),
+  };
+}

@@ -1,0 +1,127 @@
+/**
+ * Prints the current view: the text of the step, the stage, the diagram, and the state in the notation of the document,
+ * black on white. The figure is the same as in the dialog "Take away". If two runs are compared, both are printed, one
+ * below the other.
+ *
+ * @module export/print
+ */
+
+import { html } from '../lib/dom.js';
+import { sharedPage } from '../lib/urls.js';
+import { t } from '../lib/i18n.js';
+import { USUAL, followCursor } from '../store/time_window.js';
+import { documentLines, lineText } from '../views/notation.js';
+import { revealLimit } from '../views/parts/reveal_limit.js';
+import { richText } from '../views/parts/rich_text.js';
+import { bothRuns } from './compared_run.js';
+import { createFigureMaker, headline } from './figure.js';
+import { modelAt, withoutEmptyEnd } from './model_at.js';
+
+/** @typedef {import('../types.js').Model} Model */
+
+/**
+ * @typedef {object} Printed What the page provides for printing.
+ * @property {() => Model} model
+ * @property {() => import('../store/journal.js').Journal} journal
+ * @property {() => import('./model_at.js').Span|null} window The range of the space-time diagram on the screen.
+ * @property {() => string[]} lines The lines of the state.
+ * @property {() => import('./compared_run.js').Beside|null} beside
+ */
+
+/**
+ * @param {Model} model
+ * @returns {HTMLElement} What the cluster is doing, in words.
+ */
+function story(model) {
+  const root = html('div', { class: 'print-story' });
+  const step = model.lesson?.steps[model.step];
+  if (step) {
+    richText(root, step.html);
+    root.prepend(html('h2', { text: step.title }));
+    if (step.sources.length > 0) root.append(html('p', { class: 'print-sources', text: step.sources.join(' · ') }));
+    return root;
+  }
+  const event = model.event(model.seq);
+  const said = event && model.explain(event)?.text;
+  if (said) root.append(html('p', { text: said }));
+  return root;
+}
+
+/** @param {import('./compared_run.js').Run} run */
+function figureOf({ model, journal, sheet }) {
+  const press = createFigureMaker(journal, sheet);
+  const { svg } = press.draw(model);
+  press.close();
+  return document.importNode(new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement, true);
+}
+
+/** @param {Model} model @returns {string[]} */
+const linesOf = ({ view, nodes, protocol }) => documentLines(view, nodes, protocol).map(lineText);
+
+/**
+ * @param {Printed} source
+ * @returns {HTMLElement}
+ */
+function sheetOf(source) {
+  const model = source.model();
+  const journal = source.journal();
+  const seen = revealLimit(model);
+  const window = source.window() ?? followCursor(null, model.span, model.p, USUAL, 0);
+  /** @type {import('./compared_run.js').Run} */
+  const run = {
+    model: { ...modelAt(model, journal, model.p, model.seq), flights: model.flights },
+    journal,
+    sheet: {
+      what: 'both',
+      theme: 'light',
+      legend: true,
+      span: withoutEmptyEnd(model, journal, window, seen),
+      seen,
+    },
+  };
+  const beside = source.beside();
+  const { title } = headline(model);
+  return html('article', { class: 'print-sheet', 'aria-hidden': 'true' }, [
+    html('h1', { text: title }),
+    story(model),
+    ...(beside ? bothRuns(run, beside) : [run]).flatMap((each) => [
+      html('div', { class: 'print-figure' }, [figureOf(each)]),
+      html('section', { class: 'print-state' }, [
+        html('h2', { text: t('state.title') }),
+        ...(each.journal === journal ? source.lines() : linesOf(each.model)).map((line) =>
+          html('p', { class: 'print-line', text: line }),
+        ),
+      ]),
+    ]),
+    html('p', { class: 'print-foot', text: sharedPage() }),
+  ]);
+}
+
+/**
+ * @param {Printed} source
+ * @returns {{print: () => void}}
+ */
+export function createPrint(source) {
+  /** @type {HTMLElement|null} */
+  let sheet = null;
+
+  function lay() {
+    sheet?.remove();
+    sheet = sheetOf(source);
+    document.body.append(sheet);
+  }
+
+  // After this has been loaded, the print command of the browser prints the same sheet.
+  addEventListener('beforeprint', lay);
+  addEventListener('afterprint', () => {
+    sheet?.remove();
+    sheet = null;
+  });
+
+  return {
+    print() {
+      lay();
+      window.print();
+    },
+  };
+}

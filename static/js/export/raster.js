@@ -1,0 +1,102 @@
+/**
+ * Turns a figure into pixels. A picture may not load anything from the network, so it has to contain the fonts.
+ *
+ * @module export/raster
+ */
+
+import { isHeldInPage } from '../lib/fetching.js';
+import { urlOf } from '../lib/urls.js';
+
+/** @typedef {import('./figure.js').Figure} Figure */
+
+const FONTS = /** @type {const} */ ([
+  ['Inter', '100 900', '/static/vendor/fonts/inter-latin-wght-normal.woff2'],
+  ['JetBrains Mono', '100 800', '/static/vendor/fonts/jetbrains-mono-latin-wght-normal.woff2'],
+]);
+
+/** @param {Blob} blob @returns {Promise<string>} A data: address. */
+function dataAddress(blob) {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve(String(reader.result));
+    reader.onerror = () => reject(reader.error);
+    reader.readAsDataURL(blob);
+  });
+}
+
+/** @param {string} svg @returns {Promise<HTMLImageElement>} Ready to be drawn. */
+async function loaded(svg) {
+  const address = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
+  const image = new Image();
+  try {
+    image.src = address;
+    await image.decode();
+    return image;
+  } finally {
+    URL.revokeObjectURL(address);
+  }
+}
+
+/** @type {Promise<string>|null} */
+let faces = null;
+
+/** @returns {Promise<string>} A style element with the fonts of the page; empty if they are not available. */
+export function fontStyle() {
+  // A page that was opened from a disk may not fetch neighbouring files.
+  if (isHeldInPage('recording')) return Promise.resolve('');
+  faces ??= Promise.all(
+    FONTS.map(async ([name, weights, address]) => {
+      const answer = await fetch(urlOf(address));
+      if (!answer.ok) throw new Error(address);
+      const source = `url(${await dataAddress(await answer.blob())}) format('woff2')`;
+      return `@font-face{font-family:'${name}';font-weight:${weights};src:${source}}`;
+    }),
+  )
+    .then(async (rules) => {
+      const style = `<style>${rules.join('')}</style>`;
+      // Safari draws the first picture before its fonts are ready, so an invisible one is drawn first.
+      const letters = FONTS.map(([name]) => `<text y="9" font-family="${name}">a</text>`);
+      await loaded(`<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9">${style}${letters.join('')}</svg>`);
+      return style;
+    })
+    .catch(() => '');
+  return faces;
+}
+
+/**
+ * @param {Figure} figure
+ * @returns {Promise<HTMLImageElement>} Ready to be drawn.
+ */
+async function loadPicture({ svg }) {
+  return loaded(svg.replace('<title', `${await fontStyle()}<title`));
+}
+
+/**
+ * @param {Figure} figure
+ * @param {number} scale Resolution: pixels per CSS pixel.
+ * @param {HTMLCanvasElement} [canvas] A canvas to use again.
+ * @returns {Promise<HTMLCanvasElement>}
+ */
+export async function paintFigure(figure, scale, canvas = document.createElement('canvas')) {
+  const image = await loadPicture(figure);
+  const width = Math.round(figure.width * scale);
+  const height = Math.round(figure.height * scale);
+  if (canvas.width !== width) canvas.width = width;
+  if (canvas.height !== height) canvas.height = height;
+  const context = canvas.getContext('2d', { willReadFrequently: true });
+  if (!context) throw new Error('no canvas');
+  context.drawImage(image, 0, 0, width, height);
+  return canvas;
+}
+
+/**
+ * @param {Figure} figure
+ * @param {number} scale Resolution: pixels per CSS pixel.
+ * @returns {Promise<Blob>}
+ */
+export async function pngOf(figure, scale) {
+  const canvas = await paintFigure(figure, scale);
+  return new Promise((resolve, reject) =>
+    canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error('no picture'))), 'image/png'),
+  );
+}

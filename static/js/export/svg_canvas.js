@@ -1,0 +1,208 @@
+/**
+ * A replacement for a canvas that creates SVG. So the same code draws the space-time diagram on the screen and in
+ * figures, and the two are always the same.
+ *
+ * @module export/svg_canvas
+ */
+
+import { decimals, svgColour, svgElement } from './svg_markup.js';
+
+/** @typedef {import('./svg_markup.js').Part} Part */
+
+/** The state that `save` stores. */
+const START = Object.freeze({
+  fillStyle: '#000',
+  strokeStyle: '#000',
+  lineWidth: 1,
+  globalAlpha: 1,
+  lineCap: 'butt',
+  lineJoin: 'miter',
+});
+
+/** SVG cannot draw an arc that ends where it begins, so a full circle becomes two arcs. */
+const WHOLE = Math.PI * 2;
+
+/**
+ * @returns {{context: CanvasRenderingContext2D, parts: () => Part[]}} `context` has the functions of a canvas that
+ *   diagrams use. Those for the pixel grid (`setTransform`, `clearRect`) do nothing.
+ */
+export function createSvgCanvas() {
+  /** @type {Part[]} */
+  const parts = [];
+  let path = '';
+  /** @type {number[]} */
+  let dashes = [];
+  let state = { ...START };
+  /** @type {Array<{state: typeof state, dashes: number[]}>} */
+  const kept = [];
+
+  /** @param {'fill'|'stroke'} kind @param {string} d */
+  function leave(kind, d) {
+    if (d === '') return;
+    const ink = svgColour(String(kind === 'fill' ? state.fillStyle : state.strokeStyle));
+    const opacity = Math.round(ink.opacity * state.globalAlpha * 1000) / 1000;
+    if (ink.paint === 'none' || opacity === 0) return;
+    parts.push(
+      svgElement(
+        'path',
+        kind === 'fill'
+          ? { d, fill: ink.paint, 'fill-opacity': opacity < 1 ? opacity : null }
+          : {
+              d,
+              fill: 'none',
+              stroke: ink.paint,
+              'stroke-width': state.lineWidth,
+              'stroke-opacity': opacity < 1 ? opacity : null,
+              'stroke-dasharray': dashes.length > 0 ? dashes.map(decimals).join(' ') : null,
+              'stroke-linecap': state.lineCap === 'butt' ? null : state.lineCap,
+              'stroke-linejoin': state.lineJoin === 'miter' ? null : state.lineJoin,
+            },
+      ),
+    );
+  }
+
+  /**
+   * @param {number} x
+   * @param {number} y
+   * @param {number} w
+   * @param {number} h
+   */
+  const box = (x, y, w, h) => `M${decimals(x)} ${decimals(y)}H${decimals(x + w)}V${decimals(y + h)}H${decimals(x)}Z`;
+
+  const context = {
+    get fillStyle() {
+      return state.fillStyle;
+    },
+    set fillStyle(value) {
+      state.fillStyle = value;
+    },
+    get strokeStyle() {
+      return state.strokeStyle;
+    },
+    set strokeStyle(value) {
+      state.strokeStyle = value;
+    },
+    get lineWidth() {
+      return state.lineWidth;
+    },
+    set lineWidth(value) {
+      state.lineWidth = value;
+    },
+    get globalAlpha() {
+      return state.globalAlpha;
+    },
+    set globalAlpha(value) {
+      state.globalAlpha = value;
+    },
+    get lineCap() {
+      return state.lineCap;
+    },
+    set lineCap(value) {
+      state.lineCap = value;
+    },
+    get lineJoin() {
+      return state.lineJoin;
+    },
+    set lineJoin(value) {
+      state.lineJoin = value;
+    },
+    save() {
+      kept.push({ state: { ...state }, dashes });
+    },
+    restore() {
+      const last = kept.pop();
+      if (last) ({ state, dashes } = last);
+    },
+    setTransform() {},
+    clearRect() {},
+    /** @param {number[]} list */
+    setLineDash(list) {
+      dashes = [...list];
+    },
+    beginPath() {
+      path = '';
+    },
+    closePath() {
+      path += 'Z';
+    },
+    /** @param {number} x @param {number} y */
+    moveTo(x, y) {
+      path += `M${decimals(x)} ${decimals(y)}`;
+    },
+    /** @param {number} x @param {number} y */
+    lineTo(x, y) {
+      path += `${path === '' ? 'M' : 'L'}${decimals(x)} ${decimals(y)}`;
+    },
+    /**
+     * @param {number} cx
+     * @param {number} cy
+     * @param {number} x
+     * @param {number} y
+     */
+    quadraticCurveTo(cx, cy, x, y) {
+      path += `Q${[cx, cy, x, y].map(decimals).join(' ')}`;
+    },
+    /**
+     * @param {number} ax
+     * @param {number} ay
+     * @param {number} bx
+     * @param {number} by
+     * @param {number} x
+     * @param {number} y
+     */
+    bezierCurveTo(ax, ay, bx, by, x, y) {
+      path += `C${[ax, ay, bx, by, x, y].map(decimals).join(' ')}`;
+    },
+    /**
+     * @param {number} x
+     * @param {number} y
+     * @param {number} w
+     * @param {number} h
+     */
+    rect(x, y, w, h) {
+      path += box(x, y, w, h);
+    },
+    /**
+     * @param {number} x
+     * @param {number} y
+     * @param {number} r
+     * @param {number} from
+     * @param {number} to
+     */
+    arc(x, y, r, from, to) {
+      const at = (/** @type {number} */ angle) =>
+        `${decimals(x + r * Math.cos(angle))} ${decimals(y + r * Math.sin(angle))}`;
+      const turn = Math.max(-WHOLE, Math.min(WHOLE, to - from));
+      const sweep = turn >= 0 ? 1 : 0;
+      path += `${path === '' || /Z$/.test(path) ? 'M' : 'L'}${at(from)}`;
+      for (const share of Math.abs(turn) > Math.PI ? [0.5, 1] : [1]) {
+        path += `A${decimals(r)} ${decimals(r)} 0 0 ${sweep} ${at(from + turn * share)}`;
+      }
+    },
+    fill() {
+      leave('fill', path);
+    },
+    stroke() {
+      leave('stroke', path);
+    },
+    /**
+     * @param {number} x
+     * @param {number} y
+     * @param {number} w
+     * @param {number} h
+     */
+    fillRect(x, y, w, h) {
+      leave('fill', box(x, y, w, h));
+    },
+    /**
+     * @param {number} x
+     * @param {number} y
+     * @param {number} w
+     * @param {number} h
+     */
+    strokeRect(x, y, w, h) {
+      leave('stroke', box(x, y, w, h));
+    },
+  };
+  return { context: /** @type {CanvasRenderingContext2D} */ (/** @type {unknown} */ (context)), parts: () => parts };
+}

@@ -1,0 +1,121 @@
+/**
+ * Creates SVG without a document. Everything is escaped, so text that a person typed always stays text.
+ *
+ * @module export/svg_markup
+ */
+
+/**
+ * @typedef {{
+ *   name: string,
+ *   attributes: Record<string, string|number|null|undefined>,
+ *   children: Array<Part|string>,
+ * }} Part
+ */
+
+/**
+ * @param {string} name
+ * @param {Part['attributes']} [attributes] An attribute that is null or undefined is left out.
+ * @param {Array<Part|string|null>} [children] Text is escaped.
+ * @returns {Part}
+ */
+export function svgElement(name, attributes = {}, children = []) {
+  return { name, attributes, children: children.filter((each) => each !== null) };
+}
+
+/**
+ * Characters that are not allowed in XML at all: most control characters, unpaired surrogates, and two code points that
+ * are not characters.
+ */
+const FORBIDDEN =
+  /[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]|[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g;
+
+/**
+ * @param {string} text
+ * @returns {string} The text as the content of an element or the value of an attribute.
+ */
+export function escape(text) {
+  return text
+    .replace(FORBIDDEN, '\ufffd')
+    .replace(/&/g, '&amp;')
+    .replace(/</g, '&lt;')
+    .replace(/>/g, '&gt;')
+    .replace(/"/g, '&quot;')
+    .replace(/[\t\n\r]/g, (each) => `&#${each.charCodeAt(0)};`);
+}
+
+/**
+ * @param {number} value
+ * @returns {string} With at most two decimals.
+ */
+export function decimals(value) {
+  return String(Math.round(value * 100) / 100 || 0);
+}
+
+/**
+ * @param {Part} tree
+ * @returns {string} The element as XML.
+ */
+export function toXml({ name, attributes, children }) {
+  const written = Object.entries(attributes)
+    .filter(([, value]) => value !== null && value !== undefined)
+    .map(([key, value]) => ` ${key}="${escape(typeof value === 'number' ? decimals(value) : String(value))}"`)
+    .join('');
+  if (children.length === 0) return `<${name}${written}/>`;
+  const inside = children.map((each) => (typeof each === 'string' ? escape(each) : toXml(each))).join('');
+  return `<${name}${written}>${inside}</${name}>`;
+}
+
+/**
+ * @param {string} colour As a browser computes it: "rgb(1, 2, 3)", "rgba(1, 2, 3, 0.5)", or "none".
+ * @returns {{paint: string, opacity: number}} In the form of SVG 1.1, with a separate opacity.
+ */
+export function svgColour(colour) {
+  const found = /^rgba?\(\s*([\d.]+)[, ]+([\d.]+)[, ]+([\d.]+)(?:[,/ ]+([\d.]+)(%?))?\s*\)$/.exec(colour);
+  if (!found) {
+    const wide = /^color\(srgb\s+([\d.e-]+)\s+([\d.e-]+)\s+([\d.e-]+)(?:\s*\/\s*([\d.]+))?\)$/.exec(colour);
+    if (!wide) return { paint: colour === 'transparent' ? 'none' : colour, opacity: 1 };
+    return {
+      paint: hex(wide.slice(1, 4).map((each) => Number(each) * 255)),
+      opacity: wide[4] === undefined ? 1 : Number(wide[4]),
+    };
+  }
+  const opacity = found[4] === undefined ? 1 : Number(found[4]) / (found[5] ? 100 : 1);
+  return opacity === 0 ? { paint: 'none', opacity: 1 } : { paint: hex(found.slice(1, 4).map(Number)), opacity };
+}
+
+/** @param {number[]} channels From 0 to 255 each. */
+function hex(channels) {
+  const bytes = channels.map((each) => Math.max(0, Math.min(255, Math.round(each))));
+  return `#${bytes.map((each) => each.toString(16).padStart(2, '0')).join('')}`;
+}
+
+/** The fonts of the page, with replacements for computers that do not have them. */
+export const FACES = Object.freeze({
+  sans: "Inter, 'Inter Variable', 'Helvetica Neue', Arial, 'Noto Sans SC', 'Noto Sans CJK SC', 'PingFang SC', 'Microsoft YaHei', sans-serif",
+  mono: "'JetBrains Mono', 'JetBrains Mono Variable', Menlo, Consolas, 'DejaVu Sans Mono', monospace",
+});
+
+/**
+ * @param {string} said
+ * @param {number} size The font size, px.
+ * @param {boolean} [mono]
+ * @returns {number} The approximate width, px; Chinese characters are square.
+ */
+export function widthOf(said, size, mono = false) {
+  let width = 0;
+  for (const each of said) width += /[\u2e80-\u9fff\uf900-\ufaff\uff00-\uff60]/.test(each) ? 1 : mono ? 0.61 : 0.55;
+  return width * size;
+}
+
+/**
+ * @param {string} said
+ * @param {number} width The available width, px.
+ * @param {number} size The font size, px.
+ * @returns {string} The text, shortened with an ellipsis if it is wider.
+ */
+export function shorten(said, width, size) {
+  if (widthOf(said, size) <= width) return said;
+  const letters = [...said];
+  while (letters.length > 1 && widthOf(`${letters.join('')}…`, size) > width) letters.pop();
+  return `${letters.join('').trimEnd()}…`;
+}

@@ -1,0 +1,123 @@
+/**
+ * Makes films. Each frame is the figure of one moment, so the result does not depend on the speed of the computer. This
+ * module writes GIFs, and webm.js writes WebM files.
+ *
+ * @module export/video
+ */
+
+import { GIFEncoder, applyPalette, quantize } from '../../vendor/gifenc.esm.js';
+import { paintFigure } from './raster.js';
+
+/** @typedef {import('./figure.js').Figure} Figure */
+/** @typedef {import('./model_at.js').Span} Span */
+
+/** Frames per second, and the largest number of frames: half a minute. */
+export const FRAMES_PER_SECOND = 20;
+export const MOST_FRAMES = 600;
+
+/** How long the last frame is shown before the film repeats, ms. */
+export const LAST = 1600;
+
+/** The duration of a frame, ms. */
+export const FRAME = 1000 / FRAMES_PER_SECOND;
+
+/** The number of colours in a GIF. Drawings need few, plus some for smooth edges. */
+const COLOURS = 256;
+
+/**
+ * @typedef {{span: Span, rate: number}} Take Which range of a run to film, presentation µs, and at which speed: virtual
+ *   seconds per real second.
+ */
+
+/**
+ * @param {Take} take
+ * @returns {number} The number of frames, including both ends.
+ */
+export function frameCount({ span, rate }) {
+  return Math.max(2, Math.round(((span.p1 - span.p0) / 1e6 / rate) * FRAMES_PER_SECOND) + 1);
+}
+
+/**
+ * @param {Take} take
+ * @param {number} index 0-based.
+ * @returns {number} The presentation time of a frame. The first and the last frame are the ends of the range.
+ */
+export function frameTime(take, index) {
+  const { p0, p1 } = take.span;
+  return p0 + ((p1 - p0) * index) / (frameCount(take) - 1);
+}
+
+/**
+ * @typedef {object} Making
+ * @property {number} frames
+ * @property {(index: number) => Figure} figure
+ * @property {number} scale Resolution: pixels per CSS pixel.
+ * @property {(share: number) => void} progress From 0 to 1.
+ * @property {AbortSignal} signal
+ */
+
+/** Lets the browser do other work. A timer would only fire once a second in a background tab. */
+export const breathe = () =>
+  new Promise((resolve) => {
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = () => {
+      port1.close();
+      resolve(null);
+    };
+    port2.postMessage(null);
+  });
+
+/** @param {HTMLCanvasElement} canvas @returns {Uint8ClampedArray} */
+function pixels(canvas) {
+  const context = canvas.getContext('2d', { willReadFrequently: true });
+  if (!context) throw new Error('no canvas');
+  return context.getImageData(0, 0, canvas.width, canvas.height).data;
+}
+
+/**
+ * One palette for all frames, from a sample of them, because different palettes would flicker.
+ * @param {Making} making
+ */
+async function palette({ frames, figure, scale, signal }) {
+  const chosen = [...new Set([0, 1, 2, 3, 4].map((each) => Math.round(((frames - 1) * each) / 4)))];
+  /** @type {Uint8ClampedArray[]} */
+  const samples = [];
+  for (const index of chosen) {
+    signal.throwIfAborted();
+    samples.push(pixels(await paintFigure(figure(index), Math.min(scale, 0.75))));
+    await breathe();
+  }
+  const all = new Uint8ClampedArray(samples.reduce((sum, each) => sum + each.length, 0));
+  let at = 0;
+  for (const each of samples) {
+    all.set(each, at);
+    at += each.length;
+  }
+  return quantize(all, COLOURS);
+}
+
+/**
+ * @param {Making} making
+ * @returns {Promise<Blob>} Rejects with an AbortError if it is cancelled.
+ */
+export async function encodeGif(making) {
+  const { frames, figure, scale, progress, signal } = making;
+  const colours = await palette(making);
+  const encoder = GIFEncoder();
+  const canvas = document.createElement('canvas');
+  for (let index = 0; index < frames; index += 1) {
+    signal.throwIfAborted();
+    await paintFigure(figure(index), scale, canvas);
+    const indexed = applyPalette(pixels(canvas), colours);
+    const delay = index === frames - 1 ? LAST : FRAME;
+    encoder.writeFrame(indexed, canvas.width, canvas.height, {
+      palette: index === 0 ? colours : undefined,
+      delay,
+      repeat: 0,
+    });
+    progress((index + 1) / frames);
+    await breathe();
+  }
+  encoder.finish();
+  return new Blob([encoder.bytes()], { type: 'image/gif' });
+}

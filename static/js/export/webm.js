@@ -1,0 +1,105 @@
+/**
+ * Makes WebM films. The browser encodes each picture separately, so the time in the film does not depend on the speed
+ * of the computer. If the browser cannot do this, for example on a page without https from another computer, its
+ * recorder is used.
+ *
+ * @module export/webm
+ */
+
+import { FRAME, FRAMES_PER_SECOND, LAST, breathe } from './video.js';
+import { BITS_PER_SECOND, recordWebm } from './video_recorder.js';
+import { paintFigure } from './raster.js';
+import { webmFile } from './webm_file.js';
+
+/** @typedef {import('./video.js').Making} Making */
+/** @typedef {import('./webm_file.js').Packet} Packet */
+
+/** The video codecs, the best first: VP9 at a level for the largest pictures, or VP8. */
+const CODECS = /** @type {const} */ ([
+  ['vp09.00.51.08', 'V_VP9'],
+  ['vp8', 'V_VP8'],
+]);
+
+/** Every so many frames there is one that can be decoded by itself, so that a player can jump to it. */
+const KEY = 5 * FRAMES_PER_SECOND;
+
+/** How many pictures may wait for the encoder. */
+const WAITING = 4;
+
+/**
+ * @param {{width: number, height: number}} size
+ * @returns {Promise<{config: VideoEncoderConfig, codec: 'V_VP8'|'V_VP9'}|null>} Null if the browser cannot encode
+ *   single pictures.
+ */
+async function encoding({ width, height }) {
+  if (typeof VideoEncoder === 'undefined') return null;
+  for (const [name, codec] of CODECS) {
+    const config = { codec: name, width, height, bitrate: BITS_PER_SECOND, framerate: FRAMES_PER_SECOND };
+    const { supported } = await VideoEncoder.isConfigSupported(config).catch(() => ({ supported: false }));
+    if (supported) return { config, codec };
+  }
+  return null;
+}
+
+/**
+ * @param {Making} making
+ * @returns {Promise<Blob>} Rejects with an AbortError if it is cancelled.
+ */
+export async function encodeWebm(making) {
+  const canvas = await paintFigure(making.figure(0), making.scale);
+  const how = await encoding(canvas);
+  return how ? encoded(making, canvas, how) : recordWebm(making, canvas);
+}
+
+/**
+ * @param {Making} making
+ * @param {HTMLCanvasElement} canvas
+ * @param {NonNullable<Awaited<ReturnType<typeof encoding>>>} how
+ */
+async function encoded({ frames, figure, scale, progress, signal }, canvas, { config, codec }) {
+  /** @type {Packet[]} */
+  const packets = [];
+  /** @type {Error|null} */
+  let failed = null;
+  /** @type {(value?: unknown) => void} */
+  let goOn = () => {};
+  const encoder = new VideoEncoder({
+    output(chunk) {
+      const data = new Uint8Array(chunk.byteLength);
+      chunk.copyTo(data);
+      packets.push({ data, at: Math.round(chunk.timestamp / 1000), key: chunk.type === 'key' });
+    },
+    error(error) {
+      failed = error;
+      goOn();
+    },
+  });
+  encoder.addEventListener('dequeue', () => goOn());
+  const take = (/** @type {number} */ at, /** @type {boolean} */ keyFrame) => {
+    const frame = new VideoFrame(canvas, { timestamp: at * 1000 });
+    encoder.encode(frame, { keyFrame });
+    frame.close();
+  };
+  const duration = (frames - 1) * FRAME + LAST;
+  try {
+    encoder.configure(config);
+    for (let index = 0; index < frames; index += 1) {
+      await paintFigure(figure(index), scale, canvas);
+      await breathe();
+      while (encoder.encodeQueueSize > WAITING && !failed) {
+        await new Promise((resolve) => {
+          goOn = resolve;
+        });
+      }
+      signal.throwIfAborted();
+      if (failed) throw failed;
+      take(index * FRAME, index % KEY === 0);
+      progress((index + 1) / frames);
+    }
+    take(duration - FRAME, false); // Some players stop when the last picture begins, so it is added twice.
+    await encoder.flush();
+  } finally {
+    if (encoder.state !== 'closed') encoder.close();
+  }
+  return webmFile({ codec, width: canvas.width, height: canvas.height, duration, packets });
+}

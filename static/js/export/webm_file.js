@@ -1,0 +1,160 @@
+/**
+ * Writes a WebM file with one video track, according to the public specification. The file consists of nested elements,
+ * each with an id, a length and its contents.
+ *
+ * @module export/webm_file
+ */
+
+/**
+ * @typedef {{data: Uint8Array, at: number, key: boolean}} Packet An encoded picture and its time, ms; `key` means that
+ *   it can be decoded by itself.
+ */
+
+/** @typedef {Uint8Array<ArrayBuffer>} Bytes */
+
+/** The ids of the elements. */
+const ID = Object.freeze({
+  EBML: 0x1a45dfa3,
+  EBMLVersion: 0x4286,
+  EBMLReadVersion: 0x42f7,
+  EBMLMaxIDLength: 0x42f2,
+  EBMLMaxSizeLength: 0x42f3,
+  DocType: 0x4282,
+  DocTypeVersion: 0x4287,
+  DocTypeReadVersion: 0x4285,
+  Segment: 0x18538067,
+  Info: 0x1549a966,
+  TimestampScale: 0x2ad7b1,
+  Duration: 0x4489,
+  MuxingApp: 0x4d80,
+  WritingApp: 0x5741,
+  Tracks: 0x1654ae6b,
+  TrackEntry: 0xae,
+  TrackNumber: 0xd7,
+  TrackUID: 0x73c5,
+  TrackType: 0x83,
+  CodecID: 0x86,
+  Video: 0xe0,
+  PixelWidth: 0xb0,
+  PixelHeight: 0xba,
+  Cluster: 0x1f43b675,
+  Timestamp: 0xe7,
+  SimpleBlock: 0xa3,
+  Cues: 0x1c53bb6b,
+  CuePoint: 0xbb,
+  CueTime: 0xb3,
+  CueTrackPositions: 0xb7,
+  CueTrack: 0xf7,
+  CueClusterPosition: 0xf1,
+});
+
+/** @param {Uint8Array[]} parts @returns {Bytes} */
+function joined(parts) {
+  const all = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
+  let at = 0;
+  for (const each of parts) {
+    all.set(each, at);
+    at += each.length;
+  }
+  return all;
+}
+
+/**
+ * @param {number} value A whole number.
+ * @param {number} [least] The smallest number of bytes.
+ * @returns {Bytes} The most significant byte first.
+ */
+function whole(value, least = 1) {
+  const bytes = [];
+  for (let rest = value; rest > 0 || bytes.length < least; rest = Math.floor(rest / 256)) bytes.unshift(rest % 256);
+  return Uint8Array.from(bytes);
+}
+
+/** @param {number} value @returns {Bytes} */
+function real(value) {
+  const bytes = new Uint8Array(8);
+  new DataView(bytes.buffer).setFloat64(0, value);
+  return bytes;
+}
+
+/**
+ * @param {keyof typeof ID} name
+ * @param {...(Uint8Array|string|number)} parts Whole numbers, texts, or elements that are already written.
+ * @returns {Bytes}
+ */
+function element(name, ...parts) {
+  const held = joined(
+    parts.map((each) =>
+      typeof each === 'number' ? whole(each) : typeof each === 'string' ? new TextEncoder().encode(each) : each,
+    ),
+  );
+  const length = whole(held.length, 8);
+  length[0] = 1; // The first byte says that the length has eight bytes.
+  return joined([whole(ID[name]), length, held]);
+}
+
+/**
+ * @param {Packet[]} packets The pictures from one that can be decoded by itself up to the next one.
+ * @returns {Bytes}
+ */
+function cluster(packets) {
+  const [{ at: begins }] = packets;
+  return element(
+    'Cluster',
+    element('Timestamp', begins),
+    ...packets.map(({ data, at, key }) =>
+      element('SimpleBlock', Uint8Array.of(0x81), whole(at - begins, 2), Uint8Array.of(key ? 0x80 : 0), data),
+    ),
+  );
+}
+
+/**
+ * @param {{codec: 'V_VP8'|'V_VP9', width: number, height: number, duration: number, packets: Packet[]}} film The
+ *   duration in ms. At most half a minute may lie between two pictures that can be decoded by themselves.
+ * @returns {Blob}
+ */
+export function webmFile({ codec, width, height, duration, packets }) {
+  /** @type {Packet[][]} */
+  const groups = [];
+  for (const each of packets) {
+    if (each.key) groups.push([]);
+    groups[groups.length - 1].push(each);
+  }
+  const head = element(
+    'EBML',
+    element('EBMLVersion', 1),
+    element('EBMLReadVersion', 1),
+    element('EBMLMaxIDLength', 4),
+    element('EBMLMaxSizeLength', 8),
+    element('DocType', 'webm'),
+    element('DocTypeVersion', 4),
+    element('DocTypeReadVersion', 2),
+  );
+  const info = element(
+    'Info',
+    element('TimestampScale', 1_000_000),
+    element('Duration', real(duration)),
+    element('MuxingApp', 'raftviz'),
+    element('WritingApp', 'raftviz'),
+  );
+  const track = element(
+    'TrackEntry',
+    element('TrackNumber', 1),
+    element('TrackUID', 1),
+    element('TrackType', 1),
+    element('CodecID', codec),
+    element('Video', element('PixelWidth', width), element('PixelHeight', height)),
+  );
+  const parts = [info, element('Tracks', track)];
+  // Players can jump to the beginning of each cluster.
+  const cues = groups.map((group) => {
+    const position = parts.reduce((sum, { length }) => sum + length, 0);
+    parts.push(cluster(group));
+    return element(
+      'CuePoint',
+      element('CueTime', group[0].at),
+      element('CueTrackPositions', element('CueTrack', 1), element('CueClusterPosition', position)),
+    );
+  });
+  return new Blob([head, element('Segment', ...parts, element('Cues', ...cues))], { type: 'video/webm' });
+}

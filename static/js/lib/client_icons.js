@@ -1,0 +1,17 @@
+/**
+ * A sign for each kind of event between a client and the cluster.
+ *
+ * @module lib/client_icons
+ */
+
+export const CLIENT_SIGNS = Object.freeze({
+  request: '●',
+  retry: '◉',
+  redirect: '↪',
+  ok: '✓',
+  failed: '×',
+  timeout: '◌',
+  unknown: '?',
+});
+
+/** @typedef {keyof typeof CLIENT_SIGNS} ClientSign */

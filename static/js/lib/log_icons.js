@@ -1,0 +1,91 @@
+/**
+ * The marks in the logs, for the logs themselves, their legend and the help.
+ *
+ * @module lib/log_icons
+ */
+
+import { html, svg } from './dom.js';
+import { hasLeaders, knows } from './protocol.js';
+import { STAGES } from './icon_shapes.js';
+
+/** @typedef {keyof typeof STAGES} Stage */
+
+/** Every mark of the logs, in the order in which they are explained. */
+export const LOG_MARKS = /** @type {const} */ ([
+  'open',
+  'committed',
+  'applied',
+  'answered',
+  'unwritten',
+  'next',
+  'match',
+  'count',
+  'snapshot',
+  'members',
+  'veiled',
+]);
+
+/** @typedef {(typeof LOG_MARKS)[number]} LogMark */
+
+/** Marks of the logs that only some protocols have. @type {Partial<Record<LogMark, string>>} */
+const ONLY_WITH = {
+  next: 'matching',
+  match: 'confirming',
+  count: 'leader',
+  members: 'add_node',
+  snapshot: 'snapshot',
+};
+
+/**
+ * @param {LogMark} mark
+ * @param {import('./protocol.js').Protocol} protocol
+ */
+function isUsed(mark, protocol) {
+  const needed = ONLY_WITH[mark];
+  if (needed === 'matching' || needed === 'confirming') return protocol[needed] === true;
+  return !needed || (needed === 'leader' ? hasLeaders(protocol) : knows(protocol, needed));
+}
+
+/**
+ * @param {import('./protocol.js').Protocol} protocol
+ * @returns {Array<{mark: LogMark, name: LogMark|'confirmed'}>} The marks in the
+ *   logs of its runs, each with the name of its explanation.
+ */
+export function logMarksOf(protocol) {
+  // Only where logs match is it an index up to which they agree.
+  const nameOf = (/** @type {LogMark} */ mark) => (mark === 'match' && !protocol.matching ? 'confirmed' : mark);
+  return LOG_MARKS.filter((mark) => isUsed(mark, protocol)).map((mark) => ({ mark, name: nameOf(mark) }));
+}
+
+/** A dot for each copy, a line after a majority, and hollow dots for the missing copies. */
+const COUNT = '●●|○';
+
+/** Members are in brackets. */
+const MEMBERS = '[1,2]';
+
+/** @returns {SVGElement} The mark for how far an entry has come; empty until its path is set. */
+export function makeStage() {
+  return svg('svg', { class: 'log-stage', viewBox: '-5 -5 10 10', 'aria-hidden': 'true' }, [svg('path', {})]);
+}
+
+/** @param {Stage} stage */
+function stageSign(stage) {
+  const sign = makeStage();
+  sign.setAttribute('data-stage', stage);
+  sign.firstElementChild?.setAttribute('d', STAGES[stage]);
+  return sign;
+}
+
+/**
+ * @param {LogMark} mark
+ * @returns {HTMLElement}
+ */
+export function logSign(mark) {
+  if (mark === 'next') return html('span', { class: 'log-next', text: '▲' });
+  if (mark === 'match') return html('span', { class: 'log-match', text: '●' });
+  if (mark === 'count') return html('span', { class: 'log-count', text: COUNT });
+  if (mark === 'members') return html('span', { class: 'log-members', text: MEMBERS });
+  if (mark === 'open') return html('span', { class: 'key' });
+  if (mark === 'applied' || mark === 'answered') return html('span', {}, [stageSign(mark)]);
+  return html('span', { class: `key ${mark}` }, mark === 'committed' ? [stageSign(mark)] : []);
+}

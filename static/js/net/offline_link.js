@@ -1,0 +1,82 @@
+/**
+ * Replaces the socket in an exported page. It answers the requests that the saved session can answer, and says that
+ * everything else needs a server.
+ *
+ * @module net/offline_link
+ */
+
+import { fetchResource, isHeldInPage } from '../lib/fetching.js';
+import { t } from '../lib/i18n.js';
+import { REQUEST, RequestError } from './protocol.js';
+import { unpack } from './socket.js';
+
+/** @typedef {import('./socket.js').Link} Link */
+/**
+ * @typedef {{open: any, branches: Record<string, any>, save: any, why: Record<string, Baked>}} Recorded The recorded
+ *   answers, by request.
+ */
+
+/**
+ * What waited on a branch, up to event `last`.
+ * @typedef {{
+ *   last: number,
+ *   waits: Array<import('../store/waits.js').Wait>,
+ *   changes: Array<[seq: number, waiting: number[]]>,
+ * }} Baked
+ */
+
+/** The address under which the page holds the session. */
+const ADDRESS = 'recording';
+
+/**
+ * @param {Baked} baked
+ * @param {number} seq
+ * @returns {{ok: true, waits: import('../store/waits.js').Wait[]}} Throws a RequestError if the page does not hold
+ *   this.
+ */
+export function waitsAt({ last, waits, changes }, seq) {
+  if (seq > last) {
+    throw new RequestError({ code: 'recorded', message: t('recording.why', { last }), remedy: t('recording.remedy') });
+  }
+  const waiting = changes.findLast(([from]) => from <= seq)?.[1] ?? [];
+  return { ok: true, waits: waiting.map((place) => waits[place]) };
+}
+
+/** @returns {boolean} */
+export const isOfflinePage = () => isHeldInPage(ADDRESS);
+
+/** @returns {Link} */
+export function createOfflineLink() {
+  /** @type {Promise<Recorded>|null} */
+  let kept = null;
+  const recorded = () =>
+    (kept ??= fetchResource(ADDRESS)
+      .then((answer) => answer.text())
+      .then(unpack));
+  /** @type {() => void} */
+  let connected = () => {};
+
+  /** @type {Link['request']} */
+  async function request(name, message) {
+    const { open, branches, save, why } = await recorded();
+    if (name === REQUEST.open) return open;
+    if (name === REQUEST.save) return save;
+    const known = name === REQUEST.resync && branches[message.branch];
+    if (known) return known;
+    if (name === REQUEST.why) return waitsAt(why[message.branch], message.seq);
+    throw new RequestError({ code: 'recorded', message: t('recording.only'), remedy: t('recording.remedy') });
+  }
+
+  return {
+    request,
+    on() {},
+    onConnect(take) {
+      connected = take;
+    },
+    onDisconnect() {},
+    onUnreached() {},
+    onRefused() {},
+    start: () => connected(),
+    stop() {},
+  };
+}

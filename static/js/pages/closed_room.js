@@ -1,0 +1,43 @@
+/**
+ * The page of a room that no longer exists. If this browser still has the run of that room, the page offers to continue
+ * or to save it.
+ *
+ * @module pages/closed_room
+ */
+
+import { html } from '../lib/dom.js';
+import { urlOf } from '../lib/urls.js';
+import { language, t } from '../lib/i18n.js';
+import { storedRun, successorOf } from '../net/stored_runs.js';
+import { parseRun } from '../store/saved_run.js';
+import { LONGEST_SESSION, fitToServer, pack, runLink } from '../export/links.js';
+import { downloadSession } from '../export/session_file.js';
+
+/** @typedef {import('../store/saved_run.js').SavedRun} SavedRun */
+
+/** @param {string} path The path of the page's address. @returns {string|null} The id of the room. */
+export const roomIn = (path) => /\/room\/([\w-]+)$/.exec(path)?.[1] ?? null;
+
+/**
+ * @param {string} room
+ * @param {Element} actions The element with the other buttons of the page.
+ */
+export function offerKeptRun(room, actions) {
+  const run = parseRun(storedRun(room));
+  if (!run) return;
+  const there = successorOf(room);
+  const complaint = html('p', { class: 'complaint', role: 'alert' });
+  async function carryOn(/** @type {SavedRun} */ all) {
+    const fits = fitToServer(all);
+    if (there) location.assign(urlOf(`/room/${encodeURIComponent(there)}`));
+    else if (fits) location.assign(runLink(urlOf(''), await pack(fits)));
+    else complaint.textContent = t('carry.long', { most: (LONGEST_SESSION / 1000).toLocaleString(language()) });
+  }
+  actions.before(html('p', { class: 'remedy', text: t('kept.page') }));
+  actions.prepend(
+    html('button', { type: 'button', class: 'primary', text: t('veil.carry'), onclick: () => void carryOn(run) }),
+    html('button', { type: 'button', text: t('veil.save'), onclick: () => downloadSession(run, run.title ?? '') }),
+  );
+  actions.querySelector('a.primary')?.classList.remove('primary');
+  actions.after(complaint);
+}

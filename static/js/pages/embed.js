@@ -1,0 +1,239 @@
+/**
+ * A lesson within another page: the stage, the text of the step, and a few playback controls. It fetches the whole run
+ * once and needs no room, no socket and no storage.
+ *
+ * @module pages/embed
+ */
+
+import { attr, html, style, text } from '../lib/dom.js';
+import { createFrameLoop } from '../lib/frame_loop.js';
+import { urlOf } from '../lib/urls.js';
+import { fetchWords, setLanguage, t } from '../lib/i18n.js';
+import { goToEvent, goToStep, isOutsideStep } from '../controllers/start_position.js';
+import { wallNow } from '../store/clock.js';
+import { createLessonPlayer } from '../store/lesson_player.js';
+import { fetchTexts } from '../store/lesson_texts.js';
+import { createModel, createUiState } from '../store/model.js';
+import { createPlayer } from '../store/player.js';
+import { createStore } from '../store/store.js';
+import { createStillStage } from '../export/offscreen_stage.js';
+import { icon } from '../views/parts/icons.js';
+import { besideInWords } from '../views/parts/narration.js';
+import { prefersLessMotion } from '../views/parts/when_visible.js';
+import { describeNode } from '../views/stage/node_description.js';
+
+/** @typedef {import('../types.js').Opened} Opened */
+
+/** Speed: virtual seconds per real second. */
+const RATE = 1 / 50;
+
+/**
+ * The smallest size of the stage's layout, px. In less space the stage is scaled down, so that the labels do not
+ * overlap.
+ */
+const LEAST = Object.freeze({ width: 530, height: 320 });
+
+const page = document.body.dataset;
+const tongue = document.documentElement.lang;
+const [catalogue, texts] = await Promise.all([
+  fetchWords(urlOf(`/static/words/${tongue}.json`)),
+  fetchTexts(page.texts),
+]);
+setLanguage(tongue, catalogue);
+
+const system = matchMedia('(prefers-color-scheme: dark)');
+function dress() {
+  const wish = page.themeWish;
+  document.documentElement.dataset.theme =
+    wish === 'light' || wish === 'dark' ? wish : system.matches ? 'dark' : 'light';
+}
+system.addEventListener('change', dress);
+dress();
+
+/** @param {string} id */
+const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+
+const count = html('span', { class: 'embed-count' });
+const title = html('h2');
+/** Says that the step in the address does not exist. It disappears at the first move. */
+const note = html('p', { class: 'embed-note', role: 'status', hidden: true });
+const words = html('div', { class: 'embed-text', role: 'group', 'aria-label': t('lesson.body'), tabindex: 0 });
+part('words').append(html('p', { class: 'embed-step' }, [count]), note, title, words);
+
+const back = html(
+  'button',
+  { type: 'button', class: 'icon', 'aria-label': t('embed.back'), onclick: () => act(() => lessonPlayer.back()) },
+  [icon('back')],
+);
+const play = html(
+  'button',
+  {
+    type: 'button',
+    class: 'icon',
+    onclick: () => act(() => (lessonPlayer.playing() ? lessonPlayer.stop() : lessonPlayer.play(wallNow()))),
+  },
+  [icon('play')],
+);
+const next = html(
+  'button',
+  { type: 'button', class: 'primary', onclick: () => act(() => lessonPlayer.next(wallNow())) },
+  [html('span', { text: t('embed.next') })],
+);
+const bar = html('progress', { max: 1, value: 0, 'aria-hidden': 'true' });
+part('transport').append(back, play, next, bar);
+
+let store = createStore(texts);
+const still = createStillStage(part('stage'));
+let player = createPlayer(store.journal(), RATE, prefersLessMotion);
+/** Questions are not asked here, because there is no space for an answer. */
+let lessonPlayer = createLessonPlayer(player, store.lesson, () => true);
+const uiState = createUiState();
+let size = { width: 0, height: 0 };
+let drawnStep = -2;
+let drawnPlaying = '';
+
+/** @param {() => void} move */
+function act(move) {
+  uiState.notice = null;
+  move();
+  loop.request();
+}
+
+/** The text of a step without markup. There is space for the first paragraph only. @param {string} markup */
+function paragraphs(markup) {
+  const parsed = new DOMParser().parseFromString(markup, 'text/html');
+  return [...parsed.body.children].map((each) => each.textContent?.trim() ?? '').filter(Boolean);
+}
+
+/** @param {import('../types.js').Model} model */
+function tell(model) {
+  note.hidden = !uiState.notice;
+  text(note, uiState.notice ?? '');
+  const step = model.lesson?.steps[model.step];
+  const playing = lessonPlayer.playing() ? 'pause' : 'play';
+  if (playing !== drawnPlaying) {
+    drawnPlaying = playing;
+    play.replaceChildren(icon(playing));
+    attr(play, 'aria-label', t(`embed.${/** @type {'play'|'pause'} */ (playing)}`));
+  }
+  if (!step || !model.lesson || model.step === drawnStep) return;
+  drawnStep = model.step;
+  text(count, t('embed.step', { number: step.index + 1, of: model.lesson.steps.length }));
+  text(title, step.title);
+  const said = [...paragraphs(step.html), ...(step.beside ? [besideInWords(step.beside)] : [])];
+  words.replaceChildren(...said.map((each) => html('p', { text: each })));
+  words.scrollTop = 0;
+  bar.value = (step.index + 1) / model.lesson.steps.length;
+  back.disabled = step.index === 0;
+  next.disabled = step.index === model.lesson.steps.length - 1;
+  if (!page.draft) {
+    attr(part('open'), 'href', urlOf(`/lesson/${encodeURIComponent(model.lesson.id)}?step=${step.index + 1}`));
+  }
+  text(part('announce'), step.title);
+}
+
+/** @param {number} now */
+function draw(now) {
+  lessonPlayer.tick(now);
+  player.tick(now);
+  const model = createModel(store, player, lessonPlayer, uiState, () => null);
+  if (size.width > 0) still.draw({ ...model, playing: false }, size);
+  if (!player.moving()) {
+    const nodes = model.nodes.map((id) => (model.view.nodes[id] ? describeNode(id, model) : ''));
+    attr(part('picture'), 'aria-label', `${t('embed.stage')}. ${nodes.join('. ')}`);
+  }
+  tell(model);
+  return player.moving() || player.fading() || lessonPlayer.playing();
+}
+
+const loop = createFrameLoop(draw);
+
+/** @param {Pick<Opened, 'session'|'events'>} told */
+function take({ session, events }) {
+  store = createStore(texts);
+  store.opened({
+    ok: true,
+    room: '',
+    role: 'viewer',
+    session,
+    events,
+    branch: 'main',
+    playing: { on: false, rate: RATE },
+    branches: [{ id: 'main', name: '', parent: null, at: null, last: events.length, now: 0, lesson: true }],
+  });
+  player = createPlayer(store.journal(), RATE, prefersLessMotion);
+  lessonPlayer = createLessonPlayer(player, store.lesson, () => true);
+  drawnStep = -2;
+  loop.request();
+}
+
+/** Goes to the step that the address names. */
+function stand() {
+  const lesson = store.lesson();
+  if (lesson) goToStep(lesson, lessonPlayer, uiState, page.step);
+  if (page.event && !isOutsideStep(lesson, page.step, Number(page.event))) {
+    goToEvent(player, uiState, Number(page.event), true);
+    lessonPlayer.locate(page.step ? Number(page.step) - 1 : undefined);
+  }
+  if (page.plays) lessonPlayer.play(wallNow());
+}
+
+/** Begins to fill the available space. */
+function unfold() {
+  style(part('stage'), '--k', 1);
+  new ResizeObserver(
+    ([
+      {
+        contentRect: { width, height },
+      },
+    ]) => {
+      if (width < 40 || height < 40) return;
+      const smaller = Math.max(1, LEAST.width / width, LEAST.height / height);
+      size = { width: Math.round(width * smaller), height: Math.round(height * smaller) };
+      style(part('stage'), 'width', `${size.width}px`);
+      style(part('stage'), 'height', `${size.height}px`);
+      style(part('stage'), 'transform', `scale(${1 / smaller})`);
+      loop.request();
+    },
+  ).observe(part('picture'));
+  loop.request();
+  document.body.dataset.ready = '';
+}
+
+/** The lesson editor sends its lesson to this page at each change, with the step to show. */
+function listen() {
+  const ready = () => window.parent.postMessage({ raftviz: 'ready' }, location.origin);
+  addEventListener('message', ({ origin, source, data }) => {
+    if (origin !== location.origin || source !== window.parent) return;
+    if (data.raftviz === 'ready?') ready();
+    if (data.theme === 'light' || data.theme === 'dark') {
+      page.themeWish = data.theme;
+      dress();
+    }
+    const at = Math.max(0, Number.isInteger(data.step) ? data.step : lessonPlayer.step());
+    const first = !document.body.dataset.ready;
+    if (data.run) take(data.run);
+    if (!store.lesson()) return;
+    if (data.run && first) unfold();
+    if (data.run || data.step !== lessonPlayer.step()) {
+      act(() => lessonPlayer.go(Math.min(at, (store.lesson()?.steps.length ?? 1) - 1)));
+    }
+  });
+  ready();
+}
+
+if (page.draft) {
+  listen();
+} else {
+  fetch(urlOf(`/api/lessons/${encodeURIComponent(page.lesson ?? '')}/run.json`))
+    .then((answer) => (answer.ok ? answer.json() : Promise.reject(new Error(String(answer.status)))))
+    .then((told) => {
+      take(told);
+      stand();
+      unfold();
+    })
+    .catch((error) => {
+      console.error(error);
+      part('words').replaceChildren(html('p', { class: 'embed-problem', role: 'alert', text: t('embed.offline') }));
+    });
+}

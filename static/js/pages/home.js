@@ -1,0 +1,71 @@
+/**
+ * The home page and the error pages: the colour theme and the lessons. When the browser is idle, it also completes the
+ * sandbox form and adds the place to open saved sessions.
+ *
+ * @module pages/home
+ */
+
+import { createCards } from '../catalog/cards.js';
+import { createFinder } from '../catalog/finder.js';
+import { createPictures } from '../catalog/thumbnails.js';
+import { fetchWhenIdle } from '../lib/idle.js';
+import { taughtRooms } from '../lib/taught_rooms.js';
+import { urlOf } from '../lib/urls.js';
+import { fetchWords, setLanguage } from '../lib/i18n.js';
+import { createTheme } from '../ui/theme.js';
+
+const theme = createTheme(() => {});
+document.getElementById('theme')?.addEventListener('click', theme.flip);
+
+const tongue = document.documentElement.lang;
+setLanguage(tongue, await fetchWords(urlOf(`/static/words/${tongue}.json`)));
+
+const [finder, found, walked, nothing, said, resume] = [
+  'finder-form',
+  'found',
+  'walked',
+  'nothing',
+  'said',
+  'resume',
+].map((id) => document.getElementById(id));
+if (finder instanceof HTMLFormElement && found && walked && nothing && said) {
+  const cards = [...document.querySelectorAll('.card')].map((each) => /** @type {HTMLElement} */ (each));
+  createFinder(cards, { form: finder, found, nothing });
+  createCards(cards, {
+    walked,
+    resume: resume instanceof HTMLAnchorElement ? resume : null,
+    say: (line) => {
+      said.textContent = line;
+    },
+  });
+  createPictures(cards);
+}
+
+const [actions] = document.querySelectorAll('.page-error .page-actions');
+if (actions) {
+  import('./closed_room.js').then(
+    ({ offerKeptRun, roomIn }) => offerKeptRun(roomIn(location.pathname) ?? '', actions),
+    () => {}, // Somebody has left the page, or the server is gone.
+  );
+}
+
+const places = document.getElementById('open-rooms');
+if (places && taughtRooms().length > 0) {
+  import('./open_rooms.js').then(
+    ({ offerOpenRooms }) => offerOpenRooms(places, taughtRooms()),
+    () => {}, // The page works without them.
+  );
+}
+
+const opener = document.getElementById('opener');
+const form = document.querySelector('.sandbox-form');
+fetchWhenIdle(async () => {
+  if (opener) {
+    const { createOpener } = await import('../export/session_file.js');
+    opener.append(createOpener(document.body));
+  }
+  if (form instanceof HTMLFormElement) {
+    const { fillSandboxForm } = await import('./sandbox_form.js');
+    fillSandboxForm(form);
+  }
+});

@@ -1,0 +1,383 @@
+/**
+ * The page of a room. It connects all parts with each other: the link to the server, the store, the cursor, the views
+ * and the keys.
+ *
+ * @module pages/main
+ */
+
+import { createHandlers } from '../controllers/actions.js';
+import { withClassActions } from '../controllers/class_actions.js';
+import { createClassView } from '../controllers/class_view.js';
+import { createDialogs } from '../controllers/dialogs.js';
+import { START_RATE, followRoom } from '../controllers/follow_room.js';
+import { withLessonActions } from '../controllers/lesson_actions.js';
+import { createLessonAddress } from '../controllers/lesson_url.js';
+import { createDispatch } from '../lib/dispatch.js';
+import { readDraft } from '../lib/draft.js';
+import { createFrameLoop } from '../lib/frame_loop.js';
+import { untilDrawn, whenIdle } from '../lib/idle.js';
+import { createProgress } from '../lib/lesson_progress.js';
+import { urlOf } from '../lib/urls.js';
+import { fetchWords, language, setLanguage, t } from '../lib/i18n.js';
+import { createOfflineLink, isOfflinePage } from '../net/offline_link.js';
+import { createReloadMemory, openingOf } from '../net/reload_memory.js';
+import { createRoom } from '../net/room.js';
+import { createLink } from '../net/socket.js';
+import { openLinkedRun } from '../controllers/linked_run.js';
+import { createRunKeeper } from '../controllers/run_autosave.js';
+import { comparisonToRestore } from '../controllers/start_position.js';
+import { createPageTime, dateNow, wallNow } from '../store/clock.js';
+import { createCursors } from '../store/cursors.js';
+import { createLessonPlayer } from '../store/lesson_player.js';
+import { fetchTexts } from '../store/lesson_texts.js';
+import { createModel, createUiState } from '../store/model.js';
+import { createObserverModel } from '../store/observer.js';
+import { createPlayer } from '../store/player.js';
+import { createStore } from '../store/store.js';
+import { createAnnounce } from '../ui/announce.js';
+import { listenToQuestions } from '../ui/ask_why.js';
+import { copy } from '../ui/clipboard.js';
+import { firstTime } from '../ui/first_time.js';
+import { listenToKeys } from '../ui/keys.js';
+import { createPhrases, fetchCatalogue } from '../ui/phrases.js';
+import { createTheme } from '../ui/theme.js';
+import { createViews } from '../views/index.js';
+import { documentLines, lineText } from '../views/notation.js';
+
+/** @typedef {import('../types.js').Model} Model */
+
+/** After a longer absence the page does not replay what it missed, ms. */
+const LONG_AWAY = 1000;
+
+/** How long the page waits for the room before it shows an empty one, ms. Drawing takes time from connecting. */
+const EMPTY_AFTER = 300;
+
+/** How long after the page was opened the tour may still come by itself, ms. */
+const TOUR_UNTIL = 120_000;
+
+const tongue = document.documentElement.lang;
+const page = document.body.dataset;
+const [words, lessonTexts] = await Promise.all([
+  fetchWords(urlOf(`/static/words/${tongue}.json`)),
+  fetchTexts(page.texts),
+  'popover' in document.body || import('../../vendor/popover.min.js'),
+]);
+setLanguage(tongue, words);
+
+/** The run that is contained in the address. */
+const packed = page.kind === 'run' ? await openLinkedRun(location.hash) : null;
+const texts = packed ? await fetchTexts(packed.texts) : lessonTexts;
+
+/** What the address says after its "?". @param {string} name */
+const asked = (name) => new URLSearchParams(location.search).get(name);
+
+/** What this tab remembers of the page that is open; the room in its address can change. */
+function openMemory() {
+  const { kind, lesson, step, room: id, config, branch, event, edition } = page;
+  const compare = asked('compare');
+  return createReloadMemory(
+    [
+      kind,
+      lesson,
+      step,
+      id,
+      config,
+      branch,
+      event,
+      ...(compare ? [compare] : []),
+      ...(kind === 'sandbox' ? [openingOf(history, dateNow())] : []),
+      location.hash.slice(-24),
+    ].join(':'),
+    edition,
+  );
+}
+let memory = openMemory();
+const before = memory.place();
+
+const store = createStore(texts);
+const uiState = createUiState();
+const phone = matchMedia('(width <= 760px), (height <= 500px)');
+uiState.phone = phone.matches;
+phone.addEventListener('change', () => {
+  uiState.phone = phone.matches;
+  changed();
+});
+const still = matchMedia('(prefers-reduced-motion: reduce)');
+const player = createPlayer(
+  store.journal(),
+  before?.rate ?? (page.kind === 'sandbox' ? START_RATE.sandbox : START_RATE.lesson),
+  () => still.matches,
+);
+const lessonPlayer = createLessonPlayer(player, store.lesson, (step) => String(step) in uiState.answers);
+const cursors = createCursors(player, lessonPlayer, store);
+const link = isOfflinePage() ? createOfflineLink() : createLink();
+
+/** @type {Model|null} */
+let shown = null;
+let dirty = true;
+let early = true;
+const isDrawn = untilDrawn();
+let explain = createPhrases({});
+
+/** @returns {Model} */
+const model = () => createModel(store, player, lessonPlayer, uiState, explain);
+
+/** Time that stops while the page is in the background. */
+const pageTime = createPageTime();
+const pageNow = () => pageTime.at(wallNow());
+
+const asObserved = createObserverModel();
+
+/** @param {number} wall Wall time of the frame, ms. */
+function draw(wall) {
+  if (early && uiState.connection === 'connecting') return false;
+  const now = pageTime.at(wall);
+  const stepped = lessonPlayer.tick(now);
+  const moved = player.tick(now);
+  if (dirty || moved || stepped) {
+    dirty = false;
+    const next = asObserved(model());
+    for (const view of parts) {
+      try {
+        view.update(next, shown);
+      } catch (error) {
+        uiState.error = t('error.draw', { error: error instanceof Error ? error.message : String(error) });
+        console.error(error);
+      }
+    }
+    shown = next;
+    if (next.last > 0) isDrawn();
+  }
+  return player.moving() || player.fading() || lessonPlayer.playing();
+}
+
+const loop = createFrameLoop(draw);
+
+/** Missed events are not replayed: a page that follows the room goes directly to the present. */
+function lookedAtAgain() {
+  const missed = pageTime.goOn(wallNow());
+  if (missed > LONG_AWAY && player.following()) {
+    player.seekSeq(player.journal().last());
+    if (store.playing().on) player.live(pageNow());
+  }
+  loop.goOn();
+}
+document.addEventListener('visibilitychange', () => {
+  if (document.hidden) {
+    pageTime.hold(wallNow());
+    loop.hold();
+  } else {
+    lookedAtAgain();
+  }
+});
+
+function changed() {
+  dirty = true;
+  loop.request();
+}
+
+/** @returns {import('../net/room.js').Wanted['fresh']} What the server should create if there is no room yet. */
+function newRoom() {
+  if (page.kind === 'lesson' && page.lesson) return { lesson: page.lesson };
+  if (packed?.session) return { session: packed.session };
+  if (page.kind === 'draft') return { draft: readDraft() };
+  return page.kind === 'sandbox' ? { sandbox: JSON.parse(page.config || '{}') ?? {} } : null;
+}
+
+/** Whether nothing has happened in the room yet. */
+const isUntouched = () => store.journal().timeAt(store.journal().end()) === 0;
+
+const runKeeper = createRunKeeper({ store, player, lessonPlayer, uiState, changed }, before, {
+  room: () => room,
+  memory: () => memory,
+});
+const context = { store, player, lessonPlayer, uiState, now: pageNow, changed };
+const listeners = followRoom(context, {
+  asked: page,
+  event: packed?.session?.moment?.event ?? (page.event ? Number(page.event) : null),
+  room: () => room,
+  cursors,
+  runKeeper,
+  entered(answer) {
+    const place = runKeeper.arrived(answer);
+    memory = openMemory();
+    return place;
+  },
+  welcome({ playing, role, branches }) {
+    const compared = comparisonToRestore(before, asked('compare'), branches);
+    dialogs.beginComparing(compared);
+    if (!compared && page.kind === 'sandbox' && role === 'presenter' && !playing.on && isUntouched()) {
+      if (!/^(no|0|false)$/i.test(asked('play') ?? '')) dispatch({ type: 'begin' });
+    }
+  },
+  reason: (playing) => explain(/** @type {any} */ ({ ...playing, kind: '' }))?.text ?? '',
+  noticed: () => noticed(),
+  longest: () => longest(),
+});
+const wantedRoom = page.room || before?.room || null;
+const handedOn = /^#steer=([\w-]+)$/.exec(location.hash)?.[1];
+if (wantedRoom && handedOn) {
+  memory.keepToken(wantedRoom, handedOn);
+  history.replaceState(null, '', location.pathname + location.search); // The key is for this person alone.
+}
+const room = createRoom(
+  link,
+  store,
+  { room: wantedRoom, token: wantedRoom && memory.token(wantedRoom), fresh: newRoom(), kept: runKeeper.kept },
+  {
+    ...listeners,
+    opened(answer, again) {
+      if (answer.token) memory.keepToken(answer.room, answer.token);
+      listeners.opened(answer, again);
+      classroom.opened(answer, again, Boolean(page.event || page.branch), asked('class'));
+    },
+    classTold: (told) => classroom.told(told),
+    placed: (place) => classroom.placed(place),
+    dismissed: () => classroom.dismissed(),
+    ended: () => classroom.ended(),
+    slow() {
+      uiState.notice = t('connection.slow');
+      changed();
+    },
+  },
+);
+
+const problem = packed?.problem ?? (page.kind === 'draft' && !readDraft() ? t('draft.none') : null);
+if (problem) {
+  uiState.connection = 'error';
+  uiState.error = problem;
+} else {
+  // What follows takes a while, and the server has its answer ready by then.
+  room.start();
+}
+
+/** @returns {string[]} The state at the cursor in the notation of the document. */
+function stateLines() {
+  const now = model();
+  const step = now.lesson?.steps[now.step];
+  return step && step.end === now.seq ? step.lines : documentLines(now.view, now.nodes, now.protocol).map(lineText);
+}
+
+/** @returns {Promise<boolean>} */
+const copyState = () => copy(stateLines().join('\n'));
+
+/** @returns {{p0: number, p1: number}|null} The range of time that the space-time diagram shows. */
+function diagramWindow() {
+  const [p0, p1] = (document.getElementById('spacetime')?.dataset.window ?? '').split(' ').map(Number);
+  return p1 > p0 ? { p0, p1 } : null;
+}
+
+const dialogs = createDialogs(
+  {
+    model,
+    journal: () => player.journal(),
+    window: diagramWindow,
+    lines: stateLines,
+    ask: runKeeper.ask,
+    uiState,
+    changed,
+    stayBehind: player.stayBehind,
+  },
+  (action) => dispatch(action),
+  store,
+);
+const theme = createTheme((value) => {
+  uiState.theme = value;
+  changed();
+});
+const {
+  handlers: lessonHandlers,
+  noticed,
+  longest,
+  part,
+} = withLessonActions(
+  { ...context, room, dispatch: (action) => dispatch(action) },
+  createHandlers({ ...context, ...dialogs, room, theme: theme.flip, copyState }),
+);
+const classView = createClassView({ model, ask: room.ask, uiState, changed }, (action) => dispatch(action));
+const classroom = withClassActions(
+  {
+    ...context,
+    room,
+    keepToken: (id, token) => memory.keepToken(id, token),
+    compareWith: (what) => (what ? dialogs.compareWith(what) : dialogs.comparison.leaveCompare()),
+    showTeaching: classView.showTeaching,
+  },
+  { ...lessonHandlers, ...runKeeper.handlers, composeQuestion: classView.composeQuestion },
+);
+const { handlers } = classroom;
+const dispatch = createDispatch(handlers, (action) => {
+  changed();
+  // New visitors get the tour when they have seen something happen, and only if they are in charge. Later, or beside a
+  // comparison, it would interrupt them.
+  const pauses = action.type === 'pause' || (action.type === 'toggle' && shown?.playing);
+  const welcome = performance.now() < TOUR_UNTIL && uiState.compare === null;
+  if (pauses && welcome && store.role() === 'presenter' && firstTime('tour')) whenIdle(dialogs.tour);
+});
+const region = document.getElementById('announce');
+const parts = [
+  ...createViews(dispatch),
+  dialogs,
+  part,
+  ...(isOfflinePage() ? [] : [classroom.part, classView]),
+  createProgress(dateNow),
+  ...(page.kind === 'lesson' && !isOfflinePage()
+    ? [
+        createLessonAddress(page, () => {
+          memory.forget();
+          memory = openMemory();
+        }),
+      ]
+    : []),
+  ...(region ? [createAnnounce(region)] : []),
+];
+
+listenToKeys(dispatch);
+listenToQuestions(dispatch);
+addEventListener('pagehide', () => {
+  if (!uiState.room || (uiState.connection === 'gone' && !uiState.kept)) return;
+  lessonPlayer.rejoin();
+  const onItsWay = store.lesson() && player.moving() ? player.target() : null; // A step is there whole after a reload.
+  memory.keep({
+    room: uiState.room,
+    branch: store.active(),
+    seq: onItsWay ?? player.seq(),
+    step: lessonPlayer.stood(),
+    rate: player.rate(),
+    answers: uiState.answers,
+    compare: uiState.compare,
+  });
+});
+fetchCatalogue(urlOf(`/api/phrases/${language()}.json`)).then((catalogue) => {
+  explain = createPhrases(catalogue);
+  changed();
+});
+if (page.kind === 'run') addEventListener('hashchange', () => location.reload());
+setTimeout(() => {
+  early = false;
+  changed();
+}, EMPTY_AFTER);
+changed();
+
+/** For measurements, and for people who use the console: `raftviz.seek(p)` moves the cursor and draws at once. */
+Object.assign(window, {
+  raftviz: {
+    store,
+    model,
+    dispatch,
+    get last() {
+      return player.journal().last();
+    },
+    get end() {
+      return player.journal().end();
+    },
+    seek(/** @type {number} */ p) {
+      dispatch({ type: 'seek', p });
+      draw(wallNow());
+    },
+    seekSeq(/** @type {number} */ seq) {
+      dispatch({ type: 'seekSeq', seq });
+      draw(wallNow());
+    },
+  },
+});

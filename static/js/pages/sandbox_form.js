@@ -1,0 +1,76 @@
+/**
+ * Completes the sandbox form of the home page: the rules of the chosen protocol, and its deliberate mistakes.
+ *
+ * @module pages/sandbox_form
+ */
+
+import { html } from '../lib/dom.js';
+import { protocolNamed } from '../lib/protocol.js';
+import { t } from '../lib/i18n.js';
+import { coupleLease, mistakeFields, ruleField } from '../views/parts/rule_fields.js';
+import { RULES } from '../views/parts/rules.js';
+
+/** @param {HTMLFormElement} form */
+export function fillSandboxForm(form) {
+  const more = form.querySelector('.more-rules');
+  const ticks = [...form.querySelectorAll('.rules input')].map((each) => /** @type {HTMLInputElement} */ (each));
+  const offered = ticks.map(({ name }) => name);
+  const radios = [...form.querySelectorAll('.protocols input')].map((each) => /** @type {HTMLInputElement} */ (each));
+  const chosen = () => protocolNamed(radios.find(({ checked }) => checked)?.value);
+
+  /** Offers what the chosen protocol knows. */
+  function arrange() {
+    const protocol = chosen();
+    for (const tick of ticks) {
+      tick.disabled = !protocol.options.includes(tick.name);
+      const label = tick.closest('label');
+      if (label) label.hidden = tick.disabled;
+    }
+    const list = form.querySelector('.rules');
+    if (list instanceof HTMLElement) list.hidden = ticks.every(({ disabled }) => disabled);
+    const fields = RULES.filter(({ name }) => protocol.options.includes(name) && !offered.includes(name)).map((rule) =>
+      ruleField(rule),
+    );
+    coupleLease([
+      ...fields,
+      ...RULES.flatMap((rule) => {
+        const control = ticks.find(({ name }) => name === rule.name);
+        return control ? [{ rule, control, label: control, value: () => control.checked }] : [];
+      }),
+    ]);
+    const mistakes = mistakeFields(protocol);
+    more?.replaceChildren(
+      html(
+        'div',
+        { class: 'rule-fields' },
+        fields.map(({ label }) => label),
+      ),
+      ...(Object.keys(protocol.mistakes).length > 0
+        ? [
+            html('details', { class: 'mistakes' }, [
+              html('summary', { text: t('mistake.title') }),
+              html('p', { class: 'tick-hint', text: t('mistake.about') }),
+              mistakes.root,
+            ]),
+          ]
+        : []),
+    );
+    return { fields, mistakes };
+  }
+
+  let { fields, mistakes } = arrange();
+  for (const each of radios) {
+    each.addEventListener('change', () => {
+      ({ fields, mistakes } = arrange());
+    });
+  }
+  form.addEventListener('formdata', ({ formData }) => {
+    for (const { rule, value } of fields) {
+      const usual = rule.choices ? rule.choices[0][0] : null;
+      if (value() === usual) formData.delete(rule.name);
+    }
+    if (chosen() === protocolNamed(undefined)) formData.delete('protocol');
+    formData.delete('bugs');
+    if (mistakes.chosen().length > 0) formData.set('bugs', mistakes.chosen().join(','));
+  });
+}

@@ -1,0 +1,142 @@
+/**
+ * Explains the signs on the stage, for the help.
+ *
+ * @module ui/legend_help
+ */
+
+import { CLIENT_SIGNS } from '../lib/client_icons.js';
+import { html, svg } from '../lib/dom.js';
+import { logMarksOf, logSign } from '../lib/log_icons.js';
+import { hasLeaders, hasOwnersColour, inkOf, knows, purposeOf } from '../lib/protocol.js';
+import { BARS, CLOCK, DOTS, DRUM, HOURGLASS, PLATTER } from '../lib/icon_shapes.js';
+import { isWord, t } from '../lib/i18n.js';
+
+const STANDINGS = /** @type {const} */ (['learner', 'outside']);
+
+/** The signs that a node can have: the kind, the state, and the key of the explanation. */
+const NODE_SIGNS = /** @type {const} */ ([
+  ['node-disk', 'written', 'written'],
+  ['node-disk', 'unwritten', 'unwritten'],
+  ['node-disk', 'stalled', 'stalled'],
+  ['node-lease', null, 'lease'],
+  ['node-clock', null, 'clock'],
+]);
+
+const CLIENT = /** @type {Array<keyof typeof CLIENT_SIGNS>} */ (Object.keys(CLIENT_SIGNS));
+
+/**
+ * @param {Element} sign
+ * @param {string} name
+ * @param {string} meaning
+ */
+const row = (sign, name, meaning) =>
+  html('tr', {}, [
+    html('td', { class: 'sign-place' }, [html('span', { class: 'sign', 'aria-hidden': 'true' }, [sign])]),
+    html('td', {}, [html('b', { text: name }), ` ${meaning}`]),
+  ]);
+
+/** The colours of several nodes next to each other, for a sign that has the colour of one node. */
+const owners = () =>
+  svg('defs', {}, [
+    svg(
+      'linearGradient',
+      { id: 'owners' },
+      [0, 1, 2].flatMap((i) => [i, i + 1].map((edge) => svg('stop', { offset: edge / 3, 'data-owner': i + 1 }))),
+    ),
+  ]);
+
+/** @param {string} role @param {string} [standing] @param {string} [state] */
+function roleSign(role, standing, state = '') {
+  const owned = hasOwnersColour(role);
+  const circles = [
+    ['node-ring', 13],
+    ['node-disc', 10.5],
+  ].map(([name, r]) => svg('circle', { class: String(name), r }));
+  return svg('svg', { viewBox: '-16 -16 32 32' }, [
+    ...(owned ? [owners()] : []),
+    svg(
+      'g',
+      { class: `node ${state}`, 'data-role': inkOf(role), 'data-standing': standing ?? null, 'data-owned': owned },
+      circles,
+    ),
+  ]);
+}
+
+/** @param {string} kind @param {string|null} state */
+function rimSign(kind, state) {
+  const paths =
+    {
+      'node-disk': [
+        ['disk-drum', DRUM],
+        ['disk-top', PLATTER],
+        ['disk-bars', BARS],
+        ['disk-dots', DOTS],
+      ],
+      'node-lease': [['', HOURGLASS]],
+      'node-clock': [['', CLOCK]],
+    }[kind] ?? [];
+  const wide = state !== null && state !== 'written';
+  return svg('svg', { viewBox: wide ? '-10 -14 28 28' : '-12 -12 24 24' }, [
+    svg('g', { class: 'node', 'data-role': 'leader' }, [
+      svg(
+        'g',
+        { class: `${kind} on`, 'data-disk': state },
+        paths.map(([name, d]) => svg('path', { class: name, d })),
+      ),
+    ]),
+  ]);
+}
+
+/** @param {string} type @param {import('../lib/protocol.js').Protocol} protocol */
+function messageMeaning(type, { heartbeat }) {
+  const keys = [...(type === heartbeat ? [`sign.${type}.heartbeat`] : []), `sign.${type}`];
+  const key = keys.find(isWord);
+  return key ? t(key) : '';
+}
+
+/** @param {string} type */
+const messageSign = (type) =>
+  html('span', { class: 'message', 'data-purpose': purposeOf(type), 'data-owned': hasOwnersColour(type) }, [
+    html('span', { class: 'message-dot' }),
+  ]);
+
+/** A dot for each of several nodes, in its colour. */
+const ownerSign = () =>
+  svg(
+    'svg',
+    { viewBox: '-12 -12 24 24' },
+    [1, 2, 3].map((owner) => svg('circle', { class: 'owner-dot', 'data-owner': owner, cx: (owner - 2) * 7, r: 3.4 })),
+  );
+
+/**
+ * @param {import('../lib/protocol.js').Protocol} protocol
+ * @returns {HTMLElement} The signs that occur in its runs.
+ */
+export function createSigns(protocol) {
+  const roles = /** @type {import('../types.js').Role[]} */ (Object.keys(protocol.roles));
+  return html('table', { class: 'signs' }, [
+    html('tbody', {}, [
+      ...roles.map((role) => row(roleSign(role), t(`role.${role}`), t(`sign.${role}`))),
+      row(roleSign('crashed'), t('role.crashed'), t('sign.crashed')),
+      ...(hasLeaders(protocol)
+        ? [row(roleSign('leader', undefined, 'replaced'), t('role.replaced'), t(`sign.replaced.${protocol.term}`))]
+        : []),
+      ...(knows(protocol, 'add_node') ? STANDINGS : []).map((standing) =>
+        row(roleSign('follower', standing), t(`standing.${standing}`), t(`sign.${standing}`)),
+      ),
+      ...NODE_SIGNS.filter(([, , name]) => name !== 'lease' || protocol.readModes.includes(name)).map(
+        ([kind, state, name]) => row(rimSign(kind, state), t(`disk.${name}`), t(`sign.${name}`)),
+      ),
+      ...logMarksOf(protocol).map(({ mark, name }) => row(logSign(mark), t(`log.mark.${name}`), t(`sign.log.${name}`))),
+      ...CLIENT.filter((name) => name !== 'redirect' || hasLeaders(protocol)).map((name) =>
+        row(
+          html('span', { class: 'client-sign', text: CLIENT_SIGNS[name] }),
+          t(`client.sign.${name}`),
+          t(`sign.client.${name}`),
+        ),
+      ),
+      ...Object.keys(protocol.messages).map((type) => row(messageSign(type), type, messageMeaning(type, protocol))),
+      ...(protocol.owned ? [row(ownerSign(), t('sign.owner'), t('sign.owner.says'))] : []),
+    ]),
+  ]);
+}

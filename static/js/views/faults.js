@@ -1,0 +1,218 @@
+/**
+ * Trouble for the cluster of a sandbox, one click each: a crashed leader or a duel of proposers, a partition, lost
+ * messages, a slow network, and the way back.
+ *
+ * @module views/faults
+ */
+
+import { attr, hide, html, text } from '../lib/dom.js';
+import { hasLeaders } from '../lib/protocol.js';
+import { t } from '../lib/i18n.js';
+import { leaderOf } from './parts/roles.js';
+
+/** @typedef {import('../types.js').Model} Model */
+/** @typedef {Record<string, any>} Command */
+
+/** The share of messages that a network in trouble loses. */
+const LOSS = 0.3;
+
+/** How many times longer the messages of a slow network take. */
+const SLOWER = 5;
+
+/**
+ * @param {number} count How many nodes there are.
+ * @returns {Array<[here: number, there: number]>} The sides to offer, the leader's first: nearly half of the nodes, and
+ *   the leader alone.
+ */
+export function splits(count) {
+  const half = Math.floor(count / 2);
+  return half > 1
+    ? [
+        [half, count - half],
+        [1, count - 1],
+      ]
+    : count > 1
+      ? [[1, count - 1]]
+      : [];
+}
+
+/**
+ * @param {Model} model
+ * @param {(link: import('../types.js').LinkView) => boolean} holds
+ * @returns {boolean} Whether it holds for every link.
+ */
+function everywhere({ view: { links }, nodes }, holds) {
+  return nodes.every((from) =>
+    nodes.every((to) => from === to || (links[`${from}>${to}`] && holds(links[`${from}>${to}`]))),
+  );
+}
+
+/**
+ * @param {Model} model
+ * @returns {Command[]} What makes the links and the nodes as they were.
+ */
+export function remedies({ view, nodes }) {
+  const links = Object.values(view.links);
+  return [
+    ...(links.some(({ cut }) => cut) ? [{ heal: true }] : []),
+    ...(links.some(({ loss, duplicate, latency }) => loss || duplicate || latency)
+      ? [{ network: { loss: 0, duplicate: 0, latency: 'usual' } }]
+      : []),
+    ...nodes.filter((id) => view.nodes[id]?.crashed).map((restart) => ({ restart })),
+  ];
+}
+
+/**
+ * @param {Model} model
+ * @returns {Command|null} Makes two nodes overtake each other; null if a value is chosen, or if too few nodes run.
+ */
+export function duelOf({ view, nodes }) {
+  const running = nodes.filter((id) => !view.nodes[id]?.crashed && !view.nodes[id]?.paused);
+  const chosen = nodes.some((id) => view.nodes[id]?.commitIndex > 0);
+  return chosen || running.length < 2 ? null : { duel: running.slice(0, 2) };
+}
+
+/**
+ * @param {Model} model
+ * @param {[here: number, there: number]} sizes
+ * @returns {Command} Splits the cluster, with the leader on the first side. If another node leads in the run beside
+ *   this one, it is on that side too, so that the sides are the same in both runs.
+ */
+export function splitOf(model, sizes) {
+  const { nodes } = model;
+  const [ours, theirs] = [model, model.along?.at(model)].map((run) => run && leaderOf(run));
+  const leaders = [ours, theirs].flatMap((id) => id ?? []);
+  const [size] = sizes;
+  if (!theirs || theirs === ours || leaders.length > size) return { split: sizes };
+  const neighbours = nodes.map((_, from) => [...nodes, ...nodes].slice(from, from + size));
+  const side =
+    neighbours.find((some) => leaders.every((id) => some.includes(id))) ??
+    [...leaders, ...nodes.filter((id) => !leaders.includes(id))].slice(0, size);
+  return { partition: [side, nodes.filter((id) => !side.includes(id))] };
+}
+
+/**
+ * Who crashes at one click. Between two protocols, what is done to the leader is done to the leader of the other one.
+ * In all other comparisons the node of the same name crashes on both sides, and the button names it.
+ * @param {Model} model
+ * @returns {{crash: string|null, named: boolean}|null} The node, if there is one; null if there are no leaders at all.
+ */
+export function crashOf(model) {
+  const there = model.along?.at(model);
+  const [here, beside] = [model, there ?? model].map(({ protocol }) => hasLeaders(protocol));
+  if (!here && !beside) return null;
+  const crash = leaderOf(here || !there ? model : there);
+  return { crash, named: Boolean(there && crash) && !(here && beside && there?.protocol !== model.protocol) };
+}
+
+/**
+ * @param {HTMLElement} root
+ * @param {import('../types.js').Dispatch} dispatch
+ * @returns {import('../types.js').ViewPart}
+ */
+export function createTrouble(root, dispatch) {
+  /** @type {Model|null} */
+  let latest = null;
+
+  /** @param {string} label @param {string} hint @param {(model: Model) => Command[]} commands */
+  const button = (label, hint, commands) =>
+    html('button', {
+      class: 'soft',
+      type: 'button',
+      text: label,
+      title: hint,
+      onclick: () => {
+        const wanted = latest ? commands(latest) : [];
+        if (wanted.length === 1) dispatch({ type: 'command', command: wanted[0] });
+        else if (wanted.length > 1) dispatch({ type: 'gesture', commands: wanted });
+      },
+    });
+  const crash = button(t('trouble.crash'), t('trouble.crash.hint'), (model) => {
+    const found = crashOf(model);
+    return found?.crash ? [{ crash: found.named ? found.crash : 'leader' }] : [];
+  });
+  const where = html('span', { class: 'trouble-where', hidden: true });
+  const duel = button(t('trouble.duel'), t('trouble.duel.hint'), (model) => [duelOf(model) ?? []].flat());
+  const sides = html('span', { class: 'trouble-sides' });
+  const heal = button(t('trouble.heal'), t('trouble.heal.hint'), remedies);
+  const lossy = (/** @type {Model} */ model) => everywhere(model, ({ loss }) => loss > 0);
+  const slow = (/** @type {Model} */ model) => everywhere(model, ({ latency }) => Boolean(latency));
+  const lose = button(t('trouble.lose'), t('trouble.lose.hint', { share: LOSS * 100 }), (model) => [
+    { network: { loss: lossy(model) ? 0 : LOSS } },
+  ]);
+  const slower = button(t('trouble.slow'), t('trouble.slow.hint', { times: SLOWER }), (model) => [
+    {
+      network: {
+        latency: slow(model) ? 'usual' : model.session.timing.latency.map((each) => (each / 1000) * SLOWER),
+      },
+    },
+  ]);
+  root.append(
+    html('div', { class: 'trouble-row', role: 'toolbar', 'aria-label': t('trouble.title') }, [
+      where,
+      crash,
+      duel,
+      sides,
+      heal,
+      lose,
+      slower,
+    ]),
+  );
+
+  let count = 0;
+  /** @param {number} nodes */
+  function drawSides(nodes) {
+    if (nodes === count) return;
+    count = nodes;
+    sides.replaceChildren(
+      ...splits(nodes).map(([here, there]) =>
+        button(t('trouble.split', { here, there }), t('trouble.split.hint', { here, there }), (model) => [
+          splitOf(model, [here, there]),
+        ]),
+      ),
+    );
+  }
+
+  // The stage of a phone has no space for it, but the sheet below has.
+  const narrow = matchMedia('(width <= 760px), (height <= 500px)');
+  const home = root.parentElement;
+  const settle = () => (narrow.matches ? (document.getElementById('lesson') ?? home) : home)?.append(root);
+  narrow.addEventListener('change', settle);
+  settle();
+
+  /** @param {Model} model */
+  function drawCrash(model) {
+    const found = crashOf(model);
+    hide(crash, !found);
+    if (!found) return;
+    const { crash: node, named } = found;
+    attr(crash, 'disabled', node === null);
+    text(crash, node && named ? t('trouble.crash.node', { node }) : t('trouble.crash'));
+    attr(crash, 'title', node && named ? t('trouble.crash.node.hint', { node }) : t('trouble.crash.hint'));
+  }
+
+  /** @type {Model|null} */
+  let drawn = null;
+  return {
+    update(model) {
+      latest = model;
+      const shown = model.session.kind === 'sandbox' && model.nodes.length > 0 && model.may('split');
+      hide(root, !shown);
+      if (!shown) return;
+      if (drawn?.compare !== model.compare || drawn?.along !== model.along) {
+        hide(where, !model.compare);
+        text(where, t(model.along ? 'trouble.both' : 'trouble.left'));
+      }
+      if (model.along || drawn?.view.nodes !== model.view.nodes || drawn.along) drawCrash(model);
+      const same = drawn?.view.nodes === model.view.nodes && drawn.view.links === model.view.links;
+      drawn = model;
+      if (same) return;
+      drawSides(model.nodes.length);
+      hide(duel, hasLeaders(model.protocol));
+      attr(duel, 'disabled', duelOf(model) === null);
+      attr(heal, 'disabled', remedies(model).length === 0);
+      attr(lose, 'aria-pressed', lossy(model) ? 'true' : 'false');
+      attr(slower, 'aria-pressed', slow(model) ? 'true' : 'false');
+    },
+  };
+}

@@ -1,0 +1,88 @@
+/**
+ * Finds out where on the stage the messages in flight are.
+ *
+ * @module views/stage/message_positions
+ */
+
+import { laneBetween, pointOnLane, sidesteps } from '../../geometry/message_path.js';
+import { isQuiet } from '../../geometry/message_weight.js';
+
+/** @typedef {import('../../types.js').Flight} Flight */
+/** @typedef {import('./layout.js').Layout} Layout */
+/** @typedef {import('../../geometry/message_path.js').Lane} Lane */
+
+/** The size of a message, px. Those that matter are larger than heartbeats. */
+const SIZE = Object.freeze({ usual: 14, quiet: 9 });
+
+/**
+ * @typedef {object} MessagePlace
+ * @property {Lane} on
+ * @property {number} fraction How far it is on its lane, from 0 to 1.
+ * @property {{x: number, y: number}} aside How far it is beside its lane, px.
+ * @property {number} x
+ * @property {number} y
+ */
+
+/** The lanes of the last layout, by sender and receiver. */
+let known = { layout: /** @type {Layout|null} */ (null), lanes: /** @type {Map<string, Lane|null>} */ (new Map()) };
+
+/**
+ * @param {Layout} layout
+ * @param {string} from
+ * @param {string} to
+ * @returns {Lane|null} Null if one of the nodes is not on the stage.
+ */
+function laneOf(layout, from, to) {
+  if (known.layout !== layout) known = { layout, lanes: new Map() };
+  const key = `${from}>${to}`;
+  let lane = known.lanes.get(key);
+  if (lane === undefined) {
+    const { [from]: start, [to]: end } = layout.ring.places;
+    lane = start && end ? laneBetween(start, end, layout.gap, layout.lane) : null;
+    known.lanes.set(key, lane);
+  }
+  return lane;
+}
+
+const NOWHERE = Object.freeze({ x: 0, y: 0 });
+
+/**
+ * @param {readonly Flight[]} flights
+ * @param {Layout} layout
+ * @returns {Map<number, MessagePlace>} By the id of the message.
+ */
+export function messagePlaces(flights, layout) {
+  /** @type {Map<number, MessagePlace>} */
+  const places = new Map();
+  /** @type {Map<Lane, Flight[]>} */
+  const together = new Map();
+  for (const flight of flights) {
+    const { id, message, fade, dies } = flight;
+    const on = laneOf(layout, message.from, message.to);
+    if (!on) continue;
+    const fraction = fade > 0 && dies !== null ? dies : flight.fraction;
+    places.set(id, { on, fraction, aside: NOWHERE, ...pointOnLane(on, fraction) });
+    const others = together.get(on);
+    if (others) others.push(flight);
+    else together.set(on, [flight]);
+  }
+  for (const [on, group] of together) {
+    if (group.length < 2) continue;
+    const length = Math.hypot(on.x2 - on.x1, on.y2 - on.y1);
+    group.sort((a, b) => a.id - b.id);
+    const steps = sidesteps(
+      group.map(({ id, message }) => ({
+        at: Number(places.get(id)?.fraction) * length,
+        size: (isQuiet(message) ? SIZE.quiet : SIZE.usual) * layout.scale,
+      })),
+    );
+    group.forEach(({ id }, i) => {
+      const place = places.get(id);
+      if (!place || steps[i] === 0) return;
+      place.aside = { x: -Math.sin(on.angle) * steps[i], y: Math.cos(on.angle) * steps[i] };
+      place.x += place.aside.x;
+      place.y += place.aside.y;
+    });
+  }
+  return places;
+}

@@ -1,0 +1,203 @@
+/**
+ * The small signs at a node: manual timers, a paused process, the disk, a lease, and a wrong clock. Each has its own
+ * shape and a text for screen readers.
+ *
+ * @module views/stage/node_icons
+ */
+
+import { textWidth } from '../../geometry/labels.js';
+import { attr, svg, text, toggle } from '../../lib/dom.js';
+import { clockRate } from '../../lib/format.js';
+import { BARS, CLOCK, DOTS, DRUM, HOURGLASS, PLATTER } from '../../lib/icon_shapes.js';
+import { t } from '../../lib/i18n.js';
+import { diskState, diskText } from '../parts/disk.js';
+import { iconPath } from '../parts/icons.js';
+
+/** @typedef {import('../../types.js').NodeView} NodeView */
+/** @typedef {import('./layout.js').Layout} Layout */
+
+/**
+ * @param {NodeView} node
+ * @returns {'stalled'|'unwritten'|'lease'|null} A text about the node that has no place on its circle.
+ */
+export function unusualState(node) {
+  const disk = diskState(node);
+  if (disk === 'stalled' || disk === 'unwritten') return disk;
+  return node.lease && !node.crashed ? 'lease' : null;
+}
+
+/**
+ * @param {NodeView} node
+ * @returns {string[]} The meaning of the signs that have no text of their own.
+ */
+export function signsInWords(node) {
+  const words = [
+    node.paused && !node.crashed ? t('node.paused') : '',
+    node.lease && !node.crashed ? t('menu.lease') : '',
+  ];
+  if (diskState(node) !== 'written') words.push(diskText(node));
+  return words.filter(Boolean);
+}
+
+/**
+ * @param {NodeView} node
+ * @returns {string} The speed of its clock, as the sign shows it; empty if it is correct.
+ */
+export function clockInWords({ clock = 1 }) {
+  return clock === 1 ? '' : t('node.clock', { pace: clockRate(clock) });
+}
+
+/** @returns The signs of one node. */
+export function makeSigns() {
+  const titles = { disk: svg('title') };
+  const diskGround = svg('rect', { class: 'disk-ground', x: -9, y: -9, height: 18, rx: 9 });
+  const clockText = svg('text', { class: 'sign-word' });
+  const clockBox = svg('rect', { class: 'sign-box' });
+  const clockFace = svg('path', { d: CLOCK });
+  const parts = {
+    hand: svg('g', { class: 'node-hand' }, [
+      svg('circle', { r: 9 }),
+      svg('path', { d: iconPath('hand'), transform: 'translate(-6 -6.2) scale(.75)' }),
+    ]),
+    bars: svg('g', { class: 'node-bars' }, [svg('circle', { r: 12 }), svg('path', { d: 'M-3 -5V5M3 -5V5' })]),
+    disk: svg('g', { class: 'node-disk' }, [
+      titles.disk,
+      diskGround,
+      svg('path', { class: 'disk-drum', d: DRUM }),
+      svg('path', { class: 'disk-top', d: PLATTER }),
+      svg('path', { class: 'disk-bars', d: BARS }),
+      svg('path', { class: 'disk-dots', d: DOTS }),
+    ]),
+    lease: svg('g', { class: 'node-lease' }, [
+      svg('title', { text: t('menu.lease') }),
+      svg('circle', { r: 10 }),
+      svg('path', { d: HOURGLASS }),
+    ]),
+    clock: svg('g', { class: 'node-clock' }, [clockBox, clockFace, clockText]),
+  };
+  return {
+    ...parts,
+    titles,
+    diskGround,
+    clockText,
+    clockBox,
+    clockFace,
+    group: svg('g', { class: 'node-rim' }, Object.values(parts)),
+  };
+}
+
+/** @typedef {ReturnType<typeof makeSigns>} NodeSigns */
+
+/** The font size of the clock's speed before its sign is scaled, px. */
+const TYPE = 12;
+
+/**
+ * @param {number} radius
+ * @param {number} scale
+ * @returns {number} The size of the signs.
+ */
+const signSize = (radius, scale) => scale * Math.max(0.72, Math.min(1, radius / (36 * scale)));
+
+/**
+ * @param {NodeSigns} signs
+ * @param {string} id
+ * @param {Layout} layout
+ */
+export function placeSigns(signs, id, layout) {
+  const { radius, scale } = layout;
+  const edge = radius + 7 * scale;
+  const { out } = layout.labels.of[id];
+  const size = signSize(radius, scale).toFixed(3);
+  const at = (/** @type {number} */ x, /** @type {number} */ y) =>
+    `translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${size})`;
+  attr(signs.hand, 'transform', at(0, -edge));
+  attr(signs.bars, 'transform', at(-out * radius * 0.74, radius * 0.74));
+  attr(signs.lease, 'transform', at((layout.ring.narrow ? out : -out) * edge * 0.72, -edge * 0.72));
+}
+
+/** How far the disk sign moves along the edge if a link begins at its place, radians. */
+const ASIDE = 0.56;
+
+/** A link that is closer than this to the usual place of the disk sign would cover it, radians. */
+const AT_IT = 0.26;
+
+/** A link that is closer than this to the other place would cover the sign there, radians. */
+const NEAR = 0.44;
+
+/**
+ * @param {string} id
+ * @param {Pick<Layout, 'ids'|'ring'|'labels'>} layout
+ * @returns {number} The position of the disk sign on the edge of the node, in radians from the bottom to the left. It
+ *   moves outward if messages would cover it.
+ */
+export function diskAside(id, { ids, ring, labels }) {
+  const { x, y } = ring.places[id];
+  const aside = -labels.of[id].out * ASIDE;
+  const free = (/** @type {number} */ angle, /** @type {number} */ least) =>
+    ids.every((each) => {
+      const other = ring.places[each];
+      return each === id || Math.abs(Math.atan2(x - other.x, other.y - y) - angle) > least;
+    });
+  return !free(0, AT_IT) && free(aside, NEAR) ? aside : 0;
+}
+
+/**
+ * The disk sign is small while everything is written. Otherwise it is larger, with dots if something is still to be
+ * written, or bars if the disk is stalled.
+ * @param {NodeSigns} signs
+ * @param {NodeView} node
+ * @param {string} id
+ * @param {Layout} layout
+ */
+function placeDisk(signs, node, id, layout) {
+  const { radius, scale } = layout;
+  const quiet = diskState(node) === 'written';
+  const size = signSize(radius, scale) * (quiet ? 1 : 1.2);
+  attr(signs.diskGround, 'width', quiet ? 18 : 30);
+  const edge = radius + 7 * scale;
+  const aside = diskAside(id, layout);
+  const x = -edge * Math.sin(aside) - (quiet ? 0 : 6 * size);
+  const y = edge * Math.cos(aside);
+  attr(signs.disk, 'transform', `translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${size.toFixed(3)})`);
+}
+
+/**
+ * @param {NodeSigns} signs
+ * @param {NodeView} node
+ * @param {string} id
+ * @param {Layout} layout
+ */
+export function writeSigns(signs, node, id, layout) {
+  const disk = diskState(node);
+  attr(signs.disk, 'data-disk', disk);
+  placeDisk(signs, node, id, layout);
+  text(signs.titles.disk, t('node.says', { id, facts: diskText(node) }));
+  toggle(signs.lease, 'on', Boolean(node.lease) && !node.crashed);
+  const rate = node.clock ?? 1;
+  toggle(signs.clock, 'on', rate !== 1);
+  if (rate === 1) return;
+  const said = clockRate(rate);
+  const width = textWidth(said, TYPE, true) + 24;
+  const { radius, scale, ring } = layout;
+  const size = Math.max(signSize(radius, scale), layout.least / TYPE);
+  const { out } = layout.labels.of[id];
+  const { x } = ring.places[id];
+  const edge = radius + 7 * scale;
+  // Next to the disk sign on the inner side, or higher if there is text below the node; never outside of the stage.
+  const away = (width * size) / 2;
+  const wanted = x + (ring.narrow ? out * (edge * 0.6 + away) : -out * ((disk === 'written' ? 12 : 26) * size + away));
+  const middle = Math.max(away + 3, Math.min(layout.width - away - 3, wanted)) - x;
+  attr(
+    signs.clock,
+    'transform',
+    `translate(${middle.toFixed(1)} ${(ring.narrow ? edge * 0.72 : edge).toFixed(1)}) scale(${size.toFixed(3)})`,
+  );
+  const left = -width / 2;
+  text(signs.clockText, said);
+  attr(signs.clockText, 'x', left + 19);
+  attr(signs.clockText, 'y', 4);
+  attr(signs.clockFace, 'transform', `translate(${left + 11} 0)`);
+  for (const [name, value] of Object.entries({ x: left, y: -9, width, height: 18, rx: 9 })) {
+    attr(signs.clockBox, name, value);
+  }
+}

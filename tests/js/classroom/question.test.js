@@ -1,0 +1,76 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { buttonsOf, placesOf, shownOf } from '../../../static/js/classroom/question.js';
+import '../english.js';
+
+const ASK = { question: '?', choices: ['a', 'b', 'c'], answer: 'c', why: 'c holds.', wrong: ['a fails.', 'b fails.'] };
+const OF_LESSON = { id: 1, open: false, text: '?', choices: ASK.choices, kind: 'ask', step: 0, right: 2 };
+const NOTHING = { mark: null, said: '' };
+const [A_FAILS, B_FAILS, C_HOLDS] = [...ASK.wrong, ASK.why].map((said) => ({ mark: null, said }));
+
+/** @param {Record<number, number|undefined>} votes @param {any} [step] @returns {any} */
+const classOf = (votes, step = { ask: ASK }) => ({
+  room: 'r',
+  session: { lesson: { steps: [step] } },
+  classroom: { votes },
+});
+
+for (const { who, question = OF_LESSON, votes = {}, shown } of [
+  {
+    who: 'a student with a wrong answer',
+    votes: { 1: 0 },
+    shown: [{ mark: 'wrong', said: 'Not quite. a fails.' }, B_FAILS, { ...C_HOLDS, mark: 'right' }],
+  },
+  {
+    who: 'a student with the right answer',
+    votes: { 1: 2 },
+    shown: [A_FAILS, B_FAILS, { mark: 'right', said: 'Right. c holds.' }],
+  },
+  { who: 'the teacher', shown: [A_FAILS, B_FAILS, { ...C_HOLDS, mark: 'right' }] },
+  {
+    who: 'the teacher, before the answer is shown,',
+    question: { ...OF_LESSON, open: true },
+    shown: [NOTHING, NOTHING, NOTHING],
+  },
+  {
+    who: 'a student, after a question without a right answer,',
+    question: { id: 2, open: false, text: '?', choices: ASK.choices },
+    votes: { 2: 1 },
+    shown: [NOTHING, NOTHING, NOTHING],
+  },
+]) {
+  test(`${who} sees on the card which choices are right and wrong, and why`, () => {
+    const places = ASK.choices.map((_, place) => shownOf(classOf(votes), /** @type {any} */ (question), place));
+    assert.deepEqual(places, shown);
+  });
+}
+
+const NUMBERS = { ...ASK, choices: ['1', '2', '3', '4'], answer: '3' };
+
+for (const { who, now = {}, votes = {}, places } of [
+  { who: 'a student who is asked', now: { open: true }, places: [0, 1, 2, 3] },
+  { who: 'a student who may still change the answer', now: { open: true }, votes: { 1: 3 }, places: [0, 1, 2, 3] },
+  { who: 'a student whose answer was wrong', votes: { 1: 3 }, places: [3, 2, 0, 1] },
+  { who: 'a student whose answer was right', votes: { 1: 2 }, places: [2, 0, 1, 3] },
+  { who: 'a student without an answer, or the teacher,', places: [0, 1, 2, 3] },
+  { who: 'a student, where no answer is right,', now: { right: undefined }, votes: { 1: 3 }, places: [0, 1, 2, 3] },
+]) {
+  test(`the card of ${who} has the choices in the order ${places.join()}`, () => {
+    const question = { ...OF_LESSON, choices: NUMBERS.choices, ...now };
+    assert.deepEqual(placesOf(classOf(votes, { ask: NUMBERS }), /** @type {any} */ (question)), places);
+  });
+}
+
+for (const { who, question = OF_LESSON, role = 'presenter', step = 3, buttons } of [
+  { who: 'a teacher who asks', question: { ...OF_LESSON, open: true }, buttons: 'back close next' },
+  { who: 'a teacher at the first step', question: { ...OF_LESSON, open: true }, step: 0, buttons: 'close next' },
+  { who: 'a teacher who has closed it', buttons: 'back table away next' },
+  { who: 'a teacher with a question of their own', question: { id: 2, open: true }, buttons: 'close' },
+  { who: 'a student who is asked', question: { ...OF_LESSON, open: true }, role: 'viewer', buttons: '' },
+  { who: 'a student who sees the answer', role: 'viewer', buttons: 'away' },
+]) {
+  test(`the card of ${who} has the buttons "${buttons}"`, () => {
+    const model = /** @type {any} */ ({ role, step, lesson: {} });
+    assert.equal(buttonsOf(model, /** @type {any} */ (question)).join(' '), buttons);
+  });
+}

@@ -1,0 +1,487 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { createHandlers } from '../../../static/js/controllers/actions.js';
+import { withClassActions } from '../../../static/js/controllers/class_actions.js';
+import { withLessonActions } from '../../../static/js/controllers/lesson_actions.js';
+import { createDispatch } from '../../../static/js/lib/dispatch.js';
+import { protocolNamed } from '../../../static/js/lib/protocol.js';
+import { RequestError } from '../../../static/js/net/protocol.js';
+import { noneComes } from '../../../static/js/controllers/next_moment.js';
+import { createUiState, createModel } from '../../../static/js/store/model.js';
+import { createPlayer } from '../../../static/js/store/player.js';
+import { createStore } from '../../../static/js/store/store.js';
+import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
+import { event, recorded } from '../recorded.js';
+
+/** A page without a screen: the store, the cursor, and a server that records its requests. */
+function page(/** @type {'election'|'sandbox'} */ name, /** @type {'presenter'|'viewer'} */ role = 'presenter') {
+  const store = createStore();
+  store.opened({ ...recorded(name), role });
+  const player = createPlayer(store.journal(), 1 / 20);
+  const uiState = { ...createUiState(), connection: /** @type {const} */ ('open') };
+  const lessonPlayer = createLessonPlayer(player, store.lesson, (step) => String(step) in uiState.answers);
+  lessonPlayer.locate();
+  /** @type {Array<[string, any]>} */
+  const asked = [];
+  /** @type {Record<string, (request: any) => any>} */
+  const answers = {};
+  const ask = async (/** @type {string} */ what, /** @type {any} */ request) => {
+    asked.push([what, request]);
+    return answers[what]?.(request) ?? {};
+  };
+  let now = 0;
+  const base = {
+    store,
+    player,
+    lessonPlayer,
+    uiState,
+    room: {
+      ask,
+      visit: async (/** @type {string} */ id) => void asked.push(['visit', id]),
+      switchTo: async (/** @type {string} */ id) => store.activate(id),
+      start() {},
+      again() {},
+      carryOn() {},
+    },
+    now: () => now,
+    changed() {},
+  };
+  const { handlers, noticed } = withLessonActions(
+    base,
+    createHandlers({
+      ...base,
+      theme() {},
+      help() {},
+      share() {},
+      takeAway() {},
+      tour() {},
+      print() {},
+      comparison: { compare() {}, leaveCompare() {}, otherSide() {}, swapSides() {} },
+      copyState: async () => true,
+    }),
+  );
+  const classroom = withClassActions(
+    { ...base, keepToken() {}, compareWith() {}, showTeaching() {}, leave() {}, later() {} },
+    { ...handlers, carryOn() {}, saveRun() {}, anew() {}, composeQuestion() {} },
+  );
+  const dispatch = createDispatch(classroom.handlers);
+  const settle = async () => {
+    for (let i = 0; i < 20; i += 1) await Promise.resolve();
+  };
+  const run = (/** @type {number} */ ms) => {
+    for (const until = now + ms; now < until; now += 16) {
+      lessonPlayer.tick(now);
+      player.tick(now);
+    }
+  };
+  const model = () => createModel(store, player, lessonPlayer, uiState, () => null);
+  return { store, player, lessonPlayer, uiState, asked, answers, dispatch, noticed, settle, run, model };
+}
+
+/**
+ * Runs a command as the server would: it sends new events, on a new branch if necessary.
+ * @param {ReturnType<typeof page>} uiState
+ */
+function serve({ store, player, answers, noticed }) {
+  let forks = 0;
+  answers.do = ({ at }) => {
+    const from = at?.branch ?? store.active();
+    const seq = at?.seq ?? store.last(from);
+    let branch = from;
+    if (store.branches().find(({ id }) => id === from)?.lesson || seq < store.last(from)) {
+      branch = `b${(forks += 1)}`;
+      store.branched({ id: branch, name: branch, parent: from, at: seq, last: seq, now: 0, lesson: false }, branch);
+      player.use(store.journal());
+    }
+    const first = store.last(branch) + 1;
+    const time = store.journal().now();
+    store.frame({
+      branch,
+      first,
+      last: first,
+      events: [event(first, { time, kind: 'command' })],
+      now: time,
+      playing: { on: false, rate: 1 },
+    });
+    player.grew(first - 1, 0);
+    noticed();
+    return { branch, first, last: first };
+  };
+}
+
+test('Play at the head asks the server; behind it, it replays first', async () => {
+  const uiState = page('sandbox');
+  uiState.dispatch({ type: 'play' });
+  assert.deepEqual(uiState.asked, [['play', { rate: 1 / 20 }]]);
+  uiState.asked.length = 0;
+  uiState.dispatch({ type: 'seekSeq', seq: uiState.store.last('main') - 40 });
+  uiState.dispatch({ type: 'play' });
+  assert.deepEqual(uiState.asked, []);
+  assert.equal(uiState.model().playing, true);
+  uiState.run(5000);
+  assert.deepEqual(uiState.asked, [['play', { rate: 1 / 20 }]]);
+});
+
+test('a run that rests can be played and has a word for a step while the one beside it goes on', async () => {
+  const { uiState, asked, answers, dispatch, settle } = page('sandbox');
+  uiState.along = { goesOn: true, at: (model) => model };
+  dispatch({ type: 'play' });
+  await settle();
+  assert.deepEqual(asked, [['play', { rate: 1 / 20, beside: true }]]);
+  answers.do = () => Promise.reject(new RequestError({ code: 'command', where: 'step', message: 'nothing is left' }));
+  dispatch({ type: 'step' });
+  await settle();
+  assert.match(String(uiState.notice), /on the left/);
+  assert.equal(uiState.error, null);
+});
+
+test('a new cluster runs at once, unless it waits for a client', async () => {
+  for (const protocol of ['raft', 'multipaxos', 'zab', 'paxos']) {
+    const uiState = page('sandbox');
+    Object.assign(/** @type {any} */ (uiState.store.session()), { cluster: { protocol } });
+    uiState.dispatch({ type: 'begin' });
+    await uiState.settle();
+    assert.equal(uiState.asked.length > 0, protocol !== 'paxos', protocol);
+  }
+});
+
+test('Play while the server plays is to catch up', () => {
+  const uiState = page('sandbox');
+  uiState.store.setPlaying({ on: true, rate: 1 });
+  uiState.dispatch({ type: 'play' });
+  assert.deepEqual([uiState.asked.length, uiState.player.following()], [0, true]);
+});
+
+test('seeking while live stops the server where one steers, and only following where one watches', () => {
+  for (const role of /** @type {const} */ (['presenter', 'viewer'])) {
+    const uiState = page('sandbox', role);
+    uiState.store.setPlaying({ on: true, rate: 1 });
+    uiState.player.live(0);
+    uiState.dispatch({ type: 'seek', p: 1000 });
+    uiState.dispatch({ type: 'seek', p: 2000 });
+    assert.equal(uiState.player.following(), false);
+    assert.deepEqual(
+      uiState.asked.map(([name]) => name),
+      role === 'presenter' ? ['pause'] : [],
+    );
+  }
+});
+
+test("acting at the head of one's own branch names no point; in the past and in a lesson it does", async () => {
+  const uiState = page('sandbox');
+  serve(uiState);
+  uiState.dispatch({ type: 'command', command: { crash: 'node1' } });
+  await uiState.settle();
+  uiState.dispatch({ type: 'seekSeq', seq: 40 });
+  uiState.dispatch({ type: 'command', command: { crash: 'node1' } });
+  await uiState.settle();
+  assert.deepEqual(uiState.asked, [
+    ['do', { command: { crash: 'node1' } }],
+    ['do', { command: { crash: 'node1' }, at: { branch: 'main', seq: 40 } }],
+  ]);
+  const lesson = page('election');
+  serve(lesson);
+  lesson.dispatch({ type: 'command', command: { crash: 'node1' } });
+  await lesson.settle();
+  assert.deepEqual(lesson.asked[0][1].at, { branch: 'main', seq: lesson.store.last('main') });
+});
+
+test('commands sent together stay together: one branch, not one each', async () => {
+  const uiState = page('election');
+  serve(uiState);
+  uiState.dispatch({ type: 'lessonStep', index: 2 });
+  const seq = uiState.player.seq();
+  for (const node of ['node1', 'node2', 'node3']) uiState.dispatch({ type: 'command', command: { crash: node } });
+  await uiState.settle();
+  assert.deepEqual(
+    uiState.asked.map(([, { at }]) => at),
+    [
+      { branch: 'main', seq },
+      { branch: 'b1', seq: seq + 1 },
+      { branch: 'b1', seq: seq + 2 },
+    ],
+  );
+  assert.deepEqual(
+    uiState.store.branches().map(({ id }) => id),
+    ['main', 'b1'],
+  );
+  uiState.run(1000);
+  assert.equal(uiState.player.seq(), seq + 3);
+});
+
+test('what is refused is told, and the next command goes its way', async () => {
+  const uiState = page('sandbox');
+  uiState.answers.do = () => {
+    throw new Error('do.timeout: there is no node9; use node1');
+  };
+  uiState.dispatch({ type: 'command', command: { timeout: 'node9' } });
+  await uiState.settle();
+  assert.equal(uiState.uiState.error, 'do.timeout: there is no node9; use node1');
+  serve(uiState);
+  uiState.dispatch({ type: 'command', command: { timeout: 'node1' } });
+  await uiState.settle();
+  assert.equal(uiState.uiState.error, null);
+});
+
+test('a step at the head of a sandbox makes the next thing happen; elsewhere it only looks', async () => {
+  const uiState = page('sandbox');
+  uiState.dispatch({ type: 'stepBack' });
+  const seq = uiState.player.seq();
+  assert.ok(seq < uiState.store.last('main'));
+  uiState.dispatch({ type: 'step' });
+  assert.deepEqual(uiState.asked, []);
+  uiState.dispatch({ type: 'toEnd' });
+  uiState.dispatch({ type: 'step' });
+  await uiState.settle();
+  assert.deepEqual(uiState.asked, [['do', { command: { step: 1 } }]]);
+});
+
+test('steps pressed quickly do not get lost', () => {
+  const uiState = page('election');
+  uiState.dispatch({ type: 'toStart' });
+  const worth = uiState
+    .model()
+    .events.filter(({ seq, say }) => seq > uiState.player.seq() && say)
+    .map(({ seq }) => seq);
+  for (let i = 0; i < 5; i += 1) uiState.dispatch({ type: 'step' });
+  uiState.run(1000);
+  assert.equal(uiState.player.seq(), worth[4]);
+});
+
+test('the next election and the next commit of what is recorded', () => {
+  const uiState = page('sandbox');
+  uiState.dispatch({ type: 'toStart' });
+  uiState.dispatch({ type: 'nextElection' });
+  assert.ok(Object.values(uiState.model().view.nodes).some(({ state }) => state === 'candidate'));
+  uiState.dispatch({ type: 'nextCommit' });
+  assert.ok(Object.values(uiState.model().view.nodes).some(({ commitIndex }) => commitIndex === 1));
+  assert.deepEqual(uiState.asked, []);
+});
+
+test('at the head, time passes to the next election and to the next commit, also while the server plays', async () => {
+  const uiState = page('sandbox');
+  serve(uiState);
+  const { nodes } = uiState.model().view;
+  const committed = Math.max(...Object.values(nodes).map(({ commitIndex }) => commitIndex));
+  for (const type of /** @type {const} */ (['nextElection', 'nextCommit'])) {
+    uiState.store.setPlaying({ on: true, rate: 1 });
+    uiState.player.live(0);
+    uiState.dispatch({ type });
+    await uiState.settle();
+  }
+  assert.deepEqual(uiState.asked, [
+    ['pause', undefined],
+    ['do', { command: { run_until: { within: 5000, elected: true } } }],
+    ['pause', undefined],
+    ['do', { command: { run_until: { within: 5000, committed: committed + 1 } } }],
+  ]);
+});
+
+test('where no election and no commit comes, a sentence tells what would bring one', () => {
+  const node = (/** @type {any} */ fields) => ({ crashed: false, state: 'follower', term: 1, log: [], ...fields });
+  const leads = node({ state: 'leader', commitIndex: 0 });
+  const follows = node({ commitIndex: 0 });
+  const entry = { index: 1, term: 1, set: { x: 1 } };
+  const down = node({ commitIndex: 0, crashed: true });
+  const cut = Object.fromEntries(['a>b', 'b>a', 'a>c', 'c>a'].map((link) => [link, { cut: true }]));
+  /** @type {Array<['election'|'commit', string, any, any, RegExp]>} */
+  const cases = [
+    ['election', 'raft', { a: leads, b: follows, c: follows }, {}, /^a leads, so no election is due/],
+    ['election', 'raft', { a: leads, b: follows, c: follows }, { links: cut }, /takes a majority/],
+    ['election', 'zab', { a: leads, b: down, c: down }, {}, /takes a majority/],
+    ['election', 'paxos', { a: follows, b: follows, c: follows }, {}, /^Paxos elects nobody/],
+    ['election', 'paxos', { a: node({ commitIndex: 1 }), b: follows }, {}, /^The value is chosen/],
+    ['commit', 'raft', { a: leads, b: follows, c: follows }, {}, /^Nothing waits/],
+    ['commit', 'multipaxos', { a: node({ ...leads, log: [entry] }), b: down, c: down }, {}, /what is missing/],
+    ['commit', 'paxos', { a: follows, b: down }, { clients: { ann: { outcome: 'waiting' } } }, /what is missing/],
+    ['commit', 'paxos', { a: node({ commitIndex: 1 }), b: follows }, {}, /^The value is chosen/],
+  ];
+  for (const [kind, protocol, nodes, more, said] of cases) {
+    assert.match(noneComes(kind, { nodes, links: {}, clients: {}, ...more }, protocolNamed(protocol)), said);
+  }
+});
+
+test('time that would pass in vain is told in the words of the page', async () => {
+  const uiState = page('sandbox');
+  uiState.answers.do = () => {
+    throw new RequestError({ code: 'refused', message: 'did not come about', where: 'run_until' });
+  };
+  uiState.dispatch({ type: 'nextElection' });
+  await uiState.settle();
+  assert.equal(uiState.uiState.error, null);
+  assert.match(String(uiState.uiState.notice), /^node\d leads, so no election is due/);
+});
+
+test('on a branch that left its lesson, Next leads back to the lesson', async () => {
+  const uiState = page('election');
+  serve(uiState);
+  uiState.dispatch({ type: 'command', command: { crash: 'node1' } });
+  await uiState.settle();
+  assert.equal(uiState.store.active(), 'b1');
+  uiState.dispatch({ type: 'next' });
+  await uiState.settle();
+  assert.equal(uiState.store.active(), 'main');
+});
+
+test('who watches can look at another branch, on this page only', async () => {
+  const watching = page('sandbox', 'viewer');
+  watching.dispatch({ type: 'branch', id: 'b1' });
+  assert.deepEqual(watching.asked, [['visit', 'b1']]);
+});
+
+test('Escape lets go of one thing at a time', () => {
+  const uiState = page('sandbox');
+  Object.assign(uiState.uiState, { error: 'e', notice: 'n', selection: { kind: 'node', id: 'node1' }, tool: 'cut' });
+  const left = [];
+  for (let i = 0; i < 4; i += 1) {
+    uiState.dispatch({ type: 'escape' });
+    const { error, notice, selection, tool } = uiState.uiState;
+    left.push([error, notice, selection && selection.id, tool]);
+  }
+  assert.deepEqual(left, [
+    [null, 'n', 'node1', 'cut'],
+    [null, null, 'node1', 'cut'],
+    [null, null, null, 'cut'],
+    [null, null, null, 'select'],
+  ]);
+});
+
+test('what to compare with: the step before in a lesson, the moment before in a cluster that runs', () => {
+  const lesson = page('election');
+  lesson.dispatch({ type: 'lessonStep', index: 1 });
+  assert.equal(lesson.model().previous?.nodes.node1.state, 'follower');
+  assert.equal(lesson.model().view.nodes.node1.state, 'candidate');
+  const running = page('sandbox');
+  running.dispatch({ type: 'toStart' });
+  running.dispatch({ type: 'nextElection' });
+  const { view, previous } = running.model();
+  const changed = Object.keys(view.nodes).filter((id) => view.nodes[id].state !== previous?.nodes[id].state);
+  assert.equal(changed.length, 1);
+});
+
+/** Answers requests for the outcome of a prediction during a test. */
+async function withOutcome(/** @type {any} */ answer, /** @type {(asked: string[]) => Promise<void>} */ run) {
+  const known = globalThis.fetch;
+  /** @type {string[]} */
+  const asked = [];
+  globalThis.fetch = /** @type {any} */ (
+    async (/** @type {string} */ address) => {
+      asked.push(address);
+      return answer === null ? new Response('', { status: 404 }) : Response.json(answer);
+    }
+  );
+  try {
+    await run(asked);
+  } finally {
+    globalThis.fetch = known;
+  }
+}
+
+/** The first election, at the step that asks for a prediction. */
+function asking() {
+  const uiState = page('election');
+  const { steps } = /** @type {any} */ (uiState.store.lesson());
+  const step = steps.find((/** @type {any} */ each) => each.predict);
+  uiState.dispatch({ type: 'lessonStep', index: step.index });
+  const wrong = step.predict.choices.findIndex((/** @type {string} */ choice) => choice !== step.predict.answer);
+  const right = step.predict.choices.indexOf(step.predict.answer);
+  const later = async () => {
+    for (let i = 0; i < 5; i += 1) await new Promise((resolve) => setImmediate(resolve));
+  };
+  return {
+    uiState,
+    step,
+    wrong,
+    right,
+    later,
+    events: [event(step.end + 1, { time: uiState.store.journal().viewAt(step.end).time })],
+  };
+}
+
+test('a wrong prediction is answered by what happens; a right one when asked', async () => {
+  const { uiState, step, wrong, right, later, events } = asking();
+  await withOutcome({ events, now: 0 }, async (asked) => {
+    uiState.dispatch({ type: 'answer', step: step.index, choice: right });
+    await later();
+    assert.deepEqual([asked, uiState.model().aside], [[], null]);
+    uiState.dispatch({ type: 'outcome', step: step.index });
+    await later();
+    assert.deepEqual(asked, [`/api/lessons/election/outcome/${step.index + 1}.json`]);
+    assert.deepEqual(uiState.model().aside, { step: step.index, from: step.end, end: step.end + 1 });
+    uiState.dispatch({ type: 'rejoin' });
+    assert.deepEqual([uiState.model().aside, uiState.model().seq], [null, step.end]);
+    uiState.dispatch({ type: 'answer', step: step.index, choice: wrong });
+    await later();
+    assert.deepEqual([asked.length, uiState.model().aside?.step], [1, step.index], 'fetched once');
+    uiState.dispatch({ type: 'escape' });
+    assert.equal(uiState.model().aside, null);
+  });
+});
+
+test('what cannot be fetched is said, and can be asked for again', async () => {
+  const { uiState, step, later, events } = asking();
+  await withOutcome(null, async () => {
+    uiState.dispatch({ type: 'outcome', step: step.index });
+    await later();
+    assert.match(uiState.uiState.error ?? '', /cannot be shown just now/);
+  });
+  await withOutcome({ events, now: 0 }, async () => {
+    uiState.dispatch({ type: 'outcome', step: step.index });
+    await later();
+    assert.equal(uiState.model().aside?.end, step.end + 1);
+  });
+});
+
+test('a command given while something else is shown is carried out where the lesson stood', async () => {
+  const { uiState, step, later, events } = asking();
+  await withOutcome({ events, now: 0 }, async () => {
+    uiState.dispatch({ type: 'outcome', step: step.index });
+    await later();
+  });
+  uiState.dispatch({ type: 'command', command: { crash: 'node1' } });
+  await uiState.settle();
+  assert.deepEqual(uiState.asked, [['do', { command: { crash: 'node1' }, at: { branch: 'main', seq: step.end } }]]);
+});
+
+test('to try it out is to go on from the state at hand', async () => {
+  const { uiState, step } = asking();
+  uiState.dispatch({ type: 'tryOut' });
+  assert.deepEqual(uiState.asked, [['fork', { at: { branch: 'main', seq: step.end } }]]);
+});
+
+test('a guess that was put together is given by going on, by an event or by a step of the lesson', () => {
+  for (const type of /** @type {const} */ (['step', 'next'])) {
+    const uiState = page('election');
+    uiState.dispatch({ type: 'lessonStep', index: 0 });
+    uiState.dispatch({ type: 'predict' });
+    uiState.dispatch({ type });
+    uiState.run(5000);
+    assert.equal(uiState.model().guess?.turn, null, 'nobody guessed');
+    uiState.dispatch({ type: 'lessonStep', index: 0 });
+    uiState.dispatch({ type: 'weigh', guess: { node: 'node1', field: 'state', value: 'candidate' } });
+    uiState.dispatch({ type });
+    uiState.run(5000);
+    const { guess, step, seq } = uiState.model();
+    assert.deepEqual([guess?.turn?.mark, guess?.score, step], ['right', { right: 1, partly: 0, wrong: 0 }, 1], type);
+    assert.ok(seq >= Number(guess?.turn?.to), 'the turn is in sight, and so is its verdict');
+    uiState.dispatch({ type });
+    assert.deepEqual(uiState.model().guess?.score, { right: 1, partly: 0, wrong: 0 }, 'a guess is given once');
+  }
+});
+
+test('a branch knows at which step it left the lesson, also after all that was done is taken back', () => {
+  const uiState = page('election');
+  const { steps } = /** @type {any} */ (uiState.store.lesson());
+  uiState.dispatch({ type: 'lessonStep', index: 2 });
+  const { end } = steps[2];
+  for (const [id, parent, at] of /** @type {Array<[string, string, number]>} */ ([
+    ['b1', 'main', end],
+    ['b2', 'b1', end + 1],
+  ])) {
+    uiState.store.branched({ id, name: id, parent, at, last: at, now: 0, lesson: false }, id);
+    uiState.lessonPlayer.locate();
+    const { origin } = uiState.model();
+    assert.deepEqual([origin.seq, origin.step?.index], [end, 2], id);
+  }
+  assert.deepEqual(page('sandbox').model().origin, { seq: 1, step: null });
+});

@@ -1,0 +1,104 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { goBackTo } from '../../../static/js/controllers/earlier_events.js';
+import { fetchOtherRun, isBehind } from '../../../static/js/compare/other_run.js';
+import { EMPTY } from '../../../static/js/store/changes.js';
+import { createJournal } from '../../../static/js/store/journal.js';
+import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
+import { createModel, createUiState } from '../../../static/js/store/model.js';
+import { createPlayer } from '../../../static/js/store/player.js';
+import { createStore } from '../../../static/js/store/store.js';
+import { createUndo } from '../../../static/js/controllers/undo.js';
+import { event, recorded } from '../recorded.js';
+
+/** How many events the room has. */
+const LAST = 120_000;
+
+/** How many of them a page gets that comes late, and how many at once when it asks for earlier ones. */
+const LATE = 10_000;
+const PART = 50_000;
+
+/** An event every ms. @param {number} from @param {number} to */
+const events = (from, to) =>
+  Array.from({ length: to - from }, (_, i) =>
+    event(from + i + 1, { time: (from + i + 1) * 1000, kind: from + i + 1 === 70_000 ? 'command' : 'applied' }),
+  );
+
+/** The answer of the room: events up to `to`, and the state before them. @param {number} to @param {number} count */
+function part(to, count) {
+  const seq = Math.max(0, to - count);
+  return { snapshot: seq ? { view: { ...EMPTY, time: seq * 1000 }, seq } : null, events: events(seq, to) };
+}
+
+/** A page that came late to a room. */
+function latePage() {
+  const store = createStore();
+  const session = recorded('sandbox');
+  const branches = [{ ...session.branches[0], last: LAST, now: LAST * 1000 }];
+  store.opened({ ...session, branches, ...part(LAST, LATE), from: LAST - LATE + 1 });
+  const player = createPlayer(store.journal(), 1);
+  const uiState = createUiState();
+  /** @type {Array<[string, any]>} */
+  const asked = [];
+  const ask = async (/** @type {string} */ name, /** @type {any} */ request) => {
+    asked.push([name, request]);
+    if (name === 'earlier') return part(Math.min(request.before - 1, LAST), PART);
+    if (name === 'resync') return { ...part(LAST, LATE), now: LAST * 1000 };
+    return { branch: 'b1', last: request.at.seq };
+  };
+  const room = /** @type {any} */ ({ ask });
+  const lessonPlayer = createLessonPlayer(player, store.lesson, () => false);
+  const model = () => createModel(store, player, lessonPlayer, uiState, () => null);
+  return { store, player, uiState, room, changed() {}, asked, model };
+}
+
+test('a moment that the page does not have is fetched, as far back as necessary', async () => {
+  const page = latePage();
+  assert.equal(page.model().first, LAST - LATE + 1);
+  await goBackTo(page, 50_000);
+  assert.deepEqual([page.model().seq, page.model().first, page.model().time], [50_000, 10_001, 50_000_000]);
+  await goBackTo(page, 60_000);
+  assert.equal(page.asked.length, 2, 'what the page has is not fetched again');
+});
+
+test('who goes elsewhere while earlier events come stays there', async () => {
+  const page = latePage();
+  const back = goBackTo(page, 50_000);
+  page.player.seekSeq(LAST);
+  await back;
+  assert.equal(page.player.seq(), LAST);
+});
+
+test('a branch from an early moment has an overview, because much came before its first event on the page', () => {
+  const { store, player, model } = latePage();
+  const at = LAST - LATE;
+  store.branched({ ...store.branches()[0], id: 'b1', parent: 'main', at, last: at }, 'b1');
+  player.use(store.journal());
+  assert.deepEqual([model().events.length, model().first, model().partial], [0, at + 1, true]);
+});
+
+test('a command can be undone that the page no longer has', async () => {
+  const page = latePage();
+  const { undo } = createUndo({ ...page, arrival: async () => {} });
+  assert.equal(await undo(), true);
+  assert.deepEqual(page.asked.at(-1), ['fork', { at: { branch: 'main', seq: 69_999 } }]);
+});
+
+test('of a long branch, the comparison fetches the time that this run shows', async () => {
+  const { store, model, room } = latePage();
+  const main = store.branches()[0];
+  for (const [first, at] of [
+    [1, 30_000],
+    [25_001, 30_000],
+    [32_001, 30_000],
+  ]) {
+    const own = createJournal(first > 1 ? { ...EMPTY, seq: first - 1, time: (first - 1) * 1000 } : undefined);
+    own.append(events(first - 1, 35_000));
+    const branches = [main, { ...main, id: 'b1', parent: 'main', at, last: 35_000 }];
+    const page = { ...model(), branch: 'b1', branches, span: /** @type {[number, number]} */ ([0, own.end()]) };
+    const other = await fetchOtherRun(room.ask, { ...page, timeAt: own.timeAt }, own, 'branch:main');
+    assert.ok(other.journal.timeAt(0) <= own.timeAt(0), `from ${first}: it begins with this run or before`);
+    assert.ok(other.journal.now() > own.now() && other.journal.last() < LAST, 'it goes on a little longer');
+    assert.equal(isBehind(other, { ...page, timeAt: own.timeAt }), false);
+  }
+});

@@ -1,0 +1,151 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import {
+  comparisonToRestore,
+  goToEvent,
+  goToStep,
+  isOutsideStep,
+  restoreVisit,
+} from '../../../static/js/controllers/start_position.js';
+import { mergeProgress, storeProgress, currentProgress, readProgress } from '../../../static/js/lib/lesson_progress.js';
+
+const question = { question: '?', choices: ['a', 'b'], answer: 'a', why: '' };
+const lesson = /** @type {any} */ ({ id: 'x', steps: [{ ask: question }, {}, { predict: question }, {}] });
+
+/** Provides the storage of a browser while `run` is running. @param {(read: () => any) => void} run */
+function withBrowser(run) {
+  const held = new Map();
+  Object.assign(globalThis, {
+    localStorage: {
+      getItem: (/** @type {string} */ key) => held.get(key) ?? null,
+      setItem: held.set.bind(held),
+      removeItem: held.delete.bind(held),
+    },
+  });
+  try {
+    run(() => readProgress().x);
+  } finally {
+    Reflect.deleteProperty(globalThis, 'localStorage');
+  }
+}
+
+/** @param {string|undefined} asked @returns {[number[], Record<string, number>]} What a new visit begins with. */
+function visit(asked) {
+  /** @type {number[]} */
+  const seen = [];
+  const uiState = { answers: {} };
+  restoreVisit(lesson, { recall: (steps) => void seen.push(...steps) }, uiState, asked);
+  return [seen, uiState.answers];
+}
+
+test('what was answered and seen is there again at a step; a lesson that is done is begun anew from its start', () =>
+  withBrowser((read) => {
+    assert.deepEqual(visit('3'), [[], {}]);
+    storeProgress('x', currentProgress({ step: 2, seen: new Set([0, 2]), answers: { 0: 1, 2: 0 } }, lesson), 1);
+    assert.deepEqual(visit('3'), [[0, 2], { 0: 1, 2: 0 }]);
+    assert.deepEqual(visit(undefined), [[0, 2], { 0: 1, 2: 0 }]);
+    storeProgress('x', currentProgress({ step: 3, seen: new Set([1, 3]), answers: { 0: 1, 2: 0 } }, lesson), 2);
+    assert.deepEqual([read().done, read().seen], [true, [0, 1, 2, 3]]);
+    assert.deepEqual(visit(undefined), [[0, 1, 2, 3], {}]);
+    assert.deepEqual(visit('1')[1], { 0: 1, 2: 0 });
+  }));
+
+test('answers that no longer fit, and a lesson of another length, are passed over', () =>
+  withBrowser(() => {
+    storeProgress('x', currentProgress({ step: 0, seen: new Set([0]), answers: { 0: 5, 1: 0, 2: 1 } }, lesson), 1);
+    assert.deepEqual(visit('1')[1], { 2: 1 });
+    storeProgress('x', { ...currentProgress({ step: 0, seen: new Set([0]), answers: { 0: 1 } }, lesson), of: 9 }, 2);
+    assert.deepEqual(visit('1'), [[], {}]);
+  }));
+
+test('done is what was seen whole: the last step alone is not', () => {
+  const last = currentProgress({ step: 3, seen: new Set([3]), answers: {} }, lesson);
+  assert.deepEqual([last.done, last.step], [false, 4]);
+  const old = { step: 3, of: 4, right: 0, asked: 0, done: false, at: 0 };
+  assert.equal(mergeProgress(old, last, 1).done, true, 'kept before steps were: all up to the furthest were shown');
+});
+
+test('a step that a lesson does not have is answered by the nearest, and by a line', () => {
+  /** @type {Array<[string|undefined, number, RegExp|null]>} */
+  const cases = [
+    [undefined, 0, null],
+    ['2', 1, null],
+    ['99', 3, /^This lesson has 4 steps, so there is no step 99; step 4 is shown\.$/],
+    ['0', 0, /no step 0; step 1/],
+  ];
+  for (const [asked, index, line] of cases) {
+    const uiState = { notice: /** @type {string|null} */ (null) };
+    let at = -1;
+    goToStep(lesson, { go: (to) => void (at = to) }, uiState, asked);
+    assert.equal(at, index);
+    if (line) assert.match(String(uiState.notice), line);
+    else assert.equal(uiState.notice, null);
+  }
+});
+
+test('an address of an earlier edition of a lesson, whose events had other numbers, leads to its step', () => {
+  const told = /** @type {any} */ ({ steps: [{ end: 10 }, { end: 20 }, { end: 20 }, { end: 35 }] });
+  /** @type {Array<[string|undefined, number, boolean]>} */
+  const cases = [
+    ['2', 9, true],
+    ['2', 10, true],
+    ['2', 11, false],
+    ['2', 20, false],
+    ['2', 21, true],
+    ['3', 20, false],
+    ['3', 24, true],
+    ['1', 0, false],
+    ['4', 40, true],
+    ['9', 40, false],
+    [undefined, 40, false],
+    ['', 40, false],
+  ];
+  for (const [step, event, outside] of cases) {
+    assert.equal(isOutsideStep(told, step, event), outside, `${step}, ${event}`);
+  }
+  assert.equal(isOutsideStep(null, '2', 9), false, 'a sandbox has no steps');
+});
+
+test('an event that there is not is answered by the last, and by a line: in a live room it may still come', () => {
+  /** @type {Array<[number, boolean, RegExp|null]>} */
+  const cases = [
+    [0, true, null],
+    [40, true, null],
+    [41, true, /^This lesson ends with event 40, so there is no event 41; event 40 is shown\.$/],
+    [41, false, /^Event 41 has not happened here yet; event 40, the latest, is shown\.$/],
+  ];
+  for (const [asked, whole, line] of cases) {
+    const uiState = { notice: /** @type {string|null} */ (null) };
+    let at = -1;
+    const player = {
+      seekSeq: (/** @type {number} */ to) => void (at = to),
+      journal: () => /** @type {any} */ ({ last: () => 40 }),
+    };
+    goToEvent(player, uiState, asked, whole);
+    assert.equal(at, asked);
+    if (line) assert.match(String(uiState.notice), line);
+    else assert.equal(uiState.notice, null);
+  }
+  const uiState = { notice: 'said before' };
+  goToEvent({ seekSeq: () => {}, journal: () => /** @type {any} */ ({ last: () => 40 }) }, uiState, 41, true);
+  assert.equal(uiState.notice, 'said before');
+});
+
+test('a reload brings the comparison back as it was, and the address names the first one', () => {
+  const branches = [{ id: 'main' }, { id: 'b1' }];
+  /** @type {Array<[before: string|null|undefined, asked: string|null, found: string|null|undefined]>} */
+  const cases = [
+    [undefined, null, undefined],
+    [undefined, 'paper', 'paper'],
+    ['protocol:zab', null, 'protocol:zab'],
+    ['protocol:zab', 'paper', 'protocol:zab'],
+    [null, 'paper', null],
+    ['branch:b1', null, 'branch:b1'],
+    ['branch:b2', null, null],
+  ];
+  for (const [compare, asked, found] of cases) {
+    const before = { room: 'r', branch: 'main', seq: 9, step: 0, rate: 1, answers: {}, compare };
+    assert.equal(comparisonToRestore(before, asked, branches), found, `${compare}, ${asked}`);
+  }
+  assert.equal(comparisonToRestore(null, 'paper', branches), 'paper');
+});

@@ -1,0 +1,198 @@
+/** What waits: which part answers a question, and how the server is asked. */
+
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { createWhyActions } from '../../../static/js/controllers/why_actions.js';
+import { whyTopic } from '../../../static/js/lib/why_topic.js';
+import { waitsAt } from '../../../static/js/net/offline_link.js';
+import { createUiState } from '../../../static/js/store/model.js';
+import { waitsFor } from '../../../static/js/store/waits.js';
+import { journalOf, recorded } from '../recorded.js';
+
+/** @typedef {import('../../../static/js/types.js').Question} Question */
+/** @typedef {import('../../../static/js/store/waits.js').Wait} Wait */
+
+/** @type {Wait[]} */
+const waits = [
+  ['cluster'],
+  ['client', 'ann'],
+  ['members'],
+  ['node', 'a'],
+  ['entry', 'a', 2, 4],
+  ['entry', 'b', 3, 3],
+  ['link', 'a', 'b'],
+].map((each) => ({ about: each, say: [String(each), {}], main: each.length < 3 }));
+const view = /** @type {any} */ ({ nodes: { a: { commitIndex: 2 }, b: { commitIndex: 3 } } });
+
+test('a question is answered by what waits there', () => {
+  /** @type {Array<[any, string[]]>} */
+  const table = [
+    [{ kind: 'entry', node: 'a', index: 2 }, ['entry,a,2,4']],
+    [{ kind: 'entry', node: 'a', index: 5 }, []],
+    [{ kind: 'entry', node: 'b', index: 2 }, []],
+    [{ kind: 'field', node: 'a', field: 'commitIndex' }, ['entry,a,2,4']],
+    [{ kind: 'field', node: 'b', field: 'commitIndex' }, []],
+    [{ kind: 'field', node: 'a', field: 'state' }, ['node,a']],
+    [{ kind: 'field', node: 'a', field: 'term' }, []],
+    [{ kind: 'field', node: 'b', field: 'members' }, ['members']],
+    [{ kind: 'client', id: 'ann' }, ['client,ann']],
+    [{ kind: 'client', id: 'ben' }, []],
+    [{ kind: 'link', id: 'a>b' }, ['link,a,b']],
+    [{ kind: 'pair', node: 'a', key: 'x' }, []],
+    [{ kind: 'event', seq: 3 }, []],
+    [{ kind: 'all' }, ['cluster', 'client,ann', 'members', 'node,a']],
+  ];
+  for (const [question, found] of table) {
+    assert.deepEqual(
+      waitsFor({ ...question, at: 9 }, waits, view).map(({ say: [key] }) => key),
+      found,
+      JSON.stringify(question),
+    );
+  }
+});
+
+test('a page without a server holds the answers, each once', () => {
+  /** @type {import('../../../static/js/net/offline_link.js').Baked} */
+  const baked = {
+    last: 9,
+    waits,
+    changes: [
+      [1, []],
+      [3, [0, 2]],
+      [7, [1]],
+    ],
+  };
+  const at = (/** @type {number} */ seq) => waitsAt(baked, seq).waits.map((wait) => wait.about[0]);
+  assert.deepEqual([1, 2, 3, 6, 7, 9].map(at), [
+    [],
+    [],
+    ['cluster', 'members'],
+    ['cluster', 'members'],
+    ['client'],
+    ['client'],
+  ]);
+  assert.throws(() => at(10), /this page tells what waits up to event 9; run it in raftviz/);
+});
+
+/** A page that asks the server; `answer` answers the oldest open request. */
+function page() {
+  const answer = recorded('partition');
+  const journal = journalOf(answer);
+  const uiState = createUiState();
+  /** @type {Array<{request: any, resolve: (value: any) => void, reject: (error: Error) => void}>} */
+  const open = [];
+  /** @type {any[]} */
+  const done = [];
+  let seq = journal.last();
+  const player = {
+    seq: () => seq,
+    seekSeq: (/** @type {number} */ to) => void (seq = to),
+    journal: () => journal,
+    moving: () => false,
+  };
+  const context = /** @type {any} */ ({
+    uiState,
+    changed() {},
+    store: { active: () => 'main', session: () => ({ timers: 'manual' }) },
+    player,
+    lessonPlayer: { aside: () => null },
+    room: {
+      ask: (/** @type {string} */ _name, /** @type {any} */ request) =>
+        new Promise((resolve, reject) => open.push({ request, resolve, reject })),
+    },
+  });
+  const asking = createWhyActions(context, async (commands) => void done.push(seq, ...commands));
+  const settle = () => new Promise((resolve) => setImmediate(resolve));
+  return { uiState, open, done, asking, settle, player, last: journal.last() };
+}
+
+test('an answer that comes late for another question is dropped, and none is asked for twice', async () => {
+  const { uiState, open, asking, settle, last } = page();
+  const ask = (/** @type {string} */ name) =>
+    asking.why({ type: 'why', question: { kind: 'client', id: name, at: name === 'ann' ? 5 : last } });
+  ask('ann');
+  ask('ben');
+  assert.deepEqual(
+    open.map(({ request }) => request),
+    [
+      { branch: 'main', seq: 5 },
+      { branch: 'main', seq: last },
+    ],
+  );
+  open[0].resolve({ waits });
+  await settle();
+  assert.equal(uiState.waits, null);
+  open[1].resolve({ waits });
+  await settle();
+  assert.deepEqual(uiState.waits, { branch: 'main', found: [], problem: null });
+  ask('ann');
+  await settle();
+  assert.equal(open.length, 2, 'it is known');
+  assert.deepEqual(
+    /** @type {any} */ (uiState).waits.found.map((/** @type {Wait} */ wait) => wait.about),
+    [['client', 'ann']],
+  );
+});
+
+test('where the server cannot say, it is asked anew the next time', async () => {
+  const { uiState, open, asking, settle } = page();
+  asking.ask({ type: 'ask', about: whyTopic('all') });
+  open[0].reject(new Error('offline'));
+  await settle();
+  assert.deepEqual(uiState.waits, { branch: 'main', found: [], problem: 'offline', offline: false });
+  asking.ask({ type: 'ask', about: whyTopic('all') });
+  assert.equal(open.length, 2);
+});
+
+test('what ends a wait is done at the moment that it was told of, and then it is asked again', async () => {
+  const { uiState, open, done, asking, settle, last, player } = page();
+  const remedy = () => asking.remedy({ type: 'remedy', commands: [{ restart: 'a' }, { heartbeat: 'a' }] });
+  asking.why({ type: 'why', question: { kind: 'client', id: 'ann', at: 7 } });
+  remedy();
+  await settle();
+  assert.deepEqual([done, player.seq()], [[], last], 'nothing is done in the past, and nobody is taken there');
+  player.seekSeq(7);
+  remedy();
+  await settle();
+  assert.deepEqual(done, [7, { restart: 'a' }, { settle: true }, { heartbeat: 'a' }, { settle: true }]);
+  assert.deepEqual([uiState.question, open.length], [{ kind: 'client', id: 'ann', at: last }, 2]);
+});
+
+test('what waits here follows the moment once it rests, and other questions keep theirs', async () => {
+  const { uiState, open, asking, settle, last, player } = page();
+  asking.ask({ type: 'ask', about: whyTopic('all') });
+  player.seekSeq(5);
+  player.moving = () => true;
+  asking.askAgain({ type: 'askAgain' });
+  assert.equal(open.length, 1, 'not at every frame');
+  player.moving = () => false;
+  const { question } = uiState;
+  asking.askAgain({ type: 'askAgain' });
+  assert.deepEqual(
+    open.map(({ request }) => request.seq),
+    [last, 5],
+  );
+  open[0].resolve({ waits });
+  await settle();
+  assert.equal(uiState.waits, null, 'the answer for the moment before comes too late');
+  open[1].resolve({ waits });
+  await settle();
+  assert.equal(/** @type {any} */ (uiState).waits.found.length, 4);
+  assert.equal(uiState.question, question);
+  asking.why({ type: 'why', question: { kind: 'client', id: 'ann', at: 7 } });
+  player.seekSeq(9);
+  asking.askAgain({ type: 'askAgain' });
+  assert.deepEqual(uiState.question, { kind: 'client', id: 'ann', at: 7 });
+});
+
+test('without a connection it says so at once, and asks once that is back, though the room goes on', async () => {
+  const { uiState, open, asking, player } = page();
+  player.moving = () => true;
+  uiState.connection = 'reconnecting';
+  asking.ask({ type: 'ask', about: whyTopic('all') });
+  assert.deepEqual([uiState.waits?.offline, open.length], [true, 0]);
+  assert.match(uiState.waits?.problem ?? '', /cannot be asked while disconnected/);
+  uiState.connection = 'open';
+  asking.askAgain({ type: 'askAgain' });
+  assert.deepEqual([uiState.waits, open.length], [null, 1]);
+});

@@ -1,0 +1,56 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { createDraftCheck, outcomeOf } from '../../../static/js/editor/draft_check.js';
+import { setLanguage } from '../../../static/js/lib/i18n.js';
+
+const words = JSON.parse(readFileSync(new URL('../../../static/words/zh.json', import.meta.url), 'utf8'));
+const answer = { ok: true, failures: [], warnings: [] };
+
+test("a warning stands on its line in the page's language, and the lesson is good", () => {
+  setLanguage('zh', words);
+  const warning = {
+    line: 2,
+    message: '`#1` is a comment here',
+    where: 'lesson.yaml:2',
+    remedy: 'put …',
+    said: { zh: '`#1` 在这里是注释；文字里有 ` #` 时，请给它加上引号' },
+  };
+  const { state, problems } = outcomeOf({ ...answer, warnings: [warning] });
+  assert.equal(state, 'good');
+  assert.deepEqual(problems, [
+    { line: 2, message: '`#1` 在这里是注释；文字里有 ` #` 时，请给它加上引号', severity: 'warning' },
+  ]);
+});
+
+test('what does not hold comes before what may not be meant', () => {
+  setLanguage('zh', words);
+  const failure = { line: 9, node: 'node1', field: 'state', expected: 'leader', got: 'follower' };
+  const { state, problems } = outcomeOf({ ...answer, failures: [failure], warnings: [{ line: 2, message: 'hm' }] });
+  assert.equal(state, 'failing');
+  assert.deepEqual(
+    problems.map(({ line, message }) => [line, message]),
+    [
+      [9, 'node1 state：预期 leader，实际 follower'],
+      [2, 'hm'],
+    ],
+  );
+});
+
+test('a lesson that the server has no time for is tried again by itself', async (context) => {
+  context.mock.timers.enable({ apis: ['setTimeout'] });
+  Object.assign(globalThis, { window: globalThis });
+  const refusals = ['drafts.fast', 'drafts.busy'];
+  context.mock.method(globalThis, 'fetch', async () => ({
+    json: async () => (refusals.length ? { ok: false, error: { kind: refusals.shift(), message: 'later' } } : answer),
+  }));
+  /** @type {string[]} */
+  const told = [];
+  const trial = createDraftCheck({ told: ({ state, problems }) => void told.push(`${state} ${problems.length}`) });
+  trial.take('id: mine');
+  for (let i = 0; i < 4; i += 1) {
+    context.mock.timers.tick(5000);
+    for (let turn = 0; turn < 10; turn += 1) await Promise.resolve();
+  }
+  assert.deepEqual(told, ['crowded 0', 'crowded 0', 'good 0']);
+});

@@ -1,0 +1,41 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+
+import { crossSize, isQuiet, quietDots, quietOpacity } from '../../../static/js/geometry/message_weight.js';
+
+/** @param {Record<string, any>} fields */
+const message = (fields) =>
+  /** @type {import('../../../static/js/types.js').Message} */ ({ type: 'AppendEntries', reply: false, ...fields });
+
+test('only heartbeats and what merely confirms them are quiet', () => {
+  assert.ok(isQuiet(message({ entries: [] })));
+  assert.ok(isQuiet(message({ reply: true, success: true, prevLogIndex: 3, matchIndex: 3 })));
+  for (const loud of [
+    { entries: [{ index: 1 }] },
+    { reply: true, success: true, prevLogIndex: 3, matchIndex: 4 },
+    { reply: true, success: false, prevLogIndex: 3, matchIndex: 0 },
+    { type: 'RequestVote' },
+    { type: 'RequestVote', reply: true, success: true },
+    { type: 'InstallSnapshot', reply: true, success: true },
+    { type: 'Commit' },
+    { type: 'UpToDate' },
+  ]) {
+    assert.ok(!isQuiet(message(loud)), JSON.stringify(loud));
+  }
+});
+
+test('the closer together heartbeats are, the fainter, down to almost nothing', () => {
+  const opacities = [1, 40, 100, 400, 4000, 40_000].map((count) => quietOpacity(count, 1000));
+  assert.equal(opacities[0], opacities[1], 'a few are as clear as one');
+  for (let i = 2; i < opacities.length; i += 1) assert.ok(opacities[i] <= opacities[i - 1]);
+  assert.ok(opacities[0] > 0.5 && opacities[5] > 0 && opacities[5] < 0.1);
+  assert.equal(quietDots(opacities[0]), 1);
+  assert.equal(quietDots(opacities[4]), 0);
+  assert.ok(quietOpacity(0, 0) > 0.5);
+});
+
+test('crosses of lost messages get smaller before they cover each other, and never vanish', () => {
+  assert.equal(crossSize(3, 1000), 1);
+  assert.ok(crossSize(100, 1000) < 0.6);
+  assert.equal(crossSize(100_000, 1000), 0.4);
+});

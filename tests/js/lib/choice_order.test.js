@@ -1,0 +1,23 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { choiceOrder } from '../../../static/js/lib/choice_order.js';
+
+const CHOICES = ['the leader', 'a majority', 'all nodes', 'nobody'];
+
+test('a room shows the choices in an order of its own, the same for everybody', () => {
+  assert.deepEqual(choiceOrder(CHOICES, 'room1', 4), choiceOrder(CHOICES, 'room1', 4));
+  const first = new Map();
+  for (let room = 0; room < 400; room += 1) {
+    const order = choiceOrder(CHOICES, `r${room}`, 4);
+    assert.deepEqual([...order].sort(), [0, 1, 2, 3]);
+    first.set(order[0], (first.get(order[0]) ?? 0) + 1);
+  }
+  for (const [place, count] of first) assert.ok(count > 60 && count < 140, `choice ${place} came first ${count} times`);
+  assert.equal(first.size, 4);
+});
+
+test('numbers keep their order', () => {
+  assert.deepEqual(choiceOrder(['1', '2', '3'], 'room1', 0), [0, 1, 2]);
+  assert.deepEqual(choiceOrder(['50 ms', '100 ms'], 'room7', 3), [0, 1]);
+});

@@ -1,0 +1,22 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { describe } from '../../../static/js/lib/error_text.js';
+import { setLanguage } from '../../../static/js/lib/i18n.js';
+import '../english.js';
+
+test("what the server refused is said in the page's language", () => {
+  const error = {
+    message: 'node1 is down',
+    where: 'crash',
+    remedy: null,
+    said: { en: 'node1 is down', zh: 'node1 已停机' },
+  };
+  assert.equal(describe(error), 'node1 is down');
+  setLanguage('zh', {});
+  assert.equal(describe(error), 'node1 已停机');
+});
+
+test('what comes from elsewhere is said as it is, with its field', () => {
+  setLanguage('zh', { 'error.field': '{field}：{message}', 'error.remedy': '{message}；{remedy}' });
+  assert.equal(describe({ message: 'it is late', remedy: 'go home', where: 'day.hour' }), 'hour：it is late；go home');
+});

@@ -1,0 +1,85 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { logMarksOf } from '../../../static/js/lib/log_icons.js';
+import { protocolNamed, sandboxTitle } from '../../../static/js/lib/protocol.js';
+import { colourOfSpan } from '../../../static/js/views/parts/canvas_colors.js';
+import { marksIn } from '../../../static/js/views/parts/log_legend.js';
+import { roleWords } from '../../../static/js/views/stage/node_description.js';
+import '../english.js';
+
+test('the title of a sandbox names its protocol unless it is Raft', () => {
+  const titles = {
+    raft: 'Sandbox of 5 nodes',
+    paxos: 'Paxos, 5 nodes',
+    multipaxos: 'Multi-Paxos, 5 nodes',
+    zab: 'ZAB, 5 nodes',
+  };
+  for (const [name, title] of Object.entries(titles)) assert.equal(sandboxTitle(5, protocolNamed(name)), title);
+  assert.equal(sandboxTitle(5, protocolNamed(undefined)), titles.raft);
+});
+
+test('the help explains the marks that the logs of a protocol have', () => {
+  const named = (/** @type {string} */ protocol) => logMarksOf(protocolNamed(protocol)).map(({ name }) => name);
+  const explains = (/** @type {string} */ protocol, /** @type {string[]} */ names) =>
+    names.filter((name) => named(protocol).some((each) => each === name));
+  const own = ['next', 'match', 'confirmed', 'count'];
+  assert.deepEqual(explains('raft', own), ['next', 'match', 'count']);
+  assert.deepEqual(explains('zab', own), ['confirmed', 'count']);
+  assert.deepEqual(explains('multipaxos', own), ['count']);
+  assert.deepEqual(explains('paxos', own), []);
+});
+
+test('the legend of what a node knows has only marks of its protocol', () => {
+  /** What is heard of another node has the fields of every protocol. @type {any} */
+  const heard = { commitIndex: 0, lastApplied: 0, log: [], snapshot: null, nextIndex: {}, matchIndex: {}, heard: {} };
+  const range = { first: 1, last: 4 };
+  const named = (/** @type {string} */ protocol) => [
+    ...marksIn([heard], true, protocolNamed(protocol), range).values(),
+  ];
+  assert.deepEqual(named('raft'), ['open', 'next', 'match', 'count', 'veiled']);
+  assert.deepEqual(named('zab'), ['open', 'confirmed', 'count', 'veiled']);
+  assert.deepEqual(named('multipaxos'), ['open', 'count', 'veiled']);
+});
+
+test('the legend explains members only where such an entry is on the screen', () => {
+  const configuration = { members: ['node1'], old: [] };
+  const node = /** @type {any} */ ({ commitIndex: 0, lastApplied: 0, log: [{ index: 3, term: 1, configuration }] });
+  const explained = (/** @type {number} */ first, /** @type {number} */ last) =>
+    marksIn([node], false, protocolNamed('raft'), { first, last }).has('members');
+  assert.deepEqual([explained(1, 3), explained(1, 2), explained(4, 9)], [true, false, false]);
+});
+
+test('a node that asks has the colour of its own ballot, and all other nodes that of their role', () => {
+  /** @type {Array<[protocol: string, role: any, place: number, colour: string]>} */
+  const cases = [
+    ['paxos', 'preparing', 1, 'owner-1'],
+    ['paxos', 'proposing', 1, 'owner-1'],
+    ['paxos', 'proposing', 2, 'owner-2'],
+    ['paxos', 'proposing', 9, 'owner-1'],
+    ['paxos', 'acceptor', 2, 'follower-track'],
+    ['multipaxos', 'preparing', 2, 'owner-2'],
+    ['multipaxos', 'leader', 2, 'leader'],
+    ['raft', 'candidate', 2, 'candidate'],
+    ['raft', 'precandidate', 2, 'precandidate'],
+    ['zab', 'leader', 2, 'leader'],
+  ];
+  for (const [name, role, place, colour] of cases) {
+    const protocol = protocolNamed(name);
+    assert.equal(colourOfSpan({ role, crashed: false }, place, protocol), colour, `${name}: ${role}, node${place}`);
+    assert.equal(colourOfSpan({ role, crashed: true }, place, protocol), 'dead');
+  }
+});
+
+test('a node of ZAB that is elected but does not lead yet tells its phase', () => {
+  /** @type {Array<[state: string, phase: string|undefined, words: string[]]>} */
+  const cases = [
+    ['looking', 'election', ['looking', 'looking', 'look.', 'look.']],
+    ['looking', 'discovery', ['looking, phase 1', 'look., phase 1', 'phase 1', 'look.']],
+    ['looking', 'synchronization', ['looking, phase 2', 'look., phase 2', 'phase 2', 'look.']],
+    ['leader', 'broadcast', ['leader', 'leader', 'lead', 'lead']],
+    ['leader', undefined, ['leader', 'leader', 'lead', 'lead']],
+  ];
+  for (const [state, phase, words] of cases) {
+    assert.deepEqual(roleWords(/** @type {any} */ (state), 'member', /** @type {any} */ ({ state, phase })), words);
+  }
+});

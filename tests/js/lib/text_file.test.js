@@ -1,0 +1,36 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { readText } from '../../../static/js/lib/text_file.js';
+import { setLanguage } from '../../../static/js/lib/i18n.js';
+import { readSession } from '../../../static/js/export/session_file.js';
+
+setLanguage('en', JSON.parse(readFileSync(new URL('../../../static/words/en.json', import.meta.url), 'utf8')));
+
+const SESSION = { format: 'raftviz-session', title: '分区 “1”' };
+const text = JSON.stringify(SESSION);
+const little = Buffer.from(text, 'utf16le');
+const big = Buffer.from(little).swap16();
+
+/** @type {Record<string, Uint8Array[]>} */
+const SAVED = {
+  'UTF-8': [Buffer.from(text)],
+  'UTF-8 with a byte-order mark': [Buffer.from([0xef, 0xbb, 0xbf]), Buffer.from(text)],
+  'UTF-16': [Buffer.from([0xff, 0xfe]), little],
+  'UTF-16, big end first': [Buffer.from([0xfe, 0xff]), big],
+  'UTF-16 without a mark': [little],
+  'UTF-16 without a mark, big end first': [big],
+};
+
+for (const [name, parts] of Object.entries(SAVED)) {
+  test(`a file in ${name} is read as it was saved`, async () => {
+    const file = new Blob(parts.map((part) => new Uint8Array(part)));
+    assert.equal(await readText(file), text);
+    assert.deepEqual(await readSession(file), SESSION);
+  });
+}
+
+test('another encoding is named, and how to save it', async () => {
+  await assert.rejects(readText(new Blob([new Uint8Array([0x63, 0xe9, 0x20])])), /not UTF-8 text; save it as UTF-8/);
+  assert.equal(await readText(new Blob([])), '');
+});

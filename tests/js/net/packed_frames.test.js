@@ -1,0 +1,58 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { deflateRawSync } from 'node:zlib';
+import { createUnpacker } from '../../../static/js/net/packed_frames.js';
+
+const dictionary = new TextEncoder().encode('[20,"timer_fired","node1",1,{"name":"heartbeat"},[]],'.repeat(40));
+const frame = {
+  branch: 'main',
+  first: 7,
+  last: 8,
+  events: [
+    [900, 'timer_fired', 'node1', null, { name: 'heartbeat' }, []],
+    [20, 'message_sent', 'node1', 1, { message: 3 }, [[['messages', '3'], { id: 3 }]], ['sent', { node: 'é' }]],
+  ],
+  now: 1000,
+};
+
+/** @param {string} id */
+function pack(id) {
+  const deflated = deflateRawSync(JSON.stringify(frame), { dictionary });
+  return new Uint8Array([...Buffer.from(id, 'hex'), ...deflated]).buffer;
+}
+
+test('a frame is read with its dictionary, which is fetched once', async () => {
+  /** @type {string[]} */
+  const asked = [];
+  const unpack = createUnpacker(async (id) => (asked.push(id), dictionary));
+  const [one, other] = await Promise.all([unpack(pack('00ab01ff')), unpack(pack('00ab01ff'))]);
+  assert.deepEqual(one, other);
+  assert.deepEqual(asked, ['00ab01ff']);
+  assert.deepEqual(one, {
+    ...frame,
+    events: [
+      { seq: 7, time: 900, kind: 'timer_fired', node: 'node1', cause: null, data: { name: 'heartbeat' }, changes: [] },
+      {
+        seq: 8,
+        time: 920,
+        kind: 'message_sent',
+        node: 'node1',
+        cause: 7,
+        data: { message: 3 },
+        changes: [[['messages', '3'], { id: 3 }]],
+        say: ['sent', { node: 'é' }],
+      },
+    ],
+  });
+});
+
+test('a dictionary that could not be fetched is asked for again', async () => {
+  let failed = false;
+  const unpack = createUnpacker(async () => {
+    if (failed) return dictionary;
+    failed = true;
+    throw new Error('offline');
+  });
+  await assert.rejects(unpack(pack('00000001')), /offline/);
+  assert.equal((await unpack(pack('00000001'))).last, 8);
+});

@@ -1,0 +1,174 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { protocolNamed } from '../../../static/js/lib/protocol.js';
+import { createKnowledge, learn, NOTHING } from '../../../static/js/store/knowledge.js';
+import { agreement, createObserverModel } from '../../../static/js/store/observer.js';
+import { event, journalOf, recorded } from '../recorded.js';
+
+/** @typedef {import('../../../static/js/types.js').Model} Model */
+
+/** @param {Array<Record<string, any>>} messages Messages that arrive at "me", a millisecond apart. */
+const heard = (...messages) =>
+  messages.reduce(
+    (/** @type {any} */ known, data, i) =>
+      learn(
+        known,
+        event(i + 1, {
+          time: (i + 1) * 1000,
+          kind: 'message_delivered',
+          node: 'me',
+          data: { to: 'me', reply: false, entries: [], ...data },
+        }),
+      ),
+    NOTHING,
+  );
+
+const entry = (/** @type {number} */ index, /** @type {number} */ term) => ({ index, term, set: { x: index } });
+const append = {
+  type: 'AppendEntries',
+  from: 'a',
+  term: 2,
+  prevLogIndex: 1,
+  prevLogTerm: 1,
+  entries: [entry(2, 2)],
+  leaderCommit: 1,
+};
+
+test('a message tells what it says of its sender, and no more', () => {
+  const { a } = heard(append);
+  assert.deepEqual([a.role, a.term, a.last, a.commitIndex, a.at], ['leader', 2, 2, 1, 1000]);
+  assert.deepEqual(a.terms, { 1: 1, 2: 2 });
+  const { c } = heard({ type: 'RequestVote', from: 'c', term: 5, lastLogIndex: 3, lastLogTerm: 2 });
+  assert.deepEqual([c.role, c.term, c.votedFor, c.last, c.commitIndex], ['candidate', 5, 'c', 3, null]);
+  const { p } = heard({ type: 'PreVote', from: 'p', term: 5, lastLogIndex: 0, lastLogTerm: 0 });
+  assert.deepEqual([p.role, p.term], ['precandidate', 4], 'it asks for the term after its own');
+  const { f } = heard({ type: 'AppendEntries', from: 'f', term: 2, reply: true, success: true, matchIndex: 4 });
+  assert.deepEqual([f.role, f.match, f.last], ['follower', 4, 4]);
+  const { s } = heard({
+    type: 'AppendEntries',
+    from: 's',
+    term: 9,
+    reply: true,
+    success: false,
+    matchIndex: 0,
+    reason: 'stale_term',
+  });
+  assert.deepEqual([s.role, s.term, s.last], [null, 9, 0], 'who refuses for the term does not say what it is');
+  assert.deepEqual(heard({ type: 'RequestVote', from: 'v', term: 1, reply: true, voteGranted: true }).v.votedFor, 'me');
+});
+
+test('messages of Paxos and ZAB tell what they say of their sender, too', () => {
+  const b = { from: 'b', term: 12 };
+  const accept = { ...b, type: 'Accept', entries: [entry(3, 12)] };
+  const stored = { ...b, type: 'Proposal', reply: true, matchIndex: 4 };
+  /** @type {Array<[says: Record<string, any>[], role: string|null, last: number, commitIndex: number|null]>} */
+  const cases = [
+    [[{ ...b, type: 'Prepare', firstSlot: 1 }], 'preparing', 0, null],
+    [[{ ...b, type: 'Prepare', reply: true, promised: true, chosen: 1, entries: [entry(2, 11)] }], 'listening', 2, 1],
+    [[{ ...b, type: 'Prepare', reply: true, promised: false }], null, 0, null],
+    [[{ ...accept, chosen: 2 }], 'leader', 3, 2],
+    [[accept], 'proposing', 3, null],
+    [[accept, { ...b, type: 'Learn', entries: [entry(3, 12)] }], 'listening', 3, null],
+    [[{ ...b, type: 'Accept', reply: true, accepted: true, slots: [2, 5] }], 'listening', 5, null],
+    [[{ ...b, type: 'Notification', state: 'looking' }], 'looking', 0, null],
+    [[{ ...b, type: 'Notification', state: 'leader' }], null, 0, null],
+    [[{ ...b, type: 'Ping', commitIndex: 2, entries: [entry(3, 1)] }], 'leader', 3, 2],
+    [[stored], 'listening', 4, null],
+  ];
+  for (const [says, ...known] of cases) {
+    const heardOf = heard(...says).b;
+    assert.deepEqual([heardOf.role, heardOf.last, heardOf.commitIndex], known, JSON.stringify(says));
+  }
+});
+
+test('a heartbeat does not make a log shorter, a new term may; what is committed stays', () => {
+  const beat = { ...append, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 };
+  assert.deepEqual([heard(append, beat).a.last, heard(append, beat).a.commitIndex], [2, 1]);
+  const later = heard(append, { ...beat, term: 3 }).a;
+  assert.deepEqual([later.last, later.commitIndex, later.entries], [0, 1, {}]);
+});
+
+test('a crash forgets, and where its own log is cut the logs agree no further', () => {
+  const known = heard({ type: 'AppendEntries', from: 'f', term: 2, reply: true, success: true, matchIndex: 4 });
+  assert.equal(learn(known, event(9, { kind: 'crashed', node: 'me' })), NOTHING);
+  assert.equal(learn(known, event(9, { kind: 'log_truncated', node: 'me', data: { from: 3, to: 4 } })).f.match, 2);
+  assert.equal(learn(known, event(9, { kind: 'voted', node: 'me' })), known);
+});
+
+test('one entry of the same index and term, and all before it are the same', () => {
+  const own = /** @type {any} */ ({ log: [entry(1, 1), entry(2, 2), entry(3, 2)] });
+  assert.equal(agreement(own, heard(append).a), 2);
+  assert.equal(agreement(own, heard({ ...append, entries: [entry(2, 3)] }).a), 1);
+  assert.equal(
+    agreement(own, heard({ type: 'RequestVote', from: 'a', term: 5, lastLogIndex: 3, lastLogTerm: 4 }).a),
+    0,
+  );
+});
+
+const answer = recorded('partition');
+const journal = journalOf(answer);
+
+/**
+ * @param {number} seq
+ * @param {string|null} observer
+ * @returns {Model}
+ */
+const at = (seq, observer) =>
+  /** @type {any} */ ({
+    observer,
+    seq,
+    view: journal.viewAt(seq),
+    events: journal.events,
+    first: 1,
+    last: journal.last(),
+    arrows: journal.presentation.arrows,
+    roles: journal.roles,
+    flights: [1],
+    protocol: protocolNamed('raft'),
+  });
+
+test('forwards, backwards and at once, the same is known', () => {
+  const walking = createKnowledge();
+  for (let seq = 1; seq <= journal.last(); seq += 11) {
+    assert.deepEqual(walking(journal.events, 1, 'node3', seq), createKnowledge()(journal.events, 1, 'node3', seq));
+  }
+  assert.deepEqual(walking(journal.events, 1, 'node3', 60), createKnowledge()(journal.events, 1, 'node3', 60));
+});
+
+test('what never reached a server is not in its model', () => {
+  const veil = createObserverModel();
+  assert.equal(veil(at(120, null)).view, journal.viewAt(120), 'nobody was chosen');
+  // node3 is cut off in term 1 and starts elections alone. For it, node1 is still the leader and has no entries.
+  const { view, flights, arrows, roles } = veil(at(140, 'node3'));
+  const real = journal.viewAt(140).nodes;
+  assert.equal(view.nodes.node3, real.node3, 'itself it knows');
+  assert.equal(real.node1.log.length, 1);
+  assert.deepEqual(
+    [view.nodes.node1.state, view.nodes.node1.term, view.nodes.node1.log, view.nodes.node1.stateMachine],
+    ['leader', 1, [], {}],
+  );
+  assert.equal(view.nodes.node2.heard, null, 'node2 never spoke to node3');
+  assert.deepEqual(
+    [flights, Object.keys(view.links), Object.keys(view.messages), Object.keys(view.clients)],
+    [[], [], [], []],
+  );
+  assert.ok(
+    arrows.every(({ message, end }) => message.from === 'node3' || (message.to === 'node3' && end === 'delivered')),
+  );
+  assert.equal(roles.node1[0].p, Infinity);
+  assert.equal(veil(at(140, 'node3')).view.nodes, view.nodes, 'the same as long as nothing is learned');
+});
+
+test('who has accepted a slot in a ballot has the value that was asked for in it', () => {
+  const accepted = { type: 'Accept', reply: true, from: 'b', to: 'me', term: 12, accepted: true, slots: [2] };
+  const model = /** @type {any} */ ({
+    ...at(1, 'me'),
+    events: [event(1, { kind: 'message_delivered', node: 'me', data: accepted })],
+    view: { nodes: { me: { log: [entry(1, 12), entry(2, 12)] }, b: {} }, clients: {} },
+    arrows: [],
+    roles: { me: [], b: [] },
+    protocol: protocolNamed('multipaxos'),
+  });
+  const { state, log } = createObserverModel()(model).view.nodes.b;
+  assert.deepEqual([state, log], ['follower', [{ index: 1, term: 0, unknown: true }, entry(2, 12)]]);
+});

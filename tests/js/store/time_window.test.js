@@ -1,0 +1,141 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+
+import {
+  LEAST,
+  USUAL,
+  createStretches,
+  followCursor,
+  growingRange,
+  within,
+  zoomed,
+} from '../../../static/js/store/time_window.js';
+
+/** @param {Partial<import('../../../static/js/store/time_window.js').Facts>} [fields] */
+const facts = (fields = {}) => ({
+  branch: 'main',
+  span: /** @type {[number, number]} */ ([0, 60_000_000]),
+  p: 1000,
+  going: false,
+  auto: true,
+  lesson: false,
+  arrows: 9000,
+  ...fields,
+});
+
+test('a short session is shown whole, a running one from the left', () => {
+  assert.deepEqual(followCursor(null, [0, 500], 100, 700, 0), { p0: 0, p1: 500 });
+  assert.deepEqual(followCursor(null, [0, 500], 100, 700, 700), { p0: 0, p1: 700 });
+});
+
+test('a stretch keeps still until the cursor leaves it, then turns the page', () => {
+  const held = { p0: 0, p1: 1000 };
+  assert.equal(followCursor(held, [0, 9000], 900, 1000, 0), held);
+  const next = followCursor(held, [0, 9000], 960, 1000, 0);
+  assert.ok(next.p0 > 500 && next.p0 <= 960 && next.p1 - next.p0 === 1000);
+  assert.equal(
+    followCursor(held, [0, 9000], 960, 1000, 0, false),
+    held,
+    'a hand that drags the knob to the end does not turn it',
+  );
+  const back = followCursor({ p0: 5000, p1: 6000 }, [0, 9000], 4000, 1000, 0);
+  assert.ok(back.p0 <= 4000 && back.p1 >= 4000);
+  assert.ok(followCursor(null, [0, 9000], 0, 1000, 0).p0 === 0);
+});
+
+test('the whole of a growing session grows in steps', () => {
+  const young = growingRange(null, [0, 1000]);
+  assert.deepEqual(young, { p0: 0, p1: USUAL });
+  const old = growingRange(young, [0, 2_000_000]);
+  assert.ok(old.p1 > 2_000_000);
+  assert.equal(growingRange(old, [0, 2_010_000]), old);
+  assert.ok(growingRange(old, [0, 3_000_000]).p1 > 3_000_000);
+});
+
+test('what is zoomed about keeps its place', () => {
+  const out = zoomed({ p0: 100_000, p1: 300_000 }, 2, 150_000);
+  assert.deepEqual(out, { p0: 50_000, p1: 450_000 });
+  assert.deepEqual(zoomed(out, 0.5, 150_000), { p0: 100_000, p1: 300_000 });
+  const least = zoomed({ p0: 0, p1: 2 * LEAST }, 1 / 100, LEAST);
+  assert.equal(least.p1 - least.p0, LEAST);
+});
+
+test('a stretch stays within the whole', () => {
+  const whole = { p0: 0, p1: 1_000_000 };
+  assert.deepEqual(within({ p0: -50_000, p1: 150_000 }, whole), { p0: 0, p1: 200_000 });
+  assert.deepEqual(within({ p0: 900_000, p1: 1_100_000 }, whole), { p0: 800_000, p1: 1_000_000 });
+  assert.deepEqual(within({ p0: -1, p1: 9_000_000 }, whole), whole);
+});
+
+test('a lesson is shown whole, and a session in part as soon as it is longer than the range', () => {
+  const of = (/** @type {Parameters<typeof facts>[0]} */ fields) => createStretches().at(facts(fields));
+  const lesson = of({ lesson: true, auto: false, arrows: 100, span: [0, 5_000_000] });
+  assert.deepEqual(lesson.stretch, { p0: 0, p1: 5_000_000 });
+  assert.equal(lesson.stretch, lesson.whole);
+  const young = of({ span: [0, USUAL / 2], p: USUAL / 2 });
+  assert.equal(young.stretch, young.whole);
+  const old = of({});
+  assert.equal(old.stretch.p1 - old.stretch.p0, USUAL);
+  assert.ok(old.whole.p0 === 0 && old.whole.p1 >= 60_000_000);
+});
+
+test('the range is within the whole while a session grows, and neither changes with every frame', () => {
+  const stretches = createStretches();
+  let changes = 0;
+  /** @type {import('../../../static/js/store/time_window.js').Shown|null} */
+  let last = null;
+  for (let p = 0; p < 5_000_000; p += 2000) {
+    const shown = stretches.at(facts({ span: [0, p], p, going: true }));
+    assert.ok(shown.stretch.p0 <= p && p <= shown.stretch.p1, `${p} is shown`);
+    assert.ok(shown.stretch.p0 >= shown.whole.p0 && shown.stretch.p1 <= shown.whole.p1);
+    if (last?.stretch !== shown.stretch || last.whole !== shown.whole) changes += 1;
+    last = shown;
+  }
+  assert.ok(changes < 40, `${changes} of 2500`);
+});
+
+test('what a hand moved off the cursor stays there while time runs, and comes back when the cursor jumps', () => {
+  const stretches = createStretches();
+  stretches.at(facts());
+  stretches.pan(3);
+  const moved = stretches.at(facts());
+  assert.equal(moved.stretch.p0, 3 * USUAL);
+  assert.equal(stretches.at(facts({ p: 5000, going: true })).stretch, moved.stretch);
+  assert.equal(stretches.at(facts({ p: 5000 })).stretch, moved.stretch, 'time stops: nothing jumps');
+  const back = stretches.at(facts({ p: 30_000_000 }));
+  assert.ok(back.stretch.p0 < 30_000_000 && back.stretch.p1 > 30_000_000);
+});
+
+test('zooming is about the cursor, or about the point named, and ends at everything', () => {
+  const stretches = createStretches();
+  const before = stretches.at(facts({ p: 400_000 })).stretch;
+  stretches.zoom(0.5);
+  const { p0, p1 } = stretches.at(facts({ p: 400_000 })).stretch;
+  assert.ok(Math.abs((400_000 - p0) / (p1 - p0) - (400_000 - before.p0) / (before.p1 - before.p0)) < 1e-9);
+  stretches.zoom(0);
+  const all = stretches.at(facts({ p: 400_000 }));
+  assert.equal(all.stretch, all.whole);
+  stretches.zoom(1 / 60, 30_000_000);
+  const part = stretches.at(facts({ p: 400_000 })).stretch;
+  assert.ok(part.p0 > 400_000 && part.p0 < 30_000_000 && part.p1 > 30_000_000);
+});
+
+test('what is shown beyond the end of a short session does not jump back when a hand is laid on it', () => {
+  const stretches = createStretches();
+  const young = facts({ p: 2_000_000, span: [0, 2_000_000] });
+  const before = stretches.at(young).stretch;
+  assert.ok(before.p1 > 2_060_000);
+  stretches.show({ p0: before.p0 + 1000, p1: before.p1 });
+  assert.ok(stretches.at(young).stretch.p0 === before.p0 + 1000);
+});
+
+test('another branch begins anew at its cursor', () => {
+  const stretches = createStretches();
+  stretches.at(facts());
+  stretches.pan(5);
+  stretches.at(facts({ p: 30_000_000 }));
+  const near = facts({ branch: 'b0', p: 30_100_000 });
+  assert.deepEqual(stretches.at(near).stretch, createStretches().at(near).stretch, 'nothing of the other one is kept');
+  const other = stretches.at(facts({ branch: 'b1', p: 20_000_000 })).stretch;
+  assert.ok(other.p0 < 20_000_000 && other.p1 > 20_000_000);
+});

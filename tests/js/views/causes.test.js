@@ -1,0 +1,70 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { protocolNamed } from '../../../static/js/lib/protocol.js';
+import { causesOf, sourceEvent, questionText } from '../../../static/js/views/parts/causes.js';
+import { journalOf, recorded } from '../recorded.js';
+
+/** @typedef {import('../../../static/js/types.js').Model} Model */
+/** @typedef {import('../../../static/js/types.js').Question} Question */
+
+const answer = recorded('partition');
+const journal = journalOf(answer);
+/** @type {Model} */
+const model = /** @type {any} */ ({
+  first: 1,
+  event: journal.event,
+  viewAt: journal.viewAt,
+  explain: () => null,
+  protocol: protocolNamed('raft'),
+  session: answer.session,
+});
+
+/** The value of a field after each event, found by checking every event. @param {string} node @param {string} field */
+const values = (node, field) =>
+  answer.events.map(({ seq }) => JSON.stringify(/** @type {any} */ (journal.viewAt(seq).nodes[node])?.[field]));
+
+test('a value comes from the event after which it has been so since', () => {
+  for (const node of ['node1', 'node2', 'node3']) {
+    for (const field of ['state', 'term', 'votedFor', 'commitIndex']) {
+      const all = values(node, field);
+      for (let at = 2; at <= all.length; at += 7) {
+        let since = at;
+        while (since > 1 && all[since - 2] === all[at - 1]) since -= 1;
+        assert.equal(sourceEvent(model, { kind: 'field', node, field, at })?.seq, since, `${node}.${field} at ${at}`);
+      }
+    }
+  }
+});
+
+test('an entry comes from the event that wrote it, and the chain leads back to a command', () => {
+  const last = journal.last();
+  const origin = sourceEvent(model, { kind: 'entry', node: 'node3', index: 1, at: last });
+  assert.equal(origin?.kind, 'log_appended');
+  assert.equal(origin?.node, 'node3');
+  const chain = causesOf(model, /** @type {any} */ (origin));
+  assert.equal(chain[chain.length - 1].kind, 'command');
+  assert.ok(chain.some(({ kind }) => kind === 'message_delivered'));
+  for (const [place, each] of chain.entries()) {
+    if (place > 0) assert.equal(chain[place - 1].cause, each.seq);
+  }
+});
+
+test('what is not held any more has no origin', () => {
+  const late = { ...model, first: journal.last() };
+  assert.equal(sourceEvent(late, { kind: 'field', node: 'node1', field: 'votedFor', at: journal.last() }), null);
+});
+
+test('questions are in words', () => {
+  const at = journal.last();
+  /** @type {Array<[Question, RegExp]>} */
+  const asked = [
+    [{ kind: 'field', node: 'node3', field: 'term', at }, /^Why is node3's term 4\?$/],
+    [{ kind: 'field', node: 'node1', field: 'state', at }, /^Why is node1 a leader\?$/],
+    [{ kind: 'field', node: 'node1', field: 'log', at }, /^Why is node1's log as it is\?$/],
+    [{ kind: 'entry', node: 'node3', index: 1, at }, /^Why does node3 hold .*key.* at index 1\?$/],
+    [{ kind: 'event', seq: 3 }, /^Why did this happen\?$/],
+  ];
+  for (const [question, words] of asked) assert.match(questionText(model, question), words);
+  const ballot = { ...model, protocol: protocolNamed('paxos') };
+  assert.match(questionText(ballot, { kind: 'field', node: 'node1', field: 'term', at }), /^Why is node1's ballot /);
+});

@@ -1,0 +1,98 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { protocolNamed } from '../../../static/js/lib/protocol.js';
+import { crashOf, duelOf, splitOf } from '../../../static/js/views/faults.js';
+
+test('the first two nodes that run can duel, until a value is chosen', () => {
+  /** @type {Array<[what: string, nodes: Record<string, object>, duel: string[]|null]>} */
+  const cases = [
+    ['all run', { a: {}, b: {}, c: {} }, ['a', 'b']],
+    ['some do not', { a: { crashed: true }, b: {}, c: { paused: true }, d: {} }, ['b', 'd']],
+    ['one is left', { a: { crashed: true }, b: {}, c: { crashed: true } }, null],
+    ['one knows what was chosen', { a: {}, b: {}, c: { commitIndex: 1 } }, null],
+  ];
+  for (const [what, nodes, duel] of cases) {
+    const model = /** @type {any} */ ({ nodes: Object.keys(nodes), view: { nodes } });
+    assert.deepEqual(duelOf(model), duel && { duel }, what);
+  }
+});
+
+/**
+ * A run of five nodes.
+ * @param {string} protocol
+ * @param {string|null} leader
+ */
+const run = (protocol, leader) =>
+  /** @type {any} */ ({
+    protocol: protocolNamed(protocol),
+    nodes: ['a', 'b', 'c', 'd', 'e'],
+    view: { nodes: leader ? { [leader]: { state: 'leader', term: 1 } } : {} },
+  });
+
+test('the leaders of both sides are on the same side of a partition', () => {
+  /** @type {Array<[here: string, there: string|null, size: number, command: object]>} */
+  const cases = [
+    ['a', null, 2, { split: [2, 3] }],
+    ['a', 'a', 2, { split: [2, 3] }],
+    ['a', 'b', 1, { split: [1, 4] }],
+    [
+      'b',
+      'a',
+      2,
+      {
+        partition: [
+          ['a', 'b'],
+          ['c', 'd', 'e'],
+        ],
+      },
+    ],
+    [
+      'a',
+      'e',
+      2,
+      {
+        partition: [
+          ['e', 'a'],
+          ['b', 'c', 'd'],
+        ],
+      },
+    ],
+    [
+      'a',
+      'c',
+      2,
+      {
+        partition: [
+          ['a', 'c'],
+          ['b', 'd', 'e'],
+        ],
+      },
+    ],
+  ];
+  for (const [here, there, size, command] of cases) {
+    const along = { goesOn: true, at: () => run('zab', there) };
+    assert.deepEqual(splitOf({ ...run('raft', here), along }, [size, 5 - size]), command);
+  }
+  const along = { goesOn: true, at: () => run('zab', 'c') };
+  const alone = { partition: [['c'], ['a', 'b', 'd', 'e']] };
+  assert.deepEqual(splitOf({ ...run('paxos', null), along }, [1, 4]), alone, 'nobody leads here');
+});
+
+test('the leader crashes on both sides, or the node of the same name does, and the button says which', () => {
+  const paxos = run('paxos', null);
+  /** @type {Array<[what: string, here: any, there: any, found: ReturnType<typeof crashOf>]>} */
+  const cases = [
+    ['alone', run('raft', 'a'), null, { crash: 'a', named: false }],
+    ['alone, and nobody leads', run('raft', null), null, { crash: null, named: false }],
+    ['alone without leaders', paxos, null, null],
+    ['each side has a leader', run('raft', 'a'), run('zab', 'b'), { crash: 'a', named: false }],
+    ['other rules', run('raft', 'a'), run('raft', 'b'), { crash: 'a', named: true }],
+    ['a leader here alone', run('zab', 'a'), paxos, { crash: 'a', named: true }],
+    ['a leader there alone', paxos, run('zab', 'b'), { crash: 'b', named: true }],
+    ['a leader there alone, and none yet', paxos, run('zab', null), { crash: null, named: false }],
+  ];
+  for (const [what, here, there, found] of cases) {
+    const along = there && { goesOn: true, at: () => there };
+    assert.deepEqual(crashOf({ ...here, along }), found, what);
+  }
+});

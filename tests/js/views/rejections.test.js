@@ -1,0 +1,151 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { whyTopic, topicOfSelection } from '../../../static/js/lib/why_topic.js';
+import { questionOf } from '../../../static/js/store/question.js';
+import { causesOf, sourceEvent, questionText } from '../../../static/js/views/parts/causes.js';
+import { refusalIn } from '../../../static/js/views/parts/rejections.js';
+import { journalOf, recorded } from '../recorded.js';
+
+/** @typedef {import('../../../static/js/types.js').Model} Model */
+/** @typedef {import('../../../static/js/types.js').WireEvent} WireEvent */
+
+const answer = recorded('partition');
+const journal = journalOf(answer);
+/** @type {Model} */
+const model = /** @type {any} */ ({
+  first: 1,
+  event: journal.event,
+  viewAt: journal.viewAt,
+  explain: () => null,
+  session: answer.session,
+});
+
+/** @param {(event: WireEvent) => boolean} wanted @returns {WireEvent} */
+const find = (wanted) => /** @type {WireEvent} */ (answer.events.find(wanted));
+
+/** @param {import('../../../static/js/views/parts/rejections.js').Comparison|null} compared */
+const rows = (compared) => compared?.facts.map(({ name, asked, own, holds }) => [name, asked, own, holds]);
+
+test('an append that was refused shows where the logs part', () => {
+  const refused = find(({ kind, data }) => kind === 'message_sent' && data.reason === 'prev_missing');
+  const compared = refusalIn(model, causesOf(model, refused));
+  assert.deepEqual(compared?.heads, ['node1', 'node3']);
+  assert.deepEqual(rows(compared), [
+    ['term', '4', '4', true],
+    ['prevLogIndex: an entry there', '1', 'log ends at 0', false],
+  ]);
+  const stale = find(({ kind, data }) => kind === 'message_sent' && data.reason === 'stale_term');
+  assert.deepEqual(rows(refusalIn(model, causesOf(model, stale))), [['term', '1', '3', false]]);
+  const back = find(
+    ({ kind, data }) => kind === 'index_changed' && data.what === 'nextIndex' && data.why === 'refused',
+  );
+  assert.equal(
+    refusalIn(model, causesOf(model, back))?.title,
+    'Why node3 refused the entries',
+    'also where it led to something',
+  );
+});
+
+test('a vote that a leader was heard of for is refused for that', () => {
+  const refused = find(({ kind, data }) => kind === 'voted' && data.why === 'refused_leader_stickiness');
+  assert.deepEqual(rows(refusalIn(model, [refused])), [
+    ['term', '2', '1', true],
+    ['leader heard of a moment ago', '–', 'node1', false],
+  ]);
+  const granted = find(({ kind, data }) => kind === 'voted' && data.why === 'granted');
+  assert.equal(refusalIn(model, causesOf(model, granted)), null);
+});
+
+/**
+ * A vote with the given logs.
+ * @param {{term: number, lastLogIndex: number, lastLogTerm: number}} request
+ * @param {number[]} terms The terms of the voter's entries.
+ * @param {string} why
+ * @param {object} [fields] Fields of the voter.
+ */
+function vote(request, terms, why, fields = {}) {
+  const log = terms.map((term, i) => ({ index: i + 1, term, noop: true }));
+  const node = { state: 'follower', term: request.term, votedFor: null, leader: null, log, snapshot: null, ...fields };
+  /** @type {any[]} */
+  const events = [
+    {
+      seq: 1,
+      kind: 'message_delivered',
+      node: 'node2',
+      cause: null,
+      data: { type: 'RequestVote', reply: false, ...request },
+    },
+    { seq: 2, kind: 'voted', node: 'node2', cause: 1, data: { for: 'node3', granted: false, term: request.term, why } },
+  ];
+  return refusalIn({ event: (seq) => events[seq - 1], viewAt: () => /** @type {any} */ ({ nodes: { node2: node } }) }, [
+    events[1],
+  ]);
+}
+
+test('logs are compared by their last term first, and by their length only where that is the same', () => {
+  const later = vote({ term: 5, lastLogIndex: 9, lastLogTerm: 2 }, [1, 4], 'refused_log_behind');
+  assert.deepEqual(rows(later)?.slice(1), [
+    ['term of the last entry', '2', '4', false],
+    ['index of the last entry (length)', '9', '2', null],
+  ]);
+  assert.match(later?.moral ?? '', /later last term wins/);
+  const longer = vote({ term: 5, lastLogIndex: 1, lastLogTerm: 4 }, [1, 4], 'refused_log_behind');
+  assert.deepEqual(rows(longer)?.slice(1), [
+    ['term of the last entry', '4', '4', true],
+    ['index of the last entry (length)', '1', '2', false],
+  ]);
+  assert.match(longer?.moral ?? '', /longer log wins/);
+  assert.deepEqual(longer?.sources, ['Fig. 2, RequestVote receiver 2', 'Raft §5.4.1']);
+  const snapshot = vote({ term: 5, lastLogIndex: 1, lastLogTerm: 4 }, [], 'refused_log_behind', {
+    snapshot: { index: 7, term: 4 },
+  });
+  assert.deepEqual(rows(snapshot)?.at(-1), ['index of the last entry (length)', '1', '7', false]);
+  const mistaken = vote({ term: 5, lastLogIndex: 1, lastLogTerm: 4 }, [1, 2, 3], 'refused_log_behind');
+  assert.deepEqual(
+    rows(mistaken)?.at(-1),
+    ['index of the last entry (length)', '1', '3', false],
+    'a mistake on purpose judges by length',
+  );
+});
+
+test('one vote a term, and none for an older one', () => {
+  const spent = vote({ term: 5, lastLogIndex: 9, lastLogTerm: 4 }, [1], 'refused_already_voted', { votedFor: 1 });
+  assert.deepEqual(rows(spent)?.slice(1), [['vote in term 5', 'node3', 'node1', false]]);
+  const old = vote({ term: 2, lastLogIndex: 9, lastLogTerm: 4 }, [1], 'refused_stale_term', { term: 3 });
+  assert.deepEqual(rows(old), [['term', '2', '3', false]]);
+});
+
+test('what is asked about becomes a question at the cursor', () => {
+  const at = journal.last();
+  const ask = (/** @type {string|null} */ text) => text && questionOf(text, journal, at);
+  assert.deepEqual(ask(topicOfSelection({ kind: 'node', id: 'node1' })), {
+    kind: 'field',
+    node: 'node1',
+    field: 'state',
+    at,
+  });
+  assert.deepEqual(ask(topicOfSelection({ kind: 'entry', id: 'a:b:3' })), { kind: 'entry', node: 'a:b', index: 3, at });
+  assert.deepEqual(ask(topicOfSelection({ kind: 'link', id: 'a>b' })), { kind: 'link', id: 'a>b', at });
+  assert.deepEqual(ask(topicOfSelection({ kind: 'event', id: '7' })), { kind: 'event', seq: 7 });
+  assert.deepEqual(ask(whyTopic('all')), { kind: 'all', at });
+  assert.equal(topicOfSelection(null), null);
+  const sent = find(({ kind, data }) => kind === 'message_sent' && data.message === 1);
+  assert.deepEqual(ask(topicOfSelection({ kind: 'message', id: '1' })), { kind: 'event', seq: sent.seq });
+  const lost = find(({ kind }) => kind === 'message_dropped');
+  assert.deepEqual(ask(whyTopic('message', lost.data.message)), { kind: 'event', seq: lost.seq }, 'why it was lost');
+  assert.notDeepEqual(questionOf(whyTopic('message', lost.data.message), journal, lost.seq - 1), {
+    kind: 'event',
+    seq: lost.seq,
+  });
+  assert.equal(ask(whyTopic('message', 99999)), null);
+});
+
+test('a pair, a link and a client answer, too', () => {
+  const at = journal.last();
+  const pair = /** @type {const} */ ({ kind: 'pair', node: 'node2', key: 'key', at });
+  assert.equal(sourceEvent(model, pair)?.kind, 'applied');
+  assert.equal(questionText(model, pair), 'Why is key = value on node2?');
+  assert.equal(questionText(model, { ...pair, key: 'other' }), 'Why does node2 have no other?');
+  assert.equal(sourceEvent(model, { kind: 'link', id: 'node1>node3', at })?.kind, 'link_changed');
+  assert.equal(sourceEvent(model, { kind: 'client', id: 'client', at })?.kind, 'client_reply');
+});

@@ -1,0 +1,121 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { mistakeNotices } from '../../../static/js/views/bug_notice.js';
+import { unusedName, partitionGroups } from '../../../static/js/views/parts/command_fields.js';
+import { rateOf, requestCommand } from '../../../static/js/views/parts/forms.js';
+import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
+import { propertyOnRequest, checkedProperties } from '../../../static/js/views/parts/properties.js';
+import { differing } from '../../../static/js/views/parts/rule_forms.js';
+import {
+  brokenBy,
+  rulesInForce,
+  mistakesInForce,
+  mistakeText,
+  ownInForce,
+  ownRules,
+  RULES,
+} from '../../../static/js/views/parts/rules.js';
+
+test('rules that are as usual are not named, others in words', () => {
+  const usual = { pre_vote: false, read_mode: 'linearizable', membership: 'single', bugs: [] };
+  assert.deepEqual(rulesInForce(usual), []);
+  assert.deepEqual(
+    rulesInForce({
+      ...usual,
+      check_quorum: true,
+      read_mode: 'lease',
+      membership: 'joint',
+      snapshot_threshold: 10,
+      max_inflight: 4,
+    }),
+    ['check quorum', 'lease reads', 'joint consensus', 'snapshot after 10', '4 in flight'],
+  );
+  assert.equal(new Set(RULES.map(({ name }) => name)).size, RULES.length);
+});
+
+test('what a server has of its own is named with how it has it, mistakes apart', () => {
+  assert.deepEqual(
+    ownRules({ pre_vote: true, check_quorum: false, max_inflight: 3, snapshot_threshold: null, bugs: ['vote-twice'] }),
+    ['PreVote on', 'CheckQuorum off', 'Snapshot after off', 'Pipelining 3'],
+  );
+  const nodes = { a: {}, b: { options: { pre_vote: true } }, c: { options: { bugs: ['vote-twice'] } } };
+  assert.deepEqual(ownInForce(/** @type {any} */ ({ nodes })), ['b: PreVote on']);
+});
+
+test('mistakes are known by name, each with what it breaks', () => {
+  assert.deepEqual(mistakesInForce({}), []);
+  assert.deepEqual(mistakesInForce({ bugs: ['vote-twice'] }), ['vote-twice']);
+  for (const [name, breaks] of Object.entries(PROTOCOLS.raft.mistakes)) {
+    assert.ok(
+      /^[a-z-]+$/.test(name) && breaks && mistakeText(name, PROTOCOLS.raft) !== mistakeText('none', PROTOCOLS.raft),
+    );
+  }
+  assert.deepEqual(
+    [mistakeText('none', PROTOCOLS.raft), brokenBy(PROTOCOLS.raft, 'none')],
+    ['a rule is not kept', 'a promise'],
+  );
+});
+
+test('the rules of an earlier version are called so, and are not counted among the mistakes that were chosen', () => {
+  const corrected = ['never-refill', 'refusal-hides-vote'];
+  /** @param {string[]} names */
+  const said = (...names) =>
+    mistakeNotices(
+      names.map((name) => ({ name })),
+      corrected,
+    );
+  assert.equal(said(), '');
+  assert.equal(said('never-refill'), 'Mistake on purpose: never-refill');
+  assert.equal(said(...corrected), 'Rules as in an earlier version of raftviz');
+  assert.equal(
+    said('vote-twice', ...corrected),
+    'Mistake on purpose: vote-twice · Rules as in an earlier version of raftviz',
+  );
+  assert.equal(mistakeNotices([{ name: 'vote-twice', node: 'a' }], []), 'Mistake on purpose: vote-twice (a)');
+});
+
+test('only what differs from the rules in force is asked for; nothing stands for off', () => {
+  assert.deepEqual(
+    differing({ pre_vote: true, read_mode: 'local' }, { pre_vote: true, read_mode: 'lease', max_inflight: null }),
+    { read_mode: 'lease' },
+  );
+  assert.deepEqual(differing({ max_inflight: 4 }, { max_inflight: null }), { max_inflight: null });
+});
+
+test('a clock takes a rate that the server takes', () => {
+  assert.equal(rateOf('1.05'), 1.05);
+  for (const wrong of ['', 'fast', '0', '11', '-1']) assert.match(String(rateOf(wrong)), /from 0.1 to 10/);
+});
+
+test('a request says how it is read and who asks only where that is chosen', () => {
+  const plain = { op: 'read', key: 'x', value: '1', to: '' };
+  assert.deepEqual(requestCommand(plain), { read: { key: 'x' } });
+  assert.deepEqual(requestCommand({ ...plain, mode: 'lease', client: 'ann', to: 'node2' }), {
+    read: { key: 'x', mode: 'lease', to: 'node2', client: 'ann' },
+  });
+  assert.deepEqual(requestCommand({ ...plain, op: 'write', mode: 'lease' }), { write: { key: 'x', value: '1' } });
+});
+
+test('a new server gets a name that is free', () => {
+  assert.equal(unusedName(['node1', 'node2', 'node3']), 'node4');
+  assert.equal(unusedName(['node1', 'node4', 'ann']), 'node5');
+});
+
+test('sides of a partition keep the order of the nodes, and empty ones are left out', () => {
+  assert.deepEqual(partitionGroups({ a: 0, b: 2, c: 0 }, ['a', 'b', 'c', 'd']), [['a', 'c', 'd'], ['b']]);
+});
+
+test('the lamps are the promises that the server names, and the one that is judged on request', () => {
+  const promise = (/** @type {string} */ name) => ({ name, text: '', source: '' });
+  const session = /** @type {any} */ ({
+    properties: ['Election Safety', 'Exactly once', 'Linearizability'].map(promise),
+  });
+  assert.deepEqual(
+    checkedProperties(session).map(({ name }) => name),
+    ['Election Safety', 'Exactly once'],
+  );
+  assert.equal(propertyOnRequest(session), session.properties[2]);
+  assert.equal(checkedProperties(/** @type {any} */ ({})).length, 5);
+  assert.equal(propertyOnRequest(/** @type {any} */ ({})).name, 'Linearizability');
+});
