@@ -32,7 +32,7 @@ settings.register_profile("raftviz", deadline=None, derandomize=True, print_blob
 settings.load_profile("raftviz")
 
 
-DEAREST = {"browser", "explore", "trace", "test_manual.py"}
+DEAREST = {"browser", "explore", "trace", "docs"}
 """Folders and files whose tests take long."""
 
 

@@ -19,7 +19,7 @@ from typing import Any
 import websocket
 
 from tests.browser.room import PATIENCE
-from tests.house import ROOT
+from tests.conventions.files import ROOT
 
 QUIET = {
     "app.normandy.enabled": False,

@@ -12,7 +12,7 @@ import pytest
 from playwright.sync_api import Browser, BrowserContext, expect
 
 from tests.browser.room import Room
-from tests.house import ROOT
+from tests.conventions.files import ROOT
 from tests.server.process import Server
 
 SNIPPET = re.compile(r"<iframe .*?></iframe>", re.DOTALL)

@@ -5,8 +5,8 @@ from __future__ import annotations
 import ast
 from functools import cache
 
+from tests.conventions.files import ROOT
 from tests.evidence.table import FIGURE_2, FILES, SECTIONS
-from tests.house import ROOT
 
 NUMBERED = {
     "RequestVote receiver": 2,

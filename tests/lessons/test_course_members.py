@@ -6,7 +6,7 @@ import pytest
 
 from raftviz.errors import CommandError
 from tests.lessons.test_course import at, elected, leaders, step
-from tests.lessons.test_course_promises import data
+from tests.lessons.test_course_properties import data
 
 CHANGING = "changing-members"
 

@@ -9,7 +9,7 @@ import pytest
 from raftviz import Simulation, lessons
 from raftviz.errors import ClusterError
 from tests.lessons.test_course import LIBRARY, at, leaders, step
-from tests.lessons.test_course_promises import data
+from tests.lessons.test_course_properties import data
 
 FROZEN, QUIZ, SECOND = "frozen-leader", "predict-it", "course-quiz"
 

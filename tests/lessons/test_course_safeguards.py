@@ -6,7 +6,7 @@ import pytest
 
 from raftviz import Simulation
 from tests.lessons.test_course import at, leaders, step
-from tests.lessons.test_course_promises import data
+from tests.lessons.test_course_properties import data
 
 
 @pytest.mark.parametrize(

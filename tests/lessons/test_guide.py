@@ -1,6 +1,6 @@
 """The page for authors tells of the whole format, and each of its small examples is a piece of a lesson.
 
-Its longer examples are tried in `tests/test_manual.py`.
+Its longer examples are tried in `tests/docs/test_examples.py`.
 """
 
 from __future__ import annotations
@@ -15,8 +15,8 @@ import yaml
 from raftviz import lessons
 from raftviz.lessons import lesson_schema
 from raftviz.lessons.schema_parts import node_words
-from tests.house import ROOT
-from tests.manual_pages import examples, rows, section
+from tests.conventions.files import ROOT
+from tests.docs.pages import examples, rows, section
 
 PAGE = ROOT / "docs" / "lessons.md"
 GUIDE = PAGE.read_text("utf-8")

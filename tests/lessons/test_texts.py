@@ -17,7 +17,7 @@ from raftviz.errors import LessonError
 from raftviz.lessons import Lesson, template
 from raftviz.lessons.translation_schema import texts_schema
 from raftviz.lessons.yaml_tree import parse
-from tests.house import ROOT, hold
+from tests.conventions.files import ROOT, hold
 from tests.lessons.played import played
 from tests.lessons.test_loader_errors import SOUND
 

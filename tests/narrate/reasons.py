@@ -10,7 +10,7 @@ import ast
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
-from tests.house import PACKAGE, python_files, tree_of
+from tests.conventions.files import PACKAGE, python_files, tree_of
 
 WHY = "why"
 Reasons = dict[tuple[str, str], str]

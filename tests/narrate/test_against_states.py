@@ -17,7 +17,7 @@ from raftviz.engine.changes import copy_view, empty_view, put
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error
 from raftviz.narrate import Sentence, say, text
-from tests.sim.runs import any_command, any_options
+from tests.engine.runs import any_command, any_options
 
 State = dict[str, Any]
 

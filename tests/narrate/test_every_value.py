@@ -19,7 +19,7 @@ from raftviz.raft import RaftRules, core
 from raftviz.raft import messages as rpcs
 from raftviz.raft.options import READ_MODES
 from raftviz.raft.types import Role
-from tests.house import hold
+from tests.conventions.files import hold
 from tests.narrate.reasons import reasons
 from tests.narrate.stories import STORIES, run
 

@@ -13,7 +13,7 @@ from raftviz.engine.core.events import KINDS, Event, Payload
 from raftviz.i18n.narration import PLACE
 from raftviz.narrate import Sentence, catalogue, say, text
 from tests.lessons.played import played
-from tests.narrate.mistaken import all_mistaken
+from tests.narrate.buggy_runs import all_mistaken
 from tests.narrate.stories import STORIES, run, texts, told
 
 LIBRARY = {lesson.id: lesson for lesson in lessons.library()}
@@ -176,7 +176,7 @@ FROM_CHECKS = (
     "times.", "verdict.", "who.",
 )  # fmt: skip
 
-#: What waits, and what ends it: tests/sim/test_waiting.py has it.
+#: What waits, and what ends it: tests/engine/test_waiting.py has it.
 OF_WAITS = ("help.", "paxos.waits.", "peer.", "timer.", "waits.", "zab.waits.")
 
 

@@ -18,7 +18,7 @@ from raftviz.narrate.formatting import promise
 from raftviz.session import Session
 from tests.checks.histories import written
 from tests.checks.test_linearizability import ILLEGAL
-from tests.house import ROOT, python_files, tree_of
+from tests.conventions.files import ROOT, python_files, tree_of
 from tests.narrate.test_sentences import alone
 
 WHOLE = [key for key in catalogue() if key.startswith(("broken.", "found.", "verdict."))]

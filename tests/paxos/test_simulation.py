@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from raftviz import Simulation
-from tests.sim.runs import lines
+from tests.engine.runs import lines
 
 HELD = "log: [(set, key=value)]"
 APPLIED = f"{HELD}, commitIndex: 1, stateMachine: {{key: value}}"

@@ -11,7 +11,7 @@ from raftviz import Simulation
 from raftviz.errors import CommandError, Error
 from raftviz.narrate import languages, wait_sources
 from raftviz.simulation import PROTOCOLS
-from tests.sim.waits import (
+from tests.engine.waits import (
     SETTLE,
     assert_helps,
     assert_said,

@@ -14,8 +14,8 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.trace import trace
+from tests.engine.runs import rollback, storm
 from tests.evidence.runs import busy_run
-from tests.sim.runs import rollback, storm
 from tests.trace import beyond, checker, spec, world
 from tests.trace.checker import first_members, follows, obey
 from tests.trace.world import Members, Record, Refusal, RejectedError

@@ -11,8 +11,8 @@ import pytest
 from raftviz import Simulation, lessons
 from raftviz.raft.bugs import BUGS
 from raftviz.trace import OWN, SPECIFIED, trace
+from tests.engine.runs import rollback, storm
 from tests.evidence.runs import busy_run
-from tests.sim.runs import rollback, storm
 from tests.trace.checker import ACTIONS, obey
 from tests.trace.laws import keep
 from tests.trace.world import Record, RejectedError

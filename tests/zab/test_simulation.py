@@ -6,7 +6,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.narrate import say
-from tests.sim.runs import lines
+from tests.engine.runs import lines
 
 SETTLE = {"settle": True}
 BEAT = {"heartbeat": "node1"}

@@ -9,7 +9,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.errors import Error
 from raftviz.narrate import languages, wait_sources
-from tests.sim.waits import (
+from tests.engine.waits import (
     SETTLE,
     assert_helps,
     assert_said,

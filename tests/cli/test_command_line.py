@@ -1,0 +1,518 @@
+"""The command line: what it prints, where, and with which exit code."""
+
+from __future__ import annotations
+
+import importlib
+import json
+import os
+import re
+import subprocess
+import sys
+import tomllib
+from pathlib import Path
+
+import pytest
+
+from raftviz import Simulation, lessons, server
+from raftviz.cli import main
+from raftviz.lessons import lesson_schema
+from raftviz.lessons.loader import ORDER
+
+ROOT = Path(__file__).resolve().parents[2]
+LIBRARY = ROOT / "raftviz" / "lessons" / "library"
+
+LESSON = """\
+id: small
+title: A small one
+summary: node1 stands.
+steps:
+  - title: It stands
+    say: node1 is a **{node1.state}**.
+    do: {timeout: node1}
+    expect:
+      node1: {state: candidate}
+"""
+
+
+def raftviz(*arguments: str, **environment: str) -> subprocess.CompletedProcess[str]:
+    """`python -m raftviz` in a process of its own."""
+    return subprocess.run(
+        [sys.executable, "-m", "raftviz", *arguments],
+        cwd=ROOT,
+        env={**os.environ, **environment},
+        capture_output=True,
+        encoding="utf-8",
+        timeout=60,
+        check=False,
+    )
+
+
+@pytest.fixture
+def small(tmp_path: Path) -> Path:
+    file = tmp_path / "small.yaml"
+    file.write_text(LESSON, "utf-8")
+    return file
+
+
+@pytest.fixture
+def wrong(tmp_path: Path) -> Path:
+    file = tmp_path / "wrong.yaml"
+    file.write_text(LESSON.replace("state: candidate", "state: leader"), "utf-8")
+    return file
+
+
+Capture = pytest.CaptureFixture[str]
+
+
+def test_run_tells_a_lesson_to_a_person(capsys: Capture) -> None:
+    assert main(["run", "election"]) == 0
+    told = capsys.readouterr().out
+    assert told.startswith("Electing a leader\n=================\n")
+    assert "1. Three followers, waiting for a leader" in told
+    assert "node1: {state: leader, term: 1, votedFor: 1, log: []}" in told
+    assert "Answer: 2: Two of three is a majority." in told
+    assert "     12.0 ms  node2 receives node1's RequestVote for term 1." in told
+    assert "[document: Initial State; Raft §5.1; Figure 2: State]" in told
+    assert "The paper: A lower term is no reason" in told
+    assert "**" not in told
+
+
+def test_run_tells_each_protocols_run_under_its_name(capsys: Capture) -> None:
+    assert main(["run", "same-partition", "--lang", "en"]) == 0
+    told = capsys.readouterr().out
+    parts = re.split(r"\n(Raft|Multi-Paxos|ZAB)\n-+\n", told)
+    assert parts[1::2] == ["Raft", "Multi-Paxos", "ZAB"]
+    for run, term in zip(parts[2::2], ("term", "ballot", "epoch"), strict=True):
+        assert f"\n2.{' A first leader' if term == 'term' else ''}\n" in run
+        assert re.search(rf"node1: {{state: leader, {term}: \d+, .*key=value", run)
+    assert "Left out here: node1 is leader and has no election timer.\n" in parts[-1]
+    assert main(["run", "partition", "--lang", "en"]) == 0
+    assert "\nRaft\n" not in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(("lesson", "others"), [("partition", 0), ("same-partition", 1)])
+def test_a_format_with_one_run_says_that_there_are_more(
+    lesson: str, others: int, capsys: Capture
+) -> None:
+    assert main(["run", lesson, "--format", "document", "--lang", "en"]) == 0
+    assert capsys.readouterr().err.count("too: Multi-Paxos, ZAB.") == others
+
+
+def test_run_prints_the_documents_lines_alone(capsys: Capture) -> None:
+    assert main(["run", "partition", "--format", "document"]) == 0
+    lines = capsys.readouterr().out.split("\n")
+    assert all(line == "" or line.startswith("node") for line in lines)
+    assert lines[:4] == [
+        f"node{n}: {{state: follower, term: 0, votedFor: null, log: []}}" for n in (1, 2, 3)
+    ] + [""]
+    assert (
+        "node3: {state: candidate, term: 2, votedFor: 3, log: []} // Partitioned, starts new term"
+        in lines
+    )
+
+
+def test_run_prints_events_with_their_words(capsys: Capture) -> None:
+    assert main(["run", "election", "--format", "events"]) == 0
+    events = [json.loads(line) for line in capsys.readouterr().out.splitlines()]
+    assert [event["seq"] for event in events] == list(range(1, len(events) + 1))
+    assert all(
+        {"seq", "time", "kind", "node", "cause", "data", "changes", "text"} <= event.keys()
+        for event in events
+    )
+    assert events[0]["text"] == "A cluster of 3 nodes starts: node1, node2 and node3."
+    assert {event["kind"] for event in events if event["text"] is None} <= {
+        "timer_set",
+        "timer_cancelled",
+    }
+
+
+def test_run_prints_states_of_each_step(capsys: Capture) -> None:
+    assert main(["run", "partition", "--format", "states"]) == 0
+    states = [json.loads(line) for line in capsys.readouterr().out.splitlines()]
+    assert [state["step"] for state in states] == list(range(1, len(states) + 1))
+    fresh = Simulation(nodes=3, seed=7, options={"leader_stickiness": True})
+    assert states[0]["nodes"]["node1"].keys() == fresh.state("node1").keys()
+    assert states[-1]["nodes"]["node3"]["stateMachine"] == {"key": "value"}
+
+
+def test_run_prints_a_trace_for_other_checkers(capsys: Capture) -> None:
+    assert main(["run", "partition", "--format", "trace"]) == 0
+    lines = [json.loads(line) for line in capsys.readouterr().out.splitlines()]
+    assert [line["step"] for line in lines] == list(range(1, len(lines) + 1))
+    assert [action["name"] for action in lines[0]["actions"]] == ["Init"]
+    assert lines[-1]["state"]["node3"]["log"] == [{"term": 1, "value": {"set": {"key": "value"}}}]
+
+
+def test_run_of_a_file(small: Path, capsys: Capture) -> None:
+    assert main(["run", str(small)]) == 0
+    assert "node1 is a candidate." in capsys.readouterr().out
+
+
+def test_run_of_a_lesson_that_does_not_hold(wrong: Path, capsys: Capture) -> None:
+    assert main(["run", str(wrong), "--format", "document"]) == 1
+    out, err = capsys.readouterr()
+    assert out.count("\n") == 3
+    assert err == (
+        f"raftviz: {wrong}:9: lesson small, step 1 (It stands): node1 state: expected leader, got candidate\n"
+    )
+
+
+def test_check_of_the_library(capsys: Capture) -> None:
+    assert main(["check", str(LIBRARY)]) == 0
+    out = capsys.readouterr().out.splitlines()
+    files = sorted(LIBRARY.glob("*.yaml"))
+    ids = [path.stem for path in files if "." not in path.stem]
+    assert [line.split(":")[0] for line in out] == [
+        f"ok   {name}{language}"
+        for name in ids
+        for language in ("", " in zh")
+        if not language or LIBRARY / f"{name}.zh.yaml" in files
+    ]
+    assert set(ids) == set(ORDER)
+
+
+def test_check_names_each_line_that_does_not_hold_in_each_lesson(
+    small: Path, wrong: Path, capsys: Capture
+) -> None:
+    text = wrong.read_text("utf-8").replace("state: leader", "state: leader, term: 7")
+    wrong.write_text(text, "utf-8")
+    assert main(["check", str(small), str(wrong), str(small)]) == 1
+    sound = f"ok   small: 1 steps ({small})"
+    place = f"{wrong}:9: lesson small, step 1 (It stands): node1"
+    assert capsys.readouterr().out.splitlines() == [
+        sound,
+        f"{place} state: expected leader, got candidate",
+        f"{place} term: expected 7, got 1",
+        sound,
+    ]
+
+
+QUICK_WRITES = """\
+id: quick
+title: Two quick writes
+summary: Answers cross.
+cluster:
+  timing: {latency: [12, 12]}%s
+steps:
+  - do: [{timeout: node1}, {settle: true}]
+  - do: [{write: {key: x, value: 1}}, {advance: 5}, {write: {key: x, value: 2}}, {advance: 25}]
+    expect: {messages: [%s]}
+"""
+REPEATED = "{type: AppendEntries, to: node2}, {type: AppendEntries, to: node3}"
+CORRECTED = (
+    "resend-on-every-answer, wait-for-lost-probe, never-refill, refusal-hides-vote, "
+    "empty-log-never-joins"
+)
+
+
+@pytest.mark.parametrize(
+    ("options", "messages", "kept"),
+    [
+        ("", REPEATED, CORRECTED),
+        ("\n  options: {bugs: [retry-twice]}", REPEATED, f"retry-twice, {CORRECTED}"),
+        ("", "{type: RequestVote}", None),
+        (f"\n  options: {{bugs: [{CORRECTED}]}}", "", None),
+    ],
+)
+def test_check_says_how_a_lesson_keeps_the_rules_of_earlier_versions(
+    options: str, messages: str, kept: str | None, tmp_path: Path, capsys: Capture
+) -> None:
+    file = tmp_path / "quick.yaml"
+    file.write_text(QUICK_WRITES % (options, messages), "utf-8")
+    assert main(["check", str(file)]) == 1
+    last = capsys.readouterr().out.splitlines()[-1]
+    assert last.startswith(f"warn {file}: ") is (kept is not None)
+    if kept is not None:
+        option = f"options: {{bugs: [{kept}]}}"
+        assert last.endswith(option)
+        file.write_text(QUICK_WRITES % (f"\n  {option}", messages), "utf-8")
+        assert main(["check", str(file)]) == 0
+
+
+def test_check_of_what_is_malformed(tmp_path: Path, capsys: Capture) -> None:
+    file = tmp_path / "bad.yaml"
+    file.write_text(LESSON.replace("title: A small one", "titel: A small one"), "utf-8")
+    assert main(["check", str(file)]) == 2
+    out, err = capsys.readouterr()
+    assert out == ""
+    assert err.startswith(
+        f"raftviz: {file}:2: unknown key `titel` in a lesson; did you mean `title`?"
+    )
+    assert err.count("\n") == 1
+
+
+def test_check_of_a_command_that_cannot_be(tmp_path: Path, capsys: Capture) -> None:
+    file = tmp_path / "bad.yaml"
+    file.write_text(LESSON.replace("timeout: node1", "heartbeat: node1"), "utf-8")
+    assert main(["check", str(file)]) == 2
+    assert (
+        f"{file}:7: heartbeat: node1 is follower and has no heartbeat timer"
+        in capsys.readouterr().err
+    )
+
+
+@pytest.mark.parametrize(
+    ("arguments", "words"),
+    [
+        (["run", "elektion"], "there is no lesson 'elektion'; did you mean `election`?"),
+        (["run", "none.yaml"], "none.yaml: there is no such file; check the path"),
+        (["check", "none"], "none: there is no such file; check the path"),
+        (["check", "partitoin"], "there is no such file; did you mean `partition`? check the path"),
+        (
+            ["replay", str(LIBRARY / "partition.yaml")],
+            "this is a lesson, no saved session; tell it with",
+        ),
+        (["replay", "partition"], "there is no such file; a lesson is told with"),
+        (["run", str(LIBRARY)], "this is a folder"),
+    ],
+)
+def test_what_is_not_there(arguments: list[str], words: str, capsys: Capture) -> None:
+    assert main(arguments) == 2
+    out, err = capsys.readouterr()
+    assert (out, err.count("\n")) == ("", 1)
+    assert err.startswith("raftviz: ")
+    assert words in err
+
+
+def test_a_folder_without_lessons(tmp_path: Path, capsys: Capture) -> None:
+    assert main(["check", str(tmp_path)]) == 2
+    assert "there is no lesson in this folder; lessons end in .yaml" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(
+    "arguments",
+    [["fly"], ["run"], ["check"], ["run", "election", "--format", "pdf"], ["serve", "--port", "99999"],
+     ["serve", "--port", "x"]],
+)  # fmt: skip
+def test_usage(arguments: list[str], capsys: Capture) -> None:
+    with pytest.raises(SystemExit) as ended:
+        main(arguments)
+    assert ended.value.code == 2
+    assert "usage: python -m raftviz" in capsys.readouterr().err
+
+
+def test_schema(capsys: Capture) -> None:
+    assert main(["schema"]) == 0
+    assert json.loads(capsys.readouterr().out) == lesson_schema()
+
+
+def test_serve_hands_over_to_the_server(monkeypatch: pytest.MonkeyPatch) -> None:
+    asked: dict[str, object] = {}
+
+    def serve(**given: object) -> None:
+        asked.update(given)
+        raise SystemExit(0)
+
+    monkeypatch.setattr(server, "serve", serve)
+    with pytest.raises(SystemExit):
+        main(["serve", "--host", "127.0.0.1", "--port", "5599"])
+    assert asked == {"host": "127.0.0.1", "port": 5599, "lesson_files": []}
+
+
+@pytest.mark.parametrize(
+    ("arguments", "port"),
+    [([], None), (["--port", "5599"], 5599), (["--port=5599"], 5599)],
+)
+def test_without_a_command_it_serves(
+    arguments: list[str], port: int | None, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    asked: list[dict[str, object]] = []
+    monkeypatch.setattr(server, "serve", lambda **given: asked.append(given))
+    main(arguments)
+    assert asked == [{"host": None, "port": port, "lesson_files": []}]
+
+
+@pytest.mark.parametrize(
+    ("lang", "title"),
+    [("en", "A network partition"), ("zh", lessons.find("partition").texts["zh"].title)],
+)
+def test_lessons_are_listed_by_id_and_title(lang: str, title: str, capsys: Capture) -> None:
+    assert main(["lessons", "--lang", lang]) == 0
+    listed = [line.split(maxsplit=1) for line in capsys.readouterr().out.splitlines()]
+    assert [name for name, _ in listed] == list(ORDER)
+    assert ["partition", title] in listed
+
+
+@pytest.mark.parametrize(
+    ("called", "name"),
+    [
+        ("/opt/tools/bin/raftviz", "raftviz"),
+        ("Scripts/raftviz.exe", "raftviz"),
+        ("/opt/raftviz/__main__.py", "python -m raftviz"),
+    ],
+)
+def test_hints_repeat_how_it_was_called(
+    called: str, name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Capture
+) -> None:
+    monkeypatch.setattr(sys, "argv", [called])
+    file = tmp_path / "mine.yaml"
+    assert main(["new", "mine", "-o", str(file)]) == 0
+    assert f" {name} run {file}" in capsys.readouterr().out
+    with pytest.raises(SystemExit):
+        main(["--help"])
+    assert capsys.readouterr().out.startswith(f"usage: {name} ")
+
+
+def test_an_interrupt_is_quiet(monkeypatch: pytest.MonkeyPatch, capsys: Capture) -> None:
+    def interrupted(**_: object) -> None:
+        raise KeyboardInterrupt
+
+    monkeypatch.setattr(server, "serve", interrupted)
+    assert main(["serve"]) == 130
+    assert capsys.readouterr().err == ""
+
+
+def test_the_same_output_whatever_the_hash_seed() -> None:
+    told = [
+        ["run", "partition"],
+        ["run", "partition-paper", "--format", "events"],
+        ["run", "partition", "--format", "trace"],
+        ["schema"],
+    ]
+    program = f"""
+from raftviz.cli import main
+for arguments in {told}:
+    assert main(arguments) == 0
+    print("---")
+"""
+    outputs = set()
+    for seed in ("0", "1", "77"):
+        done = subprocess.run(
+            [sys.executable, "-c", program],
+            cwd=ROOT,
+            env={**os.environ, "PYTHONHASHSEED": seed},
+            capture_output=True,
+            check=True,
+            timeout=60,
+        )
+        outputs.add(done.stdout)
+    (output,) = outputs
+    parts = output.split(b"---\n")
+    assert [len(part) > 1000 for part in parts] == [True] * len(told) + [False]
+
+
+def test_errors_are_one_line_and_no_stack_trace() -> None:
+    done = raftviz("run", "none.yaml")
+    assert (done.returncode, done.stdout) == (2, "")
+    assert done.stderr == "raftviz: none.yaml: there is no such file; check the path\n"
+
+
+def test_a_reader_who_has_seen_enough() -> None:
+    command = [sys.executable, "-m", "raftviz", "run", "partition", "--format", "events"]
+    with subprocess.Popen(
+        command, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
+    ) as process:
+        assert process.stdout is not None
+        assert process.stderr is not None
+        process.stdout.readline()
+        process.stdout.close()
+        assert process.stderr.read() == ""
+        assert process.wait(timeout=60) == 0
+
+
+def test_a_terminal_of_few_letters() -> None:
+    done = raftviz("run", "partition", PYTHONIOENCODING="ascii", PYTHONUTF8="0")
+    assert (done.returncode, done.stderr) == (0, "")
+    assert "Raft ?5.2" in done.stdout
+
+
+def test_the_version_is_that_of_the_project(capsys: Capture) -> None:
+    with pytest.raises(SystemExit) as end:
+        main(["--version"])
+    assert end.value.code == 0
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
+    assert capsys.readouterr().out == f"raftviz {project['version']}\n"
+
+
+GOES_WRONG = """\
+id: breaks
+title: It breaks
+summary: The third step cannot be done.
+steps:
+  - title: It stands
+    do: {timeout: node1}
+  - title: It wins
+    do: {settle: true}
+  - title: It ends
+    say: This is never told.
+    do: [{crash: node1}, {timeout: node1}]
+  - title: Never
+"""
+ENDS_ZH = """\
+title: 它会出错
+summary: 第三步做不了。
+steps: [{title: 它参选}, {title: 它当选}, {title: 它结束, say: 不会讲到。}, {title: 从不}]
+"""
+
+
+def test_run_tells_the_story_up_to_the_step_that_cannot_be_done(
+    tmp_path: Path, capsys: Capture
+) -> None:
+    file = tmp_path / "breaks.yaml"
+    file.write_text(GOES_WRONG, "utf-8")
+    (tmp_path / "breaks.zh.yaml").write_text(ENDS_ZH, "utf-8")
+    wrong = f"raftviz: {file}:11: timeout: node1 is down; restart node1 first\n"
+    assert main(["run", str(file)]) == 2
+    out, err = capsys.readouterr()
+    assert err == wrong
+    assert [out.index(each) for each in ("1. It stands", "2. It wins", "3. It ends")]
+    assert "node1 crashes: what was only in memory is lost" in out, "what it did is told"
+    assert "never told" not in out and "Never" not in out
+    assert main(["run", str(file), "--lang", "zh", "--color", "always"]) == 2
+    out, err = capsys.readouterr()
+    assert "3. 它结束" in out and "不会讲到" not in out
+    assert err == f"raftviz: {file}:11: timeout：node1 已停机；请先重启 node1\n"
+    assert main(["run", str(file), "--format", "states"]) == 2
+    steps = [json.loads(line) for line in capsys.readouterr().out.splitlines()]
+    assert [step["step"] for step in steps] == [1, 2, 3]
+    assert main(["run", str(file), "--format", "session"]) == 2
+    assert capsys.readouterr().out == "", "half a session would pass for a whole one"
+
+
+def test_a_session_that_is_taken_for_a_lesson(tmp_path: Path, capsys: Capture) -> None:
+    assert main(["run", "election", "--format", "session"]) == 0
+    file = tmp_path / "saved.json"
+    file.write_text(capsys.readouterr().out, "utf-8")
+    for command in ("run", "check"):
+        assert main([command, str(file)]) == 2
+        said = capsys.readouterr().err
+        assert f"{file}: this is a saved session, no lesson; open it on the first page" in said
+        assert f"python -m raftviz replay {file}\n" in said
+
+
+def test_check_finds_lessons_of_the_library(capsys: Capture) -> None:
+    assert main(["check", "partition"]) == 0
+    assert capsys.readouterr().out.startswith("ok   partition: ")
+    assert main(["check", "partition", "--watch"]) == 2
+    assert "partition comes with raftviz and does not change" in capsys.readouterr().err
+
+
+def test_what_may_not_be_meant_is_said_beside_the_result(tmp_path: Path, capsys: Capture) -> None:
+    file = tmp_path / "small.yaml"
+    file.write_text(LESSON.replace("A small one", "Issue #3"), "utf-8")
+    warning = f"{file}:2: `#3` is a comment here; put a text that holds ` #` in quotes\n"
+    assert main(["check", str(file)]) == 0
+    assert capsys.readouterr().out == f"ok   small: 1 steps ({file})\nwarn {warning}"
+    assert main(["run", str(file)]) == 0
+    assert capsys.readouterr().err == f"raftviz: {warning}"
+
+
+def test_a_failure_hides_nothing_that_was_found_with_it(tmp_path: Path, capsys: Capture) -> None:
+    file = tmp_path / "small.yaml"
+    doubtful = LESSON.replace("A small one", "Issue #3").replace(
+        "state: candidate", "state: leader"
+    )
+    file.write_text(doubtful, "utf-8")
+    assert main(["check", str(file)]) == 1
+    failure, warning = capsys.readouterr().out.splitlines()
+    assert failure.endswith("expected leader, got candidate")
+    assert warning.startswith(f"warn {file}:2: `#3` is a comment here")
+    file.write_text(f"{doubtful}  - do: {{heartbeat: node1}}\n", "utf-8")
+    assert main(["check", str(file)]) == 2
+    out, err = capsys.readouterr()
+    assert out.splitlines() == [failure, warning]
+    assert "node1 is candidate and has no heartbeat timer" in err
+
+
+def test_a_copy_that_was_installed_before_still_finds_the_command_line() -> None:
+    assert importlib.import_module("raftviz.cli").main is main

@@ -1,0 +1,140 @@
+"""The files of `deploy/` fit each other and the server: addresses, ports, paths and settings."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+import yaml
+
+from bench import many_classes
+from raftviz.server.app import PING_SECONDS
+from raftviz.server.core.settings import Settings
+from tests.conventions.files import ROOT
+
+DEPLOY = ROOT / "deploy"
+DOCKERFILE = (DEPLOY / "Dockerfile").read_text("utf-8").replace("\\\n", " ")
+NGINX = (DEPLOY / "nginx.conf").read_text("utf-8")
+COMPOSE: dict[str, Any] = yaml.safe_load((DEPLOY / "compose.yaml").read_text("utf-8"))
+SERVICES: dict[str, dict[str, Any]] = COMPOSE["services"]
+BUILT = {each["image"]: each["build"] for each in SERVICES.values() if "build" in each}
+PROCESSES = {name: each for name, each in SERVICES.items() if each["image"] in BUILT}
+
+
+def instructions(name: str) -> list[str]:
+    """What the Dockerfile says after a word."""
+    return re.findall(rf"^{name} +(.+)$", DOCKERFILE, re.MULTILINE)
+
+
+def environment() -> dict[str, str]:
+    (text,) = instructions("ENV")
+    return dict(each.split("=", 1) for each in text.split())
+
+
+def address(service: dict[str, Any]) -> str:
+    (network,) = service["networks"].values()
+    return str(network["ipv4_address"])
+
+
+def test_every_setting_is_one_that_the_server_reads() -> None:
+    read = re.findall(r"RAFTVIZ_\w+", (ROOT / "raftviz/server/core/settings.py").read_text("utf-8"))
+    for process in PROCESSES.values():
+        settings = environment() | process["environment"]
+        assert {name for name in settings if name.startswith("RAFTVIZ_")} <= set(read)
+        assert Settings.of(settings).host == "0.0.0.0"
+
+
+def test_the_image_has_all_that_the_server_needs_and_no_more() -> None:
+    allowed = re.findall(r"^!(.+)$", (DEPLOY / "Dockerfile.dockerignore").read_text("utf-8"), re.M)
+    copied = [source for line in instructions("COPY") for source in line.split()[:-1]]
+    assert sorted(copied) == sorted(allowed)
+    assert all(list(ROOT.glob(source)) for source in copied)
+    packed = re.findall(r'^"([\w.]+)" = "raftviz/web/', (ROOT / "pyproject.toml").read_text(), re.M)
+    assert {"raftviz", *packed} <= set(copied)
+    installed = re.findall(r"--requirement (\S+)", DOCKERFILE)
+    assert installed and all((ROOT / name).is_file() for name in installed)
+
+
+def test_images_are_pinned_and_nothing_runs_as_root() -> None:
+    others = [each["image"] for each in SERVICES.values() if each["image"] not in BUILT]
+    for image in (*instructions("FROM"), *others):
+        assert re.fullmatch(r"[\w/]+:v?\d+\.\d+\.\d+(-[\w-]+)?", image)
+    assert instructions("USER") == ["10001:10001"]
+
+
+def test_ports_and_paths_are_the_same_everywhere() -> None:
+    port = environment()["RAFTVIZ_PORT"]
+    assert instructions("EXPOSE") == [port]
+    (check,) = re.findall(r"http://127\.0\.0\.1:(\d+)(/\w+)", DOCKERFILE)
+    assert check == (port, "/readyz")
+    answered = (ROOT / "raftviz/server/routes/health.py").read_text("utf-8")
+    assert all(f'"{path}"' in answered for path in ("/readyz", "/healthz", "/metrics"))
+    behind = re.findall(r"^ +server (\S+:\d+) ", NGINX, re.MULTILINE)
+    assert behind == [f"{address(each)}:{port}" for each in PROCESSES.values()]
+    assert len(behind) > 1
+    (published,) = SERVICES["nginx"]["ports"]
+    assert re.findall(r"listen (\d+);", NGINX) == [published.split(":")[1]]
+
+
+def test_one_service_builds_the_image_of_all_processes() -> None:
+    building = [name for name, each in PROCESSES.items() if "build" in each]
+    assert len(building) == len(BUILT) == 1
+    (build,) = BUILT.values()
+    assert (DEPLOY / build["context"]).resolve() == ROOT
+    assert (ROOT / build["dockerfile"]).is_file()
+    policies = {each.get("pull_policy") for name, each in PROCESSES.items() if name not in building}
+    assert policies == {"never"}, "no registry has the image"
+
+
+def test_each_service_finds_the_others() -> None:
+    for process in PROCESSES.values():
+        told = process["environment"]
+        assert told["RAFTVIZ_PROXIES"] == address(SERVICES["nginx"])
+        assert told["RAFTVIZ_REDIS_URL"] == f"redis://{address(SERVICES['redis'])}:6379/0"
+        assert process["depends_on"].keys() <= SERVICES.keys()
+    mounted = [
+        volume.split(":")[0] for each in SERVICES.values() for volume in each.get("volumes", [])
+    ]
+    assert all(
+        (DEPLOY / name).is_file() if "/" in name else name in COMPOSE["volumes"] for name in mounted
+    )
+
+
+def test_prometheus_reads_each_process_and_may_do_so() -> None:
+    ((job,),) = yaml.safe_load((DEPLOY / "prometheus.yml").read_text("utf-8")).values()
+    port = environment()["RAFTVIZ_PORT"]
+    (group,) = job["static_configs"]
+    assert group["targets"] == [f"{address(each)}:{port}" for each in PROCESSES.values()]
+    for process in PROCESSES.values():
+        assert process["environment"]["RAFTVIZ_METRICS"] == address(SERVICES["prometheus"])
+
+
+def test_nginx_passes_on_what_the_manual_says() -> None:
+    def headers(text: str) -> dict[str, str]:
+        return dict(re.findall(r"proxy_set_header (\S+) +(\S+);", text))
+
+    manual = headers((ROOT / "docs" / "deploying.md").read_text("utf-8"))
+    ours = headers(NGINX)
+    assert ours.pop("Connection") == "$passed_on"  # as it is where nothing is upgraded
+    assert {name: manual[name] for name in ours} == ours
+    assert {"Upgrade", "Host", "X-Forwarded-For"} == ours.keys()
+
+
+def test_nginx_leaves_a_frozen_process_before_the_page_gives_up() -> None:
+    (silent,) = re.findall(r"/socket.io/ {[^}]+proxy_read_timeout (\d+)s;", NGINX)
+    page = (ROOT / "static" / "js" / "link" / "socket.js").read_text("utf-8")
+    (again,) = re.findall(r"again: (\d+)", page)
+    assert PING_SECONDS < int(silent) < int(again) / 1000
+
+
+def test_redis_keeps_what_is_written() -> None:
+    command = SERVICES["redis"]["command"]
+    assert command[command.index("--appendonly") + 1] == "yes"
+    assert command[command.index("--maxmemory-policy") + 1] == "noeviction"
+
+
+def test_the_plan_for_many_classes_shows_what_the_simulation_says() -> None:
+    plan = (ROOT / "docs" / "many-classes.md").read_text("utf-8")
+    assert [
+        each for each in (*many_classes.sums(), many_classes.row(100)) if each not in plan
+    ] == []

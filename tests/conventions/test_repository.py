@@ -1,0 +1,129 @@
+"""The laws of the house for the repository as a whole: what is pinned and tidied away."""
+
+from __future__ import annotations
+
+import json
+import re
+import tomllib
+from hashlib import sha256
+from importlib.metadata import version
+from pathlib import Path
+
+from packaging.requirements import Requirement
+
+from tests.conventions.files import ROOT, hold, matches, named, written_here
+
+# Written in pieces, so that this file does not break its own law.
+LEFT_BEHIND = re.compile(
+    "|".join(["TO" + "DO", "FIX" + "ME", r"\bXX" + r"X\b", r"\bHA" + r"CK\b"])
+    + "|"
+    + "|".join(["/wo" + "rk/", "/ro" + r"ot/\b", "Cla" + "ude", "Anthro" + "pic"])
+)
+UNMERGED = re.compile(r"^(<{7}|>{7}|\|{7}) |^={7}$")
+SKIPPED = re.compile(
+    r"pytest\.(mark\.)?(skip|xfail|importorskip)|\b(test|it|describe)\.(skip|only|todo)\b"
+)
+LEFT_IN_CODE = re.compile(r"\bbreakpoint\(|\bdebugger\b|console\.log\(")
+
+
+def test_nothing_is_left_behind() -> None:
+    hold(matches(LEFT_BEHIND, written_here(), "left behind"))
+
+
+def test_every_merge_is_finished() -> None:
+    hold(matches(UNMERGED, written_here(), "a merge was left half done"))
+
+
+def test_no_test_is_skipped() -> None:
+    tests = [path for path in written_here() if path.is_relative_to(ROOT / "tests")]
+    others = [path for path in tests if path != Path(__file__)]
+    hold(matches(SKIPPED, others, "every test runs"))
+
+
+def test_no_debugging_is_left_in_code() -> None:
+    code = [path for path in written_here() if path.suffix in (".py", ".js")]
+    others = [path for path in code if path != Path(__file__)]
+    hold(matches(LEFT_IN_CODE, others, "left in code"))
+
+
+def test_every_requirement_is_pinned() -> None:
+    pinned = re.compile(r"^\s*[A-Za-z0-9_.-]+==[0-9][\w.]*(; .+)?$")
+    loose = [
+        named(path, number, f"not pinned: {line.strip()}")
+        for path in sorted(ROOT.glob("requirements*.txt"))
+        for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1)
+        if line.strip() and not line.startswith(("#", "-r requirements")) and not pinned.match(line)
+    ]
+    hold(loose)
+
+
+def test_the_environment_is_what_the_requirements_say() -> None:
+    line = re.compile(r"^\s*([A-Za-z0-9_.-]+)==([\w.]+)$", re.MULTILINE)
+    lists = [ROOT / f"requirements{which}.txt" for which in ("", "-servers", "-test")]
+    wanted = [found for path in lists for found in line.findall(path.read_text(encoding="utf-8"))]
+    assert len(wanted) > 20
+    hold([f"{name} is not {pin}" for name, pin in wanted if version(name) != pin])
+
+
+def test_an_installed_copy_may_have_the_packages_that_are_tested() -> None:
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
+    wanted = [Requirement(line) for line in project["dependencies"]]
+    listed = (ROOT / "requirements.txt").read_text(encoding="utf-8")
+    pinned = dict(re.findall(r"^([\w.-]+)==([\w.]+)$", listed, re.MULTILINE))
+    assert {each.name for each in wanted} == pinned.keys()
+    hold(
+        [
+            f"{each} leaves out {pinned[each.name]}"
+            for each in wanted
+            if pinned[each.name] not in each.specifier
+        ]
+    )
+
+
+def test_npm_packages_are_pinned_and_name_no_registry() -> None:
+    packages = json.loads((ROOT / "package.json").read_text(encoding="utf-8"))
+    loose = [name for name, pin in packages["devDependencies"].items() if not pin[0].isdigit()]
+    hold(loose)
+    assert "dependencies" not in packages, "the page takes its libraries from static/vendor"
+    lock = (ROOT / "package-lock.json").read_text(encoding="utf-8")
+    assert '"resolved"' not in lock
+    assert "://" not in lock.replace('"url": "https://', "")
+
+
+def test_vendored_files_are_as_they_were_copied() -> None:
+    row = re.compile(r"^\| `([^`]+)` \|.*\| `([0-9a-f]{16})` \|$", re.MULTILINE)
+    for folder in (ROOT / "static" / "vendor", ROOT / "tests" / "vendor"):
+        rows = row.findall((folder / "README.md").read_text(encoding="utf-8"))
+        assert rows
+        for name, digest in rows:
+            assert sha256((folder / name).read_bytes()).hexdigest()[:16] == digest, name
+
+
+def test_documents_name_files_that_there_are() -> None:
+    """By their path from the document, the repository, or a folder of code."""
+    named_file = re.compile(r"`([\w./-]+\.(?:py|js))`")
+    missing = []
+    for path in written_here():
+        if path.suffix == ".md" and path.name != "CHANGELOG.md":
+            folders = [path.parent, ROOT, ROOT / "raftviz", ROOT / "static" / "js", ROOT / "tests"]
+            folders += [ROOT / "raftviz" / name for name in ("checks", "narrate", "server")]
+            for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
+                missing += [
+                    named(path, number, f"there is no {name}")
+                    for name in named_file.findall(line)
+                    if not any((folder / name).is_file() for folder in folders)
+                ]
+    hold(missing)
+
+
+def test_the_server_s_document_tells_of_each_of_its_files() -> None:
+    folder = ROOT / "raftviz" / "server"
+    text = (folder / "README.md").read_text(encoding="utf-8")
+    files = [path.name for path in sorted(folder.glob("*.py")) if path.name != "__init__.py"]
+    hold(
+        [
+            f"raftviz/server/README.md: nothing about {name}"
+            for name in files
+            if f"`{name}`" not in text
+        ]
+    )

@@ -1,0 +1,292 @@
+"""Every example of the manual is carried out, page by page, in an empty folder of its own."""
+
+from __future__ import annotations
+
+import contextlib
+import doctest
+import json
+import os
+import re
+import shlex
+import signal
+import subprocess
+import sys
+from collections.abc import Callable, Iterator
+from functools import cache
+from html.parser import HTMLParser
+from pathlib import Path
+from urllib.request import Request, urlopen
+
+import pytest
+import yaml
+
+from raftviz import Simulation, lessons
+from raftviz.cli import main
+from raftviz.variants import RULE_SETS
+from tests.conventions.files import ROOT
+from tests.docs.pages import MANUAL, Example, examples
+from tests.server.process import Server
+
+ELSEWHERE = {
+    "pip install": "tests/browser/test_installed.py",
+    "make": "Makefile",
+    "redis-server": "tests/server/sockets/test_shared_rooms.py",
+    "RAFTVIZ_REDIS_URL": "tests/server/sockets/test_shared_rooms.py",
+}
+"""Commands that change the machine or take minutes, and who carries them out instead; of `make`, what it would do
+is looked at here."""
+
+EXIT_CODES = {"explore": 1}
+"""Commands whose success is another code than 0: this one has found what it was to search for."""
+
+BROKEN = {"wrong.yaml": "what `check` says of it is shown beside it"}
+"""Lessons that are wrong on purpose, and why."""
+
+MADE_BEFORE = ("raftviz new my-lesson", "raftviz run partition --format session > session.json")
+"""Files that the examples of a page may take for granted, unless it makes them itself."""
+
+HEAD = {"id": "example", "title": "An example", "summary": "A part of a lesson, made whole."}
+
+
+@pytest.mark.parametrize("page", MANUAL, ids=lambda page: page.name)
+def test_its_examples_come_out_as_written(
+    page: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(os, "cpu_count", lambda: 1)  # To start workers takes longer than to search.
+    for line in MADE_BEFORE:
+        if line not in page.read_text("utf-8"):
+            assert run(line)[0] == 0
+    names: dict[str, object] = {}
+    for example in examples(page):
+        if example.language == "python":
+            try_python(example, names)
+        else:
+            TRIED[example.language](example)
+
+
+def written_to(names: list[str]) -> None:
+    """An example writes the files that it says it does."""
+    for name in names:
+        assert Path(name).is_file(), name
+
+
+# Shell.
+
+
+def try_shell(example: Example) -> None:
+    for line in example.text.splitlines():
+        if shlex.split(line, comments=True):
+            code, told = run(line)
+            wanted = next((code for name, code in EXIT_CODES.items() if f" {name} " in line), 0)
+            assert code == wanted, f"{example}: {line}\n{told}"
+            written_to(re.findall(r"writes (\S+\.\w+)", line))
+
+
+def try_console(example: Example) -> None:
+    """A command after `$`, and what it prints; a line `...` stands for any lines."""
+    for part in re.split(r"^\$ ", example.text, flags=re.MULTILINE)[1:]:
+        line, _, wanted = part.partition("\n")
+        _, told = run(line)
+        same = doctest.OutputChecker().check_output(wanted, told, doctest.ELLIPSIS)
+        assert same, f"{example}: {line} prints\n{told}"
+
+
+def run(line: str) -> tuple[int, str]:
+    """Carry out a line of a shell, and return its exit code and what it prints."""
+    words = shlex.split(line, comments=True)
+    target = words[words.index(">") + 1] if ">" in words else None
+    settings = dict(word.split("=", 1) for word in words if re.match(r"[A-Z_]+=", word))
+    words = [word for word in words if word not in (">", target)]
+    while "=" in words[0]:
+        words.pop(0)
+    for begin, file in ELSEWHERE.items():
+        if line.startswith(begin) or words[0] == begin:
+            assert (ROOT / file).is_file()
+            return dry_run(words, settings) if begin == "make" else (0, "")
+    assert words[0] == "raftviz", f"nobody has said how to try {line}"
+    if words[1:2] in ([], ["serve"]) or "--watch" in words:
+        return started(words[1:], settings)
+    output = Path(target or "printed.txt")
+    with output.open("w+", encoding="utf-8") as stream:
+        with contextlib.redirect_stdout(stream), contextlib.redirect_stderr(stream):
+            code = main(words[1:])
+        stream.seek(0)
+        told = stream.read()
+    if target is None:
+        output.unlink()
+    return code, told
+
+
+def dry_run(words: list[str], settings: dict[str, str]) -> tuple[int, str]:
+    """What `make` would do."""
+    done = subprocess.run(
+        [*words, "--dry-run", "--directory", str(ROOT)],
+        env={**os.environ, **settings},
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    return done.returncode, done.stdout + done.stderr
+
+
+def started(arguments: list[str], settings: dict[str, str]) -> tuple[int, str]:
+    """Start what goes on until it is ended, wait until it is ready, and end it as Ctrl-C does."""
+    here = {"RAFTVIZ_OPEN": "no", "PYTHONPATH": str(ROOT), "PYTHONUNBUFFERED": "1"}
+    with subprocess.Popen(
+        [sys.executable, "-m", "raftviz", *arguments],
+        env={**os.environ, **settings, **here},
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+    ) as process:
+        assert process.stdout is not None
+        told = ""
+        while line := process.stdout.readline():
+            told += line
+            if line.startswith(("raftviz is at http://", "ok ")):
+                process.send_signal(signal.SIGINT)
+                process.stdout.read()
+                return 0 if process.wait() in (0, 130) else 1, told
+    return 1, told
+
+
+# Commands of a cluster.
+
+ASKED = [{"timeout": "node1"}]
+LED = [*ASKED, {"settle": True}]
+WRITTEN = [*LED, {"write": {"key": "x", "value": 1, "client": "ann"}}, {"settle": True}]
+ANSWERED = [*ASKED, {"deliver": {"type": "RequestVote", "to": "node2"}}]
+BEFORE: dict[str, list[dict[str, object]]] = {
+    "timeout": [], "deliver": ASKED, "drop": ANSWERED, "duplicate": ASKED, "delay": ASKED, "step": ASKED,
+    "restart": [{"crash": "node1"}], "restore": [{"backup": "node1"}], "resume": [{"pause": {"disk": "node1"}}],
+}  # fmt: skip
+"""What has happened before a command's example; before the others a client has written."""
+OPTIONS: dict[str, dict[str, object]] = {
+    "timer": {"leader_stickiness": True},
+    "read": {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True},
+    "reconfigure": {"membership": "joint"},
+}
+"""Rules that an example needs."""
+SHOWN = re.findall(
+    r"^## (\w+)\n.*?^    (.+?)$", (ROOT / "docs" / "commands.md").read_text("utf-8"), re.M | re.S
+)
+
+
+@pytest.mark.parametrize(("name", "example"), SHOWN, ids=[name for name, _ in SHOWN])
+def test_the_example_of_a_command_can_be_done(name: str, example: str) -> None:
+    simulation = Simulation(nodes=3, options=OPTIONS.get(name, {}))
+    for command in BEFORE.get(name, WRITTEN):
+        simulation.do(command)
+    assert simulation.do(yaml.safe_load(example))[0].kind == "command"
+
+
+# Lessons.
+
+
+def try_yaml(example: Example) -> None:
+    """A lesson, the texts of one, or a part of one; a first line `# NAME.yaml` names its file."""
+    name = example.text.partition("\n")[0].removeprefix("# ")
+    if name.endswith(".yaml"):
+        Path(name).write_text(example.text, "utf-8")
+        if name not in BROKEN:
+            assert main(["check", name]) == 0, example
+        return
+    part = yaml.safe_load(example.text)
+    whole = {**HEAD, **({"steps": part} if isinstance(part, list) else part)}
+    run = lessons.run(lessons.loads(json.dumps(whole), str(example)))
+    assert run.ok, run.failures
+
+
+# Python.
+
+
+def try_python(example: Example, names: dict[str, object]) -> None:
+    """A conversation with Python, or a script; a page's examples share their names."""
+    if ">>>" not in example.text:
+        exec(compile(example.text, str(example), "exec"), names)
+        return
+    page = str(example.page)
+    test = doctest.DocTestParser().get_doctest(example.text, names, page, page, example.line)
+    told: list[str] = []
+    doctest.DocTestRunner(verbose=False).run(test, out=told.append, clear_globs=False)
+    names.update(test.globs)
+    assert told == [], "".join(told)
+    written_to(re.findall(r'save_svg\("([^"]+)"', example.text))
+
+
+# Pages and proxies.
+
+
+class Addresses(HTMLParser):
+    """What a piece of HTML refers to."""
+
+    def __init__(self, text: str) -> None:
+        super().__init__()
+        self.found: list[str] = []
+        self.feed(text)
+
+    def handle_starttag(self, _tag: str, attributes: list[tuple[str, str | None]]) -> None:
+        self.found += [value for name, value in attributes if name in ("src", "href") and value]
+
+
+def try_html(example: Example) -> None:
+    found = Addresses(example.text).found
+    assert found, example
+    for address in found:
+        fetch(address.removeprefix("https://raft.example"), {})
+
+
+def try_nginx(example: Example) -> None:
+    """Ask with the headers that nginx would send for a page, and for a room as that page does."""
+    values = {"$http_host": "raft.example:8080", "$proxy_add_x_forwarded_for": "203.0.113.9"}
+    lines = dict(re.findall(r'proxy_set_header (\S+) "?([^";]+)"?;', example.text))
+    assert (lines.pop("Upgrade"), lines.pop("Connection")) == ("$http_upgrade", "upgrade")
+    headers = {name: values.get(value, value) for name, value in lines.items()}
+    folder = headers.get("X-Forwarded-Prefix", "")
+    assert f"location {folder}/ {{" in example.text
+    assert f'href="{folder}/lesson/partition"' in fetch("/", headers)
+    origin = {"Origin": "http://raft.example:8080"}
+    assert '"sid"' in fetch("/socket.io/?EIO=4&transport=polling", headers | origin)
+
+
+def fetch(path: str, headers: dict[str, str]) -> str:
+    """Ask a server that stands behind a proxy for what must be there."""
+    with urlopen(Request(server().url + path, headers=headers), timeout=60) as answer:
+        text: str = answer.read().decode()
+    return text
+
+
+@pytest.mark.parametrize("name", ["teaching.md", "embedding.md"])
+def test_every_address_in_its_tables_can_be_opened(name: str) -> None:
+    tables = re.findall(r"^\|.*", (ROOT / "docs" / name).read_text("utf-8"), re.MULTILINE)
+    addresses = re.findall(r"`(/[^`]+)`", "\n".join(tables))
+    assert len(addresses) > 4
+    for address in addresses:
+        fetch(address, {})
+
+
+def test_the_page_on_links_names_every_rule_set_to_compare_with() -> None:
+    told = (ROOT / "docs" / "embedding.md").read_text("utf-8")
+    assert [name for name in RULE_SETS if f"`{name}`" not in told] == []
+
+
+@cache
+def server() -> Server:
+    return Server(port=5190, RAFTVIZ_PROXIES="127.0.0.1")
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _no_server_is_left() -> Iterator[None]:
+    yield
+    if server.cache_info().currsize:
+        server().stop()
+
+
+TRIED: dict[str, Callable[[Example], None]] = {
+    "sh": try_shell,
+    "console": try_console,
+    "yaml": try_yaml,
+    "html": try_html,
+    "nginx": try_nginx,
+}

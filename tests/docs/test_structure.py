@@ -1,0 +1,176 @@
+"""The laws of the house for the manual: its tables are whole, and its links lead somewhere.
+
+What its examples do is tried in `test_manual.py`.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import re
+import tomllib
+from pathlib import Path
+
+import pytest
+
+from raftviz import Simulation
+from raftviz.checks.raft.safety import PROPERTIES
+from raftviz.cli import _parser
+from raftviz.engine.reference import reference
+from raftviz.lessons import library
+from raftviz.paxos.bugs import OF_A_LOG
+from raftviz.protocols.bugs import Mistakes
+from raftviz.raft.bugs import BUGS
+from raftviz.server.content.sandbox import MOST_NODES
+from raftviz.server.core.limits import Limits
+from raftviz.zab import ZAB
+from tests.conventions.files import ROOT, hold, written_here
+from tests.docs.pages import MANUAL, anchors, links, prose, section
+
+DOCS = ROOT / "docs"
+PAGES = [page for page in written_here() if page.suffix == ".md"]
+
+PARSER = _parser()
+(COMMANDS,) = (
+    action for action in PARSER._actions if isinstance(action, argparse._SubParsersAction)
+)
+
+
+def test_every_option_is_in_its_table() -> None:
+    options = re.findall(r"^\| `(\w+)`", section(DOCS / "python.md", "Options"), re.MULTILINE)
+    assert options == list(Simulation().options)
+
+
+@pytest.mark.parametrize(
+    ("heading", "made"),
+    [("Mistakes", BUGS), ("Mistakes in Paxos", OF_A_LOG), ("Mistakes in ZAB", ZAB.mistakes)],
+)
+def test_every_mistake_is_in_its_table(heading: str, made: Mistakes) -> None:
+    mistakes = re.findall(r"^\| `.*\|$", section(DOCS / "python.md", heading), re.MULTILINE)
+    wanted = [f"| `{name}` | {promise} | {wrong} |" for name, (promise, wrong) in made.items()]
+    hold([f"docs/python.md lacks this row:\n{row}" for row in wanted if row not in mistakes])
+    hold([f"docs/python.md has too much: {row}" for row in mistakes if row not in wanted])
+
+
+def test_the_page_of_the_commands_is_that_of_this_version() -> None:
+    written = (DOCS / "commands.md").read_text("utf-8")
+    assert written == reference(), "write it anew: python -m raftviz commands > docs/commands.md"
+
+
+def row_of(action: argparse.Action) -> str:
+    """How the page of the command line tells of an argument."""
+    usual = f"{{{','.join(action.choices)}}}" if action.choices else action.dest.upper()
+    value = "" if action.nargs == 0 else str(action.metavar or usual)
+    names = ", ".join(f"`{f'{name} {value}'.strip()}`" for name in action.option_strings or [""])
+    return f"| {names} | {action.help} |"
+
+
+def test_every_command_of_the_command_line_is_in_the_index() -> None:
+    wanted = [
+        f"| [`{each.dest}`](#raftviz-{each.dest}) | {each.help} |"
+        for each in COMMANDS._choices_actions
+    ]
+    index = section(DOCS / "command-line.md", "Command line")
+    assert re.findall(r"^\| \[.*\|$", index, re.MULTILINE) == wanted
+
+
+@pytest.mark.parametrize("name", COMMANDS.choices)
+def test_every_argument_of_a_command_is_in_its_table(name: str) -> None:
+    actions = COMMANDS.choices[name]._actions
+    wanted = [row_of(each) for each in actions if not isinstance(each, argparse._HelpAction)]
+    written = section(DOCS / "command-line.md", f"raftviz {name}")
+    assert re.findall(r"^\| `.*\|$", written, re.MULTILINE) == wanted
+
+
+@pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
+def test_every_link_leads_somewhere(page: Path) -> None:
+    broken = []
+    for link in links(page):
+        if re.match(r"\w+:", link):
+            continue
+        name, _, anchor = link.partition("#")
+        target = (page.parent / name).resolve() if name else page
+        if not target.exists() or (anchor and anchor not in anchors(target)):
+            broken.append(f"{page.relative_to(ROOT)}: {link} leads nowhere")
+    hold(broken)
+
+
+def test_the_readme_leads_to_every_page() -> None:
+    linked = links(ROOT / "README.md")
+    hold(
+        [f"README.md lacks {page.name}" for page in MANUAL[1:] if f"docs/{page.name}" not in linked]
+    )
+
+
+def test_the_description_of_the_package_has_no_link_into_the_repository() -> None:
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
+    text = project["readme"]["text"]
+    assert "raftviz" in text
+    assert re.findall(r"\]\((?!https?://)|src=", text) == []
+
+
+def test_the_limits_of_a_server_are_those_of_this_version() -> None:
+    limits = Limits()
+    told = section(DOCS / "deploying.md", "Many people behind one address")
+    wanted = [
+        f"| rooms | {limits.rooms_per_browser} | {limits.rooms_per_address} | {limits.rooms:,} |",
+        f"| {limits.drafts_per_second:.0f}, and {limits.drafts_burst:.0f} at once "
+        f"| {limits.address_drafts_per_second:.0f}, and {limits.address_drafts_burst:.0f} at once "
+        f"| {limits.drafts_at_once} run at a time",
+        f"| clients connected | | | {limits.clients:,} |",
+        f"| events kept | | | {limits.events_in_all:,} |",
+        f"| people | {limits.viewers} |",
+        f"| branches | {limits.branches} |",
+        f"| events of a saved session that is opened | {limits.events_saved:,} |",
+    ]
+    hold([f"docs/deploying.md lacks {row}" for row in wanted if row not in told])
+
+
+def test_every_setting_stands_in_one_table() -> None:
+    read = set(
+        re.findall(r"RAFTVIZ_\w+", (ROOT / "raftviz/server/core/settings.py").read_text("utf-8"))
+    )
+    told = section(DOCS / "deploying.md", "Settings")
+    hold(
+        [
+            f"docs/deploying.md says nothing of {name}"
+            for name in read
+            if f"| `{name}` |" not in told
+        ]
+    )
+
+
+def test_what_the_readme_counts_is_there() -> None:
+    told = " ".join((ROOT / "README.md").read_text("utf-8").split())
+    oldest = json.loads((ROOT / "package.json").read_text("utf-8"))["browserslist"]
+    chrome, safari, firefox = (each.split()[1] for each in oldest)
+    wanted = [
+        f"**{len(library())} lessons**",
+        f"**{len(PROPERTIES)} safety properties**",
+        f"**{len(BUGS)} mistakes**",
+        f"| Servers in a cluster | {MOST_NODES} |",
+        f"| People on one server | {Limits().clients:,} at a time",
+        f"Chrome and Edge {chrome}, Safari {safari}, Firefox {firefox}, or newer",
+    ]
+    hold([f"README.md should say: {each}" for each in wanted if each not in told])
+
+
+def test_every_aim_on_the_page_of_figures_is_one_of_the_benchmarks() -> None:
+    aims = re.findall(r"at (?:least|most) ([\d,.]+)", prose(DOCS / "performance.md"))
+    measured = "".join(path.read_text("utf-8") for path in (ROOT / "bench").glob("*.py"))
+    assert len(aims) > 8
+    known = re.findall(r"[\d_.]+", measured)
+    hold(
+        [
+            f"bench aims at no {aim}"
+            for aim in aims
+            if aim.replace(",", "_") not in known and aim.replace(",", "") not in known
+        ]
+    )
+
+
+def test_headline_figures_stand_on_the_page_of_figures_too() -> None:
+    figures = re.findall(r"[\d,]+ KB", prose(ROOT / "README.md"))
+    assert figures
+    measured = prose(DOCS / "performance.md")
+    hold([f"docs/performance.md lacks {each}" for each in figures if each not in measured])

@@ -1,0 +1,93 @@
+"""A node's disk is copied, and set back to the copy."""
+
+from __future__ import annotations
+
+import pytest
+
+from raftviz import Simulation
+from raftviz.errors import CommandError
+from tests.engine.runs import dump
+
+ELECT = [{"timeout": "node1"}, {"settle": True}]
+WRITE = [{"write": {"key": "x", "value": 1}}, {"settle": True}]
+
+
+def after(*commands, **cluster) -> Simulation:
+    sim = Simulation(3, **cluster)
+    for command in commands:
+        sim.do(command)
+    return sim
+
+
+def persistent(sim, node="node2"):
+    state = sim.state(node)
+    return state["term"], state["votedFor"], len(state["log"])
+
+
+def test_what_was_written_since_the_copy_is_gone():
+    sim = after(*ELECT, *WRITE, {"backup": "node2"}, *WRITE, {"timeout": "node3"}, {"settle": True})
+    assert persistent(sim) == (2, 3, 2)
+    sim.do({"restore": "node2"})
+    assert persistent(sim) == (1, 1, 1)
+    state = sim.state("node2")
+    assert (state["state"], state["crashed"], state["commitIndex"]) == ("follower", False, 0)
+    assert state["timers"].keys() == {"election"}, "it runs"
+    assert state["disk"] == state["backup"]
+    sim.do({"crash": "node2"})
+    assert persistent(sim) == (1, 1, 1)
+
+
+def test_a_node_that_is_down_starts_with_the_copy():
+    sim = after({"backup": "node2"}, *ELECT, {"crash": "node2"}, {"restore": "node2"})
+    assert persistent(sim) == (0, None, 0)
+    assert [event.kind for event in sim.events if event.node == "node2"].count("crashed") == 1
+    assert not sim.state("node2")["crashed"]
+
+
+def test_the_latest_copy_counts_and_stays():
+    sim = after({"backup": "node2"}, *ELECT, {"backup": "node2"}, *WRITE, {"wipe": "node2"})
+    sim.do({"restore": "node2"})
+    assert persistent(sim) == (1, 1, 0)
+    sim.do({"timeout": "node3"})
+    sim.do({"settle": True})
+    assert persistent(sim) == (2, 3, 1), "a new leader brings it up to date"
+    sim.do({"restore": "node2"})
+    assert persistent(sim) == (1, 1, 0)
+
+
+def test_a_copy_holds_what_is_on_the_disk_and_not_what_waits_for_it():
+    sim = after(*ELECT, {"pause": {"disk": "node2"}}, *WRITE, {"backup": "node2"})
+    assert len(sim.state("node2")["log"]) == 1
+    assert sim.state("node2")["backup"]["lastIndex"] == 0
+
+
+def test_a_server_that_joined_later_belongs_to_nothing_again():
+    sim = after(*ELECT, *WRITE, {"add_node": "node4"}, {"backup": "node4"}, {"settle": True})
+    assert "node4" in sim.state("node4")["members"]
+    sim.do({"restore": "node4"})
+    assert sim.state("node4")["members"] == []
+
+
+def test_there_must_be_a_copy():
+    sim = after({"backup": "node1"})
+    with pytest.raises(CommandError) as refused:
+        sim.do({"restore": "node2"})
+    assert str(refused.value) == (
+        "restore: there is no copy of the disk of node2; "
+        "make one at an earlier moment: backup: node2"
+    )
+
+
+def test_copies_are_kept_by_forks_and_shown_only_where_there_are_any():
+    sim = after(*ELECT, {"backup": "node2"}, *WRITE, {"restore": "node2"}, *WRITE)
+    assert "backup" not in sim.state("node1")
+    as_it_stands = sim.fork()
+    as_it_stands.do({"restore": "node2"})
+    assert persistent(as_it_stands) == (1, 1, 0)
+    for seq in range(1, len(sim.events) + 1):
+        fork = sim.fork(at=seq)
+        assert {**fork.view(), "time": 0} == {**sim.view_at(seq), "time": 0}
+    fork = sim.fork(at=next(e.seq for e in sim.events if e.kind == "disk_copied"))
+    for done in sim.command_log[3:]:
+        fork.do(done["command"])
+    assert dump(fork) == dump(sim)

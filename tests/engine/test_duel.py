@@ -1,0 +1,95 @@
+"""Two nodes that overtake each other: every step is right, and nothing comes of it until they are left alone."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from raftviz import Simulation
+from raftviz.errors import CommandError
+from tests.engine.runs import dump
+
+DUEL = {"duel": ["node1", "node2"]}
+
+
+def proposed(simulation: Simulation) -> list[int]:
+    """The terms in which somebody told the others something, in order, each once."""
+    told = [
+        event.data["term"]
+        for event in simulation.events
+        if event.kind == "message_sent"
+        and event.data["type"] in ("Accept", "AppendEntries")
+        and not event.data["reply"]
+    ]
+    return list(dict.fromkeys(told))
+
+
+@pytest.mark.parametrize("nodes", [3, 5])
+@pytest.mark.parametrize(
+    ("protocol", "terms"),
+    [("paxos", [11, 12, 21, 22]), ("multipaxos", [11, 12, 21, 22]), ("raft", [1, 2, 3, 4])],
+)
+def test_each_overtakes_the_other_until_time_goes_on(
+    protocol: str, terms: list[int], nodes: int
+) -> None:
+    simulation = Simulation(nodes, protocol=protocol)
+    simulation.do(DUEL)
+    assert proposed(simulation) == terms
+    assert not any(node["commitIndex"] for node in simulation.view()["nodes"].values())
+    simulation.do({"settle": True})
+    assert proposed(simulation) == terms
+    if protocol == "paxos":
+        chosen = [node["stateMachine"] for node in simulation.view()["nodes"].values()]
+        assert chosen in ([{"winner": "ann"}] * nodes, [{"winner": "bob"}] * nodes)
+    assert simulation.violations == []
+
+
+def test_no_chance_of_the_network_ends_it() -> None:
+    for seed in range(20):
+        simulation = Simulation(protocol="paxos", seed=seed, timing={"latency": [1, 80]})
+        simulation.do(DUEL)
+        assert proposed(simulation) == [11, 12, 21, 22]
+
+
+def test_it_can_go_on_for_ever_and_ends_by_itself_where_timers_run() -> None:
+    simulation = Simulation(protocol="paxos", timers="auto")
+    for _ in range(5):
+        simulation.do(DUEL)
+    assert len(proposed(simulation)) == 20
+    simulation.do({"run_until": {"committed": 1, "within": 200}})
+
+
+def test_a_duel_can_be_taken_up_in_its_middle() -> None:
+    simulation = Simulation(protocol="paxos")
+    simulation.do(DUEL)
+    middle = simulation.fork(at=len(simulation.events) // 2)
+    middle.do({"settle": True})
+    assert (
+        dump(middle)[: len(simulation.events) // 2]
+        == dump(simulation)[: len(simulation.events) // 2]
+    )
+    assert middle.violations == []
+
+
+@pytest.mark.parametrize(
+    ("before", "duel", "message"),
+    [
+        ([], ["node1", "node1"], "duel: node1 cannot overtake itself; name two different nodes"),
+        ([{"crash": "node2"}], ["node1", "node2"], "duel: node2 is down"),
+        (
+            [{"write": {"key": "x", "value": 1}}, {"settle": True}],
+            ["node1", "node2"],
+            "duel: node1 has nothing to ask the others for; begin before a value is chosen",
+        ),
+    ],
+)
+def test_what_is_no_duel_is_refused(before: list[Any], duel: list[str], message: str) -> None:
+    simulation = Simulation(protocol="paxos")
+    for command in before:
+        simulation.do(command)
+    events = len(simulation.events)
+    with pytest.raises(CommandError) as refused:
+        simulation.do({"duel": duel})
+    assert str(refused.value).startswith(message)
+    assert len(simulation.events) == events

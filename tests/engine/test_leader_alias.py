@@ -1,0 +1,164 @@
+"""`leader` in place of a node: whoever leads when the command is carried out, and its name in the log."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from raftviz import Simulation, lessons, session
+from raftviz.errors import CommandError, Error
+from raftviz.server.core.limits import Limits
+from tests.server.room_helpers import sandbox
+
+
+def led(**more) -> Simulation:
+    """node2 leads, and has committed an entry."""
+    simulation = Simulation(nodes=3, **more)
+    for command in ({"timeout": "node2"}, {"settle": True}, {"write": {"key": "x", "value": 1}}):
+        simulation.do(command)
+    simulation.do({"settle": True})
+    simulation.do({"heartbeat": "node2"})
+    return simulation
+
+
+@pytest.mark.parametrize(
+    ("command", "done"),
+    [
+        ({"crash": "leader"}, {"crash": "node2"}),
+        ({"pause": {"disk": "leader"}}, {"pause": {"disk": "node2"}}),
+        ({"partition": [["leader"], ["node1", "node3"]]}, {"partition": [["node2"], ["node1", "node3"]]}),
+        ({"split": [1, 2]}, {"partition": [["node2"], ["node3", "node1"]]}),
+        ({"split": [2, 1]}, {"partition": [["node2", "node3"], ["node1"]]}),
+        ({"cut": ["node1", "leader"]}, {"cut": ["node1", "node2"]}),
+        ({"cut": {"from": "leader", "to": "node1"}}, {"cut": {"from": "node2", "to": "node1"}}),
+        ({"drop": {"from": "leader"}}, {"drop": {"from": "node2"}}),
+        ({"delay": {"messages": {"from": "leader"}, "by": 5}}, {"delay": {"messages": {"from": "node2"}, "by": 5}}),
+        ({"run_until": {"state": {"leader": "leader"}}}, {"run_until": {"state": {"node2": "leader"}}}),
+        ({"reconfigure": ["leader", "node1"]}, {"reconfigure": ["node2", "node1"]}),
+        ({"remove_node": "leader"}, {"remove_node": "node2"}),
+        ({"option": {"pre_vote": True, "node": "leader"}}, {"option": {"pre_vote": True, "node": "node2"}}),
+        ({"inject": {"type": "TimeoutNow", "from": "leader", "to": "node1", "term": 1}},
+         {"inject": {"type": "TimeoutNow", "from": "node2", "to": "node1", "term": 1}}),
+        ({"write": {"key": "leader", "value": "leader", "client": "leader", "to": "leader"}},
+         {"write": {"key": "leader", "value": "leader", "client": "leader", "to": "node2"}}),
+    ],
+    ids=str,
+)  # fmt: skip
+def test_the_log_has_the_name_of_the_leader(command: dict, done: dict) -> None:
+    simulation, same = led(options={"membership": "joint"}), led(options={"membership": "joint"})
+    simulation.do(command)
+    assert simulation.command_log[-1]["command"] == done
+    same.do(done)
+    assert [e.to_json() for e in simulation.events] == [e.to_json() for e in same.events]
+
+
+def test_of_two_leaders_that_of_the_later_term_is_meant() -> None:
+    simulation = led()
+    simulation.do({"isolate": "leader"})
+    simulation.do({"timeout": "node1"})
+    simulation.do({"settle": True})
+    assert simulation.state("leader")["term"] == 2
+    simulation.do({"crash": "leader"})
+    simulation.do({"crash": "leader"})
+    assert [done["command"] for done in simulation.command_log[-2:]] == [
+        {"crash": "node1"},
+        {"crash": "node2"},
+    ]
+    with pytest.raises(
+        CommandError, match="nobody leads now; elect a leader first, or name a node"
+    ):
+        simulation.do({"crash": "leader"})
+
+
+@pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
+def test_an_election_is_waited_for_although_an_old_leader_still_leads(protocol: str) -> None:
+    simulation = Simulation(nodes=3, protocol=protocol, timers="auto")
+    wish = {"run_until": {"elected": True, "within": 5000}}
+    simulation.do(wish)
+    first = simulation.state("leader")["term"]
+    with pytest.raises(Error, match="5000 ms were not enough for a new leader"):
+        simulation.do(wish)
+    simulation.do({"isolate": "leader"})
+    simulation.do(wish)
+    assert simulation.state("leader")["term"] > first
+
+
+def test_a_saved_run_means_the_same_leader_whatever_the_rules() -> None:
+    simulation = led()
+    simulation.do({"crash": "leader"})
+    back = session.loads(session.dumps(session.Session.of(simulation)))
+    assert back.differs == ()
+    assert back.line().simulation.command_log == simulation.command_log
+
+
+def test_a_node_that_has_that_name_is_meant_by_it() -> None:
+    """Programs and sessions of earlier versions may have called one so."""
+    added, made = led(), Simulation(nodes=["leader", "b", "c"])
+    added.do({"add_node": "leader"})
+    for command in ({"timeout": "b"}, {"settle": True}):
+        made.do(command)
+    for simulation in (added, made):
+        simulation.do({"crash": "leader"})
+        down = [name for name in simulation.node_ids if simulation.state(name)["crashed"]]
+        assert down == ["leader"]
+
+
+def test_a_node_of_that_name_in_a_saved_session_stays_one() -> None:
+    old = session.save(session.Session.of(led()))
+    (branch,) = old["branches"]
+    branch["log"] += [{"command": {"add_node": "leader"}}, {"command": {"crash": "leader"}}]
+    simulation = session.load(json.loads(json.dumps(old))).line().simulation
+    assert simulation.state("leader")["crashed"] is True
+    simulation.do({"restart": "leader"})
+    assert simulation.state("node2")["state"] == "leader"
+    assert simulation.state("leader")["crashed"] is False
+
+
+LESSON = """\
+id: led
+title: Led
+summary: "{leader} leads."
+steps:
+  - title: One leads
+    say: "It is {leader}, in term {leader.term}."
+    do: [{timeout: node3}, {settle: true}]
+  - title: It is gone
+    say: "{leader.term} leads."
+    do: {crash: leader}
+    expect: {leader: none, node3: {crashed: true}}
+  - predict: {field: leader.term, after: [{timeout: node1}, {settle: true}]}
+"""
+
+
+def test_a_lesson_speaks_of_the_leader() -> None:
+    lesson = lessons.loads(LESSON, "led.yaml")
+    run = lessons.run(lesson)
+    assert run.ok
+    assert [step.say for step in run.steps[:2]] == ["It is node3, in term 1.", "none leads."]
+    assert run.steps[2].predict.answer == "2"
+    made = lessons.recorded(run.simulation, "again", script=lesson)
+    titles = [step.title for step in lessons.loads(made, "again.yaml").steps]
+    assert titles[1:] == ["One leads", "It is gone"]
+
+
+def test_a_room_does_as_well() -> None:
+    steered = sandbox(Limits())
+    steered.do({"timeout": "node1"})
+    steered.do({"settle": True})
+    steered.do({"crash": "leader"})
+    assert steered.room.active.simulation.command_log[-1]["command"] == {"crash": "node1"}
+
+
+def test_without_a_leader_the_sides_follow_the_order_of_the_nodes() -> None:
+    simulation = Simulation(nodes=5)
+    simulation.do({"split": [2, 3]})
+    done = {"partition": [["node1", "node2"], ["node3", "node4", "node5"]]}
+    assert simulation.command_log[-1]["command"] == done
+
+
+def test_sides_that_do_not_make_the_cluster_are_refused() -> None:
+    with pytest.raises(
+        CommandError, match=r"split: the sides have 4 nodes together, and the cluster has 3"
+    ):
+        led().do({"split": [1, 3]})

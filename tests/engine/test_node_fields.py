@@ -1,0 +1,72 @@
+"""The table of a node's fields: all that depends on it goes by it, and what cannot is held to it here."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from raftviz import Simulation
+from raftviz.protocols.fields import Field, Holds
+from raftviz.raft.given import GIVEN
+from raftviz.simulation import VISIBLE
+from tests.conventions.files import ROOT, hold
+
+FIELDS = VISIBLE["raft"]
+
+ON_THE_PAGE = {
+    Holds.ROLE: "Role",
+    Holds.WORD: "string",
+    Holds.NUMBER: "number",
+    Holds.RATE: "number",
+    Holds.FLAG: "boolean",
+    Holds.NODE: "NodeId|null",
+    Holds.VOTE: "number|string|null",
+    Holds.NODES: "NodeId[]",
+    Holds.INDEXES: "Record<NodeId, number>",
+    Holds.HOLDERS: "Record<number, NodeId[]>",
+    Holds.LOG: "Entry[]",
+    Holds.SNAPSHOT: "{index: number, term: number}|null",
+    Holds.VALUES: "Record<string, any>",
+    Holds.SERIALS: "Record<string, number>",
+    Holds.DISK: "Disk",
+    Holds.OPTIONS: "Record<string, any>",
+    Holds.TIMERS: "Record<string, Timer>",
+}
+"""The type that the page has for what a field holds."""
+
+OF_THE_PAGE = ["heard"]
+"""What the page itself adds to a node."""
+
+
+def test_a_view_has_the_fields_of_the_table_in_their_order() -> None:
+    simulation = Simulation()
+    usual = [field.name for field in FIELDS if not field.rare]
+    assert list(simulation.state("node1")) == usual
+    simulation.do({"backup": "node1"})
+    simulation.do({"option": {"node": "node1", "pre_vote": True}})
+    assert list(simulation.state("node1")) == [field.name for field in FIELDS]
+
+
+def test_a_lesson_may_give_what_the_table_says() -> None:
+    assert {field.name for field in FIELDS if field.given} == set(GIVEN["properties"])
+
+
+@pytest.fixture(scope="module")
+def on_the_page() -> dict[str, str]:
+    """Return the type of each field of a node in static/js/types.js."""
+    text = (ROOT / "static" / "js" / "types.js").read_text("utf-8")
+    typedef = text[text.index("@typedef {object} NodeView") :].partition("*/")[0]
+    return {name: kind for kind, name in re.findall(r"@property \{(.+)\} \[?(\w+)\]?", typedef)}
+
+
+def test_the_page_knows_every_field_of_a_node(on_the_page: dict[str, str]) -> None:
+    def line(field: Field) -> str:
+        name = f"[{field.name}]" if field.rare else field.name
+        return f" * @property {{{ON_THE_PAGE[field.holds]}}} {name}"
+
+    fields = [field for each in VISIBLE.values() for field in each]
+    missing = [f for f in fields if on_the_page.get(f.name) != ON_THE_PAGE[f.holds]]
+    hold([f"static/js/types.js: NodeView lacks {line(field)}" for field in missing])
+    known = {field.name for field in fields}
+    assert [name for name in on_the_page if name not in known] == OF_THE_PAGE

@@ -1,0 +1,139 @@
+"""Options of one node alone, as while a cluster is upgraded node by node."""
+
+from __future__ import annotations
+
+import pytest
+
+from raftviz import Simulation, variants
+from raftviz.errors import Error
+from raftviz.session import Session, dumps, loads
+from tests.engine.runs import dump
+
+ASKS = {"option": {"node": "node1", "pre_vote": True}}
+LEASE = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
+
+
+def after(*commands, nodes=3, **cluster) -> Simulation:
+    sim = Simulation(nodes, **cluster)
+    for command in commands:
+        sim.do(command)
+    return sim
+
+
+def own(sim):
+    """What each node has of its own."""
+    return [sim.state(node).get("options") for node in sim.node_ids]
+
+
+def roles_after_timeouts(sim):
+    for node in sim.node_ids:
+        sim.do({"timeout": node})
+    return [sim.state(node)["state"] for node in sim.node_ids]
+
+
+def test_one_node_goes_by_its_own():
+    sim = after(ASKS)
+    assert own(sim) == [{"pre_vote": True}, None, None]
+    assert sim.options["pre_vote"] is False
+    assert roles_after_timeouts(sim) == ["precandidate", "candidate", "candidate"]
+
+
+def test_a_rolling_upgrade_ends_with_an_option_of_the_cluster():
+    sim = Simulation(3)
+    for node in sim.node_ids:
+        for command in ({"crash": node}, {"option": {"node": node, "pre_vote": True}}):
+            sim.do(command)
+        sim.do({"restart": node})
+    assert own(sim) == [None] * 3
+    assert sim.options["pre_vote"] is True
+    told = [(e.node, e.data["value"]) for e in sim.events if e.kind == "option_changed"]
+    assert told == [("node1", True), ("node2", True), ("node3", True), (None, True)]
+    assert roles_after_timeouts(sim) == ["precandidate"] * 3
+
+
+def test_what_all_get_takes_the_place_of_what_one_had():
+    sim = after(ASKS, {"option": {"node": "node1", "max_inflight": 2}})
+    sim.do({"option": {"pre_vote": False}})
+    assert own(sim) == [{"max_inflight": 2}, None, None]
+    sim.do({"option": {"node": "node1", "max_inflight": None}})
+    assert own(sim) == [None] * 3, "as the others have it"
+
+
+@pytest.mark.parametrize(
+    "commands",
+    [
+        [{"crash": "node1"}, {"restart": "node1"}],
+        [{"wipe": "node1"}, {"restart": "node1"}],
+        [{"backup": "node1"}, {"restore": "node1"}],
+    ],
+)
+def test_a_node_that_starts_again_keeps_its_own(commands):
+    sim = after(ASKS, *commands)
+    assert own(sim)[0] == {"pre_vote": True}
+    assert roles_after_timeouts(sim)[0] == "precandidate"
+
+
+def test_forks_sessions_and_other_rules_keep_them():
+    sim = after(ASKS, {"timeout": "node1"}, {"option": {"node": "node2", "check_quorum": True}})
+    for seq in range(1, len(sim.events) + 1):
+        fork = sim.fork(at=seq)
+        assert {**fork.view(), "time": 0} == {**sim.view_at(seq), "time": 0}
+        if seq < len(sim.events):
+            assert dump(fork) == dump(sim)[:seq]
+    fork = sim.fork()
+    fork.do({"crash": "node2"})
+    fork.do({"restart": "node2"})
+    assert own(fork) == own(sim) == [{"pre_vote": True}, {"check_quorum": True}, None]
+    loaded = loads(dumps(Session.of(sim)))
+    assert loaded.differs == ()
+    assert own(loaded.line().simulation) == own(sim)
+    other = variants.under(sim, {"pre_vote": False}, hold=True)
+    assert own(other.simulation) == [None, {"check_quorum": True}, None]
+    assert [(skipped.command, skipped.reason) for skipped in other.skipped] == [
+        (ASKS, "the rules were chosen for the whole run")
+    ]
+
+
+def test_a_mistake_may_be_that_of_one_node():
+    """Only node3 votes twice."""
+    voters = {}
+    for forgetful in ("node2", "node3"):
+        sim = after({"option": {"node": forgetful, "bugs": ["vote-twice"]}})
+        for command in ({"timeout": "node1"}, {"timeout": "node2"}, {"settle": True}):
+            sim.do(command)
+        voters[forgetful] = [event.node for event in sim.violations][:1]
+    assert voters == {"node2": [], "node3": ["node3"]}
+
+
+@pytest.mark.parametrize(
+    ("options", "cluster", "message"),
+    [
+        (
+            {"membership": "joint"},
+            {},
+            "options.membership: membership cannot be one server's own: each new leader would change "
+            "the members in another way; leave node out, and it changes on all",
+        ),
+        ({"client_sessions": True}, {}, "the state machines would come to differ"),
+        ({"read_mode": "local"}, {}, "a lease rests on what all servers promise"),
+        ({"leader_stickiness": False}, LEASE, "a lease needs leader_stickiness"),
+        ({"pre_votes": True}, {}, "did you mean 'pre_vote'?"),
+        ({}, {}, "option: no option is named; give {node: node1, name: value}"),
+    ],
+)
+def test_what_one_node_cannot_have_alone(options, cluster, message):
+    sim = Simulation(3, options=cluster)
+    before = sim.view(), len(sim.events)
+    with pytest.raises(Error) as refused:
+        sim.do({"option": {"node": "node1", **options}})
+    assert message in str(refused.value)
+    assert (sim.view(), len(sim.events)) == before
+
+
+def test_leases_need_every_server():
+    steady = {"check_quorum": True, "leader_stickiness": True}
+    sim = after({"option": steady}, {"option": {"node": "node2", "leader_stickiness": False}})
+    with pytest.raises(Error, match="a lease needs leader_stickiness"):
+        sim.do({"option": {"read_mode": "lease"}})
+    sim.do({"option": LEASE})
+    assert own(sim) == [None] * 3

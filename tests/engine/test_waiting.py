@@ -1,0 +1,534 @@
+"""What waits, and for what: a table of situations, and that what is said to help does."""
+
+from __future__ import annotations
+
+import random
+import re
+
+import pytest
+
+from raftviz import Simulation
+from raftviz.errors import CommandError, Error
+from raftviz.narrate import languages, say_way_out
+from tests.engine.waits import (
+    SETTLE,
+    assert_helps,
+    assert_said,
+    carry_out,
+    is_over,
+    never_told,
+    run,
+    told,
+)
+
+
+def elected(node="node1"):
+    return [{"timeout": node}, SETTLE]
+
+
+def written(key="x", **more):
+    return [{"write": {"key": key, "value": 1, **more}}, SETTLE]
+
+
+def beat(node="node1"):
+    return [{"heartbeat": node}, SETTLE]
+
+
+def crash_all(*nodes):
+    return [*({"crash": node} for node in nodes), *({"restart": node} for node in nodes)]
+
+
+#: Figure 8 (c): S1 leads term 4, and its entry of term 2 is on three of five servers.
+FIGURE_8 = {
+    "node1": {"state": "leader", "term": 4, "log": [1, 2], "commitIndex": 1,
+              "nextIndex": {"node4": 2, "node5": 2},
+              "matchIndex": {"node2": 2, "node3": 2, "node4": 1, "node5": 1}},
+    "node2": {"term": 4, "log": [1, 2], "commitIndex": 1},
+    "node3": {"term": 4, "log": [1, 2], "commitIndex": 1},
+    "node4": {"term": 4, "log": [1], "commitIndex": 1},
+    "node5": {"term": 3, "log": [1, 3], "commitIndex": 1},
+}  # fmt: skip
+
+NEW_HALF_ALONE = [
+    *elected(), *beat(), {"reconfigure": ["node1", "node4", "node5"]}, {"advance": 50},
+    {"cut": ["node1", "node2"]}, {"cut": ["node1", "node3"]}, SETTLE, *beat(),
+]  # fmt: skip
+JOINT = {"membership": "joint", "noop_on_election": True}
+
+LEASE = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
+
+#: What stands, what is asked about, what is said of it, and what ends it.
+SITUATIONS = {
+    "nobody has stood for election": (
+        {}, [], ("cluster",),
+        "Nobody leads. node1 can win an election.* only when you let it.",
+        [{"timeout": "node1"}],
+    ),
+    "two of three are down": (
+        {}, [{"crash": "node1"}, {"crash": "node2"}], ("cluster",),
+        "Nobody can win.*a majority of node1, node2 and node3. node1 and node2 are down.",
+        [{"restart": "node1"}, {"timeout": "node1"}],
+    ),
+    "a vote was split": (
+        {"nodes": 4},
+        [{"timeout": "node1"}, {"timeout": "node2"}, {"deliver": {"from": "node1", "to": "node3"}},
+         {"deliver": {"from": "node2", "to": "node4"}}, SETTLE], ("node", "node1"),
+        "node1 has 2 of the 3 votes that it needs to lead. node2 and node4 have voted for other servers",
+        [{"timeout": "node1"}],
+    ),
+    "a log is too old to win": (
+        {"given": {"node1": {"term": 2, "log": [1]}, "node2": {"term": 2, "log": [1, 2]},
+                   "node3": {"term": 2, "log": [1, 2]}}},
+        [{"timeout": "node1"}, SETTLE], ("node", "node1"),
+        "1 of the 2 votes.*node2 and node3 do not vote for node1: their own logs are more up-to-date.",
+        [{"timeout": "node2"}],
+    ),
+    "an answer is on its way": (
+        {}, [*elected(), {"write": {"key": "x", "value": 1}}, {"deliver": {"reply": False}}],
+        ("entry", "node1", 1, 1),
+        "A majority holds it, but node1 does not know that yet. Messages from node2 and node3 to node1 are",
+        "passes",
+    ),
+    "a leader that nobody hears": (
+        {}, [*elected(), {"isolate": "node1"}, *written(client="ann")], ("client", "ann"),
+        "ann gets an answer once.*1 of 2 so far. The links from node1 to node2 and node3 are cut.",
+        [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
+    ),
+    "an entry whose copies are down": (
+        {"nodes": 5}, [*elected(), {"crash": "node2"}, {"crash": "node3"}, {"pause": "node4"}, *written()],
+        ("entry", "node1", 1, 1), "2 of 3 so far. node2 and node3 are down. node4 stands still.",
+        [{"resume": "node4"}],
+    ),
+    "a follower has yet to hear": (
+        {}, [*elected(), *written()], ("entry", "node2", 1, 1),
+        "It is committed, and node1 knows it. node2 learns it from leaderCommit",
+        [{"heartbeat": "node1"}],
+    ),
+    "Figure 8": (
+        {"nodes": 5, "given": FIGURE_8}, [], ("entry", "node1", 2, 2),
+        "Not known to be committed yet. A majority holds it, but it is of term 2, and node1 leads term 4.",
+        [{"write": {"key": "more", "value": 1}}],
+    ),
+    "only the new half answers": (
+        {"options": JOINT}, NEW_HALF_ALONE, ("entry", "node1", 2, 2),
+        "a majority of the old members and on a majority of the new ones. On old members, 1 of 2 so far. "
+        "The links from node1 to node2 and node3 are cut.",
+        [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
+    ),
+    "a joint configuration": (
+        {"options": JOINT}, NEW_HALF_ALONE, ("members",),
+        "Since index 2 two configurations are joint: the old one of node1, node2 and node3, and the new one",
+        [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
+    ),
+    "all have forgotten what is committed": (
+        {}, [*elected(), *written(), *beat(), *crash_all("node1", "node2", "node3")],
+        ("entry", "node2", 1, 1),
+        "It is committed: node1 found that out in term 1. But commitIndex is not kept on the disk",
+        [{"timeout": "node1"}, {"write": {"key": "more", "value": 1}}, {"heartbeat": "node1"}],
+    ),
+    "a new leader that does not know what is committed": (
+        {}, [*elected(), *written(), *beat(), *crash_all("node1", "node2", "node3"), *elected("node2")],
+        ("entry", "node2", 1, 1),
+        "It is committed: node1 found that out in term 1. But node2, which leads now, does not know it yet.",
+        [{"write": {"key": "more", "value": 1}}],
+    ),
+    "an entry that lost": (
+        {}, [*elected(), {"isolate": "node1"}, *written(), *elected("node2"), *written("y", to="node2")],
+        ("entry", "node1", 1, 1), "It will never be committed: another entry is committed",
+        [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
+    ),
+    "an old leader that can still commit its entry": (
+        {"nodes": 5},
+        [*elected(), {"partition": [["node1", "node2"], ["node3", "node4", "node5"]]}, *written(client="ann"),
+         {"partition": [["node1", "node3"], ["node2", "node4", "node5"]]}, *elected("node2")],
+        ("client", "ann"), "A majority holds it, but node1 does not know that yet.", [{"heartbeat": "node1"}],
+    ),
+    "an old leader that is about to hear of a majority": (
+        {}, [*elected(), {"link": {"from": "node3", "to": "node1", "latency": [500, 500]}},
+             {"cut": {"from": "node2", "to": "node1"}}, {"write": {"key": "x", "value": 1, "client": "ann"}},
+             {"advance": 50}, {"timeout": "node2"}, {"advance": 50}],
+        ("client", "ann"), "A majority holds it, but node1 does not know that yet.", "passes",
+    ),
+    "an old leader whose majority has moved on": (
+        {}, [*elected(), {"isolate": "node1"}, {"heal": ["node1", "node2"]}, {"cut": {"from": "node2", "to": "node1"}},
+             *written(client="ann"), *elected("node2")],
+        ("entry", "node1", 1, 1), "node2 commits an entry of an older term only together with a later one",
+        [{"heal": {"from": "node2", "to": "node1"}}, {"write": {"key": "more", "value": 1}}, {"heartbeat": "node2"}],
+    ),
+    "a read before the term's first commitment": (
+        {}, [*elected(), {"read": {"key": "x", "client": "ben"}}, SETTLE], ("client", "ben"),
+        "ben's read waits. node1 leads term 1, but no entry of that term is committed yet.*Any write ends",
+        [{"write": {"key": "more", "value": 1}}],
+    ),
+    "a read that waits for an entry": (
+        {}, [*elected(), {"read": {"key": "x", "client": "ben"}}, SETTLE, {"write": {"key": "y", "value": 1}}],
+        ("client", "ben"), "ben's read waits.*It needs copies on a majority: 1 of 2 so far.", "passes",
+    ),
+    "a read that nobody confirms": (
+        {}, [*elected(), *written(), {"isolate": "node1"}, {"read": {"key": "x", "client": "ben"}}, SETTLE],
+        ("client", "ben"), "ben's read waits until a majority has answered.*The links from node1 to",
+        [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
+    ),
+    "a request at a door": (
+        {}, [*elected(), {"pause": "node1"}, *written(client="ann")], ("client", "ann"),
+        "ann's request waits at node1, which stands still.", [{"resume": "node1"}],
+    ),
+    "a server that cannot join": (
+        {}, [*elected(), *written(), {"add_node": "node4"}, {"isolate": "node4"}, SETTLE], ("members",),
+        "the new ones have to hold the log up to index 1: node4. So far they hold it up to index 0.*is cut",
+        [{"heal": ["node1", "node4"]}, {"heartbeat": "node1"}],
+    ),
+    "a server whose addition was given up": (
+        {"timers": "auto"},
+        [{"run_until": {"leader": True}}, *written(), {"add_node": "node4"}, {"isolate": "node4"}, {"advance": 500}],
+        ("node", "node4"), "node4 is not a member yet.*The link from node2 to node4 is cut.",
+        [{"heal": ["node2", "node4"]}, {"add_node": "node4"}],
+    ),
+    "a change that a new leader took over": (
+        {}, [*elected(), *written(), {"remove_node": "node3"}, {"deliver": {"to": "node2"}},
+             {"drop": "all"}, {"crash": "node1"}, {"restart": "node1"}, *elected("node2"), *beat("node2")],
+        ("members",), "The change of members at index 2, to node1 and node2.*it is of term 1, and node2 leads",
+        [{"write": {"key": "more", "value": 1}}],
+    ),
+    "a follower behind a cut": (
+        {}, [*elected(), {"isolate": "node3"}, *written()], ("node", "node3"),
+        "node3's log agrees with node1's up to index 0, and node1's goes up to index 1. The link from node1",
+        [{"heal": ["node1", "node3"]}, {"heartbeat": "node1"}],
+    ),
+    "a follower whose timer runs by hand": (
+        {}, [*elected(), *beat()], ("node", "node2"),
+        "node2 follows node1. It starts an election only if.*Here a timer runs out only when you let it.", None,
+    ),
+    "an old leader that a new one does not reach": (
+        {}, [*elected(), {"isolate": "node1"}, *elected("node2")], ("node", "node1"),
+        "^node1 leads term 1, while node2 leads the later term 2. .*The link from node2 to node1 is cut.$",
+        [{"heal": ["node2", "node1"]}, {"heartbeat": "node2"}],
+    ),
+    "a follower of an old leader": (
+        {"nodes": 5}, [*elected(), {"partition": [["node1", "node3"], ["node2", "node4", "node5"]]}, *elected("node2")],
+        ("node", "node3"), "^node3 takes node1 for its leader, while node2 leads term 2. The link from node2",
+        [{"heal": ["node2", "node3"]}, {"heartbeat": "node2"}],
+    ),
+    "a server that has yet to hear of a leader": (
+        {}, [{"isolate": "node3"}, *elected()], ("node", "node3"),
+        "^node3 knows of no leader, while node1 leads term 1. The links? .*node1 to node3 is cut.",
+        [{"heal": ["node1", "node3"]}, {"heartbeat": "node1"}],
+    ),
+    "a leader that is asked for its vote": (
+        {"options": {"pre_vote": True}}, [*elected(), {"timeout": "node3"}, SETTLE], ("node", "node3"),
+        "node1 leads, so it gives no vote. node2 heard from a leader a moment ago, so it gives no vote.",
+        [{"heartbeat": "node1"}],
+    ),
+    "an entry that only an older leader lacks": (
+        {}, [*elected(), {"isolate": "node1"}, *elected("node2"), *written(to="node2"), {"crash": "node2"}],
+        ("entry", "node3", 1, 1),
+        "^It is committed: node2 found that out in term 2. But node1, which leads term 1, does not hold it.",
+        [{"restart": "node2"}, {"timeout": "node2"}, {"write": {"key": "more", "value": 1}}, {"heartbeat": "node2"}],
+    ),
+    "another entry than the one that a snapshot covers": (
+        {}, [*elected("node3"), *written(), *beat("node3"), {"isolate": "node3"}, *written("z", to="node3"),
+             *elected(), *written("a", to="node1"), *written("b", to="node1"), {"snapshot": "node1"}],
+        ("entry", "node3", 2, 2), "^It will never be committed: another entry is committed at this index.",
+        [{"heal": ["node1", "node3"]}, {"heartbeat": "node1"}],
+    ),
+    "a read under a leader that counts copies of older terms": (
+        {"options": {"bugs": ["commit-old-terms"]}, "given": {"node1": {"state": "leader", "term": 3, "log": [1, 2]}}},
+        [{"isolate": "node1"}, {"read": {"key": "x", "client": "ben"}}, SETTLE], ("client", "ben"),
+        "so node1 cannot know what is committed. Any write ends that. So say the rules.",
+        [{"heal": ["node1", "node2"]}, {"write": {"key": "more", "value": 1}}],
+    ),
+    "a follower that refuses for ever": (
+        {"options": {"bugs": ["never-refill"]}},
+        [*elected(), *written(), *beat(), {"wipe": "node3"}, {"restart": "node3"}, *beat(), *beat()],
+        ("node", "node3"), "up to index 0, and node1's goes up to index 1. node3 refuses whatever node1 sends",
+        [{"remove_node": "node3"}, {"add_node": "node3"}],
+    ),
+    "a copy that is lost with its disk": (
+        {"nodes": 5}, [*elected(), *({"cut": ["node1", f"node{n}"]} for n in (3, 4, 5)), *written(), {"wipe": "node2"}],
+        ("entry", "node1", 1, 1), "node1 still counts node2, where that copy is no more",
+        [{"heal": ["node1", "node3"]}, {"heartbeat": "node1"}],
+    ),
+    "leadership that nobody takes": (
+        {}, [*elected(), *written(), {"isolate": "node2"}, {"transfer": {"to": "node2"}}, SETTLE],
+        ("node", "node1"), "node1 hands its leadership over.*The link from node1 to node2 is cut.",
+        [{"heal": ["node1", "node2"]}, {"heartbeat": "node1"}],
+    ),
+    "a server that was removed": (
+        {}, [*elected(), *written(), {"remove_node": "node3"}, SETTLE], ("node", "node3"),
+        "node3 is no member any more: node1 sends nothing to it.", [{"add_node": "node3"}],
+    ),
+    "a server that was removed, and that only a former leader still reaches": (
+        {"nodes": 5},
+        [*elected(), *written(), *beat(), *({"cut": [one, other]} for one in ("node1", "node5") for other in
+         ("node2", "node3", "node4")), *elected("node2"), *written("y", to="node2"), {"remove_node": "node5"}, SETTLE],
+        ("node", "node5"), "node5 is no member any more: node2 sends.*The link from node2 to node5 is cut.",
+        [{"heal": ["node2", "node5"]}, {"add_node": "node5"}],
+    ),
+    "one that follows other rules than the rest": (
+        {}, [*elected(), *beat(), {"option": {"node": "node2", "leader_stickiness": True}}, *beat(),
+             {"crash": "node3"}, {"restart": "node3"}, {"timeout": "node3"}, {"crash": "node1"}, SETTLE],
+        ("node", "node3"), "1 of the 2 votes.*node2 heard from a leader a moment ago, so it gives no vote.",
+        [{"timeout": "node2"}, {"timeout": "node2"}],
+    ),
+    "a follower that a dead leader's last heartbeat reaches": (
+        {}, [*elected(), {"crash": "node3"}, {"restart": "node3"}, {"heartbeat": "node1"}, {"crash": "node1"}],
+        ("node", "node3"), "node3 knows of no leader.", [{"timeout": "node2"}],
+    ),
+    "a crashed server": (
+        {}, [{"crash": "node2"}], ("node", "node2"), "node2 is down until somebody restarts it.",
+        [{"restart": "node2"}],
+    ),
+    "a cut link": (
+        {}, [{"cut": {"from": "node1", "to": "node2"}}], ("link", "node1", "node2"),
+        "Nothing gets from node1 to node2: the link is cut.",
+        [{"heal": {"from": "node1", "to": "node2"}}],
+    ),
+    "nothing to do": (
+        {}, [*elected(), *written(), *beat()], ("cluster",),
+        "node1 leads term 1. It goes on when a client asks for something or a timer runs out.",
+        [{"write": {"key": "more", "value": 1}}],
+    ),
+}  # fmt: skip
+
+
+@pytest.mark.parametrize("name", SITUATIONS)
+def test_what_waits_says_for_what_and_what_ends_it(name):
+    assert_said(SITUATIONS[name])
+
+
+@pytest.mark.parametrize(
+    "name", [name for name in SITUATIONS if SITUATIONS[name][4] and name != "nothing to do"]
+)
+def test_what_is_said_to_help_helps(name):
+    assert_helps(SITUATIONS[name])
+
+
+def test_timers_that_run_by_themselves_need_nobody():
+    sim = run({"timers": "auto"}, [{"run_until": {"leader": True}}, SETTLE])
+    leader = next(node for node in sim.node_ids if sim.state(node)["state"] == "leader")
+    follower = next(node for node in sim.node_ids if node != leader)
+    sim.do({"write": {"key": "x", "value": 1}})
+    sim.do(SETTLE)
+    news = next(each for each in sim.waiting() if each.about == ("entry", follower, 1, 1))
+    assert re.search(rf"{leader} sends again with its next heartbeat, at [\d.]+ ms\.", told(news))
+    assert news.passes and not news.helps
+
+
+def test_every_event_of_the_past_can_be_asked_and_asking_changes_nothing():
+    sim = run(
+        {}, [*elected(), *written(client="ann"), *beat(), {"crash": "node1"}, *elected("node2")]
+    )
+    before = [event.to_json() for event in sim.events]
+    seen = {}
+    for seq in range(1, len(sim.events) + 1):
+        view = sim.view_at(seq)
+        answers = {answer.about: answer for answer in reversed(sim.waiting(seq))}
+        for name, client in view["clients"].items():
+            assert (("client", name) in answers) is (client["outcome"] == "waiting"), seq
+        for node, state in view["nodes"].items():
+            open_ = [about for about in answers if about[:2] == ("entry", node)]
+            first = (state["snapshot"] or {"index": 0})["index"]
+            last = first + len(state["log"])
+            waiting = list(range(max(state["commitIndex"], first) + 1, last + 1))
+            assert [index for *_, a, b in sorted(open_) for index in range(a, b + 1)] == waiting, (
+                seq
+            )
+            if state["commitIndex"] == 0 and waiting and state["state"] == "leader":
+                seen[told(answers[open_[0]])] = seq
+    assert [event.to_json() for event in sim.events] == before
+    assert any("1 of 2 so far" in words for words in seen)
+    assert sim.waiting(len(sim.events)) == sim.waiting()
+    for nowhere in (0, len(sim.events) + 1, "1"):
+        with pytest.raises(CommandError, match="there is no event"):
+            sim.waiting(nowhere)
+
+
+def entry_term(state, index):
+    """The term of a node's entry, as its visible state tells it: 0 for none, None within a snapshot."""
+    base = state["snapshot"]["index"] if state["snapshot"] else 0
+    log = state["log"][max(0, index - base - 1) :] if index > base else None
+    return None if log is None else log[0]["term"] if log else 0
+
+
+def tells_roles_right(said, nodes):
+    """Whether a sentence agrees with who leads, and with whom a follower takes for its leader."""
+    node, leader = (nodes.get(said.facts.get(name)) for name in ("node", "leader"))
+    if said.key == "waits.follower.idle":
+        return (node["state"], node["leader"]) == ("follower", said.facts["leader"])
+    if said.key in ("waits.follower.other", "waits.follower.none"):
+        return node["leader"] == said.facts.get("other") and leader["state"] == "leader"
+    if said.key == "waits.follower.leads":
+        return node["state"] == "leader" and node["term"] < leader["term"]
+    voters = said.facts["peers"] if said.key.startswith(("peer.leads.", "peer.loyal.")) else ()
+    return all((nodes[each]["state"] == "leader") is ("leads" in said.key) for each in voters)
+
+
+def is_true(said, about, nodes):
+    """Whether a sentence about an entry agrees with what can be seen, counted here by hand."""
+    _, server, _, last = about
+    leads = [
+        state for state in nodes.values() if state["state"] == "leader" and not state["crashed"]
+    ]
+    leader = max(leads, key=lambda state: state["term"], default=None)
+    term = entry_term(nodes[server], last)
+    key = said.key.removeprefix("waits.entry.")
+    if key in ("nobody", "forgotten", "unheard"):
+        knows = any(state["commitIndex"] >= last for state in nodes.values())
+        return leader is None and knows is (key == "unheard")
+    if key == "news":
+        return leader["commitIndex"] >= last
+    if key in ("absent", "replaced"):
+        return (
+            entry_term(leader, last) == 0 if key == "absent" else entry_term(leader, last) != term
+        )
+    if key not in ("copies", "answer", "term") or leader["oldMembers"]:
+        return True
+    own = [entry["index"] for entry in leader["log"] if entry["term"] == leader["term"]]
+    counted = last if term == leader["term"] or not own else own[0]
+    same = (None, entry_term(leader, counted))
+    copies = sum(entry_term(nodes[member], counted) in same for member in leader["members"])
+    enough = copies > len(leader["members"]) // 2
+    if key == "copies":
+        return not enough and said.facts["have"] == copies
+    return enough and (key == "answer" or not own)
+
+
+OPTIONS = (
+    {}, {"noop_on_election": True}, {"pre_vote": True}, {"membership": "joint"}, {"max_inflight": 1},
+    {"leader_stickiness": True, "check_quorum": True, "read_mode": "lease"},
+)  # fmt: skip
+
+
+def chosen(chance, sim):
+    """Any command, some of them senseless."""
+    one, other = chance.sample([*sim.node_ids, "node7"], 2)
+    client = chance.choice(("ann", "ben"))
+    return chance.choice((
+        {"timeout": one}, {"timeout": one}, SETTLE, SETTLE, SETTLE, {"heartbeat": one}, {"step": 4},
+        {"write": {"key": "x", "value": 1, "client": client}}, {"read": {"key": "x", "client": client}},
+        {"cut": [one, other]}, {"isolate": one}, {"heal": True}, {"crash": one}, {"restart": one},
+        {"pause": one}, {"resume": one}, {"pause": {"disk": one}}, {"resume": {"disk": one}},
+        {"add_node": one}, {"remove_node": one}, {"transfer": {"to": one}}, {"snapshot": one},
+        {"drop": "all"}, {"advance": 200},
+    ))  # fmt: skip
+
+
+@pytest.mark.parametrize("seed", range(8))
+def test_in_any_run_all_that_waits_is_told_and_what_helps_is_true(seed):
+    chance = random.Random(seed)
+    sim = Simulation(chance.choice((1, 3, 4, 5)), seed=seed, options=OPTIONS[seed % len(OPTIONS)])
+    sim.do({"timeout": "node1"})
+    sim.do(SETTLE)
+    sim.do({"write": {"key": "x", "value": 1}})
+    helped = 0
+    for _ in range(60):
+        try:
+            sim.do(chosen(chance, sim))
+        except Error:
+            continue
+        if chance.random() > 0.25:
+            continue
+        for answer in sim.waiting():
+            dots = {dot for count in answer.reason.counts for dot in count.members.values()}
+            assert bool(answer.reason.terms) is bool(dots & {"counted", "there", "none"}), (
+                "copies come with the terms that the rule compares, votes without"
+            )
+            for lang in languages():
+                assert told(answer, lang)
+                say_way_out(answer.passes, answer.helps)
+            nodes = sim.view()["nodes"]
+            assert all(tells_roles_right(said, nodes) for said in answer.reason.said), told(answer)
+            if answer.about[0] == "entry":
+                assert all(is_true(said, answer.about, nodes) for said in answer.reason.said), told(
+                    answer
+                )
+            if answer.about[0] not in ("client", "entry") or not (answer.helps or answer.passes):
+                continue
+            fork = sim.fork()
+            carry_out(fork, answer.helps)
+            assert is_over(fork, answer.about, told(answer)), (
+                answer.about,
+                told(answer),
+                answer.helps,
+            )
+            helped += 1
+    assert helped
+
+
+#: A leader that waits for ever for the answer to a request that is lost, by mistake.
+LOST_PROBE = {"options": {"bugs": ["wait-for-lost-probe"], "max_inflight": 1}}
+PROBES = [{"timeout": "node1"}, {"deliver": {"reply": False}}, {"deliver": {"type": "RequestVote"}},
+          {"write": {"key": "x", "value": 1}}]  # fmt: skip
+
+#: What else there is to be told, each at the end of its commands.
+MOMENTS = [
+    ({}, [{"crash": "node1"}, {"crash": "node2"}, {"pause": "node3"}]),
+    ({}, [{"pause": {"disk": "node2"}}, {"pause": {"disk": "node3"}}, {"timeout": "node1"}, SETTLE]),
+    ({}, [*elected(), {"pause": {"disk": "node1"}}, *written(client="ann"), {"crash": "node1"}]),
+    (LOST_PROBE, [*PROBES, {"drop": {"id": 8}}, SETTLE, *beat()]),
+    (LOST_PROBE, [*PROBES, {"drop": {"id": 7}}, {"drop": {"id": 8}}, SETTLE, *beat()]),
+    ({"options": {"bugs": ["never-refill"]}},
+     [*elected(), *written(), *beat(), *({"wipe": node} for node in ("node2", "node3")), {"restart": "node2"},
+      {"restart": "node3"}, *written()]),
+    ({"options": JOINT}, [*elected(), *beat(), {"reconfigure": ["node1", "node4", "node5"]}, *({"deliver": "all"},) * 4,
+                          {"crash": "node4"}, {"crash": "node5"}, SETTLE]),
+    ({}, [{"timeout": "node1"}]),
+    ({}, [{"timeout": "node1"}, {"timeout": "node2"}]),
+    ({}, [{"timeout": "node1"}, {"drop": "all"}]),
+    ({}, [{"timeout": "node1"}, {"drop": {"to": "node2"}}, {"crash": "node3"}]),
+    ({}, [*elected(), {"pause": {"disk": "node3"}}, {"crash": "node2"}, *written()]),
+    ({}, [*elected(), {"pause": {"disk": "node1"}}, *written(client="ann")]),
+    ({}, [*elected(), {"cut": {"from": "node2", "to": "node1"}}, {"write": {"key": "x", "value": 1}}]),
+    ({}, [*elected(), {"cut": {"from": "node2", "to": "node1"}}, *written(), {"cut": ["node1", "node3"]}]),
+    ({}, [*elected(), *({"cut": {"from": each, "to": "node1"}} for each in ("node2", "node3")), *written()]),
+    ({}, [*elected(), {"write": {"key": "x", "value": 1}}, {"drop": {"to": "node3"}}, {"deliver": "all"}]),
+    ({}, [*elected(), {"isolate": "node1"}, *written(), *elected("node2")]),
+    ({}, [*elected(), {"isolate": "node1"}, *written(), {"timeout": "node2"}, {"drop": "all"}, {"heal": True}]),
+    ({}, [*elected(), {"isolate": "node1"}, *written(), {"timeout": "node2"}, {"timeout": "node3"},
+          {"drop": "all"}, {"heal": True}]),
+    ({}, [*elected(), *written(), *beat(), {"crash": "node1"}, {"crash": "node3"}]),
+    ({}, [*elected(), {"crash": "node3"}, *written(), {"crash": "node1"}, {"restart": "node3"},
+          {"timeout": "node3"}, SETTLE]),
+    ({}, [*elected(), *written(), {"isolate": "node2"}, *written(), {"transfer": {"to": "node2"}}]),
+    ({}, [*elected(), *written(), {"add_node": "node4"}, {"crash": "node4"}, SETTLE,
+          *({"timer": {"node": "node1", "name": "catch_up"}},) * 2]),
+    ({"nodes": 4}, [*elected(), {"pause": "node2"}, {"pause": "node3"}, *written()]),
+    ({"nodes": 5, "given": FIGURE_8}, [{"crash": "node2"}, {"crash": "node3"}]),
+    ({"given": {"node1": {"state": "leader", "term": 2, "log": [1]}, "node2": {"term": 2},
+                "node3": {"term": 2}}}, [{"isolate": "node1"}]),
+    ({"given": {"node1": {"state": "leader", "term": 2, "log": [1, 2]}, "node2": {"term": 2},
+                "node3": {"term": 2}}}, [{"isolate": "node1"}, {"read": {"key": "x", "client": "ben"}}]),
+    ({}, [{"client": {"client": "ann"}}, {"write": {"key": "x", "value": 1, "client": "ann"}}]),
+    ({"timers": "auto"}, []),
+    ({"timers": "auto"}, [{"run_until": {"leader": True}}, {"write": {"key": "x", "value": 1}}, {"drop": "all"}]),
+    ({"options": {"leader_stickiness": True}}, [*elected(), *beat(), {"timeout": "node2"}, SETTLE]),
+    ({"options": {"leader_stickiness": True}}, [*elected(), *beat(), {"crash": "node1"}]),
+    ({"options": {"leader_stickiness": True}},
+     [*elected(), *beat(), {"crash": "node1"}, {"timeout": "node2"}, SETTLE]),
+    ({"options": JOINT}, [*elected(), *beat(), {"reconfigure": ["node1", "node4", "node5"]},
+                          *({"deliver": "all"},) * 4, {"drop": "all"}]),
+    ({"options": JOINT}, [*NEW_HALF_ALONE, *({"crash": f"node{n}"} for n in (1, 2, 3))]),
+    *(({"options": {**JOINT, "pre_vote": pre}},
+       [*NEW_HALF_ALONE, *({"crash": f"node{n}"} for n in (1, 2, 3, 5)), {"timeout": "node4"}])
+      for pre in (False, True)),
+    ({"options": {"pre_vote": True}}, [{"timeout": "node1"}, {"drop": "all"}]),
+    *(({"options": LEASE}, [*elected(), *beat(), *crash_all(*restarted), {"timeout": "node3"}, SETTLE])
+      for restarted in (("node2",), ("node1", "node2"))),
+    ({"nodes": 4, "options": {"leader_stickiness": True}},
+     [*elected(), *beat(), {"crash": "node1"}, {"timeout": "node2"}, SETTLE]),
+    ({"nodes": 5, "options": {"pre_vote": True}},
+     [*elected(), {"partition": [["node1", "node3"], ["node2", "node4", "node5"]]}, {"advance": 200},
+      *elected("node2"), {"heal": True}, {"advance": 200}, {"timeout": "node4"}, {"drop": "all"}]),
+]  # fmt: skip
+
+
+def test_every_phrase_is_told_where_something_waits():
+    moments = [
+        (run(made, commands), None) for made, commands, *_ in (*SITUATIONS.values(), *MOMENTS)
+    ]
+    moments += [(sim, len(sim.events) - 1) for sim, _ in moments]
+    write = run({}, [*elected(), *written()])
+    moments += [(write, event.seq) for event in write.events if event.kind == "index_changed"]
+    missing = never_told(moments, "waits.", "peer.", "timer.", "help.")
+    others = ("peer.paxos.", "peer.zab.", "help.read", "help.write.to")
+    assert [key for key in missing if not key.startswith(others)] == []

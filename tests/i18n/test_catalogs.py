@@ -1,0 +1,249 @@
+"""The catalogues of words: every language has every text, and every text is used."""
+
+from __future__ import annotations
+
+import ast
+import json
+import re
+from collections.abc import Iterator
+from dataclasses import fields
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from raftviz.checks import GOALS, PROPERTIES
+from raftviz.checks.paxos.suite import PAXOS
+from raftviz.checks.zab.suite import ZAB
+from raftviz.raft.options import MEMBERSHIPS, READ_MODES, Options
+from raftviz.simulation import PROTOCOLS
+from raftviz.variants import RULE_SETS
+from tests.conventions.files import PACKAGE, ROOT, hold, named, python_files, tracked, tree_of
+from tests.conventions.test_frontend import code_of, scripts
+
+WORDS = ROOT / "static" / "words"
+FILES = sorted(WORDS.glob("*.json"))
+ENGLISH: dict[str, Any] = json.loads((WORDS / "en.json").read_text(encoding="utf-8"))
+
+CALL = re.compile(r"""\b(?:t|word)\(\s*['"`]([\w.-]+)['"`]""")
+KEY = re.compile(r"""['"`]([a-z][\w-]*(?:\.[\w-]+)+)['"`]""")
+BUILT = re.compile(
+    r"""`([a-z][\w-]*(?:\.[\w-]*)*\.)\$\{"""  # JavaScript: `role.${role}`
+    r"""|\bf"([a-z][\w.-]*\.)\{"""  # Python: f"fault.{status}"
+    r"""|\bt\('([a-z][\w.-]*\.)'\s*~"""  # a template: t('level.' ~ level)
+)
+
+
+def texts(value: Any) -> list[str]:
+    return [value] if isinstance(value, str) else list(value.values())
+
+
+def names(value: Any) -> set[str]:
+    return {name for text in texts(value) for name in re.findall(r"\{(\w+)\}", text)}
+
+
+def sources() -> dict[Path, str]:
+    """Everything that may name a text: scripts without their comments, templates, the server."""
+    found = {path: code_of(path) for path in scripts()}
+    folders = [ROOT / "templates", ROOT / "raftviz" / "server"]
+    for path in tracked():
+        inside = any(path.is_relative_to(folder) for folder in folders)
+        if inside and path.suffix in (".html", ".py"):
+            found[path] = path.read_text(encoding="utf-8")
+    return found
+
+
+@pytest.mark.parametrize("file", FILES, ids=lambda file: file.stem)
+def test_every_language_has_the_same_texts(file: Path) -> None:
+    words = json.loads(file.read_text(encoding="utf-8"))
+    assert words.keys() == ENGLISH.keys()
+    assert list(words) == list(ENGLISH), "keep the languages in the same order"
+    hold([f"{file.name}: {key} is empty" for key, text in words.items() if not all(texts(text))])
+
+
+@pytest.mark.parametrize("file", FILES, ids=lambda file: file.stem)
+def test_every_language_fills_in_the_same_names(file: Path) -> None:
+    words = json.loads(file.read_text(encoding="utf-8"))
+    hold(
+        [
+            f"{file.name}: {key} fills in {sorted(names(text))}, English {sorted(names(ENGLISH[key]))}"
+            for key, text in words.items()
+            if names(text) != names(ENGLISH[key])
+        ]
+    )
+
+
+def test_every_text_that_is_asked_for_is_there() -> None:
+    hold(
+        [
+            f"{path.relative_to(ROOT)}: there is no text {key}"
+            for path, source in sources().items()
+            for key in CALL.findall(source)
+            if key not in ENGLISH and not key.endswith(".")
+        ]
+    )
+
+
+def test_every_text_is_used() -> None:
+    all_of_it = sources().values()
+    named = {key for source in all_of_it for key in KEY.findall(source)}
+    built = tuple({"".join(each) for source in all_of_it for each in BUILT.findall(source)})
+    unused = [key for key in ENGLISH if key not in named and not (built and key.startswith(built))]
+    hold([f"en.json: nothing uses {key}" for key in unused if key != "language.name"])
+
+
+def test_the_page_says_of_each_promise_what_the_checks_say() -> None:
+    for promise in (*PROPERTIES, *PAXOS.promises, *ZAB.promises):
+        key = f"promise.{promise.name.lower().replace(' ', '-')}"
+        assert (ENGLISH[key], ENGLISH[f"{key}.text"]) == (promise.name, promise.text)
+
+
+def test_the_page_has_words_for_every_option_and_every_mistake() -> None:
+    options = [option.name for option in fields(Options) if option.name != "bugs"]
+    wanted = [f"rule.{name}{part}" for name in options for part in ("", ".hint", ".shown")]
+    wanted += [f"rule.read_mode.{mode}" for mode in READ_MODES]
+    wanted += [f"rule.membership.{way}" for way in MEMBERSHIPS]
+    wanted += [f"mistake.{name}" for protocol in PROTOCOLS.values() for name in protocol.mistakes]
+    hold([f"en.json: there is no text {key}" for key in wanted if key not in ENGLISH])
+
+
+def test_the_page_offers_every_set_of_rules_to_compare_with() -> None:
+    texts_js = ROOT / "static" / "js" / "compare" / "texts.js"
+    listed = re.search(r"RULE_SETS = [^\[]*\[([^]]*)\]", code_of(texts_js))
+    assert listed
+    offered = re.findall(r"'(\w+)'", listed[1])
+    hold(
+        [
+            f"{name}: raftviz/variants/__init__.py and RULE_SETS in static/js/compare/texts.js differ"
+            for name in {*offered} ^ {*RULE_SETS}
+        ]
+    )
+    wanted = [f"compare.rules.{name}{part}" for name in RULE_SETS for part in ("", ".hint")]
+    hold([f"en.json: there is no text {key}" for key in wanted if key not in ENGLISH])
+
+
+# What Python says: errors, and what commands print.
+
+SAID = ROOT / "raftviz" / "i18n"
+ERRORS: dict[str, Any] = json.loads((SAID / "errors" / "en.json").read_text("utf-8"))
+PRINTED: dict[str, Any] = json.loads((SAID / "console" / "en.json").read_text("utf-8"))
+
+
+def parts(entry: Any) -> list[str]:
+    """Every text of an entry, in all its plurals."""
+    return (
+        [entry]
+        if isinstance(entry, str)
+        else [part for each in entry.values() for part in parts(each)]
+    )
+
+
+@pytest.mark.parametrize("folder", ["errors", "console"])
+def test_python_says_the_same_in_every_language(folder: str) -> None:
+    english = json.loads((SAID / folder / "en.json").read_text("utf-8"))
+    broken = []
+    for file in sorted((SAID / folder).glob("*.json")):
+        words = json.loads(file.read_text("utf-8"))
+        assert list(words) == sorted(english), f"{file}: the same keys, from a to z"
+        for key, entry in words.items():
+            filled, wanted = (
+                {*re.findall(r"\{(\w+)\}", " ".join(parts(e)))} for e in (entry, english[key])
+            )
+            if filled != wanted or not all(parts(entry)):
+                broken.append(
+                    f"{folder}/{file.name}: {key} fills in {sorted(filled)}, not {sorted(wanted)}"
+                )
+    hold(broken)
+
+
+def calls(path: Path) -> Iterator[tuple[ast.Call, str]]:
+    """Every call of a file, with the name of what is called."""
+    for node in ast.walk(tree_of(path)):
+        if isinstance(node, ast.Call):
+            yield node, ast.unparse(node.func).rpartition(".")[2]
+
+
+def our_errors() -> set[str]:
+    """The names of `Error` and of all that are made from it."""
+    found, before = {"Error"}, 0
+    classes = [
+        n
+        for path in python_files(PACKAGE)
+        for n in ast.walk(tree_of(path))
+        if isinstance(n, ast.ClassDef)
+    ]
+    while before != len(found):
+        before = len(found)
+        found |= {
+            each.name for each in classes if {ast.unparse(base) for base in each.bases} & found
+        }
+    return found
+
+
+def is_written(node: ast.AST) -> bool:
+    """Whether a value is a text that stands in the code."""
+    return isinstance(node, ast.JoinedStr) or (
+        isinstance(node, ast.Constant) and isinstance(node.value, str)
+    )
+
+
+def test_no_error_is_worded_in_the_code() -> None:
+    errors = our_errors()
+    hold(
+        [
+            named(
+                path,
+                call.lineno,
+                f"{name} brings its own words: name a `kind` of raftviz/i18n/errors",
+            )
+            for path in python_files(PACKAGE)
+            for call, name in calls(path)
+            if name in errors
+            and any(
+                map(
+                    is_written,
+                    [
+                        *call.args,
+                        *(k.value for k in call.keywords if k.arg in ("message", "remedy")),
+                    ],
+                )
+            )
+        ]
+    )
+
+
+def test_every_error_that_is_named_has_words() -> None:
+    hold(
+        [
+            named(path, call.lineno, f"there are no words for {value.value}")
+            for path in python_files(PACKAGE)
+            for call, name in calls(path)
+            for value in (
+                *(k.value for k in call.keywords if k.arg == "kind"),
+                *call.args[: name == "Part"],
+            )
+            if isinstance(value, ast.Constant) and value.value and value.value not in ERRORS
+        ]
+    )
+
+
+@pytest.mark.parametrize("words", [ERRORS, PRINTED], ids=["errors", "console"])
+def test_python_uses_every_text(words: dict[str, Any]) -> None:
+    """By its key, or by one that is put together: of a part before a place, or by `named(stem, …)`."""
+    keys: set[Any] = set()
+    for path in python_files(PACKAGE):
+        for node in ast.walk(tree_of(path)):
+            if isinstance(node, ast.Constant):
+                keys.add(node.value)
+            elif isinstance(node, ast.JoinedStr) and isinstance(node.values[0], ast.Constant):
+                keys.add(f"{node.values[0].value}*")
+        keys |= {
+            f"{ast.unparse(call.args[0])[1:-1]}.*" for call, name in calls(path) if name == "named"
+        }
+    begun = tuple(key[:-1] for key in keys if re.fullmatch(r"[a-z][\w.]*\.\*", str(key)))
+    hold([f"nothing says {key}" for key in words if key not in keys and not key.startswith(begun)])
+
+
+def test_the_search_calls_each_goal_by_its_name() -> None:
+    for goal in GOALS:
+        assert PRINTED[f"goal.{goal.name.lower().replace(' ', '_')}"] == goal.name

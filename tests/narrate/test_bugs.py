@@ -1,0 +1,277 @@
+"""A server that breaks a rule on purpose does not explain itself with that rule."""
+
+from __future__ import annotations
+
+import pytest
+
+from raftviz import Simulation
+from raftviz.simulation import PROTOCOLS
+from tests.explore.stories import (
+    HEAL,
+    READ,
+    SETTLE,
+    Command,
+    apart,
+    arrives,
+    bounce,
+    lead,
+    schedule,
+    write,
+)
+from tests.explore.test_paxos import LOST
+from tests.narrate.buggy_runs import MORE, mistaken
+from tests.narrate.stories import texts
+
+#: What is said of the breach, and what is not, as the mistake makes it false.
+PAXOS: dict[str, tuple[str, str]] = {
+    "forget-promise": (
+        "It had promised the higher ballot 13 before it crashed, and does not know that any more",
+        "node2 accepts (set, x=1) for slot 1 in ballot 11, as it has promised no higher one.",
+    ),
+    "forget-acceptance": (
+        "But node2 had accepted (set, x=1) there, and has forgotten that in a crash.",
+        "node2 restarts with what it has promised and accepted",
+    ),
+    "accept-below-promise": (
+        "node2 accepts (set, x=1) for slot 1 in ballot 11, though it has promised the higher ballot 12.",
+        "node2 accepts (set, x=1) for slot 1 in ballot 11, as it has promised no higher one.",
+    ),
+    "own-value-first": ("as it prefers its own value to (set, x=", "in ballot 13: a client wants it, and"),
+    "most-copies-win": ("as no other value reported there has more copies.", "It has no choice"),
+    "shared-ballots": (
+        "for slot 1 in ballot 11, which belongs to node1. A deliberate mistake.",
+        "node2 opens ballot 11, and is the first to promise it.",
+    ),
+    "use-closed-ballot": (
+        "node1 accepts (set, x=1) for slot 1 in ballot 11, though it has promised the higher ballot 12.",
+        "node1 has the promises of a majority",
+    ),
+    "majority-minus-one": ("One acceptance less than a majority is enough for it", "is a majority by itself"),
+}  # fmt: skip
+
+LOG: dict[str, tuple[str, str]] = {
+    **PAXOS,
+    "keep-leading": (
+        "node1 proposes (set, x=1) for slot 1 in ballot 12, which belongs to node2.",
+        "node1 proposes (set, x=1) for slot 1 in ballot 12: a client wants it",
+    ),
+    "trust-chosen-index": (
+        "A deliberate mistake: not all of them are from this leader's ballot.",
+        "node1 hears from its leader that all slots up to 1 are chosen. It has accepted them in this very ballot",
+    ),
+    "apply-over-gap": (
+        "node1 applies all slots up to 2, though not all of them are known to be chosen.",
+        "node1 knows all slots up to 2 to be chosen",
+    ),
+    "drop-gap": (
+        "node2 proposes (set, x=3) for slot 2 in ballot 12, though a value was reported to it there",
+        "It has no choice",
+    ),
+    "leave-gap": ("but nothing for slot 1, where nothing was reported. A deliberate mistake", "It has no choice"),
+    "retry-twice": ("though it has carried out command 1 of ann before.", "carries out slot 3: "),
+    "stale-local-read": ("It has waited for no other server to confirm that it", "node1 answers client: ok"),
+}  # fmt: skip
+
+ZAB: dict[str, tuple[str, str]] = {
+    "share-epoch": (
+        "node1 leads epoch 1, which node2 has led before.",
+        "node3 has accepted node2's epoch.",
+    ),
+    "cut-again": (
+        "A deliberate mistake: it is in that epoch already, and what it removes may be committed.",
+        "so it was never committed",
+    ),
+    "store-after-gap": (
+        "(set, x=2), though its history does not end with the one before it",
+        "right after the one before it",
+    ),
+    "store-too-early": ("before it has taken over the leader's history.", "right after the one before it"),
+    "forget-log-tail": (
+        "A deliberate mistake: the last transaction may not be there yet.",
+        "a majority has that on disk",
+    ),
+    "majority-minus-one": (
+        "node1 leads epoch 1. One server less than a majority is enough for it: a deliberate mistake.",
+        "node1 has the votes of a majority",
+    ),
+    "stale-local-read": ("ZooKeeper reads so on purpose", "Its empty transaction is committed"),
+}  # fmt: skip
+
+SAID = {"paxos": PAXOS, "multipaxos": LOG, "zab": ZAB}
+
+
+@pytest.mark.parametrize(
+    ("protocol", "bug"), [(name, bug) for name in SAID for bug in PROTOCOLS[name].mistakes]
+)
+def test_a_broken_rule_is_not_given_as_the_reason(protocol: str, bug: str) -> None:
+    told = "\n".join(texts(mistaken(protocol, bug)))
+    said, unsaid = SAID[protocol][bug]
+    assert said in told
+    assert unsaid not in told
+
+
+def test_a_copy_less_than_a_majority_is_told_as_such() -> None:
+    told = texts(mistaken("zab", "majority-minus-one", more=0))
+    assert (
+        "node1 commits up to index 1. One copy less than a majority is enough for it: a deliberate mistake."
+        in told
+    )
+
+
+def test_a_history_that_is_not_on_disk_is_not_said_to_be() -> None:
+    told = "\n".join(texts(mistaken("zab", "forget-log-tail", more=3)))
+    assert "node3 enters epoch 2, and takes what it holds for the history of node2." in told
+    assert "node3 has node2's whole history on" not in told
+
+
+def told_of(protocol: str, bug: str, commands: list[Command]) -> list[str]:
+    simulation = Simulation(**schedule(protocol, commands, bug).cluster)
+    for command in commands:
+        simulation.do(command)
+    return texts(simulation)
+
+
+def test_a_slot_that_was_empty_is_not_said_to_have_lost_its_value() -> None:
+    values = [write(1, 1), LOST, write(1, 2), LOST, write(1, 3), SETTLE]
+    told = "\n".join(
+        told_of(
+            "multipaxos",
+            "drop-gap",
+            [*lead(1), *values, apart(1), *lead(2), write(2, 4), write(2, 5)],
+        )
+    )
+    assert "node2 proposes (set, x=4) for slot 2 in ballot 12, as a client wants it." in told
+    assert "node2 proposes (set, x=5) for slot 3 in ballot 12, though a value was" in told
+
+
+@pytest.mark.parametrize(
+    ("protocol", "bug", "lost"),
+    [
+        (
+            "multipaxos",
+            "forget-acceptance",
+            "node2 crashes, and forgets the value of its last slot",
+        ),
+        ("zab", "forget-log-tail", "node2 crashes, and loses the end of its history"),
+    ],
+)
+def test_what_a_crash_has_taken_is_not_lost_again(protocol: str, bug: str, lost: str) -> None:
+    told = told_of(protocol, bug, [*lead(1), write(1, 1), SETTLE, *bounce(2), *bounce(2)])
+    assert sum(text.startswith(lost) for text in told) == 1
+
+
+def test_a_slot_that_is_filled_again_is_not_said_to_be_forgotten() -> None:
+    taught = [{"heartbeat": "node1"}, SETTLE] * 2
+    story = [*lead(1), write(1, 1), SETTLE, *bounce(2), *taught, *lead(3)]
+    told = told_of("multipaxos", "forget-acceptance", story)
+    assert "node2 promises node3 ballot 13, and tells of no value." in told
+
+
+def test_a_value_that_others_report_is_not_said_to_be_lost() -> None:
+    story = [*lead(1), write(1, 1), SETTLE, apart(1), *bounce(2), *lead(2)]
+    told = "\n".join(told_of("multipaxos", "forget-acceptance", story))
+    assert "node2 proposes (set, x=1) for slot 1 in ballot 12, as it knows of that value." in told
+
+
+@pytest.mark.parametrize(
+    ("more", "said", "unsaid"),
+    [
+        (6, "node3 takes itself for up to date, though", "node3 included, now has the leader's"),
+        (7, "node1 answers client: ok, no value.", "Its empty transaction is committed"),
+        (7, "node1 tells node3 that it leads, or is about to.", "has the votes of a majority"),
+        (7, "node3 votes for node1, as node1 leads already", "has its majority already"),
+    ],
+)
+def test_what_a_majority_has_is_not_claimed_without_one(more: int, said: str, unsaid: str) -> None:
+    told = "\n".join(texts(mistaken("zab", MORE[more][1], more)))
+    assert said in told
+    assert unsaid not in told
+
+
+def test_a_value_of_the_same_ballot_is_not_said_to_be_the_chosen_one() -> None:
+    cut = [{"cut": {"from": f"node{a}", "to": f"node{b}"}} for a, b in ((1, 3), (3, 1))]
+    writes = [write(1, 1), SETTLE, write(3, 2), SETTLE, {"heartbeat": "node1"}, SETTLE]
+    told = "\n".join(told_of("multipaxos", "shared-ballots", [*cut, *lead(1), *lead(3), *writes]))
+    assert "node2 hears from its leader that all slots up to 1 are chosen, and applies" in told
+    assert "so it knows their values" not in told
+
+
+def test_a_read_that_asked_nobody_is_not_said_to_have_asked_a_majority() -> None:
+    story = [apart(1), write(2, 2), SETTLE, READ, SETTLE]
+    told = told_of("paxos", "majority-minus-one", story)
+    assert "node1 answers client: no value was reported to it." in told
+
+
+def test_a_slot_that_is_carried_out_anew_after_a_restart_is_no_mistake() -> None:
+    beats = [{"heartbeat": "node1"}, SETTLE] * 2
+    story = [*lead(1), write(1, 1), SETTLE, *beats, *bounce(2), *beats]
+    told = told_of("multipaxos", "retry-twice", story)
+    assert told.count("node2 carries out slot 1: (set, x=1).") == 2
+
+
+def test_a_proposal_does_not_count_promises_that_have_come_since() -> None:
+    told = told_of("multipaxos", "majority-minus-one", [*lead(1), write(1, 1)])
+    assert (
+        "node1 proposes (set, x=1) for slot 1 in ballot 11. It takes one promise less than a majority for "
+        "enough: a deliberate mistake." in told
+    )
+
+
+def test_what_was_committed_by_mistake_is_not_said_to_be_never_committed() -> None:
+    told = texts(mistaken("zab", MORE[9][1], 9))
+    assert "node1 removes the end of its history, as its leader tells it to." in told
+
+
+def test_a_server_that_has_written_nothing_may_heed_a_leader_too_early() -> None:
+    ping = [{"heartbeat": "node1"}, arrives(3, type="Ping")]
+    story = [{"crash": "node3"}, *lead(1), write(1, 1), SETTLE, {"restart": "node3"}, *ping, *ping]
+    told = told_of("zab", "store-too-early", story)
+    assert "node3 is a follower in epoch 0." in told
+
+
+def test_a_history_with_a_gap_is_not_said_to_be_whole() -> None:
+    told = texts(mistaken("zab", MORE[8][1], 8))
+    assert "node2 answers node1: its history ends with 1-2." in told
+    assert "node1 now knows that node2 has everything" not in "\n".join(told)
+
+
+def test_a_server_without_a_mistake_may_be_told_wrongly_by_one_that_makes_it() -> None:
+    only = {"option": {"bugs": ["majority-minus-one"], "node": "node1"}}
+    story = [only, apart(1), write(1, 1), SETTLE, HEAL, {"heartbeat": "node1"}, SETTLE]
+    simulation = Simulation(nodes=3, seed=1, timers="manual", protocol="paxos")
+    for command in story:
+        simulation.do(command)
+    told = texts(simulation)
+    assert "node2 is told by node1 that (set, x=1) is chosen for slot 1." in told
+
+
+def test_a_leader_without_a_mistake_may_count_a_copy_that_is_not_on_disk() -> None:
+    only = {"option": {"bugs": ["forget-log-tail"], "node": "node2"}}
+    simulation = Simulation(nodes=3, seed=1, timers="manual", protocol="zab")
+    for command in [only, *lead(1), apart(3), write(1, 1), SETTLE]:
+        simulation.do(command)
+    told = texts(simulation)
+    assert "node1 commits up to index 1, as it takes that to be on the disks of a majority." in told
+
+
+PREPARED = [*lead(1), write(1, 1), {"drop": "all"}, write(1, 2), {"deliver": {"to": "node2"}}]
+OUT_OF_DATE = [
+    *lead(1), write(1, 1), {"drop": {"to": "node3"}}, SETTLE, {"heartbeat": "node1"}, {"drop": {"to": "node2"}},
+    {"deliver": {"to": "node3"}}, {"wipe": "node1"}, {"restart": "node1"}, {"timeout": "node1"},
+    {"deliver": {"to": "node2"}}, {"deliver": {"from": "node2", "to": "node1"}},
+    {"deliver": {"from": "node3", "to": "node1", "type": "Accept"}},
+]  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    ("bugs", "story"),
+    [
+        (["leave-gap", "apply-over-gap"], [*PREPARED, {"crash": "node1"}, *lead(2)]),
+        ([], OUT_OF_DATE),
+    ],
+)
+def test_nobody_speaks_of_a_value_that_is_not_there(bugs: list[str], story: list[Command]) -> None:
+    simulation = Simulation(nodes=3, seed=1, protocol="multipaxos", options={"bugs": bugs})
+    for command in story:
+        simulation.do(command)
+    assert texts(simulation)

@@ -1,0 +1,349 @@
+"""Sessions that leave a server and come back to it, and the page that other sites may show."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+from unittest.mock import MagicMock
+
+import pytest
+import requests
+
+from raftviz import lessons, session
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.saved_session import start_saved
+from raftviz.server.core.auth import ClientRole
+from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.limits import Limits, ServerQuota
+from raftviz.server.core.time_slicing import TURN_SECONDS
+from raftviz.server.manager.registry import Rooms
+from raftviz.server.room.room import Room
+from raftviz.server.sockets.handlers import Answers
+from raftviz.server.wire.messages import Fork, HistoryPoint, Pause, Play, Save, parse
+from raftviz.server.wire.serialize import wire_event
+from raftviz.simulation import PROTOCOLS, Simulation
+from tests.server.process import DEADLINE, Client, Server
+from tests.server.room_helpers import SteeredRoom, lesson, sandbox
+
+Join = Callable[..., Client]
+
+
+@pytest.fixture(scope="module")
+def served() -> ServedLessons:
+    return ServedLessons()
+
+
+def begin(
+    file: dict[str, Any], served: ServedLessons, limits: Limits | None = None, spare: int = 10**9
+) -> Any:
+    """Carry a file out as a server does, at once."""
+    work = start_saved(file, served, limits or Limits(), spare)
+    while True:
+        try:
+            next(work)
+        except StopIteration as done:
+            return done.value
+
+
+def test_a_lesson_with_a_branch_of_ones_own_comes_back_as_that_lesson(
+    served: ServedLessons,
+) -> None:
+    first = lesson(served, "partition")
+    middle = first.room.active.last // 2
+    first.do({"crash": "node1"}, "main", middle)
+    first.do({"crash": "node2"})
+    answer = first.room.save(None)
+    start = begin(json.loads(json.dumps(answer["session"])), served)
+    assert start.session["lesson"]["steps"] == first.room.session["lesson"]["steps"]
+    assert start.session["replayed"] == {"differs": []}
+    assert start.branch.lesson
+    assert start.active == "b1"
+    (branch,) = start.others
+    assert (branch.id, branch.name, branch.parent, branch.at) == ("b1", "What if 1", "main", middle)
+    branch.collect()
+    assert branch.encoded == first.room.active.encoded
+
+
+def test_a_lesson_that_an_earlier_version_saved_comes_back_as_that_lesson(
+    served: ServedLessons, root: Path
+) -> None:
+    """It goes on by the rules of then, is saved, and comes back once more."""
+    text = (root / "tests/fixtures/sessions/format-1/lesson.json").read_text("utf-8")
+    file, steps = json.loads(text), lesson(served, "partition").room.session["lesson"]["steps"]
+    for last in (file["branches"][1]["events"], None):
+        start = begin(file, served)
+        assert start.session["lesson"]["steps"] == steps
+        assert start.session["replayed"] == {"differs": []}
+        assert [start.branch.id, *(branch.id for branch in start.others)] == ["main", "b1"]
+        own = start.others[0].simulation
+        assert last is None or len(own.events) == last
+        own.do({"timeout": "node2"})
+        lines = [branch.line() for branch in (start.branch, *start.others)]
+        file = json.loads(
+            json.dumps(session.save(session.Session(tuple(lines), lesson="partition")))
+        )
+
+
+@pytest.mark.parametrize("name", ["figure-8", "check-quorum"])
+def test_a_lesson_is_known_again_by_the_rules_of_before(served: ServedLessons, name: str) -> None:
+    """One whose steps turn mistakes on and off, and one that goes differently by now."""
+    now = served.start(name).branch.simulation
+    then = session.save(session.Session.of(now, lesson=name))
+    del then["cluster"]["corrected"]
+    assert begin(then, served).session["lesson"]["id"] == name
+
+
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+def test_a_run_comes_back_under_its_own_protocol(served: ServedLessons, protocol: str) -> None:
+    simulation = Simulation(protocol=protocol, timers="auto")
+    for command in ({"advance": 1000}, {"write": {"key": "a", "value": 1}}, {"advance": 1000}):
+        simulation.do(command)
+    start = begin(session.save(session.Session.of(simulation)), served)
+    assert start.session["cluster"]["protocol"] == protocol
+    assert start.branch.simulation.events == simulation.events
+    assert simulation.state("node1")["stateMachine"] == {"a": 1}
+
+
+def test_a_browser_is_told_all_that_a_file_holds(served: ServedLessons) -> None:
+    """The page keeps the run by what it was told, however often the room is told on."""
+    for steered in (lesson(served, "election"), sandbox()):
+        steered.do({"advance": 400})
+        _hold(steered, steered.room.active.id)
+
+
+def _hold(steered: SteeredRoom, branch: str) -> None:
+    held = {
+        each["id"]: each for each in steered.room.welcome(ClientRole.PRESENTER, None)["branches"]
+    }
+    steered.messages.clear()
+
+    def told() -> None:
+        for message in steered.messages:
+            part = message.payload.get("log")
+            if message.name == "branch":
+                held[message.payload["branch"]["id"]] = message.payload["branch"]
+                held.pop(message.payload.get("gone"), None)
+            elif part is not None:
+                held[message.payload["branch"]]["log"][part["at"] :] = part["done"]
+        steered.messages.clear()
+
+    def check() -> None:
+        steered.update(after=1.0)
+        told()
+        saved = steered.room.save(None)["session"]
+        assert saved["cluster"] == steered.room.session["cluster"]
+        for branch in saved["branches"]:
+            assert held[branch["id"]]["log"] == branch["log"], branch["id"]
+            resynced = steered.room.resync(branch["id"], 0)["log"]
+            assert resynced == {"at": 0, "done": branch["log"]}
+
+    check()
+    steered.do({"crash": "node1"}, branch, steered.room.active.last // 2)
+    check()
+    steered.ask(Play(0.1))
+    for _ in range(3):
+        steered.update(after=0.5)
+        check()
+    steered.do({"restart": "node1"})
+    check()
+    steered.ask(Pause())
+    steered.ask(Fork(HistoryPoint(steered.room.active.id, steered.room.active.last - 3)))
+    check()
+    steered.ask(Play(0.1))
+    steered.update(after=0.5)
+    check()
+    steered.ask(Pause())
+    steered.ask(Fork(HistoryPoint(steered.room.active.id, steered.room.active.last)))
+    steered.ask(Play(0.1))
+    steered.update(after=0.5)
+    check()
+    assert len(held) == len(list(steered.room.branches)) >= 3
+
+
+def test_what_is_done_in_a_room_that_came_back_is_saved_with_it(served: ServedLessons) -> None:
+    first = lesson(served, "election")
+    first.do({"crash": "node1"}, "main", 20)
+    start = begin(first.room.save(None)["session"], served)
+    room = Room(
+        "room",
+        "token",
+        start.session,
+        start.branch,
+        limits=Limits(),
+        stopwatch=lambda: 0.0,
+        server_quota=ServerQuota(10**9),
+        others=start.others,
+        active=start.active,
+    )
+    second = SteeredRoom(room)
+    second.do({"restart": "node1"})
+    second.do({"crash": "node2"}, "main", 10)
+    assert room.active.id == "b2"
+    again = session.load(room.save(None)["session"])
+    assert again.differs == ()
+    assert [order["command"] for order in again.lines[1].own_log()] == [
+        {"crash": "node1"},
+        {"restart": "node1"},
+    ]
+
+
+def test_a_lesson_that_is_another_one_here_is_a_run_without_steps(served: ServedLessons) -> None:
+    file = session.save(session.Session.of(lessons.run(lessons.find("election")).simulation))
+    start = begin({**file, "lesson": "partition", "title": "<b>"}, served)
+    assert (start.session["kind"], start.session["title"]) == ("sandbox", "<b>")
+    assert not start.branch.lesson
+
+
+def test_more_than_a_room_holds_is_refused(served: ServedLessons) -> None:
+    sim = Simulation(nodes=5, seed=1, timers="auto")
+    sim.run_to(2_000_000)
+    file = session.save(session.Session.of(sim))
+    for limits, spare, most in ((Limits(events_saved=500), 10**9, 500), (Limits(), 0, 0)):
+        with pytest.raises(Refusal, match=f"more than {most} events") as refused:
+            begin(file, served, limits, spare)
+        assert refused.value.code is Code.LIMIT
+    branch = {**file["branches"][0], "parent": "main", "at": 1}
+    many = [file["branches"][0], *({**branch, "id": f"b{n}"} for n in range(30))]
+    with pytest.raises(Refusal, match="31 branches"):
+        begin({**file, "branches": many}, served)
+    long = {"command": {"write": {"key": "k", "value": "x" * 5_000}}}
+    file["branches"][0]["log"] = [long]
+    with pytest.raises(session.SessionError) as wrong:
+        begin(file, served)
+    assert "session.branches[0].log[0]" in str(wrong.value)
+
+
+def test_a_place_that_is_not_there_cannot_be_saved(served: ServedLessons) -> None:
+    room = lesson(served, "election").room
+    request = parse("save", ({"moment": {"branch": "main", "seq": 10**6}},))
+    assert isinstance(request, Save)
+    with pytest.raises(Refusal, match="has not happened"):
+        room.save(request.moment)
+
+
+# Over the wire
+
+
+def test_a_viewer_takes_a_run_away_and_opens_it_anew(join: Join) -> None:
+    presenter, viewer = join(), join()
+    opened = presenter.open(sandbox={"nodes": 3, "seed": 5})
+    presenter.must("do", {"command": {"run_until": {"leader": True, "within": 5000}}})
+    presenter.must("do", {"command": {"write": {"key": "k", "value": "<v>"}}})
+    viewer.open(room=opened["room"])
+    file = viewer.must("save", {"moment": {"branch": "main", "seq": 12}})["session"]
+    assert file["moment"] == {"branch": "main", "event": 12}
+    fresh = join().open(session=file)
+    assert fresh["role"] == "presenter"
+    assert fresh["room"] != opened["room"]
+    assert fresh["session"]["replayed"] == {"differs": []}
+    simulation = session.load(file).lines[0].simulation
+    events = simulation.events
+    assert fresh["events"] == [wire_event(event, lambda seq: events[seq - 1]) for event in events]
+
+
+@pytest.mark.parametrize(
+    ("file", "where", "remedy"),
+    [
+        ({}, "session.format", "raftviz-session"),
+        ({"format": "raftviz-session", "version": 9}, "session.version", "versions 1 to 2"),
+        ({"format": "raftviz-session", "version": 1}, "session", "give"),
+    ],
+)
+def test_a_wrong_file_is_refused(join: Join, file: Any, where: str, remedy: str) -> None:
+    error = join().error("open", {"protocol": 1, "session": file})
+    assert error["where"] == where
+    assert remedy in error["remedy"]
+
+
+def replaying(served: ServedLessons, limits: Limits, tick: float) -> tuple[Answers, list[float]]:
+    """A server's answers, without a network, whose clock goes on by `tick` at each look; and the turns of others."""
+    turns: list[float] = []
+    now = 0.0
+
+    def clock() -> float:
+        nonlocal now
+        now += tick
+        return now
+
+    socketio = MagicMock(sleep=turns.append)
+    return Answers(
+        socketio, Rooms(limits, clock), served, limits, clock, MagicMock(), MagicMock(), MagicMock()
+    ), turns
+
+
+def test_others_have_their_turn_while_a_long_run_is_carried_out(served: ServedLessons) -> None:
+    sim = Simulation(nodes=5, seed=1, timers="auto")
+    sim.run_to(3_000_000)
+    file = session.save(session.Session.of(sim))
+    answers, turns = replaying(served, Limits(), TURN_SECONDS * 0.6)
+    start = answers.start_saved(file)
+    assert len(start.branch.simulation.events) == len(sim.events)
+    assert len(turns) >= 5
+    assert set(turns) == {0}
+    answers, turns = replaying(served, Limits(replay_seconds=0.1), TURN_SECONDS * 1.1)
+    with pytest.raises(Refusal, match=r"longer than 0\.1 seconds") as refused:
+        answers.start_saved(file)
+    assert refused.value.code is Code.LIMIT
+    assert len(turns) >= 5
+
+
+# Inside other pages
+
+
+def head(server: Server, path: str) -> requests.Response:
+    return requests.get(server.url + path, headers={"Accept": "text/html"}, timeout=DEADLINE)
+
+
+@pytest.mark.parametrize(
+    ("path", "status"),
+    [
+        ("/embed?lesson=partition&step=3", 200),
+        ("/embed?lesson=partition&event=40&lang=zh&theme=dark&autoplay=1", 200),
+        ("/embed?lesson=nowhere", 404),
+        ("/embed", 404),
+        ("/embed?lesson=partition&step=x", 400),
+        ("/embed?lesson=partition&theme=blue", 400),
+        ("/embed?lesson=partition&autoplay=perhaps", 400),
+    ],
+)
+def test_only_the_embedded_page_may_be_framed(server: Server, path: str, status: int) -> None:
+    answer = head(server, path)
+    assert answer.status_code == status
+    policy = answer.headers["Content-Security-Policy"]
+    assert "frame-ancestors *" in policy
+    assert "script-src 'self';" in policy
+    assert "X-Frame-Options" not in answer.headers
+    assert answer.headers["Cross-Origin-Resource-Policy"] == "cross-origin"
+    assert "Set-Cookie" not in answer.headers
+    assert "/static/css/embed.css" in answer.text
+
+
+@pytest.mark.parametrize(
+    "path", ["/", "/lesson/partition", "/sandbox", "/run", "/embedded", "/embed/", "/healthz"]
+)
+def test_no_other_page_may(server: Server, path: str) -> None:
+    headers = head(server, path).headers
+    assert "frame-ancestors 'self'" in headers["Content-Security-Policy"]
+    assert headers["X-Frame-Options"] == "SAMEORIGIN"
+    assert headers["Cross-Origin-Resource-Policy"] == "same-origin"
+
+
+def test_a_lesson_s_run_is_told_whole_and_kept(server: Server, join: Join) -> None:
+    address = "/api/lessons/partition/run.json"
+    told = head(server, address)
+    room = join().open(lesson="partition")
+    assert told.json() == {"session": room["session"], "events": room["events"]}
+    again = requests.get(
+        server.url + address, headers={"If-None-Match": told.headers["ETag"]}, timeout=DEADLINE
+    )
+    assert again.status_code == 304
+    assert head(server, "/api/lessons/nowhere/run.json").status_code == 404
+
+
+def test_pages_name_the_moment_that_they_open(server: Server) -> None:
+    room = head(server, "/lesson/partition?step=3&event=40").text
+    assert 'data-event="40"' in room
+    assert head(server, "/lesson/partition?event=two").status_code == 400
+    assert 'data-branch="&lt;b&gt;"' in head(server, "/run?branch=<b>").text

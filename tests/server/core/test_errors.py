@@ -1,0 +1,78 @@
+"""What a person is told who is refused something: all of it, in the language of their page."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+import pytest
+
+from raftviz import Simulation
+from raftviz.errors import Error
+from raftviz.i18n.errors import error_texts
+from raftviz.server.core import errors
+from tests.server.core.error_cases import CAUSES, wire
+
+#: Names that are the same in every language: of nodes, fields, options, messages, and of what is typed.
+NAMES = set(
+    re.findall(
+        r"\S+",
+        """
+        x b c d s id within at to go on end boss clint crush crash restart raftviz session JSON python m
+        replay record check open null true false cluster Raft nextIndex matchIndex main parent run_to
+        command stop json format version branches title lesson log name key value node nodes seed timers
+        manual auto
+        """,
+    )
+)
+
+HAN = re.compile("[\u4e00-\u9fff]")
+
+
+def held(fact: Any) -> str:
+    """All that a fact holds, as one text."""
+    if isinstance(fact, dict):
+        fact = list(fact.values())
+    return " ".join(map(held, fact)) if isinstance(fact, list) else str(fact)
+
+
+@pytest.fixture(scope="module", params=CAUSES)
+def told(request: pytest.FixtureRequest) -> dict[str, Any]:
+    return dict(wire(request.param))
+
+
+def test_in_english_it_is_what_python_says(told: dict[str, Any]) -> None:
+    parts = [told["message"], told["remedy"]] if told["remedy"] else [told["message"]]
+    said, python = told["said"]["en"], "; ".join(parts)
+    alone = python[:1].upper() + python[1:]
+    assert said in (python, alone, f"{python}.", f"{alone}.") or said.endswith(f": {python}")
+
+
+def test_a_sentence_that_stands_alone_begins_with_a_capital_or_a_name_and_ends() -> None:
+    for command, begins in (
+        ({"crash": "leader"}, "Nobody leads now; "),
+        ({"restart": "node1"}, "node1 "),
+        ({"run_until": {"elected": True, "within": 5}}, "It is no use waiting for a new leader; "),
+    ):
+        with pytest.raises(Error) as caught:
+            Simulation(nodes=3).do(command)
+        said = errors.told(caught.value)["said"]
+        assert said["en"].startswith(begins)
+        assert (said["en"][-1], said["zh"][-1]) == (".", "。")
+
+
+def test_in_chinese_nothing_is_left_in_english(told: dict[str, Any]) -> None:
+    said, texts = told["said"]["zh"], error_texts("zh")[told["kind"]]
+    assert HAN.search(said)
+    assert "; " not in said
+    known = held(told["facts"]) + str(texts.get("remedy")) + str(told["where"])
+    assert [
+        word
+        for word in re.findall(r"[A-Za-z][\w-]*", said)
+        if word not in NAMES and word not in known
+    ] == []
+
+
+def test_every_fact_is_filled_in(told: dict[str, Any]) -> None:
+    for said in told["said"].values():
+        assert not any(f"{{{name}}}" in said for name in told["facts"])

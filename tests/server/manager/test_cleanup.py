@@ -1,0 +1,33 @@
+"""What is deleted from the disk by itself, also where somebody sets the clock."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from unittest.mock import MagicMock
+
+import pytest
+
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.manager.cleanup import DAY, TIDY_SECONDS, Upkeep
+from tests.server.storage.test_sqlite_rooms import sandbox
+from tests.server.storage_helpers import KeptRooms
+
+
+@pytest.mark.parametrize(
+    ("jump", "stays"),
+    [(0.0, False), (365 * DAY, True), (-365 * DAY, True)],
+    ids=["as it should", "a year ahead", "a year back"],
+)
+def test_a_clock_that_jumps_deletes_nothing(tmp_path: Path, jump: float, stays: bool) -> None:
+    kept = KeptRooms(tmp_path, ServedLessons([]))
+    old = sandbox(kept).id
+    kept.rooms._close(kept.rooms._entries[old])
+    kept.date += 31 * DAY
+    now = 0.0
+    upkeep = Upkeep(MagicMock(), kept.rooms, ServedLessons([]), lambda: now, 30)
+    upkeep.tidy()
+    assert old in kept.disk, "nothing is deleted before the clock was right for an hour"
+    now += TIDY_SECONDS
+    kept.date += TIDY_SECONDS + jump
+    upkeep.tidy()
+    assert (old in kept.disk) is stays

@@ -1,0 +1,92 @@
+"""Many people who want a room that is not in memory: it is taken up once, and all of them share what comes of it."""
+
+from __future__ import annotations
+
+import itertools
+from collections.abc import Callable, Generator
+from pathlib import Path
+from typing import Any
+from unittest.mock import Mock, patch
+
+import greenlet
+import pytest
+
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.sandbox import start_sandbox
+from raftviz.server.core.elsewhere import ElsewhereError
+from raftviz.server.core.limits import Limits
+from raftviz.server.manager.loader import SleepingRooms
+from raftviz.server.wire.messages import Do
+from tests.server.storage_helpers import WRITE, KeptRooms, story
+
+PEOPLE = 5
+
+
+class Turn:
+    """An event for tasks that take turns."""
+
+    def __init__(self) -> None:
+        self._over = False
+
+    def wait(self) -> None:
+        while not self._over:
+            pause()
+
+    def set(self) -> None:
+        self._over = True
+
+
+def pause(_seconds: float = 0) -> None:
+    """Let the others have their turn."""
+    greenlet.getcurrent().parent.switch()
+
+
+def all_at_once(ask: Callable[[], Any]) -> list[Any]:
+    """What each of several people gets who ask at the same time: an answer, or what was raised."""
+    got: list[Any] = []
+
+    def one() -> None:
+        try:
+            got.append(ask())
+        except Exception as error:
+            got.append(error)
+
+    tasks = [greenlet.greenlet(one) for _ in range(PEOPLE)]
+    while any(not task.dead for task in tasks):
+        for task in tasks:
+            if not task.dead:
+                task.switch()
+    return got
+
+
+def deleted(_room_id: str, _served: ServedLessons) -> Generator[None, None, None]:
+    yield
+
+
+def elsewhere(_room_id: str, _served: ServedLessons) -> Generator[None, None, None]:
+    yield
+    raise ElsewhereError("another process")
+
+
+@pytest.mark.parametrize(
+    ("work", "refused"), [(None, None), (deleted, "gone"), (elsewhere, "room.moved")]
+)
+def test_who_wants_a_room_while_it_is_taken_up_shares_what_comes_of_it(
+    work: Any, refused: str | None, tmp_path: Path
+) -> None:
+    before = KeptRooms(tmp_path / "before", ServedLessons())
+    room = before.rooms.make(start_sandbox({"nodes": 3}, before.limits), "a", 0.0)
+    before.ask(room, Do(WRITE, None))
+    kept = before.killed(tmp_path / "after")
+    load = Mock(side_effect=work or kept.disk.load)
+    seconds = itertools.count()  # Each piece of work takes one, so the others have their turn.
+    limits = Limits(wake_seconds=1_000_000)
+    sleeping = SleepingRooms(kept.rooms, kept.served, limits, lambda: next(seconds), pause, Turn)
+    with patch.object(kept.disk, "load", load):
+        got = all_at_once(lambda: sleeping.find(room.id))
+    assert got == [got[0]] * PEOPLE
+    assert load.call_count == 1
+    if refused is None:
+        assert story(got[0]) == story(room)
+    else:
+        assert got[0].kind == refused

@@ -1,0 +1,66 @@
+"""A room whose teacher comes and goes, without a network."""
+
+from __future__ import annotations
+
+from raftviz.server.core.auth import ClientRole
+from raftviz.server.room.classroom import AWAY_SECONDS
+from raftviz.server.wire.messages import Do, Play, Teach
+from tests.server.room_helpers import SteeredRoom, sandbox
+
+
+def watched() -> SteeredRoom:
+    steered = sandbox()
+    steered.room.members["student"] = ClientRole.VIEWER
+    steered.update()
+    return steered
+
+
+def test_while_the_teacher_is_away_nothing_goes_on() -> None:
+    steered = watched()
+    steered.ask(Play(1.0))
+    steered.update(after=1)
+    del steered.room.members["someone"]
+    steered.update()
+    steered.update(after=AWAY_SECONDS * 0.9)
+    assert steered.room.playback.on, "a page that is loaded again is back by then"
+    assert steered.room.wait(steered.now) is not None
+    steered.update(after=AWAY_SECONDS * 0.2)
+    assert not steered.room.playback.on
+    assert steered.told("class")[-1]["away"]
+    steered.room.members["someone"] = ClientRole.PRESENTER
+    steered.update(after=1)
+    assert not steered.told("class")[-1]["away"]
+
+
+def test_what_played_when_the_server_ended_goes_on_with_the_teacher() -> None:
+    steered = watched()
+    del steered.room.members["someone"]
+    steered.room.resumes = True
+    steered.update(after=1)
+    assert not steered.room.playback.on
+    steered.room.members["helper"] = ClientRole.HELPER
+    steered.update(after=1)
+    assert steered.room.playback.on
+
+
+def test_each_is_told_what_concerns_them_and_not_too_often() -> None:
+    steered = watched()
+    steered.ask(Teach(True, "1234567"))
+    steered.update(after=1)
+    teacher, students = steered.told("class")[-2:]
+    assert (teacher["code"], teacher["people"]) == ("1234567", 1)
+    assert "code" not in students and students["taught"]
+    before = len(steered.told("class"))
+    for number in range(20):
+        steered.room.members[f"student {number}"] = ClientRole.VIEWER
+        steered.update(after=0.01)
+    assert len(steered.told("class")) <= before + 1
+    steered.update(after=1)
+    assert steered.told("class")[-1]["people"] == 21
+
+
+def test_a_room_of_one_person_hears_nothing_of_classes() -> None:
+    steered = sandbox()
+    steered.ask(Do({"crash": "node1"}, None))
+    steered.update(after=60)
+    assert steered.told("class") == []

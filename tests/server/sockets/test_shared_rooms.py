@@ -1,0 +1,332 @@
+"""Several processes share their rooms by Redis: whoever dies, freezes or is away, nothing that was told is lost."""
+
+from __future__ import annotations
+
+import random
+import signal
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+
+import pytest
+import requests
+
+from raftviz.server.core.elsewhere import UnansweredError
+from raftviz.server.sockets.rpc import CHANNEL, Between
+from raftviz.server.storage.redis import Store
+from tests.server.process import DEADLINE, Client, Server
+from tests.server.redis_helpers import LEASE, Page, RedisServer
+
+Join = Callable[..., Client]
+
+START = {"branch": "main", "seq": 3}
+WRITE = {"command": {"write": {"key": "k", "value": 1, "to": "node2"}}}
+
+
+@pytest.fixture(scope="module")
+def store(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RedisServer]:
+    running = RedisServer(tmp_path_factory.mktemp("redis"))
+    yield running
+    running.stop()
+
+
+class Pair:
+    """Two processes of one server. One that a test has ended is started again for the next."""
+
+    def __init__(self, store: RedisServer) -> None:
+        self._store = store
+        self._servers: list[Server | None] = [None, None]
+        self.said: list[str] = []
+
+    def both(self) -> tuple[Server, Server]:
+        for number, server in enumerate(self._servers):
+            if server is None or server.process.poll() is not None:
+                self._servers[number] = self._store.server(5700 + 10 * number)
+        first, second = self._servers
+        assert first and second
+        return first, second
+
+    def stop(self) -> None:
+        for server in filter(None, self._servers):
+            server.stop()
+
+
+@pytest.fixture(scope="module")
+def pair(store: RedisServer) -> Iterator[Pair]:
+    running = Pair(store)
+    yield running
+    running.stop()
+
+
+@pytest.fixture
+def join() -> Iterator[Join]:
+    clients: list[Client] = []
+
+    def connect(server: Server) -> Client:
+        clients.append(Client(server))
+        return clients[-1]
+
+    yield connect
+    for client in clients:
+        client.close()
+
+
+@pytest.fixture
+def both(pair: Pair) -> tuple[Server, Server]:
+    return pair.both()
+
+
+def test_people_at_every_process_are_in_the_same_room(
+    both: tuple[Server, Server], join: Join
+) -> None:
+    here, there = both
+    teacher, student = join(here), join(there)
+    room = teacher.open(sandbox={"nodes": 3, "seed": 7})
+    seen = student.open(room=room["room"])
+    assert (seen["role"], seen["session"]) == ("viewer", room["session"])
+    assert student.error("do", WRITE)["kind"] == "watching"
+
+    code = teacher.must("teach", {"on": True})["code"]
+    found = requests.get(f"{there.url}/join?code={code}", allow_redirects=False, timeout=DEADLINE)
+    assert found.headers["Location"].endswith(f"/room/{room['room']}")
+    question = teacher.must("ask", {"question": {"text": "who?", "choices": ["a", "b"]}})
+    student.must("reply", {"question": question["question"], "choice": 1})
+    counted = teacher.must("close", {"question": question["question"]})["question"]
+    assert counted["counts"] == [0, 1]
+    teacher.must("allow", {"acts": ["crash"]})
+    student.must("do", {"command": {"crash": "node1"}})
+
+    colleague = join(there)
+    key = colleague.open(room=room["room"], token=room["token"])
+    assert (key["role"], key["helper"]) == ("presenter", False)
+    helper = join(there)
+    assert helper.open(room=room["room"], token=colleague.must("invite")["key"])["helper"]
+    helper.must("do", {"command": {"restart": "node1"}})
+    teacher.must("dismiss")
+    helper.wait_for(lambda: helper.told("role"))
+    assert helper.error("do", WRITE)["kind"] == "class.acts"
+
+    copy = colleague.must("copy", {"at": START})
+    assert join(here).open(room=copy["room"], token=copy["token"])["role"] == "presenter"
+    fork = colleague.must("fork", {"at": START})
+    colleague.must("do", WRITE)
+    student.wait_for(lambda: student.told("branch"), "the branch")
+    assert student.told("branch")[-1]["active"] == fork["branch"]
+
+    colleague.must("delete")
+    for each in (teacher, student):
+        each.wait_for(lambda each=each: each.told("gone"), "the end")
+    assert join(there).error("open", {"protocol": 1, "room": room["room"]})["code"] == "gone"
+
+
+def test_no_token_is_written_or_sent_to_redis_or_logged(
+    both: tuple[Server, Server], join: Join, store: RedisServer, tmp_path_factory: Any
+) -> None:
+    here, there = both
+    overheard = store.client.pubsub()
+    overheard.psubscribe("*")
+    maker, other = join(here), join(there)
+    room = maker.open(sandbox={"nodes": 3})
+    other.open(room=room["room"], token=room["token"])
+    secrets = [
+        room["token"],
+        other.must("invite")["key"],
+        other.must("copy", {"at": START})["token"],
+    ]
+    store.client.publish("the", "end")
+    heard = []
+    for message in overheard.listen():
+        heard.append(str(message["data"]))
+        if message["channel"] == b"the":
+            break
+    overheard.close()
+    assert len(heard) > 5
+    written = [str(store.client.dump(key)) for key in store.client.scan_iter()]
+    for text in (*heard, *written, *here.lines(), *there.lines()):
+        assert not any(secret in text for secret in secrets)
+
+
+@pytest.mark.parametrize("long", [False, True])
+def test_while_redis_is_away_nothing_is_told_and_then_all_goes_on(
+    long: bool, both: tuple[Server, Server], store: RedisServer
+) -> None:
+    here, there = both
+    maker = Client(here)
+    room = maker.open(sandbox={"nodes": 3, "seed": 5})
+    teacher, student = Page(here, room["room"], room["token"]), Page(there, room["room"])
+    assert teacher.client and student.client
+    maker.close()
+    teacher.client.must("play", {"rate": 1})
+    acknowledged = [teacher.client.must("do", WRITE)]
+    student.wait_for_frames(2)
+    store.stop()
+    for page in (teacher, student):
+        page.client.wait_for(lambda page=page: page.client.told("notice"), "a word")
+        notice = page.client.told("notice")[-1]
+        assert (notice["kind"], notice["lasts"]) == ("rooms.away", True)
+        assert page.client.error("do", WRITE)["kind"] in ("rooms.away", "room.moved")
+    if long:
+        store.let_leases_run_out()
+    store.start()
+    student.client.wait_for(lambda: not student.client.connected, "the way back")
+    student.enter(there)
+    if not teacher.client.connected:
+        teacher.enter(here)
+    else:
+        teacher.client.wait_for(lambda: not teacher.client.told("notice")[-1]["lasts"], "the end")
+    student.wait_for_frames(3)
+    acknowledged.append(teacher.client.must("do", WRITE))
+    teacher.client.must("pause")
+    events = _settled(teacher, student)
+    assert all(events[each["first"] - 1]["kind"] == "command" for each in acknowledged)
+
+
+def test_whoever_waits_when_redis_goes_away_is_told(
+    both: tuple[Server, Server], join: Join, store: RedisServer
+) -> None:
+    here, there = both
+    owner, other = join(here), join(there)
+    room = owner.open(sandbox={"nodes": 3})
+    other.open(room=room["room"], token=room["token"])
+    store.process.send_signal(signal.SIGSTOP)
+    answers = [each.begin("do", WRITE) for each in (owner, other)]
+    for server in both:
+        requests.get(f"{server.url}/healthz", timeout=DEADLINE)  # It has them by now.
+    store.stop()
+    try:
+        assert [answer()["error"]["kind"] for answer in answers] == ["room.unsure", "rooms.away"]
+    finally:
+        store.start()
+
+
+def test_nobody_waits_for_another_process_while_redis_is_away(
+    both: tuple[Server, Server], join: Join, store: RedisServer
+) -> None:
+    here, there = both
+    room = join(here).open(sandbox={"nodes": 3})
+    student = join(there)
+    student.open(room=room["room"])
+    overheard = store.client.pubsub()
+    overheard.psubscribe(f"{CHANNEL}*")
+    here.process.send_signal(signal.SIGSTOP)
+    answer = student.begin("resync", {"branch": "main", "have": 0})
+    assert next(each for each in overheard.listen() if "resync" in str(each["data"]))
+    overheard.close()
+    store.stop()
+    try:
+        assert answer()["error"]["kind"] == "room.unsure"
+    finally:
+        here.process.send_signal(signal.SIGCONT)
+        store.start()
+
+
+def test_who_may_have_missed_something_enters_anew(
+    both: tuple[Server, Server], join: Join, store: RedisServer
+) -> None:
+    here, there = both
+    room = join(here).open(sandbox={"nodes": 3})
+    student = Page(there, room["room"])
+    assert student.client
+    store.client.client_kill_filter(_type="pubsub")
+    student.client.wait_for(lambda: not student.client.connected, "the way back")
+    student.enter(there)
+
+
+def test_an_answer_that_was_lost_on_its_way_is_not_waited_for(store: RedisServer) -> None:
+    silent = store.client.pubsub()
+    silent.subscribe(CHANNEL + "silent")
+
+    def missed() -> None:
+        raise EOFError
+
+    here = Between(Store(store.url, LEASE), _nothing, _nothing, missed)
+    with ThreadPoolExecutor() as pool:
+        asked = pool.submit(here.ask, "silent", {})
+        assert next(each for each in silent.listen() if each["type"] == "message")
+        listening = pool.submit(here.listen)  # Its connection is made after the question.
+        with pytest.raises(UnansweredError):
+            asked.result(DEADLINE / 2)
+        assert isinstance(listening.exception(), EOFError)
+    silent.close()
+
+
+def test_an_owner_that_was_frozen_writes_nothing_more(
+    both: tuple[Server, Server], store: RedisServer
+) -> None:
+    here, there = both
+    old = Client(here)
+    room = old.open(sandbox={"nodes": 3, "seed": 9})
+    old.must("play", {"rate": 1})
+    teacher = Page(there, room["room"], room["token"])
+    assert teacher.client
+    teacher.wait_for_frames(2)
+    here.process.send_signal(signal.SIGSTOP)
+    try:
+        old.send("do", WRITE)  # It is there when the owner wakes.
+        teacher.client.wait_for(lambda: not teacher.client.connected, "the change")
+        teacher.enter(there)
+        teacher.client.must("pause")
+        teacher.client.must("do", WRITE)
+        written = store.log(room["room"])
+    finally:
+        here.process.send_signal(signal.SIGCONT)
+    old.wait_for(lambda: not old.connected, "the news that the room has moved")
+    assert store.log(room["room"]) == written
+    old.close()
+    again = Page(here, room["room"])
+    _settled(teacher, again)
+
+
+@pytest.mark.parametrize("seed", range(2))
+def test_when_the_owner_is_killed_another_process_goes_on(
+    seed: int, both: tuple[Server, Server], join: Join
+) -> None:
+    chance = random.Random(seed)
+    here, there = both
+    maker = join(here)
+    room = maker.open(sandbox={"nodes": 5, "seed": 3})
+    teacher, student = Page(there, room["room"], room["token"]), Page(there, room["room"])
+    assert teacher.client and student.client
+    maker.must("play", {"rate": 1})
+    acknowledged = [
+        chance.choice([maker, teacher.client]).must("do", WRITE)
+        for _ in range(chance.randint(2, 9))
+    ]
+    student.wait_for_frames(chance.randint(0, 5))
+    here.stop(signal.SIGKILL)
+    for page in (teacher, student):
+        page.client.wait_for(lambda page=page: not page.client.connected, "the change")
+        page.enter(there)
+    assert teacher.answer["playing"]["rate"] == 1
+    assert there.wait_for_line(rf"has the room now.*\(room {room['room']}\)")
+    acknowledged.append(teacher.client.must("do", WRITE))
+    student.wait_for_frames(3)
+    teacher.client.must("pause")
+    events = _settled(teacher, student)
+    assert all(events[each["first"] - 1]["kind"] == "command" for each in acknowledged)
+
+
+def test_nobody_waits_for_the_lease_of_a_process_that_has_died(
+    store: RedisServer, join: Join
+) -> None:
+    here, there = (store.server(port, lease=60) for port in (5740, 5750))
+    try:
+        room = join(here).open(sandbox={"nodes": 3})
+        here.stop(signal.SIGKILL)
+        assert join(there).open(room=room["room"])["session"] == room["session"]
+    finally:
+        there.stop()
+
+
+def _nothing(*_arguments: Any) -> dict[str, Any]:
+    return {}
+
+
+def _settled(teacher: Page, student: Page) -> list[dict[str, Any]]:
+    """Return the events of a room at rest, which both must hold."""
+    assert teacher.client and student.client
+    branch = {"branch": teacher.branch, "have": 0}
+    whole = teacher.client.must("resync", branch)["events"]
+    student.client.wait_for(lambda: len(student.look()) == len(whole), "the last event")
+    assert student.held == whole
+    return whole

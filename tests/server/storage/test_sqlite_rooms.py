@@ -1,0 +1,256 @@
+"""What is done in a room is on disk before anybody is told, and a room is taken up again as it was."""
+
+from __future__ import annotations
+
+import itertools
+import random
+import sqlite3
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from raftviz.engine.core.events import Event
+from raftviz.errors import Error
+from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.sandbox import start_sandbox
+from raftviz.server.core.limits import Limits
+from raftviz.server.room import branches, event_store
+from raftviz.server.room.room import Room
+from raftviz.server.storage import Database
+from raftviz.server.storage.tables import FORMAT
+from raftviz.server.wire.messages import Do, Fork, HistoryPoint
+from raftviz.server.wire.serialize import encode_event
+from tests.conventions.files import ROOT
+from tests.server.storage_helpers import MEGABYTES, WRITE, KeptRooms, a_request, story
+
+
+@pytest.fixture(scope="module")
+def served() -> ServedLessons:
+    return ServedLessons()
+
+
+@pytest.fixture
+def kept(tmp_path: Path, served: ServedLessons) -> KeptRooms:
+    return KeptRooms(tmp_path / "first", served)
+
+
+def sandbox(kept: KeptRooms, address: str = "a", **wish: Any) -> Room:
+    start = start_sandbox({"nodes": 3, "seed": 7, **wish}, Limits())
+    return kept.rooms.make(start, address, kept.now)
+
+
+SAMPLES = ROOT / "tests" / "fixtures" / "rooms"
+"""Rooms as each format kept them (tests/fixtures/make_rooms.py)."""
+
+
+@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.parametrize("begins", ["sandbox", "lesson"])
+def test_a_killed_server_finds_all_that_anybody_was_told(
+    begins: str, seed: int, kept: KeptRooms, tmp_path: Path
+) -> None:
+    chance = random.Random(f"{begins} {seed}")
+    lesson = kept.served.start("partition")
+    room = sandbox(kept, seed=seed) if begins == "sandbox" else kept.rooms.make(lesson, "a", 0.0)
+    for number in range(4):
+        for _ in range(chance.randint(1, 12)):
+            kept.ask(room, a_request(chance, room))
+            for _ in range(chance.randint(0, 5)):
+                kept.now += 0.05
+                room.update(kept.now)
+        next_server = kept.killed(tmp_path / str(number))
+        assert story(next_server.take_up(room.id)) == story(room)
+    again = next_server.take_up(room.id)
+    for request in (Do({"advance": 100}, None), Do(WRITE, None)):
+        assert str(next_server.ask(again, request)) == str(kept.ask(room, request))
+    assert list(again.active.encoded) == list(room.active.encoded)
+
+
+def test_old_events_of_a_long_run_are_written_when_somebody_asks_for_them(
+    kept: KeptRooms, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(event_store, "BLOCK", 10)
+    monkeypatch.setattr(event_store, "PLAIN", 15)
+    room = sandbox(kept)
+    for _ in range(3):
+        kept.ask(room, Do({"elect": "node1"}, None))
+        kept.ask(room, Do(WRITE, None))
+        kept.ask(room, Do({"advance": 1000}, None))
+    assert not isinstance(kept.ask(room, Fork(HistoryPoint("main", 120))), Error)
+    kept.ask(room, Do(WRITE, None))
+    written: list[int] = []
+
+    def encode(event: Event, lookup: Callable[[int], Event]) -> str:
+        written.append(event.seq)
+        return encode_event(event, lookup)
+
+    monkeypatch.setattr(branches, "encode_event", encode)
+    again = kept.killed(tmp_path / "next", events_sent_whole=30).take_up(room.id)
+    main = room.branches.get("main")
+    assert main.last > 150
+    assert len(written) < main.last / 2
+    assert story(again) == story(room)
+    for branch in room.branches:
+        same = again.branches.get(branch.id)
+        assert list(same.encoded) == list(branch.encoded)
+        assert (same.did, same.did_at) == (branch.did, branch.did_at)
+
+
+def test_a_record_that_was_half_written_is_dropped_and_all_before_it_stay(
+    kept: KeptRooms, tmp_path: Path
+) -> None:
+    room = sandbox(kept)
+    stories = [story(room)]
+    log = kept.folder / "rooms.sqlite3-wal"
+    lengths = [log.stat().st_size]
+    for _ in range(3):
+        assert isinstance(kept.ask(room, Do({"advance": 50}, None)), dict)
+        stories.append(story(room))
+        lengths.append(log.stat().st_size)
+    for number, (length, before) in enumerate(itertools.pairwise(lengths)):
+        for torn in (length + 1, (length + before) // 2, before - 1):
+            folder = tmp_path / f"{number} {torn}"
+
+            def tear(folder: Path, torn: int = torn) -> None:
+                with open(folder / "rooms.sqlite3-wal", "r+b") as file:
+                    file.truncate(torn)
+
+            assert story(kept.killed(folder, tear).take_up(room.id)) == stories[number]
+
+
+def test_where_the_disk_is_full_nothing_is_done_or_told(kept: KeptRooms) -> None:
+    room = sandbox(kept)
+    before = story(room)
+    kept.disk.database._connection.execute("PRAGMA max_page_count = 1")
+    for number in range(400):  # until the pages that are there are full
+        write = {"key": f"{number} {'x' * 190}", "value": 1, "to": "node1"}
+        result = kept.ask(room, Do({"write": write}, None))
+        if isinstance(result, Error):
+            break
+        before = story(room)
+    assert isinstance(result, Error) and result.kind == "rooms.full"
+    assert room.lost is result
+    assert "free some space" in str(result)
+    again = kept.take_up(room.id)
+    assert story(again) == before
+    kept.disk.database._connection.execute("PRAGMA max_page_count = 100000")
+    assert isinstance(kept.ask(again, Do({"advance": 50}, None)), dict)
+
+
+def test_rooms_that_nobody_visits_are_deleted_after_a_while(kept: KeptRooms) -> None:
+    old = sandbox(kept)
+    kept.date += 29 * 86_400
+    new = sandbox(kept)
+    assert kept.disk.old(kept.date - 30 * 86_400, set()) == []
+    kept.date += 2 * 86_400
+    assert kept.disk.old(kept.date - 30 * 86_400, set()) == [old.id]
+    assert kept.disk.old(kept.date - 30 * 86_400, {old.id}) == []
+    kept.disk.delete(old.id)
+    assert old.id not in kept.disk and new.id in kept.disk
+    assert kept.disk.database.read("SELECT count(*) FROM beginnings") == [(1,)]
+
+
+def test_the_disk_is_used_within_a_limit(tmp_path: Path, served: ServedLessons) -> None:
+    kept = KeptRooms(tmp_path, served, most_bytes=MEGABYTES // 4)
+    made = []
+    while kept.disk.database.bytes < 0.95 * kept.most_bytes:
+        kept.date += 1
+        made.append(sandbox(kept, f"address {len(made)}").id)
+    gone: list[str] = []
+    while found := kept.disk.old(0, {made[0]}):
+        kept.disk.delete(*found)
+        gone += found
+    assert gone == made[1 : 1 + len(gone)], "the room that is in memory stays"
+    assert kept.disk.database.bytes <= 0.9 * kept.most_bytes
+
+
+def test_one_file_belongs_to_one_server(kept: KeptRooms) -> None:
+    with pytest.raises(Error, match="cannot be kept in this file") as refused:
+        Database(kept.disk.database.path, MEGABYTES)
+    assert "RAFTVIZ_DATA" in str(refused.value)
+
+
+def test_a_damaged_file_is_put_aside_and_not_overwritten(tmp_path: Path) -> None:
+    path = tmp_path / "rooms.sqlite3"
+    path.write_bytes(b"this was never a database" * 500)
+    database = Database(path, MEGABYTES)
+    assert database.read("SELECT count(*) FROM rooms") == [(0,)]
+    assert (tmp_path / "rooms.sqlite3.damaged-1").read_bytes().startswith(b"this was never")
+
+
+def test_a_file_of_an_earlier_format_is_brought_up_to_date(tmp_path: Path) -> None:
+    steps = {
+        1: "CREATE TABLE a (b); INSERT INTO a VALUES (1);",
+        2: "ALTER TABLE a ADD c DEFAULT 2;",
+    }
+    path = tmp_path / "rooms.sqlite3"
+    Database(path, MEGABYTES, steps, newest=1).close()
+    later = Database(path, MEGABYTES, steps, newest=2)
+    assert later.read("SELECT * FROM a") == [(1, 2)]
+    later.close()
+    with pytest.raises(Error, match="a later version, in format 2"):
+        Database(path, MEGABYTES, steps, newest=1)
+    broken = {**steps, 3: "ALTER TABLE a ADD d; ALTER TABLE nothing ADD e;"}
+    with pytest.raises(Error):
+        Database(path, MEGABYTES, broken, newest=3)
+    connection = sqlite3.connect(path)
+    assert connection.execute("PRAGMA user_version").fetchone() == (2,)
+    assert len(connection.execute("SELECT * FROM a").fetchone()) == 2
+    connection.close()
+
+
+def test_the_format_has_a_number(kept: KeptRooms) -> None:
+    assert kept.disk.database.read("PRAGMA user_version") == [(FORMAT,)]
+
+
+@pytest.mark.parametrize("sample", sorted(SAMPLES.glob("format-*.sql")), ids=lambda path: path.stem)
+def test_rooms_of_every_format_open_whole(
+    sample: Path, tmp_path: Path, served: ServedLessons, caplog: pytest.LogCaptureFixture
+) -> None:
+    connection = sqlite3.connect(tmp_path / "rooms.sqlite3")
+    connection.executescript(sample.read_text("utf-8"))
+    connection.close()
+    kept = KeptRooms(tmp_path, served)
+    assert kept.disk.database.read("PRAGMA user_version") == [(FORMAT,)]
+    ((room_id,),) = kept.disk.database.read("SELECT id FROM rooms")
+    room = kept.take_up(room_id)
+    assert {branch.name: branch.last for branch in room.branches} == {"Main": 53, "a cut": 24}
+    assert room.active.name == "a cut"
+    assert (room.classroom.code, room.classroom.acts) == ("1234567", ("cut", "heal"))
+    (question,) = room.classroom.questions
+    assert (question.open, question.counts) == (True, [0, 1])
+    assert caplog.text == "", "nothing goes differently by now"
+    assert isinstance(kept.ask(room, Do({"heal": True}, None)), dict)
+
+
+def test_a_lesson_that_has_changed_since_is_kept_beside_the_old_one(
+    kept: KeptRooms, tmp_path: Path
+) -> None:
+    lesson = kept.served.start("partition")
+    room = kept.rooms.make(lesson, "a", kept.now)
+    after = kept.killed(tmp_path / "second", _as_if_lessons_had_changed)
+    assert list(after.take_up(room.id).active.encoded) == list(room.active.encoded)
+    new = after.rooms.make(lesson, "b", after.now)
+    assert new.kept
+    assert after.disk.session(new.id) == new.session
+
+
+def _as_if_lessons_had_changed(folder: Path) -> None:
+    with sqlite3.connect(folder / "rooms.sqlite3") as file:
+        file.execute("UPDATE beginnings SET digest = 'another'")
+        file.execute("UPDATE rooms SET beginning = 'another'")
+    file.close()
+
+
+def test_it_is_known_how_long_a_room_takes_to_come_back(kept: KeptRooms) -> None:
+    room = sandbox(kept)
+    for _ in range(3):
+        kept.ask(room, Do({"advance": 9_000}, None))
+    kept.ask(room, Fork(HistoryPoint("main", 10)))
+    kept.ask(room, Do({"crash": "node1"}, None))
+    assert kept.disk.events(room.id) == sum(each.last - (each.at or 0) for each in room.branches)
+
+
+def test_there_is_a_sample_of_each_format() -> None:
+    assert [path.stem for path in SAMPLES.iterdir()] == [f"format-{n + 1}" for n in range(FORMAT)]

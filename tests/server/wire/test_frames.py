@@ -1,0 +1,38 @@
+"""Frames that are packed once for a whole class."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from raftviz.server.wire.frames import WINDOW, FramePacker, short, unpack, whole
+from raftviz.server.wire.serialize import Encoded
+from raftviz.simulation import Simulation
+from tests.server.room_helpers import wire
+
+PACKER = FramePacker()
+
+
+@pytest.mark.parametrize(("nodes", "seed"), [(3, 1), (5, 4), (9, 2)])
+def test_a_packed_frame_says_the_same_in_few_bytes(nodes: int, seed: int) -> None:
+    simulation = Simulation(nodes=nodes, seed=seed, timers="auto")
+    simulation.run_to(3_000_000)
+    events = json.loads(json.dumps(wire(simulation)))
+    assert whole(short(events), 1) == events
+    last = events[-40:]
+    frame = {
+        "branch": "main",
+        "first": last[0]["seq"],
+        "last": last[-1]["seq"],
+        "events": Encoded([json.dumps(each) for each in last]),
+        "now": simulation.now_us,
+    }
+    packed = PACKER.pack(frame)
+    assert unpack(packed, PACKER.dictionary) == {**frame, "events": last}
+    assert len(packed) < len(json.dumps(last)) / 12
+
+
+def test_the_dictionary_is_the_same_everywhere_and_fits_the_window() -> None:
+    assert FramePacker().id == PACKER.id
+    assert 0.9 * WINDOW < len(PACKER.dictionary) <= WINDOW

@@ -1,0 +1,174 @@
+"""The Python face, as a person at a prompt or in a notebook uses it."""
+
+from __future__ import annotations
+
+import copy
+import pickle
+import xml.etree.ElementTree as ET
+from concurrent.futures import ProcessPoolExecutor
+from enum import IntEnum
+from fractions import Fraction
+from multiprocessing import get_context
+
+import pytest
+
+from raftviz import Error, Simulation
+from raftviz.session import digest
+from tests.engine.runs import dump, storm, two_leaders_of_one_term, upheaval
+
+
+def led(**options):
+    """Three nodes, led by node1."""
+    simulation = Simulation(3, **options)
+    simulation.do({"timeout": "node1"})
+    simulation.do({"settle": True})
+    return simulation
+
+
+# What it shows.
+
+
+def test_a_simulation_shows_its_state_lines():
+    simulation = led()
+    head, *lines = repr(simulation).splitlines()
+    assert lines == simulation.document_lines()
+    assert head == f"Simulation at {simulation.now_us / 1000:g} ms, event {len(simulation.events)}"
+
+
+def test_the_leader_is_the_one_that_runs_and_has_the_highest_term():
+    assert Simulation(3).leader is None
+    simulation = led()
+    assert simulation.leader == "node1"
+    simulation.do({"isolate": "node1"})
+    simulation.do({"timeout": "node2"})
+    simulation.do({"settle": True})
+    assert [simulation.state(node)["state"] for node in ("node1", "node2")] == ["leader"] * 2
+    assert simulation.leader == "node2"
+    simulation.do({"crash": "node2"})
+    assert simulation.leader == "node1"
+
+
+def test_records_are_flat_rows_of_the_events():
+    simulation = storm()
+    rows = simulation.records()
+    assert [row["seq"] for row in rows] == list(range(1, len(simulation.events) + 1))
+    for row, event in zip(rows, simulation.events, strict=True):
+        own = {name: getattr(event, name) for name in ("seq", "time", "kind", "node", "cause")}
+        assert row == own | event.data
+        assert len(row) == len(own) + len(event.data), "no fact has the name of another"
+    kinds = ("crashed", "restarted")
+    assert simulation.records(*kinds) == [row for row in rows if row["kind"] in kinds] != []
+    with pytest.raises(Error, match="no kind of event 'crash'; did you mean 'crashed'"):
+        simulation.records("crash")
+
+
+def test_a_picture_is_saved_of_now_or_of_an_event(tmp_path):
+    simulation = led()
+    simulation.save_svg(tmp_path / "now.svg")
+    simulation.save_svg(str(tmp_path / "first.svg"), at=1)
+    now, first = ((tmp_path / name).read_text("utf-8") for name in ("now.svg", "first.svg"))
+    assert now == simulation._repr_svg_()
+    assert "node1 is a leader" in now
+    assert "node1 is a follower" in first
+    assert ET.fromstring(first).tag.endswith("svg")
+    with pytest.raises(Error, match=r"nowhere.*cannot be written"):
+        simulation.save_svg(tmp_path / "nowhere" / "now.svg")
+
+
+# What it takes.
+
+
+class NumpyLike:
+    """A scalar or an array as numpy has them: neither int nor float, but it tells which it would be."""
+
+    def __init__(self, value):
+        self.value = value
+
+    def tolist(self):
+        return self.value
+
+
+class Count(IntEnum):
+    THREE = 3
+
+
+@pytest.mark.parametrize(
+    ("given", "meant"),
+    [
+        ({"nodes": NumpyLike(5), "seed": NumpyLike(7)}, {"nodes": 5, "seed": 7}),
+        ({"nodes": NumpyLike(["a", "b"])}, {"nodes": ["a", "b"]}),
+        ({"nodes": Count.THREE}, {"nodes": 3}),
+        (
+            {"timing": {"latency": NumpyLike([1, 2]), "heartbeat": Fraction(41, 2)}},
+            {"timing": {"latency": [1, 2], "heartbeat": 20.5}},
+        ),
+        ({"options": {"pre_vote": NumpyLike(True)}}, {"options": {"pre_vote": True}}),
+        (
+            {"given": {"node1": {"term": NumpyLike(3), "log": (NumpyLike(1),)}}},
+            {"given": {"node1": {"term": 3, "log": [1]}}},
+        ),
+    ],
+)
+def test_a_cluster_is_made_of_numbers_of_any_library(given, meant):
+    assert dump(Simulation(**given)) == dump(Simulation(**meant))
+
+
+def test_commands_take_numbers_of_any_library():
+    one, other = led(), led()
+    for each, number in ((one, NumpyLike), (other, lambda value: value)):
+        each.do({"write": {"key": number("x"), "value": number(1.5)}})
+        each.do({"partition": number([["node1"], ["node2", "node3"]])})
+        each.do({"advance": number(20)})
+        each.run_to(number(each.now_us + 1000))
+        assert dump(each.fork(at=number(3))) == dump(each.fork(at=3))
+        assert each.view_at(number(3)) == each.view_at(3)
+    assert dump(one) == dump(other)
+    with pytest.raises(Error, match=r"advance: nan does not fit"):
+        one.do({"advance": NumpyLike(float("nan"))})
+
+
+def test_what_is_no_number_is_refused_as_before():
+    for value in (NumpyLike(2.0), "2", 2.5, None, True):
+        with pytest.raises(Error, match=r"does not fit|is missing"):
+            led().do({"step": value})
+
+
+# Where it can go.
+
+
+@pytest.mark.parametrize("run", [storm, upheaval, two_leaders_of_one_term])
+def test_a_pickled_simulation_goes_on_as_the_original(run):
+    original = run()
+    last = len(original.events)
+    for at in (None, 1, last // 2, last - 3):
+        one = original.fork(at=at)
+        other = pickle.loads(pickle.dumps(one))
+        assert dump(other) == dump(one)
+        for each in (one, other):
+            each.run_to(each.now_us + 300_000)
+        assert (dump(other), digest(other)) == (dump(one), digest(one))
+        assert other.command_log == one.command_log
+
+
+def test_a_simulation_goes_to_a_worker_process_and_comes_back():
+    simulation = led()
+    with ProcessPoolExecutor(1, mp_context=get_context("spawn")) as pool:
+        events = pool.submit(Simulation.do, simulation, {"crash": "node1"}).result()
+        refused = pool.submit(Simulation.do, simulation, {"crash": "node9"}).exception()
+        again = pool.submit(copy.copy, simulation).result()
+    assert dump(again) == dump(simulation)
+    again.do({"crash": "node1"})
+    assert [event.to_json() for event in events] == dump(again)[-len(events) :]
+    assert isinstance(refused, Error)
+    assert refused.remedy == "did you mean 'node3'? use one of node1, node2, node3"
+
+
+@pytest.mark.parametrize("copied", [copy.copy, copy.deepcopy])
+def test_a_copy_is_a_fork(copied):
+    simulation = led()
+    before = dump(simulation)
+    other = copied(simulation)
+    other.do({"crash": "node1"})
+    assert dump(simulation) == before
+    simulation.do({"crash": "node1"})
+    assert dump(simulation) == dump(other)
