@@ -151,8 +151,10 @@ def _scripts(entry: str) -> int:
 
 def measure() -> Iterator[Figure]:
     """Yield the figures of the page, measured in an installed browser against a server of our own."""
-    yield Figure("scripts of a room in all, compressed", _scripts("main.js") / 1000, "KB", 200)
-    yield Figure("… of the page for writing lessons", _scripts("edit.js") / 1000, "KB")
+    yield Figure(
+        "scripts of a room in all, compressed", _scripts("pages/main.js") / 1000, "KB", 200
+    )
+    yield Figure("… of the page for writing lessons", _scripts("pages/edit.js") / 1000, "KB")
     with running_server() as address, sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=find_browser(), args=list(FLAGS))
         yield from _loading(browser, address)

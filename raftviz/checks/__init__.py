@@ -18,8 +18,7 @@ from raftviz.checks.monitor import Monitor
 from raftviz.checks.paxos.suite import PAXOS
 from raftviz.checks.progress import PROGRESS, uncounted_majority
 from raftviz.checks.raft.goals import GOALS
-from raftviz.checks.raft.safety import PROPERTIES
-from raftviz.checks.raft.suite import RAFT
+from raftviz.checks.raft.suite import PROPERTIES, RAFT
 from raftviz.checks.zab.suite import ZAB
 
 RULE_BOOKS: Mapping[str, RuleBook] = {"raft": RAFT, "paxos": PAXOS, "zab": ZAB}

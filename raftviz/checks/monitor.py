@@ -7,8 +7,7 @@ from typing import Any, NamedTuple
 
 from raftviz.checks.common.base import Violation
 from raftviz.checks.common.rule import Data
-from raftviz.checks.common.suite import RuleBook
-from raftviz.checks.raft.goals import Pursuit
+from raftviz.checks.common.suite import Pursuit, RuleBook
 from raftviz.checks.raft.suite import RAFT
 from raftviz.engine.core.events import Event
 
@@ -49,7 +48,7 @@ class Monitor:
         self._book = book
         self._sent, self._steps = book.sent, book.steps  # asked for at every event
         self._history: Any = book.history(node_ids)
-        self._pursued: dict[str, Pursuit] = dict(book.pursued)
+        self._pursued: dict[str, Pursuit[Any]] = dict(book.pursued)
         self.reached: dict[str, int] = {}
 
     def observe(self, event: Event) -> Sequence[Violation]:
@@ -122,7 +121,7 @@ class Seen(NamedTuple):
 
     book: RuleBook
     history: Any
-    pursued: Mapping[str, Pursuit]
+    pursued: Mapping[str, Pursuit[Any]]
     reached: Mapping[str, int]
 
     def monitor(self) -> Monitor:

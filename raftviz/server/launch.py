@@ -18,15 +18,22 @@ from raftviz.errors import Error
 from raftviz.i18n.console import printed
 from raftviz.i18n.locale import system_language
 from raftviz.server.app import create_app
-from raftviz.server.connections import CLIENTS, CONNECTIONS, BoundedListener, handles
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import Silence, one_line, show
 from raftviz.server.core.paths import WEB
 from raftviz.server.core.proxy import is_local
 from raftviz.server.core.settings import Settings
 from raftviz.server.http.locale import catalogues, word
-from raftviz.server.listener import listen
-from raftviz.server.own_addresses import EVERYWHERE, addresses, url
+from raftviz.server.listener import (
+    CLIENTS,
+    CONNECTIONS,
+    EVERYWHERE,
+    BoundedListener,
+    addresses,
+    handles,
+    listen,
+    url,
+)
 from raftviz.server.patches import SharedFrames
 from raftviz.server.shutdown import end_when_asked
 from raftviz.server.storage import Database, RoomsOnDisk

@@ -516,3 +516,4 @@ def test_a_failure_hides_nothing_that_was_found_with_it(tmp_path: Path, capsys: 
 
 def test_a_copy_that_was_installed_before_still_finds_the_command_line() -> None:
     assert importlib.import_module("raftviz.cli").main is main
+    assert importlib.import_module("raftviz.command_line.main").main is main

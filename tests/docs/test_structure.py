@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from raftviz import Simulation
-from raftviz.checks.raft.safety import PROPERTIES
+from raftviz.checks.raft.suite import PROPERTIES
 from raftviz.cli import _parser
 from raftviz.engine.reference import reference
 from raftviz.lessons import library

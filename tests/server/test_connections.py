@@ -11,15 +11,15 @@ from typing import Any
 import pytest
 import requests
 
-from raftviz.server.connections import SETTLED_SECONDS, BoundedListener
+from raftviz.server.listener import SETTLED_SECONDS, BoundedListener
 from tests.server.process import DEADLINE, Client, Raw, Server
 
 FEW = 64
 WITH_FEW_HANDLES = f"""
 import resource
 resource.setrlimit(resource.RLIMIT_NOFILE, ({FEW}, {FEW}))
-import app, raftviz.server.connections
-raftviz.server.connections.SETTLED_SECONDS = 0.3
+import app, raftviz.server.listener
+raftviz.server.listener.SETTLED_SECONDS = 0.3
 app.run(app.wsgi.server)
 """
 

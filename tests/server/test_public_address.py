@@ -9,8 +9,8 @@ from raftviz.server.app import pages_alone
 from raftviz.server.content.library import ServedLessons
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.proxy import Deployment, is_local
+from raftviz.server.listener import addresses, url
 from raftviz.server.manager.registry import Rooms
-from raftviz.server.own_addresses import addresses, url
 
 
 def adapter(name: str, *given: str) -> Adapter:

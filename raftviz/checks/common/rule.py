@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import Any
+from typing import Any, TypeVar
 
 from raftviz.checks.common.base import Property, Violation
-from raftviz.checks.raft.history import History
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Value, sentence
 
 Data = Mapping[str, Any]
 """An event's data, in wire names."""
 
-Rule = Callable[[History, Event, Data], Violation | None]
+H = TypeVar("H")
+"""The history type of a protocol's check suite."""
+
+Rule = Callable[[H, Event, Data], Violation | None]
 """Takes what happened before, the event, and its data; tells what the event broke."""
 
 

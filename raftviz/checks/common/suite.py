@@ -7,12 +7,14 @@ from dataclasses import dataclass
 from typing import Any
 
 from raftviz.checks.common.base import Property, Violation
-from raftviz.checks.common.rule import Data
-from raftviz.checks.raft.goals import Pursuit
+from raftviz.checks.common.rule import Data, H
 from raftviz.engine.core.events import Event, Flight
 
 Judging = Callable[[Any, Event, Data], Violation | None]
 Recording = Callable[[Any, Event, Data], None]
+
+Pursuit = tuple[tuple[str, Callable[[H, Event, Data], bool]], ...]
+"""Goals not reached yet, as (name, predicate) pairs."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,7 +31,7 @@ class RuleBook:
     """What runs should come to."""
     steps: Mapping[str, tuple[Sequence[Judging], Recording | None]]
     """By subject: the rules that judge an event, and how it becomes history."""
-    pursued: Mapping[str, Pursuit]
+    pursued: Mapping[str, Pursuit[Any]]
     """By subject: the goals that an event may reach."""
     sent: Callable[[Any, Event, Flight], Violation | None]
     """Judges a message that sets out, and takes it into the history."""

@@ -135,9 +135,9 @@ def one_lease_at_a_time(history: History, event: Event, data: Data) -> Violation
     return None
 
 
-RULES: Mapping[str, Sequence[Rule]] = {
+RULES: Mapping[str, Sequence[Rule[History]]] = {
     "applied": (executed_once,),
     "client_reply": (answered_alike, read_shows_what_was_committed, one_lease_at_a_time),
     "lease_changed": (one_lease_at_a_time,),
 }
-"""Which rules judge which kind of event (safety.py)."""
+"""Which rules judge which kind of event (suite.py)."""

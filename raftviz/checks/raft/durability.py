@@ -181,8 +181,8 @@ def follower_has_what_leader_believes(
     )
 
 
-RULES: Mapping[str, Sequence[Rule]] = {
+RULES: Mapping[str, Sequence[Rule[History]]] = {
     "commitIndex": (leader_commits_what_a_quorum_has,),
     "matchIndex": (follower_has_what_leader_believes,),
 }
-"""Which rules judge which kind of event (safety.py); messages are judged apart, for speed."""
+"""Which rules judge which kind of event (suite.py); messages are judged apart, for speed."""

@@ -259,7 +259,7 @@ def committed_entries_stay(history: History, event: Event, data: Data) -> Violat
     )
 
 
-RULES: Mapping[str, Sequence[Rule]] = {
+RULES: Mapping[str, Sequence[Rule[History]]] = {
     "role_changed": (one_leader_a_term, leader_has_what_is_committed),
     "log_appended": (leader_only_appends, logs_match, committed_entries_stay),
     "log_truncated": (leader_only_appends, committed_entries_stay),
@@ -268,4 +268,4 @@ RULES: Mapping[str, Sequence[Rule]] = {
     "commitIndex": (later_leaders_have_what_is_committed, given_state_machines_agree),
     "applied": (state_machines_agree,),
 }
-"""Which rules judge which kind of event (safety.py)."""
+"""Which rules judge which kind of event (suite.py)."""

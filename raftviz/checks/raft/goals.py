@@ -9,6 +9,7 @@ from collections.abc import Callable, Mapping, Sequence
 
 from raftviz.checks.common.base import Expectation, Property
 from raftviz.checks.common.rule import Data
+from raftviz.checks.common.suite import Pursuit
 from raftviz.checks.raft.history import History
 from raftviz.engine.core.events import Event
 
@@ -228,10 +229,7 @@ _GOALS: Sequence[tuple[str, Reaches, Property]] = (
 
 GOALS: Sequence[Property] = tuple(goal for _, _, goal in _GOALS)
 
-Pursuit = tuple[tuple[str, Reaches], ...]
-"""Goals still to be reached, by name, with how to tell."""
-
-PURSUED: Mapping[str, Pursuit] = {
+PURSUED: Mapping[str, Pursuit[History]] = {
     kind: tuple((goal.name, reaches) for of, reaches, goal in _GOALS if of == kind)
     for kind, *_ in _GOALS
 }

@@ -88,8 +88,8 @@ def latest_configuration_is_obeyed(history: History, event: Event, data: Data) -
     return broken(ONE_CHANGE_AT_A_TIME, event, latest.seq, "broken.members", **taken)
 
 
-RULES: Mapping[str, Sequence[Rule]] = {
+RULES: Mapping[str, Sequence[Rule[History]]] = {
     "log_appended": (one_change_at_a_time,),
     "configuration_changed": (latest_configuration_is_obeyed,),
 }
-"""Which rules judge which kind of event (safety.py)."""
+"""Which rules judge which kind of event (suite.py)."""

@@ -166,7 +166,7 @@ def roles_follow_figure_4(history: History, event: Event, data: Data) -> Violati
     return broken(ROLE_TRANSITIONS, event, node.role_seq, "broken.role", role=was, into=into)
 
 
-RULES: Mapping[str, Sequence[Rule]] = {
+RULES: Mapping[str, Sequence[Rule[History]]] = {
     "role_changed": (roles_follow_figure_4,),
     "term_changed": (terms_only_grow,),
     "voted": (one_vote_a_term,),
@@ -180,4 +180,4 @@ RULES: Mapping[str, Sequence[Rule]] = {
     "crashed": (terms_survive_crashes,),
     "restarted": (terms_survive_crashes,),
 }
-"""Which rules judge which kind of event (safety.py)."""
+"""Which rules judge which kind of event (suite.py)."""

@@ -14,16 +14,14 @@ from raftviz import lessons
 from raftviz.errors import Error, LessonError
 from raftviz.lessons import Lesson, Run
 from raftviz.server.content.library import ServedLessons
-from raftviz.server.core.command_limits import check_command_size, check_command_span
 from raftviz.server.core.errors import Code, Refusal, failure
 from raftviz.server.core.errors import told as told_of
-from raftviz.server.core.limits import Limits
+from raftviz.server.core.limits import Limits, check_command_size, check_command_span
 from raftviz.server.core.time_slicing import in_turns
 from raftviz.server.http.visitors import Allowances, Rate, Visitor
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.start import RoomStart
-from raftviz.server.wire.lesson_json import wire_failure
-from raftviz.server.wire.serialize import Encoded
+from raftviz.server.wire.serialize import Encoded, wire_failure
 
 FILE = "lesson.yaml"
 """What a draft's text is called in messages."""

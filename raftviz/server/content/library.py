@@ -1,4 +1,7 @@
-"""The lessons that this server offers, each run once, and how they are described to the browser."""
+"""The lessons that this server offers, each run once, and how they are described to the browser.
+
+A lesson as it went by the rules of an earlier version, for a run of it that was saved then.
+"""
 
 from __future__ import annotations
 
@@ -10,15 +13,14 @@ from raftviz import lessons
 from raftviz.errors import shown
 from raftviz.lessons import Lesson, Run, Texts
 from raftviz.lessons.translations import sources_in
-from raftviz.server.content.older_rules import run_as_before
 from raftviz.server.content.reload import LessonFiles, edition
 from raftviz.server.content.sandbox import sandbox_title
 from raftviz.server.core.errors import Code, NoLesson, Refusal
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.start import RoomStart, describe
-from raftviz.server.wire.lesson_json import ends, notes, outcome, wire_step
-from raftviz.session import digest
-from raftviz.simulation import Simulation
+from raftviz.server.wire.serialize import ends, notes, outcome, wire_step
+from raftviz.session import cluster, digest
+from raftviz.simulation import CORRECTED, Simulation
 
 
 class ServedLessons:
@@ -235,3 +237,20 @@ def lesson_title(lesson: Lesson, language: str) -> str:
 def _texts(lesson: Lesson, language: str) -> Lesson | Texts:
     """Return who knows the lesson's title and summary in a language: if nobody else, the lesson."""
     return lesson.texts.get(language, lesson)
+
+
+def run_as_before(lesson: Lesson, saved: Simulation) -> Run | None:
+    """Run the lesson with the mistakes of earlier versions that a saved run of it makes from its start.
+
+    Returns None where there are none, or where something else comes of it. Raises LessonError.
+    """
+    own = lesson.cluster.get("options", {}).get("bugs", ())
+    mistakes = [
+        name
+        for name in cluster(saved)["options"]["bugs"]
+        if name in CORRECTED[saved.protocol] and name not in own
+    ]
+    if not mistakes:
+        return None
+    run = lessons.run(lessons.with_mistakes(lesson, mistakes))
+    return run if digest(run.simulation) == digest(saved) else None

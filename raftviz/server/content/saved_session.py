@@ -7,9 +7,8 @@ from typing import Any
 
 from raftviz.server.content.library import ServedLessons
 from raftviz.server.content.sandbox import sandbox_title
-from raftviz.server.core.command_limits import check_command_size
 from raftviz.server.core.errors import Code, Refusal
-from raftviz.server.core.limits import Limits
+from raftviz.server.core.limits import Limits, check_command_size
 from raftviz.server.room.branches import Branch, readable
 from raftviz.server.room.start import RoomStart, describe
 from raftviz.session import Line, Session, replay

@@ -1,4 +1,7 @@
-"""What the server says where it does not do what it was asked, with a code for programs to act on."""
+"""What the server says where it does not do what it was asked, with a code for programs to act on.
+
+Errors for rooms that another server process owns.
+"""
 
 from __future__ import annotations
 
@@ -165,3 +168,19 @@ def internal() -> Refusal:
         Code.INTERNAL,
         kind="500",
     )
+
+
+class ElsewhereError(Refusal):
+    """Another `process` of the server has the `room`, as far as both are known."""
+
+    def __init__(self, process: str = "", room: str = "") -> None:
+        super().__init__(Code.BUSY, kind="room.moved")
+        self.process = process
+        self.room = room
+
+
+class UnansweredError(Refusal):
+    """No answer comes, as another process or what rooms are kept in is away: what was asked may have been done."""
+
+    def __init__(self) -> None:
+        super().__init__(Code.BUSY, kind="room.unsure")

@@ -45,7 +45,7 @@ def install(app: flask.Flask) -> None:
         if endpoint == "static" and (version := versions.of(values.get("filename", ""))):
             values["v"] = version
 
-    def js_modules(entry: str = "main.js") -> list[str]:
+    def js_modules(entry: str = "pages/main.js") -> list[str]:
         if entry not in modules or app.debug:
             modules[entry] = vendored_at_once(static, entry)
         return [flask.url_for("static", filename=name) for name in modules[entry]]

@@ -1,6 +1,8 @@
 """What makes a room a classroom: where the teacher is, who may act, what is asked, and whether the teacher is there.
 
 It knows no socket and no clock, like its room.
+
+What teachers and classes ask for, carried out on a room's classroom.
 """
 
 from __future__ import annotations
@@ -12,8 +14,20 @@ from typing import Any
 from raftviz.server.core.errors import Code, Refusal
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.rate_limit import TokenBucket
-from raftviz.server.room.outbox import RoomMessage
+from raftviz.server.room.outbox import RoomMessage, RoomMessages
 from raftviz.server.room.polls import Question, Questions
+from raftviz.server.wire.messages import (
+    Allow,
+    Ask,
+    Close,
+    Dismiss,
+    Invite,
+    Reply,
+    Show,
+    Teach,
+    Teaching,
+)
+from raftviz.server.wire.serialize import written_bytes
 
 CODE_DIGITS = 7
 """So few can be said aloud; so many are not found by trying, as wrong ones are bounded."""
@@ -164,3 +178,36 @@ class Classroom:
     def _news_for(self, steers: bool, people: int) -> dict[str, Any] | None:
         told = self.to_json(steers, people)
         return None if told == self._told.get(steers) else told
+
+
+def carry_out(
+    request: Teaching, classroom: Classroom, messages: RoomMessages, limits: Limits, active: str
+) -> dict[str, Any]:
+    """Carry out a request and return its answer; `active` is the branch that is shown. Raises Refusal."""
+    answer: dict[str, Any] = {"ok": True}
+    if isinstance(request, Teach):
+        classroom.teach(request.code)
+        answer["code"] = request.code
+    elif isinstance(request, Show):
+        if written_bytes(request.place) > limits.place_bytes:
+            raise Refusal(Code.LIMIT, kind="place.long", where="show.place")
+        if request.place.get("branch", active) == active:  # Else everybody has left there by now.
+            classroom.place = request.place
+            messages.place(request.place)
+    elif isinstance(request, Allow):
+        classroom.allow(request.acts)
+    elif isinstance(request, Ask):
+        right = request.asked.get("right", 0)
+        if right >= len(request.asked["choices"]):
+            raise Refusal(Code.BAD_REQUEST, kind="question.right", where="ask.question.right")
+        answer["question"] = classroom.ask(request.asked).id
+    elif isinstance(request, Reply):
+        classroom.vote(request.question, request.who, request.choice)
+    elif isinstance(request, Close):
+        answer["question"] = classroom.close(request.question).to_json(results=True)
+    elif isinstance(request, Invite):
+        classroom.invite(request.hashed)
+        answer["key"] = request.key
+    elif isinstance(request, Dismiss):
+        classroom.dismiss()
+    return answer

@@ -15,13 +15,11 @@ from typing import Any
 from raftviz.engine.core.commands import validate
 from raftviz.errors import Error
 from raftviz.server.core.auth import ClientRole, token_hash
-from raftviz.server.core.command_limits import check_command_size, check_command_span
 from raftviz.server.core.errors import Code, Refusal, internal
-from raftviz.server.core.limits import Limits, ServerQuota
+from raftviz.server.core.limits import Limits, ServerQuota, check_command_size, check_command_span
 from raftviz.server.core.logs import about
 from raftviz.server.room.branches import Branch, Branches
-from raftviz.server.room.class_requests import carry_out
-from raftviz.server.room.classroom import Classroom
+from raftviz.server.room.classroom import Classroom, carry_out
 from raftviz.server.room.outbox import RoomMessage, RoomMessages
 from raftviz.server.room.playback import Playback
 from raftviz.server.room.player import SECONDS_PER_TURN, RoomPlayer

@@ -1,4 +1,7 @@
-"""What a room tells everyone in it, within what each of them reads."""
+"""What a room tells everyone in it, within what each of them reads.
+
+Clients that do not read what they are sent: who is left out of frames, and who is given up.
+"""
 
 from __future__ import annotations
 
@@ -14,9 +17,40 @@ from raftviz.server.patches import end_connection, send_bytes, unread_packets
 from raftviz.server.room.outbox import RoomMessage
 from raftviz.server.room.room import Room
 from raftviz.server.sockets.client import ConnectedClient
-from raftviz.server.sockets.slow_clients import SlowClients
 from raftviz.server.wire.frames import FramePacker
 from raftviz.server.wire.serialize import Encoded, written_bytes
+
+
+class SlowClients:
+    """Remembers since when each client has had too much unread. Times are seconds of a monotonic clock."""
+
+    def __init__(self, limits: Limits) -> None:
+        self._limits = limits
+        self._since: dict[str, float] = {}
+
+    def judge(self, unread: Mapping[str, int], now: float) -> tuple[list[str], list[str]]:
+        """Return who gets no frame now, and who of them has not caught up for too long.
+
+        `unread` says how many packets wait for each client. Who is left out notices the gap as soon as
+        it reads again, and asks for the rest.
+        """
+        if not self._since and max(unread.values(), default=0) <= self._limits.packets_unread:
+            return [], []
+        behind: list[str] = []
+        lost: list[str] = []
+        for client, packets in unread.items():
+            if packets <= self._limits.packets_unread:
+                self._since.pop(client, None)
+                continue
+            behind.append(client)
+            if now - self._since.setdefault(client, now) > self._limits.unread_seconds:
+                lost.append(client)
+        return behind, lost
+
+    def forget(self, client: str) -> None:
+        """Forget a client that has left."""
+        self._since.pop(client, None)
+
 
 _log = logging.getLogger("raftviz.socket")
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Protocol
 
 from raftviz.server.core.auth import new_token, token_hash
 from raftviz.server.core.rate_limit import TokenBucket
@@ -61,3 +61,18 @@ class ConnectedClient:
         """Return a number for whose browser it is, which means nothing in any other room."""
         whose = self.visitor.browser or self.connection
         return hashlib.sha256(f"{room_id} {whose}".encode()).hexdigest()[:20]
+
+
+class OtherProcesses(Protocol):
+    """The other processes of a server that has several."""
+
+    def answer(
+        self, client: ConnectedClient, name: str, arguments: tuple[Any, ...]
+    ) -> dict[str, Any]:
+        """Answer a client of ours, wherever its room is. Raises Refusal."""
+
+    def leave(self, sid: str) -> None:
+        """A client of ours is no longer in the room of another process, if it was."""
+
+    def moved(self, room_id: str) -> None:
+        """Another process has one of our rooms now: whoever is in it enters anew."""

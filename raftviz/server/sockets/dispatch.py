@@ -17,8 +17,7 @@ from raftviz.errors import Error
 from raftviz.server.content.library import ServedLessons
 from raftviz.server.core import errors
 from raftviz.server.core.auth import ClientRole
-from raftviz.server.core.elsewhere import ElsewhereError, OtherProcesses
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import Code, ElsewhereError, Refusal
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import about, why
 from raftviz.server.core.rate_limit import TokenBucket
@@ -31,7 +30,7 @@ from raftviz.server.patches import OVERSIZE, connection_of, unread_packets
 from raftviz.server.room.room import Room
 from raftviz.server.room.worker import RoomTasks
 from raftviz.server.sockets.broadcast import Broadcasts
-from raftviz.server.sockets.client import ConnectedClient
+from raftviz.server.sockets.client import ConnectedClient, OtherProcesses
 from raftviz.server.sockets.handlers import Answers
 from raftviz.server.sockets.permissions import as_one_of_the_class
 from raftviz.server.wire import messages

@@ -13,8 +13,7 @@ from raftviz.server.content.library import ServedLessons
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core import errors
-from raftviz.server.core.elsewhere import UnansweredError
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import Code, Refusal, UnansweredError
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.time_slicing import in_turns
 from raftviz.server.manager.cleanup import Upkeep

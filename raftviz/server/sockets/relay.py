@@ -16,8 +16,7 @@ from typing import Any
 from raftviz.errors import Error
 from raftviz.server.core import errors
 from raftviz.server.core.auth import new_token, token_hash
-from raftviz.server.core.elsewhere import ElsewhereError, UnansweredError
-from raftviz.server.core.errors import Refusal
+from raftviz.server.core.errors import ElsewhereError, Refusal, UnansweredError
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import about
 from raftviz.server.core.rate_limit import TokenBucket

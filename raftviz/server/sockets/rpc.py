@@ -14,8 +14,7 @@ from typing import Any
 
 import redis
 
-from raftviz.server.core.elsewhere import ElsewhereError, UnansweredError
-from raftviz.server.core.errors import Refusal
+from raftviz.server.core.errors import ElsewhereError, Refusal, UnansweredError
 from raftviz.server.storage.redis import AGAIN_SECONDS, Store, lasting_connection
 from raftviz.server.wire.serialize import Json
 

@@ -1,4 +1,4 @@
-"""What of a room is new since it was written down last, as rows for the tables of `tables.py`."""
+"""What of a room is new since it was written down last, as rows for the tables of `sqlite.py`."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from raftviz.server.room.polls import Question
 from raftviz.server.room.room import Room
 
 Row = tuple[Any, ...]
-"""The name of a statement in `tables.ROWS`, and its values."""
+"""The name of a statement in `sqlite.ROWS`, and its values."""
 
 
 @dataclass(slots=True)

@@ -17,8 +17,8 @@ from redis.retry import Retry
 
 from raftviz.errors import Error
 from raftviz.server.core.errors import Code, Refusal
-from raftviz.server.storage import scripts
-from raftviz.server.storage.scripts import PROCESS
+from raftviz.server.storage import redis_scripts
+from raftviz.server.storage.redis_scripts import PROCESS
 
 PATIENCE_SECONDS = 2.0
 """How long an answer of Redis may take."""
@@ -75,7 +75,7 @@ class Store:
         self._redis = redis.Redis(connection_pool=connections)
         self._scripts = {
             text: self._redis.register_script(text)
-            for name, text in vars(scripts).items()
+            for name, text in vars(redis_scripts).items()
             if name.isupper() and "redis." in text
         }
 

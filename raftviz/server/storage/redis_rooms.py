@@ -13,15 +13,14 @@ from dataclasses import dataclass
 from typing import Any
 
 from raftviz.server.content.library import ServedLessons
-from raftviz.server.core.elsewhere import ElsewhereError
-from raftviz.server.core.errors import Refusal
+from raftviz.server.core.errors import ElsewhereError, Refusal
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import about
 from raftviz.server.room.room import Room
-from raftviz.server.storage import Database, KeptRoom, RoomsOnDisk, scripts
+from raftviz.server.storage import Database, KeptRoom, RoomsOnDisk, redis_scripts
 from raftviz.server.storage.changes import Changes, Written
 from raftviz.server.storage.redis import AGAIN_SECONDS, PATIENCE_SECONDS, Store
-from raftviz.server.storage.scripts import BEGINS, CODE, LOG, ROOM
+from raftviz.server.storage.redis_scripts import BEGINS, CODE, LOG, ROOM
 from raftviz.server.storage.sqlite_rooms import FREED, FULL, packed_beginning, unpacked, write_rows
 
 DAY = 86_400
@@ -70,7 +69,7 @@ class RoomsInRedis(RoomsOnDisk):
         session, log = packed_beginning(room.session, first)
         new = json.dumps(["new", room.id, digest, room.key, room.active.id, self.date()])
         self.store.run(
-            scripts.MAKE,
+            redis_scripts.MAKE,
             [ROOM + room.id, BEGINS + digest],
             *(self.store.process, digest, new, self._seconds, session, log or b""),
         )
@@ -129,7 +128,7 @@ class RoomsInRedis(RoomsOnDisk):
         values = [owned.fence, rows, events, seconds, *about]
         while True:
             try:
-                said = self.store.run(scripts.KEEP, [ROOM + room.id, LOG + room.id], *values)
+                said = self.store.run(redis_scripts.KEEP, [ROOM + room.id, LOG + room.id], *values)
             except Refusal:
                 time.sleep(AGAIN_SECONDS)
                 continue
@@ -140,7 +139,7 @@ class RoomsInRedis(RoomsOnDisk):
     def visited(self, *room_ids: str) -> None:
         """Somebody is in these rooms, so the time for which they are kept begins anew."""
         for room_id in room_ids:
-            self.store.run(scripts.VISITED, [ROOM + room_id, LOG + room_id], self._seconds)
+            self.store.run(redis_scripts.VISITED, [ROOM + room_id, LOG + room_id], self._seconds)
 
     def rest(self, room_id: str) -> None:
         """A room has left memory: any process may take it up."""
@@ -148,7 +147,7 @@ class RoomsInRedis(RoomsOnDisk):
         owned = self._owned.pop(room_id, None)
         if owned is not None:
             with suppress(Refusal):  # It is free as soon as we are gone, or we take it up again.
-                self.store.run(scripts.REST, [ROOM + room_id], owned.fence)
+                self.store.run(redis_scripts.REST, [ROOM + room_id], owned.fence)
 
     def delete(self, *room_ids: str) -> None:
         """Keep nothing of rooms: of our own, and of those that nobody has."""
@@ -156,9 +155,9 @@ class RoomsInRedis(RoomsOnDisk):
             keys = [ROOM + room_id, LOG + room_id]
             owned = self._owned.get(room_id)
             if owned is None:
-                self.store.run(scripts.DELETE_ASLEEP, keys)
+                self.store.run(redis_scripts.DELETE_ASLEEP, keys)
                 continue
-            if not self.store.run(scripts.DELETE, keys, owned.fence):
+            if not self.store.run(redis_scripts.DELETE, keys, owned.fence):
                 raise ElsewhereError
             del self._owned[room_id], self._written[room_id]
 
@@ -166,7 +165,7 @@ class RoomsInRedis(RoomsOnDisk):
         """Return the rooms that were visited longest ago where Redis is nearly full. It deletes by itself what nobody
         has visited since `before`. What else it may hold is not ours, so it gets no more space than once a while.
         """
-        used, most = self.store.run(scripts.MEMORY, [])
+        used, most = self.store.run(redis_scripts.MEMORY, [])
         if used <= FULL * most or not most or self.date() - self._made_space < SPACE_SECONDS:
             return []
         self._made_space = self.date()
@@ -180,7 +179,7 @@ class RoomsInRedis(RoomsOnDisk):
         found: list[tuple[int, str]] = []
         cursor = b"0"
         while True:
-            cursor, rooms = self.store.run(scripts.SLEEPERS, [], cursor)
+            cursor, rooms = self.store.run(redis_scripts.SLEEPERS, [], cursor)
             found += [(seconds, key.decode().removeprefix(ROOM)) for seconds, key in rooms]
             if cursor == b"0":
                 return found
@@ -246,7 +245,7 @@ class RoomsInRedis(RoomsOnDisk):
         begun = time.monotonic()
         self._hold()
         said, value = self.store.run(
-            scripts.CLAIM, [ROOM + room_id, LOG + room_id], self.store.process
+            redis_scripts.CLAIM, [ROOM + room_id, LOG + room_id], self.store.process
         )
         if said == b"gone":
             return None

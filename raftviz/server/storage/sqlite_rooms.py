@@ -23,8 +23,7 @@ from raftviz.server.room.polls import Question, Questions
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import RoomStart
 from raftviz.server.storage.changes import Changes, Written
-from raftviz.server.storage.sqlite import Database
-from raftviz.server.storage.tables import ROWS
+from raftviz.server.storage.sqlite import ROWS, Database
 from raftviz.session import Line, redo
 
 BEGINNINGS_KNOWN = 200

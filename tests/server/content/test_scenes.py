@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation
-from raftviz.server.content.scenes import COLUMNS, Scene, scene
+from raftviz.server.content.worksheets import COLUMNS, Scene, scene
 
 
 def shown(simulation: Simulation, language: str = "en") -> Scene:

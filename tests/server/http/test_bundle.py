@@ -14,7 +14,7 @@ from raftviz.server.http.script_bundle import bundle, joined
 from raftviz.server.http.style_bundle import joined_sheet, sheet_parts
 
 STATIC = Path(__file__).resolve().parents[3] / "static"
-ENTRIES = ("main.js", "home.js", "edit.js", "embed.js")
+ENTRIES = ("pages/main.js", "pages/home.js", "pages/edit.js", "pages/embed.js")
 
 
 def test_each_form_of_import_and_export() -> None:
@@ -80,14 +80,16 @@ def test_all_that_a_page_needs_is_in_it(entry: str) -> None:
     assert set(re.findall(r'\$module\("([^"]+)"\)', made.at_once)) == at_once
     assert not at_once & later
     assert "/**" not in both and "\n\n" not in both, "nobody needs them there"
-    assert entry != "main.js" or {"js/controllers/slideshow.js", "js/export/dialog.js"} <= later
+    assert (
+        entry != "pages/main.js" or {"js/controllers/slideshow.js", "js/export/dialog.js"} <= later
+    )
     of_the_room = (
         "js/pages/main.js",
         "js/store/store.js",
         "js/net/socket.js",
         "js/views/stage/stage.js",
     )
-    assert entry != "home.js" or not given.intersection(of_the_room)
+    assert entry != "pages/home.js" or not given.intersection(of_the_room)
 
 
 def test_no_module_needs_itself() -> None:

@@ -13,7 +13,7 @@ import pytest
 
 from raftviz.server.content.library import ServedLessons
 from raftviz.server.content.sandbox import start_sandbox
-from raftviz.server.core.elsewhere import ElsewhereError
+from raftviz.server.core.errors import ElsewhereError
 from raftviz.server.core.limits import Limits
 from raftviz.server.manager.loader import SleepingRooms
 from raftviz.server.wire.messages import Do

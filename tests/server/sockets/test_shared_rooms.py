@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 import requests
 
-from raftviz.server.core.elsewhere import UnansweredError
+from raftviz.server.core.errors import UnansweredError
 from raftviz.server.sockets.rpc import CHANNEL, Between
 from raftviz.server.storage.redis import Store
 from tests.server.process import DEADLINE, Client, Server

@@ -10,7 +10,7 @@ import pytest
 from raftviz.errors import Error
 from raftviz.server.content.library import ServedLessons
 from raftviz.server.content.sandbox import start_sandbox
-from raftviz.server.core.elsewhere import ElsewhereError
+from raftviz.server.core.errors import ElsewhereError
 from raftviz.server.core.limits import Limits
 from raftviz.server.manager.registry import Rooms
 from raftviz.server.storage import redis_rooms

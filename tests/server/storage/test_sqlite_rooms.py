@@ -19,7 +19,7 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.room import branches, event_store
 from raftviz.server.room.room import Room
 from raftviz.server.storage import Database
-from raftviz.server.storage.tables import FORMAT
+from raftviz.server.storage.sqlite import FORMAT
 from raftviz.server.wire.messages import Do, Fork, HistoryPoint
 from raftviz.server.wire.serialize import encode_event
 from tests.conventions.files import ROOT

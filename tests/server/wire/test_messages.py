@@ -10,11 +10,10 @@ import pytest
 from raftviz.errors import CommandError, LessonError, Part, UnknownCommandError
 from raftviz.server.core import errors
 from raftviz.server.core.auth import ClientRole, new_room_id, new_token, role_of, token_hash
-from raftviz.server.core.command_limits import check_command_size
 from raftviz.server.core.errors import Code, Refusal
-from raftviz.server.core.limits import Limits
+from raftviz.server.core.limits import Limits, check_command_size
 from raftviz.server.core.rate_limit import TokenBucket
-from raftviz.server.sockets.slow_clients import SlowClients
+from raftviz.server.sockets.broadcast import SlowClients
 from raftviz.server.wire.messages import (
     Do,
     Earlier,

@@ -1,0 +1,1 @@
+"""Former name of `raftviz.cli`, kept because installed launchers import it."""
