@@ -33,6 +33,7 @@ end() {
 page=$!
 run "ruff check" "$bin/ruff" check --quiet .
 run "ruff format" "$bin/ruff" format --quiet --check .
+run "import-linter" "$bin/lint-imports" --no-cache --no-logo
 run "mypy" "$bin/mypy" --no-error-summary
 wait "$page" || failed="$failed page"
 end

@@ -19,16 +19,22 @@ SCRIPTS = STATIC / "js"
 MAY_IMPORT: dict[str, list[str]] = {
     "lib": [],
     "geometry": ["lib"],
-    "link": ["lib", "vendor"],
+    "net": ["lib", "vendor"],
     "store": ["lib"],
     "views": ["geometry", "lib"],
     "ui": ["lib"],
-    "catalogue": ["lib", "ui", "vendor"],
+    "catalog": ["lib", "ui", "vendor"],
     "classroom": ["lib", "ui"],
-    "compare": ["geometry", "lib", "store", "takeaway", "ui", "views"],
+    "compare": ["geometry", "lib", "store", "export", "ui", "views"],
     "editor": ["lib", "vendor"],
-    "takeaway": ["geometry", "lib", "store", "ui", "vendor", "views"],
-}
+    "export": ["geometry", "lib", "store", "ui", "vendor", "views"],
+    "controllers": [
+        "classroom", "compare", "export", "geometry", "lib", "net", "store", "ui", "views",
+    ],
+    "pages": [
+        "catalog", "controllers", "editor", "export", "lib", "net", "store", "ui", "vendor", "views",
+    ],
+}  # fmt: skip
 
 IMPORT = re.compile(
     r"""(?:^\s*(?:import|export)\b[^'"();]*?from\s*|^\s*import\s*|\bimport\()['"]([^'"]+)['"]""",
@@ -86,8 +92,7 @@ def entrances() -> list[Path]:
 
 
 def test_every_room_of_the_page_is_in_the_table() -> None:
-    joined = {path.stem for path in SCRIPTS.glob("*.js")}
-    unknown = {room_of(path) for path in scripts()} - MAY_IMPORT.keys() - joined
+    unknown = {room_of(path) for path in scripts()} - MAY_IMPORT.keys() - {"types"}
     assert unknown == set(), "a new room: say in MAY_IMPORT what it may import"
 
 

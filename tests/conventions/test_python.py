@@ -1,14 +1,9 @@
-"""The laws of the house for Python: who may import whom, and what may not be used where.
-
-ARCHITECTURE.md explains the laws; a failure here names the file, the line and the law.
-"""
+"""Static checks on Python source that import-linter and ruff cannot express."""
 
 from __future__ import annotations
 
 import ast
-import graphlib
 import re
-import sys
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -16,352 +11,7 @@ import pytest
 
 from tests.conventions.files import PACKAGE, ROOT, hold, named, python_files, tracked, tree_of
 
-# Room → the rooms of raftviz that it may import, and the packages from elsewhere.
-MAY_IMPORT: dict[str, tuple[list[str], list[str]]] = {
-    "words": ([], []),
-    "system_language": (["words"], []),
-    "errors": (["words"], []),
-    "shapes": (["errors"], []),
-    "text_files": (["errors"], []),
-    "long_work": ([], []),
-    "immutable": ([], []),
-    "plain_values": ([], []),
-    "program_name": ([], []),
-    "protocols": (["errors", "immutable"], []),
-    "raft": (["errors", "immutable", "protocols", "shapes"], []),
-    "paxos": (["errors", "immutable", "protocols"], []),
-    "zab": (["errors", "immutable", "protocols"], []),
-    "sim": (["errors", "immutable", "plain_values", "protocols", "shapes", "words"], []),
-    "checks": (["sim.events", "words"], []),
-    "narrate": (["errors", "protocols.waits", "sim.events", "words"], []),
-    "trace": (["sim.changes", "sim.events"], []),
-    "counts": (["protocols", "sim.events"], []),
-    "simulation_queries": (
-        ["errors", "text_files", "plain_values", "protocols", "sim", "checks", "counts", "drawing"],
-        [],
-    ),
-    "simulation": (
-        [
-            "errors",
-            "plain_values",
-            "protocols",
-            "raft",
-            "paxos",
-            "zab",
-            "sim",
-            "checks",
-            "simulation_queries",
-        ],
-        [],
-    ),
-    "session_shape": (["errors", "shapes", "sim", "simulation"], []),
-    "session_formats": (["simulation"], []),
-    "session_text": (["errors", "text_files", "program_name"], []),
-    "session": (
-        [
-            "errors",
-            "long_work",
-            "shapes",
-            "sim",
-            "simulation",
-            "session_formats",
-            "session_shape",
-            "session_text",
-        ],
-        [],
-    ),
-    "message_selectors": (["protocols.base", "simulation"], []),
-    "stand_ins": (["protocols", "simulation"], []),
-    "clients_elsewhere": (["errors", "sim", "simulation", "stand_ins"], []),
-    "variants": (
-        [
-            "clients_elsewhere",
-            "errors",
-            "long_work",
-            "message_selectors",
-            "protocols.base",
-            "sim.events",
-            "simulation",
-            "stand_ins",
-        ],
-        [],
-    ),
-    "explore": (
-        [
-            "errors",
-            "protocols.description",
-            "protocols.fields",
-            "raft.bugs",
-            "sim",
-            "checks",
-            "narrate",
-            "simulation",
-            "lessons",
-            "words",
-            "",
-        ],
-        ["yaml"],
-    ),
-    "drawing": (["protocols", "sim.changes", "sim.document"], []),
-    "lessons": (
-        [
-            "errors",
-            "text_files",
-            "long_work",
-            "program_name",
-            "protocols",
-            "shapes",
-            "sim",
-            "checks",
-            "narrate",
-            "simulation",
-            "session_formats",
-            "",
-        ],
-        ["yaml", "markdown_it"],
-    ),
-    "server": (
-        [
-            "errors",
-            "long_work",
-            "protocols",
-            "shapes",
-            "sim",
-            "checks",
-            "counts",
-            "drawing",
-            "narrate",
-            "simulation",
-            "session",
-            "session_formats",
-            "variants",
-            "lessons",
-            "system_language",
-            "words",
-            "",
-        ],
-        [
-            "brotli",
-            "engineio",
-            "flask",
-            "flask_socketio",
-            "ifaddr",
-            "platformdirs",
-            "prometheus_client",
-            "redis",
-            "segno",
-            "socketio",
-            "werkzeug",
-        ],
-    ),
-    "command_line.progress": ([], []),
-    "command_line.exit_codes": ([], []),
-    "command_line.options": ([], []),
-    "command_line.language": (["narrate", "system_language", "words"], []),
-    "command_line.side_by_side": (["lessons", "variants", "words"], []),
-    "command_line.plain_output": (
-        [
-            "command_line.side_by_side",
-            "lessons",
-            "narrate",
-            "sim.waiting",
-            "simulation",
-            "variants",
-        ],
-        [],
-    ),
-    "command_line.colour_output": (
-        [
-            "drawing",
-            "lessons",
-            "narrate",
-            "protocols",
-            "sim.changes",
-            "simulation",
-            "command_line.plain_output",
-            "command_line.side_by_side",
-        ],
-        ["rich"],
-    ),
-    "command_line.data_output": (["narrate", "simulation", "trace"], []),
-    "command_line.check": (
-        [
-            "command_line.exit_codes",
-            "command_line.language",
-            "errors",
-            "lessons",
-            "text_files",
-            "words",
-        ],
-        ["watchfiles"],
-    ),
-    "command_line.commands": (["command_line.exit_codes", "sim.reference", "text_files"], []),
-    "command_line.explore": (
-        [
-            "command_line.progress",
-            "errors",
-            "narrate",
-            "system_language",
-            "words",
-            "explore",
-            "program_name",
-            "simulation",
-            "text_files",
-        ],
-        ["yaml"],
-    ),
-    "command_line.export": (
-        [
-            "command_line.exit_codes",
-            "command_line.language",
-            "command_line.options",
-            "command_line.saved_session",
-            "errors",
-            "lessons",
-            "narrate",
-            "server",
-            "system_language",
-            "text_files",
-            "words",
-        ],
-        [],
-    ),
-    "command_line.lessons": (["command_line.exit_codes", "command_line.language", "lessons"], []),
-    "command_line.main": (
-        [
-            "",
-            "command_line.check",
-            "command_line.commands",
-            "command_line.exit_codes",
-            "command_line.explore",
-            "command_line.export",
-            "command_line.language",
-            "command_line.lessons",
-            "command_line.new",
-            "command_line.record",
-            "command_line.replay",
-            "command_line.run",
-            "command_line.schema",
-            "command_line.serve",
-            "command_line.why",
-            "errors",
-            "program_name",
-        ],
-        [],
-    ),
-    "command_line.new": (
-        [
-            "command_line.exit_codes",
-            "command_line.language",
-            "command_line.options",
-            "errors",
-            "lessons",
-            "program_name",
-            "system_language",
-            "text_files",
-            "words",
-        ],
-        [],
-    ),
-    "command_line.record": (
-        [
-            "command_line.exit_codes",
-            "command_line.language",
-            "command_line.options",
-            "command_line.saved_session",
-            "lessons",
-            "system_language",
-            "text_files",
-            "words",
-        ],
-        [],
-    ),
-    "command_line.replay": (
-        [
-            "command_line.data_output",
-            "command_line.exit_codes",
-            "command_line.language",
-            "command_line.options",
-            "command_line.plain_output",
-            "command_line.saved_session",
-            "simulation",
-            "text_files",
-            "words",
-        ],
-        [],
-    ),
-    "command_line.run": (
-        [
-            "command_line.colour_output",
-            "command_line.data_output",
-            "command_line.exit_codes",
-            "command_line.export",
-            "command_line.language",
-            "command_line.plain_output",
-            "command_line.side_by_side",
-            "lessons",
-            "session",
-            "text_files",
-            "words",
-        ],
-        ["rich"],
-    ),
-    "command_line.saved_session": (
-        [
-            "command_line.options",
-            "command_line.progress",
-            "errors",
-            "lessons",
-            "program_name",
-            "session",
-            "text_files",
-            "words",
-        ],
-        [],
-    ),
-    "command_line.schema": (
-        ["command_line.exit_codes", "lessons", "session_shape", "text_files"],
-        [],
-    ),
-    "command_line.serve": (
-        ["command_line.language", "errors", "lessons", "server", "text_files"],
-        [],
-    ),
-    "command_line.why": (
-        [
-            "command_line.exit_codes",
-            "command_line.language",
-            "command_line.options",
-            "command_line.plain_output",
-            "command_line.saved_session",
-            "errors",
-            "lessons",
-            "narrate",
-            "sim.waiting",
-            "simulation",
-        ],
-        [],
-    ),
-    "command_line": ([], []),
-    "cli": (["command_line.main"], []),
-    "__main__": (["command_line.main"], []),
-    "__init__": (["errors", "simulation"], []),
-    "app.py": (["server"], ["eventlet"]),
-}
-
-NEVER_IN_THE_CORE = {
-    "time", "datetime", "random", "os", "threading", "eventlet", "flask", "json", "socket",
-    "asyncio", "subprocess", "uuid", "secrets", "logging",
-}  # fmt: skip
-
-
-def room_of(path: Path) -> str:
-    if not path.is_relative_to(PACKAGE):
-        return path.name
-    parts = path.relative_to(PACKAGE).with_suffix("").parts
-    if parts[0] == "command_line" and parts[1] != "__init__":
-        return ".".join(parts)  # each of its modules is a room of its own
-    return parts[0]
+DETERMINISTIC = ("raft", "paxos", "zab", "protocols", "engine", "checks", "simulation")
 
 
 def imports_of(path: Path) -> Iterator[tuple[int, str]]:
@@ -376,112 +26,8 @@ def imports_of(path: Path) -> Iterator[tuple[int, str]]:
                 yield node.lineno, f"{node.module}.{alias.name}"
 
 
-def is_within(module: str, rooms: list[str]) -> bool:
-    """Whether raftviz.<module> lies in one of rooms; the room "" is raftviz's own face."""
-    inside = module.removeprefix("raftviz").removeprefix(".")
-    return any(
-        (inside.count(".") == 0 and inside[:1].isupper())
-        if room == ""
-        else inside == room or inside.startswith(room + ".")
-        for room in rooms
-    )
-
-
-def wrong_imports(path: Path) -> Iterator[str]:
-    room = room_of(path)
-    rooms, packages = MAY_IMPORT[room]
-    own = [] if room.startswith("__") or room == "app.py" else [room]
-    for line, module in imports_of(path):
-        top = module.partition(".")[0]
-        if top == "raftviz":
-            if not is_within(module, rooms + own):
-                yield named(path, line, f"{room} may not import {module}")
-        elif top not in sys.stdlib_module_names and top not in packages:
-            yield named(path, line, f"{room} may not import {module}")
-
-
-def in_rooms(*rooms: str) -> list[Path]:
-    return [path for path in python_files(PACKAGE) if room_of(path) in rooms]
-
-
-def modules_needed(path: Path) -> Iterator[str]:
-    """The modules of raftviz that this one names at its top, for its types too."""
-    for node in tree_of(path).body:
-        if not isinstance(node, ast.ImportFrom) or not str(node.module).startswith("raftviz"):
-            continue
-        for alias in node.names:
-            module = ROOT.joinpath(*f"{node.module}.{alias.name}".split("."))
-            inside = module.with_suffix(".py").is_file() or module.is_dir()
-            yield f"{node.module}.{alias.name}" if inside else str(node.module)
-
-
-def test_no_modules_import_one_another_in_a_circle() -> None:
-    modules = {
-        ".".join(path.relative_to(ROOT).with_suffix("").parts).removesuffix(".__init__"): path
-        for path in python_files(PACKAGE)
-    }
-    needs = {
-        name: {
-            each
-            for each in modules_needed(path)
-            if each != name and not name.startswith(f"{each}.")
-        }
-        for name, path in modules.items()
-    }
-    tuple(graphlib.TopologicalSorter(needs).static_order())  # raises CycleError, which names them
-
-
-def test_no_import_is_for_types_alone() -> None:
-    """It would hide a circle."""
-    files = python_files(PACKAGE)
-    hold([named(path, 1, "TYPE_CHECKING") for path in files if "TYPE_CHECKING" in path.read_text()])
-
-
-def test_every_room_is_in_the_table() -> None:
-    rooms = {room_of(path) for path in python_files(PACKAGE)}
-    assert rooms <= MAY_IMPORT.keys(), "a new room: say in MAY_IMPORT what it may import"
-
-
-def test_no_import_points_upwards() -> None:
-    files = [*python_files(PACKAGE), ROOT / "app.py"]
-    hold([law for path in files for law in wrong_imports(path)])
-
-
-def test_the_core_knows_no_clock_chance_or_world() -> None:
-    broken = [
-        named(path, line, f"{module} has no place in the core")
-        for path in in_rooms("raft", "paxos", "zab", "protocols", "checks")
-        for line, module in imports_of(path)
-        if module.partition(".")[0] in NEVER_IN_THE_CORE
-    ]
-    hold(broken)
-
-
-def test_chance_lives_in_one_file_and_wall_time_in_the_server() -> None:
-    broken = []
-    for path in python_files(PACKAGE):
-        for line, module in imports_of(path):
-            top = module.partition(".")[0]
-            where = path.relative_to(PACKAGE).as_posix()
-            if top == "random" and where != "engine/core/rng.py":
-                broken.append(named(path, line, "chance comes from engine/core/rng.py alone"))
-            if top in ("time", "datetime") and room_of(path) not in (
-                "server",
-                "command_line.explore",
-                "command_line.progress",
-            ):
-                broken.append(named(path, line, "only the server sees wall time"))
-    hold(broken)
-
-
-def test_only_the_application_names_eventlet() -> None:
-    broken = [
-        named(path, line, "eventlet is named in app.py alone")
-        for path in python_files(PACKAGE)
-        for line, module in imports_of(path)
-        if module.partition(".")[0] in ("eventlet", "greenlet")
-    ]
-    hold(broken)
+def files_in(*packages: str) -> list[Path]:
+    return [path for package in packages for path in python_files(PACKAGE / package)]
 
 
 PATCHES = PACKAGE / "server" / "patches"
@@ -586,18 +132,14 @@ def walks_over_sets(path: Path) -> Iterator[str]:
 
 
 def test_nothing_depends_on_the_order_of_a_set() -> None:
-    files = in_rooms(
-        "raft", "paxos", "zab", "protocols", "sim", "checks", "simulation_queries", "simulation"
-    )
+    files = files_in(*DETERMINISTIC)
     hold([law for path in files for law in walks_over_sets(path)])
 
 
 def test_nothing_depends_on_hash_or_identity_numbers() -> None:
     broken = [
         named(path, node.lineno, f"{node.func.id}() differs from run to run")
-        for path in in_rooms(
-            "raft", "paxos", "zab", "protocols", "sim", "checks", "simulation_queries", "simulation"
-        )
+        for path in files_in(*DETERMINISTIC)
         for node in ast.walk(tree_of(path))
         if isinstance(node, ast.Call)
         and isinstance(node.func, ast.Name)
@@ -644,9 +186,7 @@ def changes_to_module_state(path: Path) -> Iterator[str]:
 
 
 def test_no_state_is_shared_between_simulations() -> None:
-    files = in_rooms(
-        "raft", "paxos", "zab", "protocols", "sim", "checks", "simulation_queries", "simulation"
-    )
+    files = files_in(*DETERMINISTIC)
     hold([law for path in files for law in changes_to_module_state(path)])
 
 
@@ -673,7 +213,7 @@ def prose_of(path: Path, declared: tuple[str, ...]) -> Iterator[str]:
 def test_checks_and_search_name_sentences_and_write_none() -> None:
     """What they find is told in every language. A promise says in English what it is."""
     declared = ("Property", "_goal", "error.add_note")
-    hold([law for path in in_rooms("checks", "explore") for law in prose_of(path, declared)])
+    hold([law for path in files_in("checks", "explore") for law in prose_of(path, declared)])
 
 
 @pytest.mark.parametrize("folder", ["raftviz", "scripts", "bench"])
@@ -688,7 +228,7 @@ def test_every_module_says_what_it_is_for(folder: str) -> None:
 
 def test_no_python_module_is_dead() -> None:
     """Every module of raftviz is imported by another one, or is an entrance."""
-    entrances = {"raftviz", "raftviz.__main__", "raftviz.cli"}
+    entrances = {"raftviz", "raftviz.__main__", "raftviz.command_line", "raftviz.command_line.main"}
     used = set()
     for path in tracked():
         if path.suffix == ".py" and not path.is_relative_to(ROOT / "tests"):

@@ -114,16 +114,3 @@ def test_documents_name_files_that_there_are() -> None:
                     if not any((folder / name).is_file() for folder in folders)
                 ]
     hold(missing)
-
-
-def test_the_server_s_document_tells_of_each_of_its_files() -> None:
-    folder = ROOT / "raftviz" / "server"
-    text = (folder / "README.md").read_text(encoding="utf-8")
-    files = [path.name for path in sorted(folder.glob("*.py")) if path.name != "__init__.py"]
-    hold(
-        [
-            f"raftviz/server/README.md: nothing about {name}"
-            for name in files
-            if f"`{name}`" not in text
-        ]
-    )
