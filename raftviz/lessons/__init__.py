@@ -1,10 +1,11 @@
-"""Lessons: their format, how they are read, checked and run, and those that raftviz ships.
+"""The lesson format, loader and runner, and the built-in lesson library.
 
 from raftviz import lessons
-lesson = lessons.load("my-lesson.yaml")        # LessonError names file, line and what would be right
+
+lesson = lessons.load("my-lesson.yaml")  # LessonError gives the file, line and a hint
 run = lessons.run(lesson)
 run.ok, run.failures, run.simulation, run.steps
-lessons.told_in(run, "zh")                     # the same with its texts in Chinese, where it has them
+lessons.told_in(run, "zh")  # the same run with its Chinese translation, if there is one
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""What the {node.field} places of a text may name: nodes of the lesson, and the fields that a node has."""
+"""Validation of the node names, field references and answer choices in a lesson file."""
 
 from __future__ import annotations
 
@@ -15,7 +15,10 @@ from raftviz.validation import hint
 
 
 class Checker:
-    """Finds what a schema cannot say in one file, which is `lesson` as written, or texts of it."""
+    """Checks that a schema cannot express, for a lesson file or one of its translations.
+
+    `tree` is the file being checked, and `lesson` is the parsed YAML of the lesson itself.
+    """
 
     def __init__(self, tree: Tree, file: str, lesson: dict[str, Any]) -> None:
         self.tree = tree
@@ -24,13 +27,13 @@ class Checker:
         self.words = node_words(protocol_of(lesson))
 
     def distinct(self, choices: tuple[str, ...], path: Path) -> None:
-        """Raise LessonError where a choice is given twice."""
+        """Raise LessonError if `choices` contains a duplicate."""
         for i, choice in enumerate(choices):
             if choice in choices[:i]:
                 raise self.error("lesson.choice.twice", (*path, i), choice=repr(choice))
 
     def chosen(self, answer: str, choices: tuple[str, ...], path: Path) -> None:
-        """Raise LessonError where the answer at `path` is none of the choices."""
+        """Raise LessonError if `answer` is not one of `choices`."""
         if answer not in choices:
             if path in self.tree.comments:
                 cut = typos.comment(self.tree.comments[path])
@@ -41,13 +44,19 @@ class Checker:
             raise self.error("lesson.answer", path, answer=repr(answer), known=choices)
 
     def texts(self, of: dict[str, Any], keys: tuple[str, ...], path: Path) -> None:
-        """The {node.field} places in a text must name what there is. Raises LessonError."""
+        """Raise LessonError if a {node.field} placeholder under `keys` names an unknown node or
+        field.
+        """
         for key in keys:
             for place in template.places(of.get(key, "")):
                 self.field(place, (*path, key))
 
     def field(self, field: str, path: Path) -> None:
-        """Raise LessonError unless `field` is node.field, node.field.part, leader, or the same of the leader."""
+        """Raise LessonError unless `field` is a valid field reference.
+
+        The valid forms are `node.field`, `node.field.part` and `leader`. `leader` may also stand in
+        for the node.
+        """
         if field == LEADER:
             return
         node, _, rest = field.partition(".")
@@ -74,7 +83,7 @@ class Checker:
             raise self.error("lesson.part", path, name=name, key=key, right=one_of(key, parts))
 
     def node(self, node: str, path: Path, nodes: list[str] | None = None) -> None:
-        """Raise LessonError unless `node` is one of `nodes`, or else of those that are known."""
+        """Raise LessonError unless `node` is in `nodes`, which defaults to all nodes of the lesson."""
         known = self.known if nodes is None else nodes
         if node not in known:
             raise self.error("lesson.node.none", path, node=node, right=one_of(node, known))
@@ -82,7 +91,11 @@ class Checker:
     def wrong(
         self, of: dict[str, Any], choices: tuple[str, ...], answer: str | None, path: Path
     ) -> tuple[str, ...]:
-        """What a question says of its wrong choices, one text for each choice; empty where it says nothing."""
+        """Return a question's explanations of its wrong answers, one per choice, or () if it has
+        none.
+
+        Raise LessonError if an explanation refers to the correct answer or to an unknown choice.
+        """
         if "wrong" not in of:
             return ()
         said = {template.shown(name): template.flowing(text) for name, text in of["wrong"].items()}
@@ -95,7 +108,9 @@ class Checker:
         return tuple(said.get(choice, "") for choice in choices)
 
     def error(self, kind: str, path: Path, **facts: Any) -> LessonError:
-        """What is wrong at `path` of the file, and the comment there that may have been meant as text."""
+        """Build a LessonError for `path`, also mentioning a YAML comment that may have cut the
+        value short.
+        """
         if path in self.tree.comments:
             cut = typos.comment(self.tree.comments[path])
             facts = {
@@ -109,23 +124,23 @@ class Checker:
 
 
 def one_of(word: Any, known: Sequence[str]) -> str:
-    """The remedy for a name that there is not: the one that it is near to, and all of them."""
+    """Return a hint for an unknown name that gives the closest match and all valid names."""
     return hint(word, known, Part("known", known=list(known)))
 
 
 def nodes_of(lesson: dict[str, Any]) -> list[str]:
-    """The nodes with which a lesson, as written, begins."""
+    """Return the names of the initial nodes of a parsed lesson file."""
     nodes = (lesson.get("cluster") or {}).get("nodes", 3)
     return [f"node{n + 1}" for n in range(nodes)] if isinstance(nodes, int) else nodes
 
 
 def known_nodes(lesson: dict[str, Any]) -> list[str]:
-    """The nodes that a lesson, as written, may speak of: those of its start, and those that it adds."""
+    """Return the node names a lesson may refer to: its initial nodes and those it adds later."""
     return list(dict.fromkeys([*nodes_of(lesson), *_added(lesson["steps"])]))
 
 
 def _added(steps: list[dict[str, Any]]) -> Iterator[str]:
-    """The nodes that the lesson adds: they may be spoken of anywhere in it."""
+    """Yield the names of the nodes that the commands in `steps` may add to the cluster."""
     for step in steps:
         for written in (step.get("do", []), step.get("predict", {}).get("after", [])):
             for command in [written] if isinstance(written, dict) else written:
@@ -134,7 +149,7 @@ def _added(steps: list[dict[str, Any]]) -> Iterator[str]:
 
 
 def joining(command: dict[str, Any]) -> Iterator[tuple[Path, str]]:
-    """Where a command names servers that it starts if they are not there yet, and their names."""
+    """Yield the path and name of each node that `command` would create if it did not exist."""
     if isinstance(command.get("add_node"), str):
         yield ("add_node",), command["add_node"]
     members = command.get("reconfigure")

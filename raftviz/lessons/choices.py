@@ -1,7 +1,8 @@
-"""The choices of a prediction as a person says them: a vote for "3" is one for node3, and null is nobody.
+"""Readable labels for the choices of a prediction: a vote for "3" becomes node3, and null becomes
+nobody.
 
-A lesson's file keeps the notation of the document, with which the answer is compared. Terms, roles and
-indexes are words already.
+The lesson file keeps the state notation, which is what the answer is compared with. Terms, roles
+and indexes need no conversion.
 """
 
 from __future__ import annotations
@@ -22,14 +23,16 @@ _IN_BRACKETS = (Holds.SNAPSHOT, Holds.INDEXES, Holds.HOLDERS, Holds.VALUES, Hold
 
 
 def held_by(field: str, protocol: str) -> Holds | None:
-    """What sort of value a field has that a prediction names (node.field, or node.field.part)."""
+    """Return the value type of a `node.field` or `node.field.part` reference, or None if unknown."""
     name, _, part = field.partition(".")[2].partition(".")
     return node_words(protocol).holds.get(part if name == "disk" else name)
 
 
 def in_words(choices: Sequence[str], field: str, protocol: str, lang: str) -> tuple[str, ...]:
-    """The choices for a field in words of a language, in their order; what an author said in words stays.
-    Where two would be called the same, all stay as they are written.
+    """Convert the choices for `field` from state notation to readable labels in `lang`.
+
+    Choices that are already free text are left alone. If two labels would collide, return all
+    choices unchanged.
     """
     holds = held_by(field, protocol)
     has_part = field.count(".") > 1 and ".disk." not in field
@@ -60,12 +63,12 @@ def _said(choice: str, field: str, holds: Holds | None, has_part: bool, lang: st
 
 
 def _bare(choice: str) -> str:
-    """A list or a mapping without its brackets."""
+    """Strip the enclosing brackets or braces from a formatted list or mapping."""
     return choice[1:-1] if choice[:1] + choice[-1:] in ("[]", "{}") else choice
 
 
 def _entry(entry: re.Match[str], lang: str) -> str:
-    """An entry of a log: x=1, delete x."""
+    """Format a matched log entry as a label such as "x=1" or "delete x"."""
     if entry["set"] is not None:
         return entry["set"]
     if entry["kind"]:

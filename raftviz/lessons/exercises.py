@@ -1,4 +1,4 @@
-"""Exercises: lessons of one step that say what should happen and lack the commands that make it happen."""
+"""Exercises: one-step lessons that state an expected outcome and leave the commands to the student."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ import yaml
 from raftviz.lessons.loader import shipped
 from raftviz.lessons.model import Lesson
 
-#: The exercises, the easiest first.
+#: Exercise ids, easiest first.
 EXERCISES = (
     "elect-node3",
     "split-vote",
@@ -24,17 +24,20 @@ EXERCISES = (
 
 
 def exercises() -> dict[str, Lesson]:
-    """The exercises that raftviz ships by their ids."""
+    """Return the built-in exercises, keyed by id."""
     return {name: shipped("exercises", name) for name in EXERCISES}
 
 
 def exercise_file(exercise: Lesson, language: str, solved: bool = False) -> str:
-    """The file in which a student does an exercise, its texts in a language where it has them; `solved`, it has the
-    commands of a solution, and the answer where the exercise asks a question.
+    """Return the YAML of an exercise for a student to edit, translated into `language` if
+    available.
+
+    If `solved` is true, include the commands of a solution and the answer to the exercise's
+    question, if any.
     """
     lines, step = exercise.tree.text.splitlines(), ("steps", 0)
     say, do, expect = (exercise.line((*step, part)) for part in ("say", "do", "expect"))
-    # From the end to the beginning: what is replaced moves the lines after it.
+    # Edit from the bottom up, because each replacement shifts the lines after it.
     if solved:
         lines[do : expect - 1] = [indent(_solution(exercise.id), _INSIDE)]
         if answer := _answers().get(exercise.id):
@@ -57,13 +60,13 @@ _FOLDER = importlib.resources.files("raftviz.lessons") / "exercises"
 
 
 def _solution(name: str) -> str:
-    """The commands that solve an exercise, as YAML."""
+    """Return the commands that solve an exercise, as YAML."""
     return (_FOLDER / "solutions" / f"{name}.yaml").read_text("utf-8").rstrip()
 
 
 @functools.cache
 def _answers() -> dict[str, dict[str, str]]:
-    """The answers to what exercises ask, by exercise and language."""
+    """Load the answers to the exercises' questions, keyed by exercise id and language."""
     loaded: dict[str, dict[str, str]] = yaml.safe_load(
         (_FOLDER / "answers.yaml").read_text("utf-8")
     )

@@ -1,6 +1,7 @@
-"""`expect`: what a step says must be so, held against what is so. Plain dicts in, differences out.
+"""Comparison of a step's `expect` block with the actual state of the simulation.
 
-Nodes and messages are compared in the wire's names, field by field; only what is written is compared.
+Nodes and messages are compared field by field, using their wire names. Fields that `expect` omits
+are ignored.
 """
 
 from __future__ import annotations
@@ -20,13 +21,13 @@ from raftviz.protocols.description import LEADER, Description
 from raftviz.protocols.fields import Holds
 from raftviz.simulation import PROTOCOLS, USUAL
 
-#: The words of `expect` that are not nodes.
+#: Keys of `expect` that are not node names.
 WORDS = ("leader", "messages", "event", "reply", "violations", "linearizable")
 
-#: What may be given in part.
+#: Value types for which `expect` may list only some of the keys.
 _PARTIAL = (Holds.INDEXES, Holds.SNAPSHOT, Holds.DISK)
 
-#: The property that is judged of what clients saw, on demand and not after every event.
+#: Checked on demand against the client history, rather than after every event.
 LINEARIZABILITY = checks.LINEARIZABILITY.name
 
 _ENTRY_TEXT = re.compile(r"\s*\(\s*(.*?)\s*\)\s*")
@@ -34,7 +35,7 @@ _ENTRY_TEXT = re.compile(r"\s*\(\s*(.*?)\s*\)\s*")
 
 @dataclass(frozen=True, slots=True)
 class Facts:
-    """How things stand after a step: node states, messages in flight, and the step's own events."""
+    """The state after a step: node states, in-flight messages, violations and the step's events."""
 
     nodes: Mapping[str, Mapping[str, Any]]
     messages: Sequence[Mapping[str, Any]]
@@ -42,18 +43,18 @@ class Facts:
     broken: Sequence[str]
     broken_now: Sequence[str]
     linearizable: bool | None = None
-    """Whether what the clients saw so far is; None where the step does not speak of it."""
+    """Whether the client history is linearizable, or None if the step does not check it."""
     verdict: str = ""
-    """The same in words."""
+    """The message from the linearizability check."""
     holds: Mapping[str, Holds] = made(default_factory=lambda: node_words().holds)
-    """What sort of value each field of a node has."""
+    """The value type of each node field."""
     term: str = "term"
-    """What people call a term."""
+    """The protocol's word for a term, such as "ballot"."""
 
 
 @dataclass(frozen=True, slots=True)
 class Difference:
-    """`path` is the place inside `expect`; expected and got are in the document's notation."""
+    """A mismatch at `path` within `expect`, with both values formatted in state notation."""
 
     path: Path
     node: str | None
@@ -63,9 +64,10 @@ class Difference:
 
 
 def differences(expected: Mapping[str, Any], facts: Facts) -> list[Difference]:
-    """Everything in `expected` that `facts` do not bear out, in the order in which it is written.
+    """Return every mismatch between `expected` and `facts`, in the order of the `expect` block.
 
-    A safety property that breaks in a step which does not speak of `violations` is a difference too.
+    If the block has no `violations` key, an unexpected safety violation during the step also counts
+    as a mismatch.
     """
     found: list[Difference] = []
     for key, value in expected.items():
@@ -90,31 +92,34 @@ def differences(expected: Mapping[str, Any], facts: Facts) -> list[Difference]:
 
 
 def is_expected(expected: Mapping[str, Any], name: str) -> bool:
-    """Whether a step says that the property `name` is broken."""
+    """Return whether an `expect` block expects the property `name` to be violated."""
     if name == LINEARIZABILITY and expected.get("linearizable") is not None:
         return not holds(expected["linearizable"])
     return normal(name) in map(normal, expected.get("violations", ()))
 
 
 def holds(linearizable: bool | Mapping[str, bool]) -> bool:
-    """Whether a step that speaks of `linearizable` says that it holds."""
+    """Return whether the `linearizable` value of an `expect` block requires a linearizable history."""
     return linearizable if isinstance(linearizable, bool) else linearizable["holds"]
 
 
 def counts_local_reads(expected: Mapping[str, Any]) -> bool:
-    """Whether a step wants local reads, which promise nothing, to be judged like all others."""
+    """Return whether an `expect` block includes local reads in the linearizability check.
+
+    Local reads carry no guarantee, so they are excluded by default.
+    """
     linearizable = expected.get("linearizable")
     return isinstance(linearizable, Mapping) and bool(linearizable.get("local_reads"))
 
 
 def property_names(protocol: Description = PROTOCOLS[USUAL]) -> list[str]:
-    """The safety properties that a lesson about a protocol may name."""
+    """Return the names of the safety properties that a lesson for `protocol` may refer to."""
     promises = checks.RULE_BOOKS[protocol.judged_by].promises
     return list(dict.fromkeys([*(promise.name for promise in promises), LINEARIZABILITY]))
 
 
 def normal(name: str) -> str:
-    """A property's name without spaces and capitals: `ElectionSafety` is `Election Safety`."""
+    """Normalize a property name so that `ElectionSafety` and `Election Safety` compare equal."""
     return "".join(name.split()).lower()
 
 
@@ -152,14 +157,18 @@ def _field_matches(field: str, expected: Any, got: Any, facts: Facts) -> bool:
 
 
 def _ordinal(voted_for: Any, nodes: list[str]) -> Any:
-    """A vote as the node's name, whether it was given as a name or as the number in nodeN."""
+    """Convert a vote given as the number N to the node name nodeN, and return other values
+    unchanged.
+    """
     if isinstance(voted_for, int) and f"node{voted_for}" in nodes:
         return f"node{voted_for}"
     return voted_for
 
 
 def log_matches(expected: Sequence[Any], got: Sequence[Mapping[str, Any]]) -> bool:
-    """Whether a log is as written: each entry as a mapping, as "(set, k=v)", or as its term alone."""
+    """Return whether a log matches `expected`, whose entries are mappings, "(set, k=v)" strings or
+    terms.
+    """
     return len(expected) == len(got) and all(map(_entry_matches, expected, got))
 
 
@@ -179,8 +188,9 @@ def _squeezed(text: str) -> str:
 
 
 def in_wire_names(written: Any) -> Any:
-    """What a lesson says of a message, an event or an entry, with a ballot called a term; the keys of clients
-    stay as they are.
+    """Recursively replace field labels with wire names, such as `ballot` with `term`.
+
+    The keys of client data are left unchanged.
     """
     if isinstance(written, list):
         return [in_wire_names(each) for each in written]
@@ -193,7 +203,9 @@ def in_wire_names(written: Any) -> Any:
 
 
 def partial(expected: Any, got: Any) -> bool:
-    """Whether everything in `expected` is in `got`; mappings may have more, lists may not."""
+    """Return whether `got` matches `expected` recursively, allowing extra keys but not extra list
+    items.
+    """
     if isinstance(expected, Mapping):
         return isinstance(got, Mapping) and all(
             key in got and partial(value, got[key]) for key, value in expected.items()
@@ -209,7 +221,7 @@ def partial(expected: Any, got: Any) -> bool:
 
 
 def same(left: Any, right: Any) -> bool:
-    """Equal, and true is not 1."""
+    """Return whether two values are deeply equal, treating booleans and numbers as different."""
     if isinstance(left, bool) != isinstance(right, bool):
         return False
     if isinstance(left, Mapping) and isinstance(right, Mapping):
@@ -222,7 +234,7 @@ def same(left: Any, right: Any) -> bool:
 
 
 def leader_of(nodes: Mapping[str, Mapping[str, Any]]) -> str | None:
-    """The running node that leads the latest term, if any does."""
+    """Return the non-crashed leader with the highest term, or None if there is none."""
     leaders = [
         name
         for name, node in nodes.items()
@@ -244,7 +256,9 @@ def _leader(expected: str | None, facts: Facts) -> list[Difference]:
 def _messages(
     expected: Sequence[Any], got: Sequence[Mapping[str, Any]], term: str
 ) -> list[Difference]:
-    """A perfect matching between what is written and what is in flight (by augmenting paths)."""
+    """Pair expected and in-flight messages one to one (by augmenting paths) and return the
+    mismatches.
+    """
     owner: dict[int, int] = {}
 
     def place(i: int, seen: list[int]) -> bool:
@@ -332,7 +346,7 @@ def _names(names: Sequence[str]) -> str:
 
 
 def _shown(field: str, value: Any, like: Any = None) -> str:
-    """A field's value for a message; a log in the notation in which it was expected."""
+    """Format a field value for a failure message, writing a log in the same notation as `like`."""
     if field == "log" and isinstance(value, Sequence):
         if value and like and all(isinstance(entry, int) for entry in like):
             return shown([entry.get("term", GAP) for entry in value])

@@ -1,4 +1,4 @@
-"""Plans for lectures: which lessons, in which order, with a question for the class at each."""
+"""Lecture plans: sequences of lessons, each with a question for the class."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import yaml
 
 
 def lecture_plans(language: str) -> list[dict[str, Any]]:
-    """Return the plans as `lectures.yaml` has them, their texts in a language where there are any in it."""
+    """Return the plans from `lectures.yaml`, translated into `language` if a translation exists."""
     plans: list[dict[str, Any]] = _read("lectures.yaml")
     texts = f"lectures.{language}.yaml"
     return _told(plans, _read(texts)) if (_FOLDER / texts).is_file() else plans
@@ -25,7 +25,9 @@ def _read(name: str) -> Any:
 
 
 def _told(value: Any, texts: Any) -> Any:
-    """The same value with the texts that stand at the same places."""
+    """Return a copy of the nested `value` with strings replaced by those at the same paths in
+    `texts`.
+    """
     if isinstance(texts, dict):
         return value | {name: _told(value[name], text) for name, text in texts.items()}
     if isinstance(texts, list):

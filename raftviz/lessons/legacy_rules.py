@@ -1,4 +1,4 @@
-"""A lesson as it goes by the rules of earlier versions, which had mistakes that are corrected now."""
+"""Support for lessons that depend on protocol bugs from earlier versions of raftviz."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from raftviz.simulation import CORRECTED, USUAL
 
 
 def with_mistakes(lesson: Lesson, mistakes: Sequence[str]) -> Lesson:
-    """Return the lesson with these mistakes made from its start to its end."""
+    """Return a copy of `lesson` with the bugs in `mistakes` injected for the whole run."""
     made = copy.deepcopy(lesson.cluster)
     steps = tuple(replace(step, do=copy.deepcopy(step.do)) for step in lesson.steps)
     make(
@@ -23,8 +23,10 @@ def with_mistakes(lesson: Lesson, mistakes: Sequence[str]) -> Lesson:
 
 
 def held_with(lesson: Lesson) -> Sequence[str]:
-    """Return the option `bugs` with which all holds that the lesson expects, as it did by the rules of earlier
-    versions; empty if it does not.
+    """Rerun `lesson` with the bugs of earlier versions, and return the `bugs` option that makes it
+    pass.
+
+    Return an empty sequence if the lesson fails with those bugs as well.
     """
     before = with_mistakes(lesson, CORRECTED[lesson.cluster.get("protocol", USUAL)])
     run, broken = run_as_far_as_it_goes(before)

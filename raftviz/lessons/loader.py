@@ -1,4 +1,8 @@
-"""From a file to a Lesson. Everything that can be found wrong without running it is found here, with file and line."""
+"""Loading and validation of lesson files.
+
+Every error that can be detected without running the lesson is reported here, with its file and
+line.
+"""
 
 from __future__ import annotations
 
@@ -28,10 +32,10 @@ from raftviz.utils.program_name import program_name
 from raftviz.validation import find_problem, hint
 
 LONGEST_FILE = 4 * MAX_BYTES
-"""Larger files are not read, bytes: other encodings take up to four times the room of UTF-8."""
+"""Maximum file size in bytes. Other encodings take up to four times as much space as UTF-8."""
 
-#: The lessons that raftviz ships by their chapters, in the order in which they are told. Each lesson is in
-#: one chapter; what a chapter is called is in the page's words (`chapter.<name>`).
+#: The ids of the built-in lessons by chapter, in teaching order. Each lesson is in exactly one
+#: chapter. Chapter titles are in the UI catalog, under `chapter.<name>`.
 CHAPTERS: dict[str, tuple[str, ...]] = {
     "first": ("what-is-consensus", "election", "leader-crash"),
     "elections": ("split-vote", "timers"),
@@ -72,14 +76,15 @@ CHAPTERS: dict[str, tuple[str, ...]] = {
     ),
 }
 
-#: The same lessons without their chapters.
+#: The ids of all built-in lessons, in teaching order.
 ORDER = tuple(name for chapter in CHAPTERS.values() for name in chapter)
 
 
 def load(path: str | pathlib.Path) -> Lesson:
-    """Read the lesson in the file `path` ("-" is standard input), and its texts in other languages from
-    the files beside it (`lesson.zh.yaml`). The id of a lesson of the library gives that lesson where no file has
-    this name. Raises LessonError naming file, line and what would be right.
+    """Load the lesson at `path`, along with sibling translation files such as `lesson.zh.yaml`.
+
+    `path` may also be "-" for standard input, or the id of a built-in lesson if no file has that
+    name. Raise LessonError, with the file, line and a hint, if the lesson is invalid.
     """
     if is_shipped(str(path)):
         return _from_library(str(path))
@@ -99,17 +104,19 @@ def load(path: str | pathlib.Path) -> Lesson:
 
 
 def is_shipped(name: str) -> bool:
-    """Whether a lesson of the library is meant, and no file."""
+    """Return whether `name` is the id of a built-in lesson and not an existing path."""
     return name in ORDER and not pathlib.Path(name).exists()
 
 
 def is_lesson_file(name: str) -> bool:
-    """Whether a file is a lesson, or its texts, by its ending."""
+    """Return whether `name` has the YAML extension of a lesson or translation file."""
     return name.lower().endswith((".yaml", ".yml"))
 
 
 def lesson_of(file: pathlib.Path) -> pathlib.Path | None:
-    """The lesson whose texts the file holds, by its name; None where it is a lesson itself."""
+    """Return the path of the lesson that `file` translates, based on its name, or None if there is
+    none.
+    """
     found = named(file.name)
     endings = dict.fromkeys((file.suffix, ".yaml", ".yml")) if found else {}
     lessons = [file.with_name(f"{found[0]}{ending}") for ending in endings if found]
@@ -117,7 +124,7 @@ def lesson_of(file: pathlib.Path) -> pathlib.Path | None:
 
 
 def _content(path: str | pathlib.Path) -> str:
-    """The text of a file. Raises LessonError."""
+    """Read a lesson file as text, and raise LessonError if it is unreadable or too large."""
     file = text_files.called(str(path))
     try:
         return text_files.read(str(path), LONGEST_FILE)
@@ -137,8 +144,10 @@ def _content(path: str | pathlib.Path) -> str:
 
 
 def loads(text: str, name: str, trusted: bool = False) -> Lesson:
-    """Read the lesson in `text`; `name` stands for its file in messages. Raises LessonError. A lesson of ours is
-    `trusted` to be good YAML.
+    """Parse and validate a lesson from YAML `text`, and raise LessonError if it is invalid.
+
+    `name` is the file name to use in error messages. Set `trusted` for built-in lessons, to use the
+    faster parser and skip input cleanup.
     """
     if is_session(text):
         raise LessonError(
@@ -155,14 +164,14 @@ def loads(text: str, name: str, trusted: bool = False) -> Lesson:
 
 
 def _typed(name: str) -> str:
-    """A file's name as one types it in a shell."""
+    """Return a file name quoted for the shell, or "-" for standard input."""
     return (
         text_files.STANDARD if name == text_files.called(text_files.STANDARD) else shlex.quote(name)
     )
 
 
 def is_session(text: str) -> bool:
-    """Whether the text of a file is that of a saved session."""
+    """Return whether `text` looks like a saved session file."""
     return text.lstrip().startswith("{") and bool(_SESSION.search(text))
 
 
@@ -175,7 +184,7 @@ def _schema(protocol: str) -> dict[str, Any]:
 
 
 def library() -> list[Lesson]:
-    """The lessons that raftviz ships, in their order."""
+    """Return the built-in lessons in teaching order."""
     return [_from_library(name) for name in ORDER]
 
 
@@ -185,7 +194,9 @@ def _from_library(name: str) -> Lesson:
 
 @functools.cache
 def shipped(folder: str, name: str) -> Lesson:
-    """The lesson `name` in a folder of this package, with its texts in other languages."""
+    """Load and cache the built-in lesson `name`, with its translations, from a folder of this
+    package.
+    """
     files = importlib.resources.files("raftviz.lessons") / folder
     lesson = loads((files / f"{name}.yaml").read_text("utf-8"), f"{name}.yaml", trusted=True)
     siblings = [
@@ -197,7 +208,10 @@ def shipped(folder: str, name: str) -> Lesson:
 
 
 def find(name: str) -> Lesson:
-    """The lesson with the id `name` of the library, or else in the file `name`. Raises LessonError."""
+    """Return the built-in lesson with the id `name`, or else load the file `name`.
+
+    Raise LessonError if there is no such lesson or it is invalid.
+    """
     if name in ORDER:
         return _from_library(name)
     looks_like_a_path = "/" in name or "\\" in name or is_lesson_file(name)
@@ -208,12 +222,14 @@ def find(name: str) -> Lesson:
 
 
 def _listed(written: str | list[str]) -> tuple[str, ...]:
-    """One name, or a list of them, as written."""
+    """Convert a single name or a list of names to a tuple."""
     return (written,) if isinstance(written, str) else tuple(written)
 
 
 class _Reader(Checker):
-    """Checks what a schema cannot say, and builds the Lesson."""
+    """Builder of a Lesson from parsed YAML, which also runs the checks that a schema cannot
+    express.
+    """
 
     def __init__(self, tree: Tree, file: str) -> None:
         super().__init__(tree, file, tree.value)
@@ -221,7 +237,7 @@ class _Reader(Checker):
         self.described = PROTOCOLS.get(protocol_of(tree.value), PROTOCOLS[USUAL])
 
     def lesson(self) -> Lesson:
-        """Build the lesson; its cluster is made once, so that a bad option is found now."""
+        """Build the Lesson, and start its cluster once so that invalid options are reported early."""
         value = self.tree.value
         for i, name in enumerate(self.nodes):
             if name in expect.WORDS or name == "none":
@@ -258,7 +274,7 @@ class _Reader(Checker):
         return lesson
 
     def _picture(self, value: dict[str, Any]) -> int | None:
-        """The step that stands for the lesson, if the author says one; it must be there."""
+        """Return the number of the lesson's thumbnail step, if set, and check that the step exists."""
         number: int | None = value.get("picture")
         if number is not None and number > len(value["steps"]):
             raise self.error(
@@ -297,7 +313,7 @@ class _Reader(Checker):
         )
 
     def _screen(self, step: dict[str, Any], path: Path) -> Screen:
-        """What the step wishes of the screen; what it marks must be there."""
+        """Build and validate a step's display settings."""
         focus = step.get("focus", self.tree.value.get("focus"))
         marked = _listed(step.get("mark", []))
         for each in marked:
@@ -317,7 +333,7 @@ class _Reader(Checker):
         )
 
     def _check_members(self, given: dict[str, Any], path: Path) -> None:
-        """Whom a given node counts as members are nodes of the cluster."""
+        """Raise LessonError if a node's `given` state lists a member that is not in the cluster."""
         for name in given.get("members", ()):
             self.node(name, (*path, "members"), self.nodes)
         for i, entry in enumerate(given.get("log", ())):
@@ -376,7 +392,7 @@ class _Reader(Checker):
             self._named(message, "type", types, (*path, "messages", i))
 
     def _named(self, wanted: dict[str, Any], key: str, known: tuple[str, ...], path: Path) -> None:
-        """Refuse a misspelt name, which nothing could ever match."""
+        """Raise LessonError if `wanted[key]` is not in `known`, because it could never match."""
         if key in wanted and wanted[key] not in known:
             right = one_of(wanted[key], known)
             raise self.error(f"lesson.no_{key}", path, name=repr(wanted[key]), right=right)

@@ -1,4 +1,4 @@
-"""What a lesson is once it has been read, and what comes of running one."""
+"""Data classes for loaded lessons and for the results of running them."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from raftviz.lessons.yaml_tree import Path, Tree
 from raftviz.simulation import Simulation
 
 WrittenCommand = dict[str, Any]
-"""A command as a lesson has it: one name with its argument."""
+"""A command as written in a lesson: a mapping from the command name to its argument."""
 
 
 @dataclass(frozen=True, slots=True)
 class Differs:
-    """What the document says and what the paper says, shown side by side (Markdown)."""
+    """A claim from the course document and the paper's version, in Markdown, shown side by side."""
 
     document: str
     paper: str
@@ -24,8 +24,10 @@ class Differs:
 
 @dataclass(frozen=True, slots=True)
 class Ask:
-    """A question with its choices; `answer` is one of them. `wrong` says for each choice where it fails, and
-    nothing for the answer; it is empty where the author says nothing at all.
+    """A multiple-choice question.
+
+    `answer` is one of `choices`. `wrong` holds one explanation per choice (blank for the answer),
+    or is empty if the author gave none.
     """
 
     question: str
@@ -37,7 +39,7 @@ class Ask:
 
 @dataclass(frozen=True, slots=True)
 class Predict:
-    """A question whose answer a fork computes: what is `field` once the commands `after` are done?"""
+    """A question about the value of `field` after the commands in `after`, answered on a fork."""
 
     question: str
     field: str
@@ -49,10 +51,14 @@ class Predict:
 
 @dataclass(frozen=True, slots=True)
 class Screen:
-    """What a step wishes of the screen: what it `shows` for the first time (None where it does not say), what its
-    lesson `hides` because a later one explains it, the panel that takes the large place (`focus`), the one that is
-    open beside the cluster (`panel`), the nodes or entries that it speaks of (`mark`), and the protocol under which
-    the same commands are shown `beside` this run.
+    """Display settings for a step.
+
+    - `shows`: the UI elements that the step introduces, or None if unspecified.
+    - `hides`: the elements that the lesson hides because a later lesson explains them.
+    - `focus`: the panel that takes the main area.
+    - `panel`: the panel that is open next to the cluster.
+    - `mark`: the nodes or log entries to highlight.
+    - `beside`: another protocol that runs the same commands, shown next to this run.
     """
 
     shows: tuple[str, ...] | None = None
@@ -65,9 +71,10 @@ class Screen:
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """One step as written. `path` is its place in the file, `say` still has its {node.field} places.
+    """A lesson step as written, before it is run.
 
-    `notes` are for whoever presents; `seconds` is how long the step is meant to take in a talk.
+    `path` locates the step in the file, and `say` still contains its {node.field} placeholders.
+    `notes` are presenter notes, and `seconds` is the step's planned duration in a talk.
     """
 
     path: Path
@@ -87,7 +94,7 @@ class Step:
 
 @dataclass(frozen=True, slots=True)
 class Question:
-    """The texts of a question in another language; no choices where they are the lesson's own."""
+    """The translation of a question. Empty `choices` means that the lesson's own choices apply."""
 
     question: str
     choices: tuple[str, ...]
@@ -97,7 +104,7 @@ class Question:
 
 @dataclass(frozen=True, slots=True)
 class StepTexts:
-    """The texts of one step in another language; empty or None where the step has none."""
+    """The translation of one step. Fields that the step lacks are empty or None."""
 
     title: str
     say: str
@@ -110,7 +117,7 @@ class StepTexts:
 
 @dataclass(frozen=True, slots=True)
 class Texts:
-    """A lesson's texts in another language, a step for each of its steps; `file` is where they are."""
+    """The translation of a lesson, loaded from `file`, with one entry in `steps` per lesson step."""
 
     title: str
     summary: str
@@ -123,13 +130,15 @@ class Texts:
 
 @dataclass(frozen=True, slots=True)
 class Lesson:
-    """A lesson, read and found well formed. `cluster` holds the keyword arguments of `Simulation`,
-    `texts` what it says in other languages, by their names ("zh").
+    """A loaded and validated lesson.
 
-    `recap` and `try_it` are Markdown, shown at the end; `follow` names the lessons to go on with, `needs`
-    those that it builds on; None leaves that open.
-    `picture` is the step, from 1, whose picture stands for the lesson; None leaves the choice open.
-    `warnings` tell of what is well formed, there or in its texts, and perhaps not what is meant.
+    - `cluster`: keyword arguments for `Simulation`.
+    - `texts`: translations by language code, such as "zh".
+    - `recap`, `try_it`: Markdown shown at the end.
+    - `follow`: the ids of the lessons to take next.
+    - `needs`: the ids of prerequisite lessons, or None if unspecified.
+    - `picture`: the 1-based number of the step to use as the thumbnail, or None if unspecified.
+    - `warnings`: valid but probably unintended input in the lesson or its translations.
     """
 
     id: str
@@ -152,7 +161,9 @@ class Lesson:
     warnings: tuple[LessonError, ...] = field(default=(), repr=False, compare=False)
 
     def start(self) -> Simulation:
-        """A fresh simulation, as the lesson's first step finds it. Raises LessonError."""
+        """Return a new simulation in the lesson's initial state, or raise LessonError if that is
+        invalid.
+        """
         try:
             return Simulation(**self.cluster)
         except LessonError:
@@ -161,18 +172,18 @@ class Lesson:
             raise self.error(error, self._place(error)) from None
 
     def error(self, error: Error, path: Path) -> LessonError:
-        """`error` as something wrong at `path` of this lesson's file."""
+        """Convert `error` to a LessonError located at `path` in this lesson's file."""
         slip = typos.in_complaint(error.message) if isinstance(error, CommandError) else None
         if slip:
             return slip.error(self.file, slip.line_in(self.tree.text, self.tree.line(path)))
         return LessonError.of(error, error.where, file=self.file, line=self.tree.line(path))
 
     def line(self, path: Path) -> int:
-        """The line on which `path` stands."""
+        """Return the line number of `path` in the lesson file."""
         return self.tree.line(path)
 
     def _place(self, error: Error) -> Path:
-        """Where the part of the lesson stands that a refused start speaks of."""
+        """Return the path of the setting in the lesson file that caused a cluster startup error."""
         parts = (error.where or "").replace("[", ".").replace("]", "").split(".")
         for stem in (("given",), ("cluster",), ()):
             for size in range(len(parts), 0, -1):
@@ -184,7 +195,7 @@ class Lesson:
 
 @dataclass(frozen=True, slots=True)
 class Failure:
-    """An `expect` that does not hold."""
+    """A failed expectation."""
 
     lesson: str
     step: int
@@ -197,7 +208,7 @@ class Failure:
     line: int
 
     def __str__(self) -> str:
-        """One line: file, lesson, step, node, field, expected, got."""
+        """Format the failure as one line with its location and the expected and actual values."""
         node = f"{self.node} " if self.node else ""
         return (
             f"{self.file}:{self.line}: lesson {self.lesson}, step {self.step} ({self.title}): "
@@ -207,8 +218,10 @@ class Failure:
 
 @dataclass(frozen=True, slots=True)
 class Prediction:
-    """A prediction with its computed answer. `choices` and `answer` are in words; `written` are the choices in the
-    notation of the document, in the same order.
+    """A prediction with its computed answer.
+
+    `choices` and `answer` are readable labels. `written` holds the same choices, in the same order,
+    in state notation.
     """
 
     question: str
@@ -223,8 +236,9 @@ class Prediction:
 
 @dataclass(frozen=True, slots=True)
 class StepResult:
-    """One step as it went: events start_seq+1 .. end_seq are its own. It is not `whole` where it could
-    not be done to its end.
+    """The result of running one step, which produced events `start_seq + 1` to `end_seq`.
+
+    `whole` is false if an error interrupted the step.
     """
 
     index: int
@@ -246,7 +260,7 @@ class StepResult:
 
 @dataclass(frozen=True, slots=True)
 class Run:
-    """A lesson that was run to its end, or as far as it goes."""
+    """The result of running a lesson to its end or to its first error."""
 
     lesson: Lesson
     simulation: Simulation
@@ -254,10 +268,10 @@ class Run:
 
     @property
     def failures(self) -> list[Failure]:
-        """Every `expect` that did not hold, in order."""
+        """All failed expectations, in order."""
         return [failure for step in self.steps for failure in step.failures]
 
     @property
     def ok(self) -> bool:
-        """Whether everything held."""
+        """Whether all expectations were met."""
         return not self.failures

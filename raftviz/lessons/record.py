@@ -1,7 +1,8 @@
-"""A run as a lesson: what was done becomes steps, and what came of each becomes what it expects.
+"""Conversion of a simulation run to a lesson: commands become steps, and outcomes become
+expectations.
 
-What a person did opens a step, with the narrator's words as its title; the time that passed afterwards
-belongs to it, until a node is elected, a crash ends or a promise falls, which is a step of its own.
+Each user action starts a step, titled with its narration. Time that passes afterward belongs to
+that step, except that a leader election or a safety violation gets a step of its own.
 """
 
 from __future__ import annotations
@@ -24,7 +25,7 @@ from raftviz.protocols.fields import Holds
 from raftviz.simulation import Simulation
 from raftviz.utils.generators import finish
 
-#: Commands by which only time passes: they go on with what was done before.
+#: Commands that only advance time. They extend the current step instead of starting one.
 _TIME = ("advance", "step", "run_until", "settle")
 _LONGEST_ADVANCE_US = 10_000_000
 _SLICE_US = 5_000
@@ -32,12 +33,12 @@ _MOST_SAID = 4
 _LONGEST_TITLE = 120
 _START = -1
 _STEPS_MOST = 100
-"""More steps than this are no lesson."""
+"""Maximum number of steps in a recorded lesson."""
 
 
 @dataclass(slots=True)
 class _Step:
-    """One step in the making; `start` is how many events there were before it."""
+    """A step being recorded. `start` is the number of events that precede it."""
 
     title: str
     start: int
@@ -51,7 +52,7 @@ def recorded(
     lang: str = "en",
     script: Lesson | None = None,
 ) -> str:
-    """Do all the work of `recording` at once."""
+    """Run `recording` to completion and return the lesson as YAML."""
     return finish(recording(simulation, lesson_id, title, lang, script))
 
 
@@ -62,12 +63,13 @@ def recording(
     lang: str = "en",
     script: Lesson | None = None,
 ) -> Generator[None, None, str]:
-    """Return, piece by piece, the run of a simulation as the YAML of a lesson, its texts in a language.
+    """Convert a simulation run to lesson YAML in `lang`, yielding periodically and returning the
+    text.
 
-    It is a beginning for an author: each step has a title, the narrator's words and what it expects.
-    Running it brings the run about anew; where a branch was left within a command, the command is
-    carried out whole. Where the run began as a lesson, `script`, its summary stays, and its steps and their
-    titles as far as the same was done. Raises LessonError where nothing was done or far too much for a lesson.
+    The result is a draft for an author: each step has a title, narration and expectations. Running
+    it reproduces the run, except that a command interrupted by a branch is executed in full. If the
+    run started from the lesson `script`, its summary is kept, and so are its steps and titles until
+    the run diverges. Raise LessonError if the run has no commands or needs too many steps.
     """
     log = simulation.command_log
     told = script and _told(script, lang)
@@ -99,20 +101,20 @@ def recording(
         if _tells(event)
     ]
     lesson["steps"] = yield from _Recorder(again, moments, lang, titles).steps(log)
-    plain = json.loads(json.dumps(lesson))  # without what is shared, which YAML would name
+    plain = json.loads(json.dumps(lesson))  # Unshare objects, so that YAML emits no anchors.
     return yaml.safe_dump(
         plain, sort_keys=False, allow_unicode=True, width=100, default_flow_style=None
     )
 
 
 def id_of(title: str) -> str:
-    """Return an id for a lesson of this title: letters a-z, digits and hyphens."""
+    """Derive a lesson id from a title, using only lowercase ASCII letters, digits and hyphens."""
     words = re.sub(r"[^a-z0-9]+", "-", title.lower()).strip("-")
     return words[:60].rstrip("-") or "my-lesson"
 
 
 class _Recorder:
-    """Carries a command log out anew, and writes down a step for each thing that was done."""
+    """Recorder that replays a command log and produces one lesson step per action."""
 
     def __init__(
         self,
@@ -139,7 +141,7 @@ class _Recorder:
     def steps(
         self, log: Sequence[Mapping[str, Any]]
     ) -> Generator[None, None, list[dict[str, Any]]]:
-        """Carry out the log; the steps that it makes."""
+        """Replay the command log, yielding periodically, and return the lesson steps."""
         for place, item in enumerate(log):
             yield
             command = item.get("command")
@@ -167,7 +169,7 @@ class _Recorder:
         self._step.do.append(command)
 
     def _pass(self, until: int) -> Generator[None, None, None]:
-        """Let time pass, with a step of its own for each moment that a lesson would speak of."""
+        """Advance to the time `until`, giving each notable event on the way its own step."""
         begun = self._simulation.now_us
         for time, title in [each for each in self._moments if begun < each[0] <= until]:
             if time > self._simulation.now_us:
@@ -178,7 +180,9 @@ class _Recorder:
         yield from self._advance(until)
 
     def _advance(self, until: int) -> Generator[None, None, None]:
-        """Let time pass in small pieces, and write it down as one command, or as few as may be."""
+        """Advance to the time `until` in small slices, recorded as the fewest possible `advance`
+        commands.
+        """
         simulation = self._simulation
         while simulation.now_us < until:
             begun = simulation.now_us
@@ -192,7 +196,7 @@ class _Recorder:
         return narrate.text(narrate.sentence("lesson.later"), self._lang)
 
     def _next(self, title: str) -> None:
-        """Write down the step that ends here, and begin the next one."""
+        """Finish the current step and start a new one with `title`."""
         if self._step.do or not self._steps:
             if len(self._steps) >= _STEPS_MOST:
                 raise LessonError(
@@ -221,7 +225,7 @@ class _Recorder:
         return written
 
     def _words(self, start: int) -> str:
-        """The sentences of the events that a lesson would speak of."""
+        """Return the narration of the first few notable events from index `start` on."""
         events = self._simulation.events
         told = [narrate.text(_say(events, i), self._lang) for i in _worth_telling(events, start)]
         return " ".join(dict.fromkeys(told[:_MOST_SAID]))
@@ -265,7 +269,7 @@ class _Recorder:
 
 
 def title_of(command: Mapping[str, Any], lang: str = "en") -> str:
-    """Return what was commanded as the title of a lesson's step."""
+    """Return a step title in `lang` that describes `command`."""
     said = narrate.text(narrate.say_command(command), lang)
     for prefix in ("By command, ", "按命令，"):
         said = said.removeprefix(prefix)
@@ -279,8 +283,10 @@ def _told(script: Lesson, lang: str) -> Lesson | Texts:
 
 
 def _titles(script: Lesson, lang: str, log: Sequence[Mapping[str, Any]]) -> dict[int, str | None]:
-    """The titles of the script's steps, by the place of each one's first command in the log, as far as the
-    log is the script; None for its other commands. A first step that does nothing is at _START.
+    """Map command log positions to step titles of `script`, until the log diverges from the script.
+
+    A step's first command maps to its title, and its other commands map to None. The title of a
+    first step without commands is stored under `_START`.
     """
     names = [step.title for step in _told(script, lang).steps]
     titles: dict[int, str | None] = {}
@@ -297,7 +303,7 @@ def _titles(script: Lesson, lang: str, log: Sequence[Mapping[str, Any]]) -> dict
 
 
 def _is_same(written: Any, done: Any) -> bool:
-    """Whether a log says that the written command was done: it has names where that may say `leader`."""
+    """Return whether a lesson command matches a logged one, where `leader` matches any node name."""
     if isinstance(written, Mapping) and isinstance(done, Mapping):
         return written.keys() == done.keys() and all(_is_same(written[k], done[k]) for k in written)
     if isinstance(written, list) and isinstance(done, list):
@@ -310,7 +316,7 @@ def _leads(node: Mapping[str, Any]) -> bool:
 
 
 def _tells(event: Event) -> bool:
-    """Whether a lesson would begin a step with what happened."""
+    """Return whether `event` gets its own step: it is a safety violation or a node becoming leader."""
     return event.kind == "invariant_violated" or (
         event.kind == "role_changed" and event.data["to"] == LEADER
     )
@@ -333,5 +339,5 @@ def _say(events: Sequence[Event], index: int) -> narrate.Sentence:
 
 
 def _ms(span_us: int) -> float | int:
-    """Microseconds as the milliseconds of a lesson."""
+    """Convert microseconds to milliseconds, as an int if the result is whole."""
     return span_us // 1000 if span_us % 1000 == 0 else span_us / 1000

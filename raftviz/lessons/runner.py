@@ -1,4 +1,4 @@
-"""Running a lesson: its steps one after the other, each held against what it expects."""
+"""The lesson runner, which executes each step and checks its expectations."""
 
 from __future__ import annotations
 
@@ -30,10 +30,10 @@ from raftviz.utils.generators import finish
 
 
 def run(lesson: Lesson, on_step: Callable[[StepResult], object] | None = None) -> Run:
-    """Run `lesson` from its start to its end; `on_step` is told of each step as it is done.
+    """Run all steps of `lesson`, calling `on_step` with the result of each.
 
-    Raises LessonError, naming the line, for a command that cannot be carried out. An `expect` that does not hold
-    raises nothing: it is a Failure in its step's result.
+    Raise LessonError, with the line, if a command cannot be executed. A failed expectation does not
+    raise: it is recorded as a Failure in the step's result.
     """
 
     def tell(result: StepResult | None) -> None:
@@ -44,10 +44,10 @@ def run(lesson: Lesson, on_step: Callable[[StepResult], object] | None = None) -
 
 
 def run_as_far_as_it_goes(lesson: Lesson) -> tuple[Run, LessonError | None]:
-    """Run `lesson`; where a step cannot be done, all that happened until then, and why it went no further.
-    The last step is then not `whole`: it has no words, only what it did.
+    """Run `lesson` until it ends or a step raises, and return the run and the error, if any.
 
-    Raises LessonError where the lesson cannot even start.
+    After an error, the last step result has `whole` set to false and no explanatory text. Raise
+    LessonError only if the lesson cannot start.
     """
     simulation = lesson.start()
     steps: list[StepResult] = []
@@ -63,10 +63,10 @@ def run_as_far_as_it_goes(lesson: Lesson) -> tuple[Run, LessonError | None]:
 
 
 def _cut_short(lesson: Lesson, simulation: Simulation, before: list[StepResult]) -> StepResult:
-    """The step after those `before`, of which only a part was done."""
+    """Build the partial result of the interrupted step that follows the steps in `before`."""
     step, view = lesson.steps[len(before)], simulation.view()
     title = step.title
-    with suppress(Error):  # a node that it speaks of may not be there yet
+    with suppress(Error):  # The title may refer to a node that has not been added yet.
         title = template.fill_title(title, lambda field: read(view, field))
     return StepResult(
         index=len(before),
@@ -87,8 +87,10 @@ def _cut_short(lesson: Lesson, simulation: Simulation, before: list[StepResult])
 
 
 def running(lesson: Lesson, simulation: Simulation) -> Generator[StepResult | None, None, Run]:
-    """Run `lesson` piece by piece on the simulation that it starts with. Yields None after each command, and each
-    step as it is done. Raises LessonError as `run` does.
+    """Run `lesson` incrementally on `simulation`, which must be in the lesson's initial state.
+
+    Yield None after each command and a StepResult after each step, then return the Run. Raise
+    LessonError as `run` does.
     """
     steps: list[StepResult] = []
     comments: dict[str, str] = {}
@@ -106,7 +108,12 @@ def running(lesson: Lesson, simulation: Simulation) -> Generator[StepResult | No
 def _run_step(
     lesson: Lesson, simulation: Simulation, index: int, step: Step, comments: dict[str, str]
 ) -> Generator[None, None, StepResult]:
-    """Do one step. `comments` are its own, or those of the step before where it does nothing."""
+    """Execute one step and check its expectations, yielding after each command, and return its
+    result.
+
+    `comments` are the step's own, or the previous step's if this one has neither commands nor
+    comments.
+    """
     start = len(simulation.events) if index else 0
     broken_before = len(simulation.violations)
     yield from _doing(lesson, simulation, step.do, (*step.path, "do"))
@@ -176,8 +183,9 @@ def _failure(lesson: Lesson, index: int, difference: expect.Difference) -> Failu
 
 
 def _judge_clients(lesson: Lesson, simulation: Simulation, found: list[Failure]) -> list[Failure]:
-    """Judge what the clients saw in the whole run: a violation that no step expects is a failure of
-    the last one. Local reads count only if a step says so.
+    """Check the whole run for linearizability, and report an unexpected violation on the last step.
+
+    Local reads are included only if a step asks for them.
     """
     expected = [step.expect for step in lesson.steps]
     known = any(expect.is_expected(each, expect.LINEARIZABILITY) for each in expected)
@@ -217,10 +225,11 @@ def _doing(
 
 
 def read(view: dict[str, Any], field: str) -> str:
-    """What `field` (node.field, node.field.part, or leader) holds, as the document would write it. `leader` in
-    place of a node is the one that leads; "none" where nobody does.
+    """Return the value of a field reference in a cluster view, formatted in state notation.
 
-    Raises Error where the node has not been added yet.
+    `field` is `node.field`, `node.field.part` or `leader`. As a node name, `leader` means the
+    current leader, and gives "none" if there is none. Raise Error if the node has not been added
+    yet.
     """
     node, _, rest = field.partition(".")
     if node == LEADER:
@@ -239,7 +248,7 @@ def read(view: dict[str, Any], field: str) -> str:
 
 
 def _predict(lesson: Lesson, simulation: Simulation, step: Step, predict: Predict) -> Prediction:
-    """Find the answer on a fork: the lesson itself goes on untouched."""
+    """Compute the answer to a prediction on a fork, leaving `simulation` unchanged."""
     fork = simulation.fork()
     path = (*step.path, "predict")
     there = predict.field.partition(".")[0] in ("leader", *fork.node_ids)
@@ -269,7 +278,7 @@ def _predict(lesson: Lesson, simulation: Simulation, step: Step, predict: Predic
 
 
 def _choices(field: str, before: str, answer: str, fork: Simulation) -> tuple[str, ...]:
-    """Choices for a prediction whose author gave none: what the field may plausibly become."""
+    """Generate plausible choices for a prediction whose author listed none."""
     nodes = fork.node_ids
     name, _, part = field.partition(".")[2].partition(".")
     holds = held_by(field, fork.protocol)

@@ -1,4 +1,4 @@
-"""The shape of a lesson as JSON Schema: what the loader obeys and what editors get.
+"""The JSON Schema of a lesson, used by the loader and by editors.
 
 `python -m raftviz schema` prints it.
 """
@@ -83,10 +83,10 @@ _predict = {
     "description": Part("lesson.predict"),
 }
 PANELS = ("logs", "key-value", "events", "why", "safety", "state", "diagram")
-"""The panels beside the cluster, as a lesson calls them."""
+"""The names that lessons use for the panels next to the cluster."""
 
 LABELS = ("term", "votedFor", "commitIndex", "nextIndex", "messages", "signs")
-"""What stands at the nodes, at the messages and in the logs."""
+"""The labels that are drawn on nodes, messages and logs."""
 
 _things = [*PANELS, *LABELS, "time", "tools"]
 _shown = {"enum": [*_things, "everything"]}
@@ -101,7 +101,7 @@ _marked = {
 
 
 def _step(expect: dict[str, Any]) -> dict[str, Any]:
-    """The shape of a step that may expect this."""
+    """Return the schema of a step, given the schema of its `expect` block."""
     return {
         "type": "object",
         "title": Part("thing.step"),
@@ -159,8 +159,10 @@ def _step(expect: dict[str, Any]) -> dict[str, Any]:
 
 
 def lesson_schema(protocol: str | None = None) -> dict[str, Any]:
-    """The JSON Schema (2020-12) of a lesson file, complete in itself: the commands are in its `$defs`. What it
-    may say of nodes is as the protocol has it, or without one as any protocol has it.
+    """Return the self-contained JSON Schema (2020-12) of a lesson file, with the commands in
+    `$defs`.
+
+    Node fields are those of `protocol`, or of all protocols if it is None.
     """
     words = node_words(protocol)
     command = dict(commands.json_schema())
@@ -226,7 +228,10 @@ def lesson_schema(protocol: str | None = None) -> dict[str, Any]:
 
 
 def loader_schema(protocol: str = USUAL) -> dict[str, Any]:
-    """The same, but a command is anything with keys: the loader asks `sim.commands` about it, which explains better."""
+    """Return the lesson schema with commands relaxed to any object.
+
+    The loader validates commands with `engine.core.commands`, which gives better error messages.
+    """
     schema = lesson_schema(protocol)
     schema["$defs"] = {"command": {"type": "object", "description": Part("lesson.command")}}
     return schema

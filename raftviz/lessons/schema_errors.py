@@ -1,6 +1,4 @@
-"""What is wrong with the shape of a lesson's file, said to its author: with the line, and the slip of the keyboard
-that it comes from, if that is known.
-"""
+"""Conversion of schema validation problems to errors that lesson authors can act on."""
 
 from __future__ import annotations
 
@@ -15,7 +13,9 @@ _QUOTED_NUMBER = re.compile(r"'[-+]?\d+(\.\d+)?'")
 
 
 def complaint(problem: Problem, schema: Schema, tree: Tree, file: str) -> LessonError:
-    """The error that tells of a problem in a file."""
+    """Convert a schema validation problem to a LessonError with its line and any typo that caused
+    it.
+    """
     facts, line = problem.in_file(schema), tree.line(problem.path)
     found = LessonError(file=file, line=line, **facts)
     slip = typos.in_complaint(found.message)

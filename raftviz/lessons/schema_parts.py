@@ -1,6 +1,6 @@
-"""The parts of a lesson's shape: texts, nodes, logs, where a cluster starts, what may be expected.
+"""Building blocks of the lesson schema: text, nodes, logs, initial state and expectations.
 
-`description` says what would be right: the loader's complaints end with it.
+Each `description` states what is valid. The loader appends it to its error messages as a hint.
 """
 
 from __future__ import annotations
@@ -54,7 +54,7 @@ MEMBERS = {
 }
 FLAG = {"type": "boolean", "description": Part("lesson.flag")}
 GAP = "gap"
-"""What stands in a log for a place that holds nothing, where a protocol leaves any."""
+"""The notation for an empty log slot, in protocols that allow gaps."""
 ENTRY = {
     "anyOf": [
         {"type": "integer", "minimum": 0},
@@ -148,7 +148,7 @@ WRITTEN: dict[Holds, dict[str, Any]] = {
         "type": "object", "additionalProperties": INDEX,
         "description": Part("lesson.expect.sessions")},
 }  # fmt: skip
-"""How a lesson writes what a field holds, where that is the same in every protocol."""
+"""The schemas of the value types that are the same in every protocol."""
 GIVEN_APART = {
     "members": MEMBERS,
     "snapshot": {
@@ -213,23 +213,23 @@ EXPECTED_APART_FROM_NODES = {
         "description": Part("lesson.expect.linearizable"),
     },
 }
-"""What a step may expect that is said of no node."""
+"""The schemas of the `expect` keys that are not node names."""
 
 
 @dataclass(frozen=True, slots=True)
 class NodeWords:
-    """What a lesson may say of a node, as its protocol describes it."""
+    """The node fields that a lesson may refer to under a protocol, and their schemas."""
 
     holds: Mapping[str, Holds]
-    """What sort of value each field has, those of a disk too."""
+    """The value type of each field, including disk fields."""
     fields: tuple[str, ...]
-    """The fields of a node that a lesson may speak of."""
+    """The names of the fields that a lesson may refer to."""
     parts: Mapping[Holds, str | tuple[str, ...]]
-    """What has parts that a text may name: for nodes, for any keys, or these alone."""
+    """The subkeys that a placeholder may use, by value type: "nodes", "any" or a fixed tuple."""
     given: dict[str, Any]
-    """The shape of `given`."""
+    """The schema of `given`."""
     expect: dict[str, Any]
-    """The shape of `expect`."""
+    """The schema of `expect`."""
 
 
 def _labels(protocols: Iterable[str]) -> dict[str, str]:
@@ -238,13 +238,11 @@ def _labels(protocols: Iterable[str]) -> dict[str, str]:
 
 
 LABELS: Mapping[str, str] = _labels(PROTOCOLS)
-"""What people call a field where that is not its name on the wire: a term may be a ballot. Lessons may
-write either.
-"""
+"""Field labels mapped to wire names, such as `ballot` to `term`. Lessons may use either."""
 
 
 def _labelled(shape: Any, labels: Mapping[str, str]) -> Any:
-    """A shape in which each field that has a label may be written by that, too."""
+    """Return a copy of a schema that also accepts each labeled field under its label."""
     if isinstance(shape, list):
         return [_labelled(each, labels) for each in shape]
     if not isinstance(shape, dict):
@@ -258,8 +256,9 @@ def _labelled(shape: Any, labels: Mapping[str, str]) -> Any:
 
 @functools.cache
 def node_words(protocol: str | None = USUAL) -> NodeWords:
-    """The words for a protocol, or without one those of all. Of one that there is not, those of the usual one:
-    its cluster cannot start.
+    """Return the node fields and schemas for `protocol`, or for all protocols if it is None.
+
+    An unknown protocol falls back to the default one, and is rejected elsewhere.
     """
     if protocol is not None and protocol not in PROTOCOLS:
         return node_words()
@@ -298,7 +297,8 @@ def node_words(protocol: str | None = USUAL) -> NodeWords:
         "additionalProperties": {
             "type": "object",
             "title": Part("thing.given.node"),
-            "additionalProperties": not given_node,  # where nothing may be, the cluster says so
+            # If the protocol has no `given` fields, the cluster reports the error.
+            "additionalProperties": not given_node,
             "properties": given_node,
             "description": Part("lesson.given.node"),
         },
@@ -342,11 +342,11 @@ def node_words(protocol: str | None = USUAL) -> NodeWords:
 
 
 def protocol_of(lesson: Any) -> str:
-    """The protocol of a lesson as written, which need not have the right shape yet."""
+    """Return the protocol name from parsed, unvalidated lesson YAML, or the default protocol."""
     cluster = lesson.get("cluster") if isinstance(lesson, dict) else None
     protocol = cluster.get("protocol") if isinstance(cluster, dict) else None
     return protocol if isinstance(protocol, str) else USUAL
 
 
 NODE_FIELDS = node_words(None).fields
-"""What lessons may speak of, whatever protocol they have."""
+"""The node fields that lessons may refer to, across all protocols."""

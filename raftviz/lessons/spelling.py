@@ -1,5 +1,7 @@
-"""Ordinary spellings that can mean only one thing, brought into that of the format: `Title:`, `state: Leader`,
-`advance: 1s`, `settle: yes`. Names that an author chooses, and texts, stay as they are.
+"""Normalization of unambiguous spellings such as `Title:`, `state: Leader`, `advance: 1s` and
+`settle: yes`.
+
+Free text and names chosen by the author are left unchanged.
 """
 
 from __future__ import annotations
@@ -20,7 +22,9 @@ _TIMING = ("cluster", "timing")
 
 
 def usual(tree: Tree, schema: Schema) -> Tree:
-    """The tree as its author would have written it with the schema at hand; every line stays known."""
+    """Return `tree` with keys and values normalized to the schema's spelling, preserving line
+    numbers.
+    """
     reader = _Reader(schema)
     value = reader.read(tree.value, schema, ())
 
@@ -41,18 +45,18 @@ def usual(tree: Tree, schema: Schema) -> Tree:
 
 
 class _Reader:
-    """Goes through a value beside its schema; `names` are the keys that it has changed, by their paths."""
+    """Normalizer that walks a value and its schema together. `names` maps paths to renamed keys."""
 
     def __init__(self, root: Schema) -> None:
         self.root = root
         self.names: dict[Path, str] = {}
 
     def renamed_path(self, path: Path) -> Path:
-        """The path with the names that its keys have now."""
+        """Return `path` with each key replaced by its normalized name."""
         return tuple(self.names.get(path[: i + 1], part) for i, part in enumerate(path))
 
     def read(self, value: Any, schema: Schema, path: Path) -> Any:
-        """The value in the usual spelling."""
+        """Return `value` with its spelling recursively normalized according to `schema`."""
         if schema.get("$ref") == "#/$defs/command":
             return self._command(value, path)
         if "anyOf" in schema:
@@ -77,7 +81,9 @@ class _Reader:
         return value
 
     def _keys(self, value: dict[str, Any], known: Iterable[str], path: Path) -> dict[str, str]:
-        """What each key of a mapping is called; none takes the name of another."""
+        """Map each key of `value` to its normalized name, or to itself if any two names would
+        collide.
+        """
         names = {key: _one_of(key, known) for key in value}
         if len(set(names.values())) < len(names):
             return {key: key for key in value}
@@ -97,7 +103,7 @@ class _Reader:
 
 
 def _argument(shape: Schema, value: Any) -> Any:
-    """A command's argument, with its times as numbers."""
+    """Normalize a command argument, converting durations to milliseconds and "yes" or "on" to true."""
     if "anyOf" in shape:
         shape = fitting(value, shape)
     if shape is MS:
@@ -116,7 +122,7 @@ def _argument(shape: Schema, value: Any) -> Any:
 
 
 def _one_of(word: str, known: Iterable[Any]) -> str:
-    """The known word that is the same but for its capitals; else the word itself."""
+    """Return the only item of `known` that matches `word` ignoring case, or else `word` itself."""
     if word in known:
         return word
     same = [each for each in known if isinstance(each, str) and each.lower() == word.lower()]
@@ -124,7 +130,7 @@ def _one_of(word: str, known: Iterable[Any]) -> str:
 
 
 def _milliseconds(value: Any) -> Any:
-    """A time with its unit as the number that a lesson has; anything else as it is."""
+    """Convert a duration such as "1s" or "50ms" to milliseconds, and return other values unchanged."""
     found = _DURATION.fullmatch(value) if isinstance(value, str) else None
     if not found:
         return value

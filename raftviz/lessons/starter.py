@@ -1,4 +1,4 @@
-"""A small lesson that works, to begin with."""
+"""The starter template for a new lesson."""
 
 from __future__ import annotations
 
@@ -85,11 +85,11 @@ try: |
   - 从这里出发，可以在沙盒里做什么。
 """
 
-#: The text by its language, and what a lesson without a title is called in it.
+#: The template and default title for each language.
 _TEXTS = {"en": (_TEXT, "My lesson"), "zh": (_TEXT_ZH, "我的课程")}
 
 
 def beginning(lesson_id: str = "my-lesson", title: str | None = None, lang: str = "en") -> str:
-    """Return the text of a lesson of three steps, one of them a prediction, in a language."""
+    """Return the YAML of a working three-step starter lesson in `lang`, including one prediction."""
     text, untitled = _TEXTS[lang]
     return text.format(id=lesson_id, title=title or untitled)

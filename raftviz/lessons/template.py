@@ -1,4 +1,4 @@
-"""Texts of a lesson: live values filled in, and Markdown made into HTML and into plain text."""
+"""Rendering of lesson text: placeholder substitution, and Markdown to HTML or plain text."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ _WIDE_BREAK = re.compile(rf"(?<={_WIDE})[^\S\n]*\n\s*(?={_WIDE})")
 
 
 def _join_wide(state: StateCore) -> None:
-    """The end of a line of the file is no space between two Chinese characters."""
+    """Remove soft line breaks between two CJK characters, so that they do not render as spaces."""
     for token in state.tokens:
         children = token.children or []
         for i, child in enumerate(children):
@@ -42,12 +42,12 @@ _markdown.core.ruler.push("join_wide", _join_wide)
 
 
 def places(text: str) -> list[str]:
-    """The {node.field} places of a text, without their braces; any other braces are just braces."""
+    """Return the {node.field} and {leader} placeholders in `text`, without their braces."""
     return _PLACE.findall(text)
 
 
 def fill(text: str, value_of: Callable[[str], str]) -> str:
-    """Markdown with its places filled in. A value is text: outside code spans its Markdown signs are escaped."""
+    """Substitute the placeholders in Markdown `text`, escaping values that are outside code spans."""
     filled, end = "", 0
     for match in _PLACE.finditer(text):
         before = text[: match.start()]
@@ -63,8 +63,8 @@ def fill(text: str, value_of: Callable[[str], str]) -> str:
 
 
 def _as_text(value: str, before: str, after: str) -> str:
-    """A value with its Markdown signs escaped; where a line begins with it, also what would make that line an item
-    of a list, or what is above it a heading.
+    """Escape the Markdown syntax in `value`, including list and heading markers if it starts a
+    line.
     """
     value = _SPECIAL.sub(r"\\\1", value)
     if _LINE_START.search(before):
@@ -75,22 +75,22 @@ def _as_text(value: str, before: str, after: str) -> str:
 
 
 def fill_title(text: str, value_of: Callable[[str], str]) -> str:
-    """A title, which is no Markdown, with its places filled in."""
+    """Substitute the placeholders in a plain-text title, without escaping."""
     return _PLACE.sub(lambda match: value_of(match.group(1)), text)
 
 
 def flowing(text: str) -> str:
-    """Plain text without the line breaks that it has in the file."""
+    """Join wrapped text into a single line, adding no space between CJK characters."""
     return " ".join(_WIDE_BREAK.sub("", text).split())
 
 
 def html(text: str) -> str:
-    """Markdown as HTML; HTML in the text stays text."""
+    """Render Markdown as HTML, escaping any raw HTML in it."""
     return str(_markdown.render(text)).strip()
 
 
 def plain(text: str) -> str:
-    """Markdown as plain text for a terminal: paragraphs, and items of lists with a dash."""
+    """Render Markdown as plain text for a terminal, with one line per paragraph or list item."""
     lines: list[str] = []
     prefix = ""
     for token in _markdown.parse(text):
@@ -115,7 +115,7 @@ def _inline(token: Token) -> str:
 
 
 def shown(value: Any) -> str:
-    """A value as the document writes values: null, true, 1, [(set, k=v)], {k: v}."""
+    """Format a value in state notation, such as null, true, 1, [(set, k=v)] or {k: v}."""
     if isinstance(value, Mapping):
         return "{" + ", ".join(f"{key}: {shown(item)}" for key, item in value.items()) + "}"
     if isinstance(value, list | tuple):
@@ -124,7 +124,7 @@ def shown(value: Any) -> str:
 
 
 def question(field: str, lang: str = "en") -> str:
-    """The question that a prediction asks when its author wrote none."""
+    """Return the default question for a prediction about `field`."""
     if field == "leader":
         return _usual("predict.leader", lang)
     node, _, rest = field.partition(".")
@@ -132,7 +132,9 @@ def question(field: str, lang: str = "en") -> str:
 
 
 def kind(step: Mapping[str, Any]) -> str:
-    """What a step, as written, is for: a question, a prediction, or it acts, or looks."""
+    """Classify a parsed step as "question", "prediction", "acts" (has commands) or "looks" (has
+    none).
+    """
     if "ask" in step:
         return "question"
     if "predict" in step:
@@ -141,22 +143,22 @@ def kind(step: Mapping[str, Any]) -> str:
 
 
 def title(kind: str, lang: str = "en") -> str:
-    """The title of a step whose author wrote none: it asks, predicts, acts or looks."""
+    """Return the default title for a step of the given kind."""
     return _usual(f"title.{kind}", lang)
 
 
 def something_else(lang: str = "en") -> str:
-    """The other choice, where all that is known of an answer is the right one."""
+    """Return the localized "something else" choice, used when no wrong answer can be generated."""
     return _usual("something_else", lang)
 
 
 def choice(key: str, lang: str, **params: str) -> str:
-    """What a person says for a value that the document has a notation for: nobody, nothing, yes."""
+    """Return the localized label of a prediction choice, such as "nobody", "nothing" or "yes"."""
     return _usual(f"choice.{key}", lang, **params)
 
 
 def language_of(text: str) -> str:
-    """The language that a lesson's own text is written in, as far as its letters tell."""
+    """Guess the language of `text`: "zh" if it contains a CJK character, and "en" otherwise."""
     return "zh" if re.search(_WIDE, text) else "en"
 
 

@@ -1,4 +1,4 @@
-"""The shape of a lesson's texts in another language, as JSON Schema: the lesson's own, less all but texts.
+"""The JSON Schema of a lesson translation: the lesson schema reduced to its text fields.
 
 `python -m raftviz schema --texts` prints it.
 """
@@ -12,9 +12,10 @@ from raftviz.lessons.schema import lesson_schema
 
 
 def texts_schema() -> dict[str, Any]:
-    """The JSON Schema (2020-12) of a file like `partition.zh.yaml`, complete in itself.
+    """Return the self-contained JSON Schema (2020-12) of a translation file such as
+    `partition.zh.yaml`.
 
-    Which of the texts there must be depends on the lesson: those that it has. `texts.py` sees to that.
+    Which fields are required depends on the lesson, so `translations.py` checks that.
     """
     lesson = lesson_schema()["properties"]
     step = lesson["steps"]["items"]
@@ -56,7 +57,7 @@ def texts_schema() -> dict[str, Any]:
 
 
 def _only(schema: dict[str, Any], *keys: str) -> dict[str, Any]:
-    """The same thing with these keys alone, none of them required."""
+    """Return a copy of an object schema that allows only `keys` and requires none of them."""
     kept = {key: schema["properties"][key] for key in keys}
     right = Part("give", wanted=", ".join(keys))
     rest = {key: value for key, value in schema.items() if key != "required"}

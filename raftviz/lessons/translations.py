@@ -1,8 +1,7 @@
-"""A lesson in another language: a file beside it, like `partition.zh.yaml`, that holds its texts alone.
+"""Lesson translations: sibling files such as `partition.zh.yaml` that contain only text.
 
-The lesson itself stays one: its commands, what it expects and its comments are not said again; a step's
-sources only where they are called otherwise. So a file of texts fits one lesson, step by step, and one
-that does not fit is refused.
+A translation does not repeat commands, expectations or comments, and lists a step's sources only if
+their names differ. It must match its lesson step by step, or it is rejected.
 """
 
 from __future__ import annotations
@@ -37,13 +36,14 @@ from raftviz.lessons.warnings import doubts
 from raftviz.lessons.yaml_tree import Path, Tree, parse
 from raftviz.validation import find_problem
 
-#: lesson.zh.yaml: the lesson's name, the language, the ending.
+#: Matches a file name such as lesson.zh-CN.yaml, capturing the lesson, language and region.
 _NAME = re.compile(r"(.+)\.([A-Za-z]{2})([-_][A-Za-z]{2,4})?\.ya?ml", re.IGNORECASE)
 
 
 def named(file: str) -> tuple[str, str] | None:
-    """The lesson and the language of a file of texts by its name: ("lesson", "zh") for lesson.zh.yaml, and
-    for lesson.zh-CN.yml.
+    """Split the name of a translation file into its lesson name and language, or return None.
+
+    Both lesson.zh.yaml and lesson.zh-CN.yml give ("lesson", "zh").
     """
     found = _NAME.fullmatch(file)
     if found is None:
@@ -55,7 +55,11 @@ def named(file: str) -> tuple[str, str] | None:
 def with_texts(
     lesson: Lesson, siblings: Iterable[tuple[str, str, str]], trusted: bool = False
 ) -> Lesson:
-    """`lesson` with its texts in other languages: (language, file, content) each. Raises LessonError."""
+    """Return `lesson` with translations parsed from `siblings`, which are (language, file, content)
+    tuples.
+
+    Raise LessonError if a translation is invalid or a language appears twice.
+    """
     found: dict[str, Texts] = {}
     warnings = lesson.warnings
     for language, file, text in siblings:
@@ -72,7 +76,9 @@ def with_texts(
 
 
 def told_in(run: Run, language: str) -> Run:
-    """A run with its lesson's texts in `language`; the same run where the lesson has none in it."""
+    """Return `run` with its lesson text translated into `language`, or unchanged if there is no
+    translation.
+    """
     texts = run.lesson.texts.get(language)
     if texts is None:
         return run
@@ -93,7 +99,7 @@ def told_in(run: Run, language: str) -> Run:
 
 
 def sources_in(sources: Iterable[str], language: str) -> tuple[str, ...]:
-    """Sources as a language calls them where no file of texts does."""
+    """Localize the name of the Raft dissertation in citations that have no explicit translation."""
     known = Part("source.dissertation")
     said = known.said(language if language in narrate.languages() else "en")
     return tuple(source.replace(known, said) for source in sources)
@@ -113,7 +119,7 @@ def _read(tree: Tree, name: str, lesson: Lesson, language: str) -> Texts:
 
 
 class _Reader(Checker):
-    """Holds a file of texts against its lesson."""
+    """Reader that validates a translation file against its lesson."""
 
     def __init__(self, tree: Tree, file: str, lesson: Lesson, language: str) -> None:
         super().__init__(tree, file, lesson.tree.value)
@@ -121,7 +127,7 @@ class _Reader(Checker):
         self.language = language
 
     def read(self) -> Texts:
-        """Build the texts."""
+        """Validate the translation and return it as `Texts`."""
         value, lesson = self.tree.value, self.lesson
         written, wanted = value["steps"], lesson.tree.value["steps"]
         if len(written) != len(wanted):
@@ -148,7 +154,7 @@ class _Reader(Checker):
         )
 
     def _step(self, step: dict[str, Any], there: dict[str, Any], path: Path) -> StepTexts:
-        # Notes are read by whoever presents, alone: they may stay in the lesson's own language.
+        # Only the presenter reads notes, so translating them is optional.
         spoken = ("say", "differs", "ask", "predict")
         self._same(step, there, (*spoken, "notes") if "notes" in step else spoken, path)
         if "title" in there:
@@ -172,7 +178,9 @@ class _Reader(Checker):
         )
 
     def _sources(self, step: dict[str, Any], there: dict[str, Any], path: Path) -> tuple[str, ...]:
-        """The sources as they are called here, one for each; those of the lesson where none are given."""
+        """Return a step's translated sources, defaulting to the original ones, and check their
+        number.
+        """
         wanted = there.get("sources", ())
         found = step.get("sources") or sources_in(wanted, self.language)
         if len(found) != len(wanted):
@@ -223,7 +231,9 @@ class _Reader(Checker):
         answer: str | None,
         path: Path,
     ) -> tuple[str, ...]:
-        """What is said of wrong choices: of the same ones as in the lesson."""
+        """Return the translated wrong-answer explanations, which must cover the same choices as the
+        original.
+        """
         if "wrong" not in there:
             return ()
         said = self.wrong(of, choices or self._given(there), answer, path)
@@ -235,7 +245,7 @@ class _Reader(Checker):
 
     @staticmethod
     def _given(there: dict[str, Any]) -> tuple[str, ...]:
-        """The choices of the lesson."""
+        """Return the choices of the original question as strings."""
         return tuple(template.shown(choice) for choice in there.get("choices", ()))
 
     def _choices(self, of: dict[str, Any], there: dict[str, Any], path: Path) -> tuple[str, ...]:
@@ -255,7 +265,9 @@ class _Reader(Checker):
     def _same(
         self, of: dict[str, Any], there: dict[str, Any], keys: tuple[str, ...], path: Path
     ) -> None:
-        """Of these texts there are those that the lesson has, and no others."""
+        """Raise LessonError unless the translation has exactly those of `keys` that the original
+        has.
+        """
         for key in keys:
             if key in there:
                 self._needed(of, there, key, path)
@@ -281,7 +293,7 @@ class _Reader(Checker):
 
 
 def _part(path: Path) -> str:
-    """The step into which a path leads, counted from 1, or the head of the file."""
+    """Describe the location of `path` for an error message: a 1-based step or the file header."""
     in_a_step = path[:1] == ("steps",)
     return Part("texts.step", step=str(int(path[1]) + 1)) if in_a_step else Part("texts.head")
 

@@ -1,6 +1,7 @@
-"""Slips of the keyboard that YAML takes for something else: signs of a Chinese keyboard or a word
-processor where YAML has its own, and a colon without its space. They are named where a lesson cannot be
-read, on the line on which they stand.
+"""Detection of typos that change the meaning of YAML, to explain why a lesson failed to load.
+
+Examples are punctuation from a Chinese keyboard or a word processor, and a missing space after a
+colon. Each typo is reported with its line.
 """
 
 from __future__ import annotations
@@ -14,7 +15,8 @@ from typing import Any
 from raftviz.errors import LessonError, Part
 from raftviz.lessons.whitespace import structure
 
-#: What is typed in place of a sign of YAML: what it is called (`typed.…` in the catalogue), and that sign.
+#: Look-alike characters, each with its name (`typed.…` in the catalog) and the intended YAML
+#: character.
 _SIGNS: dict[str, tuple[str, str]] = {
     "：": ("colon", ":"),
     "，": ("comma", ","),
@@ -32,14 +34,14 @@ _SIGNS: dict[str, tuple[str, str]] = {
     **dict.fromkeys("‘’", ("quote", "'")),
 }
 
-#: A key at the start of a line, and what stands where its colon and its space should; an item's hyphen.
+#: Keys with a wrong colon or no space after it, and list items with a wrong hyphen or no space.
 _KEY = re.compile(r"\s*(?:- +)*([A-Za-z][\w-]*)\s*(：|:(?![\s/]|$))")
 _ITEM = re.compile(r"\s*([－–—•·●▪◦]|\*(?=\s+[\w-]+:\s))\s")
 _GLUED_ITEM = re.compile(r"\s*-([A-Za-z][\w-]*):\s")
 _SOUND = re.compile(r"\s*(?:- |[^\s#'\"][^:]*:(?:\s|$))")
 
-#: Signs where a value begins, and inside of [ ] or { }. Typographic quotes do harm around what means something to
-#: YAML, or as the other half of one of its own.
+#: Look-alike characters at the start of a value or inside [ ] or { }. Typographic quotes are a
+#: problem only around YAML syntax, or when paired with an ASCII quote.
 _BEGIN = r"(?:^\s*|[:-]\s+|[,\[{]\s*)"
 _OPENING = re.compile(rf"{_BEGIN}([【［〔｛（](?=[\x21-\x7e]))")
 _AROUND = re.compile(
@@ -52,12 +54,13 @@ _QUOTED_ONLY = re.compile(_TEXT)
 _QUOTED = re.compile(rf"{_TEXT}|(?:^|\s)#.*")
 _SHOWN = 40
 
-#: A text that begins with a place like {node1.term}, and one that goes on after its quotes.
+#: Text that starts with a placeholder such as {node1.term}, or that continues after its closing
+#: quote.
 _BRACE = re.compile(r"^\s*(?:- +)*(?:[A-Za-z][\w-]*:\s+)?(\{[\w.-]+\}|\[[^\[\]]*\])\s*[^\s#:]")
 _ENDS = re.compile(rf"""{_BEGIN}(?:(')(?:''|[^'])*'|(")(?:\\.|[^"\\])*")\s*([^\s,:#\]}}]+)""")
 
-#: In what a complaint quotes: what holds a text together stands at its ends, and another sign between two
-#: Chinese characters belongs to their text.
+#: Patterns for the input quoted in an error message. Quotes and bullets count only at its ends, and
+#: punctuation between two Chinese characters is ordinary text.
 _WIDE = "\u3400-\u9fff"
 _FULL = "：，、【】［］〔〕｛｝０-９Ａ-Ｚａ-ｚ"
 _STRAY = re.compile(
@@ -69,32 +72,36 @@ _GLUED_KEY = re.compile(
     r"(?:unknown key|unknown command|there is no command) [`']-([A-Za-z][\w-]*)[`']"
 )
 
-#: A comment that its author may well have meant as text: one blank before it, or none after.
+#: A comment that may have been intended as text: one space precedes the #, or none follows it.
 COMMENT = re.compile(r"(?<=\S) (#.*)|(?<=\S)\s+(#[^\s#].*)")
 
 
 @dataclass(frozen=True, slots=True)
 class Slip:
-    """What was typed, by its `kind` of error and the `facts` of it, and on which line it stands if that is known."""
+    """A detected typo: its error kind, its message parameters and its line, if known."""
 
     kind: str
     facts: dict[str, Any]
     line: int | None = None
 
     def line_in(self, text: str, first: int) -> int:
-        """The line on which it stands, from the one on where the value begins that it is in."""
+        """Return the first line number from `first` on that contains the typo, or `first` if none
+        does.
+        """
         key = self.facts.get("key")
         wanted: str = self.facts.get("sign") or (f"{key}:" if key else "")
         lines = text.split("\n")[first - 1 :] if wanted else []
         return next((first + i for i, line in enumerate(lines) if wanted in line), first)
 
     def error(self, file: str, line: int | None) -> LessonError:
-        """What to tell whoever typed it; `line` is where the trouble was noticed."""
+        """Build a LessonError for the typo, using `line` if the typo has no line of its own."""
         return LessonError(kind=self.kind, file=file, line=self.line or line, **self.facts)
 
 
 def in_text(text: str, first: int, last: int) -> Slip | None:
-    """The slip that keeps a text from being YAML, where its reader gave up between two lines (from 1)."""
+    """Return the typo that caused a YAML syntax error between the 1-based lines `first` and `last`,
+    or None.
+    """
     lines = text.split("\n")
     read = [place for place, line in structure(lines) if line.strip() and place < last]
     around: list[int] = []
@@ -110,7 +117,7 @@ def in_text(text: str, first: int, last: int) -> Slip | None:
             return _no_space_before(found[1], place)
         around.append(place)
         if place < first - 1 and _SOUND.match(line):
-            break  # what stands before a sound line has been read
+            break  # Everything before a well-formed line has been parsed.
     for place in around:
         if place < first - 1:
             continue
@@ -126,7 +133,9 @@ def in_text(text: str, first: int, last: int) -> Slip | None:
 
 
 def in_complaint(message: str) -> Slip | None:
-    """The slip in what a complaint quotes, as in "unknown key `heartbeat：50`"."""
+    """Return the typo in the input quoted by an error such as "unknown key `heartbeat：50`", or
+    None.
+    """
     if glued := _GLUED.search(message):
         return _no_space(glued[1])
     if glued := _GLUED_KEY.search(message):
@@ -136,14 +145,15 @@ def in_complaint(message: str) -> Slip | None:
 
 
 def in_items(items: Iterable[object]) -> Slip | None:
-    """The slip that made one item of several."""
+    """Return a typo if an item contains a Chinese comma that merged several list items into one."""
     signs = (re.search("[，、]", item) for item in items if isinstance(item, str))
     return next((_sign(sign[0]) for sign in signs if sign), None)
 
 
 def in_value(written: str, whole: bool) -> Slip | None:
-    """The typographic quote of an unquoted value that is parted from its other half; or, where `whole`, of
-    one that stands in quotes altogether.
+    """Return a typo if an unquoted value starts or ends with an unmatched typographic quote.
+
+    If `whole` is true, also report a value that is enclosed in typographic quotes.
     """
     opened, closed = written[:1] in ("“", "„", "«"), written[-1:] in ("”", "»")
     if opened and not re.search("[”»]", written):
@@ -154,12 +164,12 @@ def in_value(written: str, whole: bool) -> Slip | None:
 
 
 def number(written: str, read: float) -> Slip:
-    """A number that does not keep the way in which it is written, like 007."""
+    """Return a typo for a number that loses its spelling when parsed, such as 007."""
     return Slip("typed.number", {"text": written, "number": str(read)})
 
 
 def _sign(sign: str, place: int | None = None) -> Slip:
-    """A sign that is not YAML's, on the line at `place` (from 0)."""
+    """Return a typo for a look-alike character on the 0-based line `place`."""
     word, right = _SIGNS.get(sign, ("character", unicodedata.normalize("NFKC", sign)))
     kind = "typed.round" if sign in "（）" else "typed.key" if right == ":" else "typed.sign"
     return Slip(kind, {"sign": sign, "name": Part(f"typed.{word}"), "right": right}, _line(place))
@@ -174,7 +184,9 @@ def _no_space_before(key: str, place: int | None = None) -> Slip:
 
 
 def _unquoted(line: str, place: int) -> Slip | None:
-    """The text on a line that YAML takes for something else, as its quotes are missing or end too early."""
+    """Return a typo if text on `line` is misparsed because its quotes are missing or close too
+    early.
+    """
     if found := _BRACE.match(line):
         return Slip("typed.brace", {"text": found[1]}, _line(place))
     if found := _ENDS.search(line):
@@ -184,7 +196,7 @@ def _unquoted(line: str, place: int) -> Slip | None:
 
 
 def comment(text: str, line: int | None = None) -> Slip:
-    """A comment that may have been meant as text."""
+    """Return a typo for a YAML comment that may have been intended as text."""
     shown = text if len(text) <= _SHOWN else text[:_SHOWN] + "…"
     return Slip("typed.comment", {"text": shown}, line)
 

@@ -1,4 +1,4 @@
-"""What is well formed, and perhaps not what its author means: told with its line, and no reason to stop."""
+"""Non-fatal warnings about lesson YAML that is valid but probably not what the author intended."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from raftviz.errors import LessonError
 from raftviz.lessons import typos
 from raftviz.lessons.yaml_tree import Path, Tree, plain_scalar
 
-#: Under these keys stands free text, alone or in a list; under the last ones also numbers may.
+#: Keys whose values are free text or lists of it. The two sets after this one also allow numbers.
 _TEXTS = frozenset(
     ("title", "summary", "goal", "recap", "try", "say", "question", "why", "document", "paper", "notes", "sources")
 )  # fmt: skip
@@ -17,7 +17,7 @@ _VALUES = frozenset(("choices", "answer", *_DATA))
 
 
 def doubts(tree: Tree, file: str) -> tuple[LessonError, ...]:
-    """What to warn the author of, in the order of the lines."""
+    """Return the warnings about likely typos in a parsed lesson or translation, sorted by line."""
     found = [slip.error(file, tree.line(path)) for path, slip in _slips(tree)]
     return tuple(sorted(found, key=lambda each: each.line or 0))
 
@@ -39,5 +39,5 @@ def _slips(tree: Tree) -> Iterator[tuple[Path, typos.Slip]]:
 
 
 def _key(path: Path) -> str | int:
-    """The key under which a value stands, or the list that it is in."""
+    """Return the last mapping key in `path`, skipping list indexes."""
     return next((part for part in reversed(path) if isinstance(part, str)), "")

@@ -1,8 +1,7 @@
-"""Lessons as people type them: what YAML minds and no reader can see is put right, line by line.
+"""Cleanup of invisible characters that would break a lesson's YAML.
 
-Tabs, the blanks of web pages and Chinese keyboards, and the fence around an example that was copied are
-blanks to whoever types them; YAML refuses them, or takes them for text. Nothing else is changed, and
-every line keeps its number.
+YAML rejects or misreads tabs, Unicode spaces from web pages and Chinese keyboards, and the code
+fence around a pasted example. The cleanup preserves line numbers.
 """
 
 from __future__ import annotations
@@ -13,19 +12,20 @@ from collections.abc import Iterator
 
 from raftviz.utils.files import unfenced
 
-#: Blanks that look like spaces, and what they are as wide as; nothing is seen of the last ones.
+#: Unicode spaces mapped to ASCII spaces of the same width. Zero-width characters are removed.
 _BLANKS = str.maketrans(
     {"\u00a0": " ", "\u2007": " ", "\u2009": " ", "\u202f": " ", "\u3000": "  "}
     | dict.fromkeys("\u200b\u2060\ufeff", "")
 )
-#: Ends of lines to some readers of YAML, and to nobody who types.
+#: Characters that some YAML parsers treat as line breaks, although authors do not see them as such.
 _BREAKS = str.maketrans(dict.fromkeys("\x0b\x0c\x85\u2028\u2029", " "))
 
-#: A letter and its accents, which macOS stores apart.
+#: A letter followed by combining accents, which is how macOS stores accented letters.
 _ACCENTED = re.compile("[A-Za-z][\u0300-\u036f]+")
 _GAP = r"[\s\u200b\u2060\ufeff]"
 _INDENT = re.compile(rf"{_GAP}*")
-#: What a blank may follow that is no part of a text: a key, or a sign that opens or parts a list.
+#: Special whitespace after YAML syntax (a key, hyphen, opening bracket or comma) and outside any
+#: text.
 _BEFORE_GAP = re.compile(
     rf"(^(?:-\ +)*[\"']?[A-Za-z][\w-]*[\"']?:|[\[{{,]{_GAP}*[A-Za-z][\w-]*:|[\[{{,]|^-)"
     rf"(?=\ *[^\S\ ]|\ *[\u200b\u2060\ufeff]){_GAP}+"
@@ -35,7 +35,10 @@ _TAB_WIDTH = "  "
 
 
 def tidy(text: str) -> str:
-    """The text with plain spaces where whoever typed it sees blanks. Tabs indent where spaces never do."""
+    """Normalize the whitespace and accents in YAML `text`, and remove a surrounding code fence.
+
+    Tab indentation is converted to spaces only if no line is indented with spaces.
+    """
     text = _ACCENTED.sub(lambda letter: unicodedata.normalize("NFC", letter[0]), text)
     lines = unfenced(text.translate(_BREAKS)).split("\n")
     indents = [line[0] for line in lines if line[:1] in (" ", "\t") and line.strip()]
@@ -50,7 +53,7 @@ def tidy(text: str) -> str:
 
 
 def structure(lines: list[str]) -> Iterator[tuple[int, str]]:
-    """The lines that are YAML, by their places: not those of texts that begin with | or >."""
+    """Yield the index and text of each line that is not inside a `|` or `>` block scalar."""
     inside: int | None = None
     for place, line in enumerate(lines):
         column = len(line) - len(line.lstrip())

@@ -1,11 +1,11 @@
-"""Reading YAML with a memory of where everything stood.
+"""A YAML parser that records the line of every value.
 
-A lesson is written by hand, so every complaint about it must name a line. This module turns text into plain Python
-values (dict, list, str, int, float, bool, None) and remembers the line of every value, addressed by its path.
+Lessons are written by hand, so every error must name a line. This module builds plain Python values
+(dict, list, str, int, float, bool, None) from PyYAML's nodes and stores their line numbers by path.
 
-It reads a small, safe part of YAML: the core schema of YAML 1.2 (only `true` and `false` are booleans, so that the
-answers "yes" and "no" stay text), no tags, no merge keys, no duplicate keys, one document. Aliases are allowed as
-long as what they unfold to stays small.
+It accepts a small, safe subset of YAML: a single document in the YAML 1.2 core schema, without
+tags, merge keys or duplicate keys. Only `true` and `false` are booleans, so the answers "yes" and
+"no" remain strings. Aliases are allowed as long as their expansion stays small.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ Path = tuple[str | int, ...]
 
 _INT = re.compile(r"[-+]?[0-9]{1,18}")
 _FLOAT = re.compile(r"[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]{1,3})?")
-#: The tags that the reader gives to unquoted words by itself; any other was written out.
+#: Tags that PyYAML assigns implicitly to unquoted scalars. Any other tag was written explicitly.
 _RESOLVED_TAGS = {
     f"tag:yaml.org,2002:{name}"
     for name in ("str", "int", "float", "bool", "null", "timestamp", "merge", "value")
@@ -39,7 +39,7 @@ _FALSE = {"false", "False", "FALSE"}
 
 _QUICK: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
-#: What the YAML reader says, and the remedy for it in the catalogue. The first part that is found wins.
+#: Fragments of PyYAML error messages, each with the catalog key of its hint. The first match wins.
 _HINTS = (
     ("'\\t'", "yaml.tab"),
     ("mapping values are not allowed", "yaml.colon"),
@@ -55,10 +55,10 @@ _HINTS = (
 
 @dataclass(frozen=True, slots=True)
 class Tree:
-    """A value and, for every path in it, the line (from 1) on which it was written; `text` is the file's.
+    """A parsed YAML value, with the 1-based line of each path in it and the source `text`.
 
-    `plain` has what stands without quotes as it was written, and `comments` what follows such a value on its
-    line and may have been meant to belong to it.
+    `plain` holds the source text of unquoted scalars. `comments` holds trailing comments that may
+    have been intended as part of such a scalar.
     """
 
     value: Any
@@ -68,17 +68,18 @@ class Tree:
     comments: dict[Path, str] = field(default_factory=dict)
 
     def line(self, path: Path) -> int:
-        """The line of `path`, or of the nearest thing around it that has one."""
+        """Return the line number of `path`, or of its nearest ancestor that has one."""
         while path and path not in self.lines:
             path = path[:-1]
         return self.lines.get(path, 1)
 
 
 def parse(text: str, file: str, trusted: bool = False) -> Tree:
-    """Read `text` as one YAML document; raise LessonError naming `file` and the line.
+    """Parse `text` as a single YAML document, and raise LessonError with the file and line on
+    failure.
 
-    Text that is `trusted` to be a good lesson is read ten times as fast where PyYAML was built with libyaml, which
-    takes some mistakes for YAML.
+    If `trusted` is true, use libyaml when available. It is ten times faster, but accepts some
+    invalid YAML.
     """
     if len(text.encode("utf-8", "surrogatepass")) > MAX_BYTES:
         raise LessonError(kind="yaml.large", file=file, line=1, most=MAX_BYTES)
@@ -92,7 +93,10 @@ def parse(text: str, file: str, trusted: bool = False) -> Tree:
 
 
 def _compose(text: str, file: str, kind: Any) -> yaml.Node | None:
-    """The document's node. Raises what the reader of this kind raises, and LessonError."""
+    """Return the document's root node, using the loader class `kind`.
+
+    Raise LessonError if the nesting is too deep. The loader's own errors propagate.
+    """
     try:
         _check_depth(text, file, _QUICK)
     except yaml.YAMLError:
@@ -106,7 +110,9 @@ def _compose(text: str, file: str, kind: Any) -> yaml.Node | None:
 
 
 def _compose_telling(text: str, file: str) -> yaml.Node | None:
-    """The same by the reader that says best what is wrong. Raises LessonError."""
+    """Return the root node using the pure-Python loader, and convert its detailed errors to
+    LessonError.
+    """
     try:
         return _compose(text, file, yaml.SafeLoader)
     except yaml.composer.ComposerError as error:
@@ -116,7 +122,9 @@ def _compose_telling(text: str, file: str) -> yaml.Node | None:
 
 
 def _check_characters(text: str, file: str) -> str:
-    """Refuse what YAML calls not printable before its reader does, to name the line."""
+    """Return `text`, or raise LessonError with the line of a character that YAML considers
+    unprintable.
+    """
     bad = yaml.reader.Reader.NON_PRINTABLE.search(text)
     if bad:
         line = text.count("\n", 0, bad.start()) + 1
@@ -127,7 +135,10 @@ def _check_characters(text: str, file: str) -> str:
 
 
 def _check_depth(text: str, file: str, kind: Any) -> None:
-    """Refuse deep nesting while the reader is still iterative: composing is recursive."""
+    """Raise LessonError if the YAML is nested too deeply.
+
+    This uses the iterative event parser, because composing nodes is recursive.
+    """
     depth = 0
     for event in yaml.parse(text, Loader=kind):
         if isinstance(event, yaml.CollectionStartEvent):
@@ -144,7 +155,7 @@ def _check_depth(text: str, file: str, kind: Any) -> None:
 
 
 def _from_composer(error: yaml.composer.ComposerError, file: str) -> LessonError:
-    """Aliases without an anchor, anchors given twice, and a second document."""
+    """Build a LessonError for an undefined alias, a duplicate anchor or a second document."""
     line = _line_of(error)
     problem = error.problem or ""
     if "another document" in problem:
@@ -174,7 +185,7 @@ def _line_of(error: yaml.MarkedYAMLError) -> int:
 
 
 class _Builder:
-    """Turns YAML nodes into plain values, once for every place where an alias stands."""
+    """Converter from YAML nodes to plain values, which expands every alias into a separate copy."""
 
     def __init__(self, file: str, written: list[str]) -> None:
         self.file = file
@@ -185,7 +196,9 @@ class _Builder:
         self.count = 0
 
     def build(self, node: yaml.Node, path: Path, around: tuple[yaml.Node, ...]) -> Any:
-        """The plain value of `node`, which stands at `path` inside the nodes `around`."""
+        """Convert `node` to a plain value and record its line under `path`. `around` lists its
+        ancestors.
+        """
         line = node.start_mark.line + 1
         self.lines.setdefault(path, line)
         self.count += 1
@@ -208,7 +221,7 @@ class _Builder:
         return self._mapping(node, path, inner)
 
     def _keep(self, node: yaml.ScalarNode, path: Path) -> None:
-        """Remember how an unquoted value was written, and what follows it."""
+        """Record the source text of an unquoted scalar and any suspicious comment after it."""
         self.plain[path] = node.value
         end = node.end_mark
         if end is not None and end.line < len(self.written):
@@ -236,7 +249,7 @@ class _Builder:
 
     def _scalar(self, node: yaml.ScalarNode, line: int) -> str | int | float | bool | None:
         text: str = node.value
-        if node.style:  # plain: None, or "" by the quick reader
+        if node.style:  # The style of a plain scalar is None, or "" with libyaml.
             if node.tag != "tag:yaml.org,2002:str":
                 raise self._error("yaml.tag", line, tag=node.tag)
             return text
@@ -249,7 +262,7 @@ class _Builder:
 
 
 def plain_scalar(text: str) -> str | int | float | bool | None:
-    """What an unquoted word means: YAML 1.2's core schema, without octal, infinities and dates."""
+    """Parse an unquoted scalar by the YAML 1.2 core schema, without octals, infinities or dates."""
     if text in _NULL:
         return None
     if text in _TRUE:
