@@ -20,7 +20,13 @@ from raftviz.server.http.middleware import OutermostLayer
 from raftviz.server.manager.metrics import Metrics
 from raftviz.server.manager.readiness import Readiness
 from raftviz.server.manager.registry import Rooms
-from raftviz.server.patches import SharedFrames, WirePacket, guard_packets, guard_websockets
+from raftviz.server.patches import (
+    SharedFrames,
+    WirePacket,
+    guard_closed_sessions,
+    guard_packets,
+    guard_websockets,
+)
 from raftviz.server.routes import api, errors, health, join, pages
 from raftviz.server.sockets.dispatch import Sockets
 from raftviz.server.storage import RoomsOnDisk
@@ -71,6 +77,7 @@ def create_app(
     )
     guard_websockets(socketio.server, limits)
     guard_packets(socketio.server)
+    guard_closed_sessions(socketio.server)
     app.extensions["rooms"] = rooms
     sockets = Sockets(
         socketio, rooms, served, limits, time.monotonic, app.extensions["frame_packer"], metrics

@@ -35,6 +35,11 @@ READ: dict[str, dict[str, str]] = {
     },
     "connections.send_bytes": {
         "engineio.server:Server.send_packet": "877479033668",
+        "engineio.packet:Packet.encode": "8b983fb069cb",
+    },
+    "connections.guard_closed_sessions": {
+        "engineio.server:Server.handle_request": "f2ee31fb35a8",
+        "engineio.base_server:BaseServer._get_socket": "17b86295c850",
     },
     "connections.tell_when_answered": {
         "eventlet.wsgi:HttpProtocol.handle_one_response": "bf7d79c2e412",

@@ -11,6 +11,7 @@ One more is in `app.py`, as it has to come before all imports: eventlet's own pa
 from raftviz.server.patches.connections import (
     connection_of,
     end_connection,
+    guard_closed_sessions,
     send_bytes,
     tell_when_answered,
     unread_packets,
@@ -25,6 +26,7 @@ __all__ = [
     "WirePacket",
     "connection_of",
     "end_connection",
+    "guard_closed_sessions",
     "guard_packets",
     "guard_websockets",
     "send_bytes",

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
+from urllib.parse import parse_qs
 
 from engineio.packet import MESSAGE, Packet
 
@@ -32,10 +33,28 @@ def send_bytes(server: Any, connections: Iterable[str], data: bytes) -> None:
 
     Socket.IO would announce them in a message of their own, which doubles the work for a class of hundreds.
     """
-    packet = Packet(MESSAGE, data)
     for connection in connections:
         if connection in server.eio.sockets:
-            server.eio.send_packet(connection, packet)
+            # Never share a binary packet. It caches its first encoding, but a WebSocket needs raw
+            # bytes and long polling needs base64.
+            server.eio.send_packet(connection, Packet(MESSAGE, data))
+
+
+def guard_closed_sessions(server: Any) -> None:
+    """Respond with 400 to a request for a closed session, as for an unknown one.
+
+    Engine.IO removes closed sessions lazily and raises `KeyError` on a POST to one it still holds.
+    """
+    engine = server.eio
+    handle = engine.handle_request
+
+    def handle_request(environ: dict[str, Any], start_response: Callable[..., Any]) -> Any:
+        for sid in parse_qs(environ.get("QUERY_STRING", "")).get("sid", ()):
+            if sid in engine.sockets and engine.sockets[sid].closed:
+                del engine.sockets[sid]
+        return handle(environ, start_response)
+
+    engine.handle_request = handle_request
 
 
 def end_connection(server: Any, connection: str) -> None:

@@ -1,0 +1,77 @@
+"""HTTP long polling, which pages use after a lost connection and behind some proxies."""
+
+from __future__ import annotations
+
+import base64
+import json
+from contextlib import closing
+from typing import Any
+
+import requests
+
+from tests.server.process import DEADLINE, Raw, Server
+
+CLOSE, PING, PONG, CONNECT = "1", "2", "3", "40"
+SEPARATOR = "\x1e"
+
+
+class PollingClient:
+    """An Engine.IO client that sends an HTTP request only when the test asks for one."""
+
+    def __init__(self, server: Server) -> None:
+        self._url = f"{server.url}/socket.io/?EIO=4&transport=polling"
+        handshake = requests.get(self._url, timeout=DEADLINE)
+        self._url += f"&sid={json.loads(handshake.text[1:])['sid']}"
+        self.post(CONNECT).raise_for_status()
+
+    def post(self, packet: str) -> requests.Response:
+        """Send one packet."""
+        return requests.post(self._url, data=packet, timeout=DEADLINE)
+
+    def receive(self, prefix: str) -> str:
+        """Poll until a packet starts with `prefix`, and return the rest of that packet."""
+        while True:
+            response = requests.get(self._url, timeout=DEADLINE)
+            response.raise_for_status()
+            packets = response.text.split(SEPARATOR)
+            if PING in packets:
+                self.post(PONG)
+            for packet in packets:
+                if packet.startswith(prefix):
+                    return packet.removeprefix(prefix)
+
+
+def request(name: str, **payload: Any) -> str:
+    """Encode a Socket.IO event that asks for acknowledgment 1."""
+    return "421" + json.dumps([name, payload])
+
+
+def receive(client: Raw, prefix: str | bytes) -> Any:
+    """Return the next WebSocket message that has the type of `prefix` and starts with it."""
+    while True:
+        message: Any = client.socket.recv()
+        if message == PING:
+            client.socket.send(PONG)
+        elif type(message) is type(prefix) and message.startswith(prefix):
+            return message.removeprefix(prefix)
+
+
+def test_polling_client_gets_a_frame_already_sent_over_a_websocket(server: Server) -> None:
+    with closing(Raw(server)) as presenter:
+        presenter.socket.send(request("open", protocol=1, sandbox={"nodes": 3}, frames=True))
+        (opened,) = json.loads(receive(presenter, "431"))
+        viewer = PollingClient(server)
+        viewer.post(request("open", protocol=1, room=opened["room"], frames=True))
+        viewer.receive("431")
+
+        presenter.socket.send(request("do", command={"crash": "node1"}))
+        frame = receive(presenter, b"")
+
+        assert base64.b64decode(viewer.receive("b")) == frame
+        viewer.post(CLOSE)
+
+
+def test_post_to_a_closed_session_is_a_bad_request(server: Server) -> None:
+    client = PollingClient(server)
+    assert client.post(CLOSE).status_code == 200
+    assert client.post(PONG).status_code == 400
