@@ -12,6 +12,7 @@ from playwright.sync_api import Browser, BrowserContext, Page, sync_playwright
 
 from tests.browser.proxy import Proxy
 from tests.browser.room import Room
+from tests.server.log_report import pytest_runtest_makereport, pytest_runtest_setup  # noqa: F401
 from tests.server.process import Server
 
 FIRST_PORT = 5220

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator
 
 import pytest
 
+from tests.server.log_report import pytest_runtest_makereport, pytest_runtest_setup  # noqa: F401
 from tests.server.process import Client, Server
 
 

@@ -11,7 +11,7 @@ import threading
 import time
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
+from typing import Any, ClassVar
 
 import socketio
 import websocket
@@ -23,6 +23,9 @@ DEADLINE = 60.0
 
 class Server:
     """`python app.py` in a process of its own, or another `program`. `lines()` are what it has printed so far."""
+
+    instances: ClassVar[list[Server]] = []
+    """Every server started by this process, for the reports of failed tests."""
 
     def __init__(
         self,
@@ -49,6 +52,7 @@ class Server:
         self._changed = threading.Condition()
         self._lines: list[str] = []
         self._ended = False
+        self.instances.append(self)
         threading.Thread(target=self._read, daemon=True).start()
         found = self.wait_for_line(r"raftviz is at (http://\S+)")
         self.url = found[1]
