@@ -1,18 +1,20 @@
-"""Start raftviz: `python app.py`. RAFTVIZ_HOST, RAFTVIZ_PORT and RAFTVIZ_OPEN choose where."""
+"""Start the raftviz server: `python app.py`. Configure it with RAFTVIZ_HOST, RAFTVIZ_PORT and
+RAFTVIZ_OPEN.
+"""
 
 import os
 import warnings
 
-# It asks for no names of other machines, and starts a fifth of a second earlier without what eventlet has for that.
+# Skip eventlet's DNS resolver: this saves 0.2 s at startup.
 os.environ.setdefault("EVENTLET_NO_GREENDNS", "yes")
 
-# It is not for new projects any more, which is nothing that a person who starts raftviz can act on.
+# Users cannot act on eventlet's deprecation warning.
 warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")
 
 import eventlet
 
-# All requests and rooms share one thread, so whatever waits has to let others go on. For that eventlet puts its own
-# sockets, locks and sleep into the standard library, before any other module has taken them from there.
+# All requests and rooms share one thread, so blocking calls must yield. Patch the standard
+# library's sockets, locks and sleep before any other module imports them.
 eventlet.monkey_patch()
 
 from eventlet import wsgi

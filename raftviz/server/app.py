@@ -1,4 +1,4 @@
-"""Putting the server together."""
+"""Flask application factory."""
 
 from __future__ import annotations
 
@@ -33,9 +33,13 @@ from raftviz.server.storage import RoomsOnDisk
 from raftviz.server.wire.frames import FramePacker
 
 PING_SECONDS = 3
-"""A proxy finds out by them that a process is frozen: deploy/nginx.conf waits a little longer."""
+"""Socket.IO ping interval. Pings let a proxy detect a frozen process: deploy/nginx.conf times out a
+little later.
+"""
 PING_PATIENCE_SECONDS = 8
-"""A laptop that sleeps says nothing: a class is told so soon."""
+"""Socket.IO ping timeout. It is short so that a class learns quickly when the presenter's laptop
+goes to sleep.
+"""
 
 
 def create_app(
@@ -46,13 +50,15 @@ def create_app(
     metrics_readers: Sequence[IpNetwork] = (),
     manager: SharedFrames | None = None,
 ) -> flask.Flask:
-    """Make the application: pages, socket, and nothing running yet. `lesson_files` are lessons to
-    offer beside those that raftviz ships; one with the id of a shipped one takes its place. `deployment` says
-    how it is reached. Rooms are kept on `disk`, or else in memory alone. `metrics_readers` may see /metrics. Where
-    several processes share the rooms, `manager` carries messages between these.
+    """Create the Flask application with its routes and Socket.IO handlers, without starting it.
 
-    Its Socket.IO server is at `app.extensions["socketio"]`. Raises LessonError when a lesson cannot
-    be read.
+    `lesson_files` are offered alongside the built-in lessons and replace any with the same id.
+    `deployment` describes the reverse proxy. Rooms are persisted to `disk` if given, and otherwise
+    live only in memory. `metrics_readers` are the networks allowed to read /metrics. `manager`
+    relays messages when several processes share the rooms.
+
+    The Socket.IO server is at `app.extensions["socketio"]`. Raises LessonError if a lesson cannot
+    be loaded.
     """
     limits = limits or Limits()
     served = ServedLessons(files=LessonFiles(lesson_files))
@@ -97,7 +103,7 @@ def pages_alone(
     deployment: Deployment | None = None,
     metrics: Metrics | None = None,
 ) -> flask.Flask:
-    """Make the part of the application that answers over HTTP: pages, files, addresses for programs."""
+    """Create the HTTP part of the application (pages, static files and API), without Socket.IO."""
     app = flask.Flask(
         "raftviz",
         root_path=str(WEB),

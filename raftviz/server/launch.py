@@ -1,4 +1,4 @@
-"""Starting the server from a shell, telling where it is, and ending it quietly."""
+"""Server startup: read the settings, open the listener and the storage, and print the URL."""
 
 from __future__ import annotations
 
@@ -39,9 +39,9 @@ from raftviz.server.shutdown import end_when_asked
 from raftviz.server.storage import Database, RoomsOnDisk
 
 IDLE_SECONDS = 30
-"""How long a connection may stay open between two requests."""
+"""Keep-alive timeout between two requests on a connection."""
 STALLED_SECONDS = 60
-"""How long a read or a write of HTTP may take."""
+"""Timeout for a single HTTP read or write."""
 
 
 _log = logging.getLogger("raftviz.rooms")
@@ -50,10 +50,11 @@ _log = logging.getLogger("raftviz.rooms")
 def serve(
     host: str | None = None, port: int | None = None, lesson_files: Sequence[str] = ()
 ) -> NoReturn:
-    """Run app.py in a fresh interpreter, which patches the network library before it imports anything.
+    """Run app.py in a fresh interpreter, so that eventlet can patch the standard library before any
+    import.
 
-    `host`, `port` and `lesson_files` go before the environment's. Ends this process with the exit
-    code of that one.
+    `host`, `port` and `lesson_files` override the environment. This process exits with the server's
+    exit code.
     """
     environment = dict(os.environ)
     if host is not None:
@@ -73,8 +74,11 @@ def serve(
 
 
 def run(server: Callable[..., object]) -> None:
-    """Serve by eventlet's `wsgi.server`, as the environment sets it (see `Settings`), until interrupted."""
-    show(os.environ.get("RAFTVIZ_LOG") == "json")  # Settings that are wrong are told there, too.
+    """Serve with eventlet's `wsgi.server` until interrupted, configured by the environment (see
+    `Settings`).
+    """
+    # First, so that invalid settings are logged too.
+    show(os.environ.get("RAFTVIZ_LOG") == "json")
     try:
         settings = Settings.of(os.environ)
         deployment = settings.deployment
@@ -107,8 +111,8 @@ def run(server: Callable[..., object]) -> None:
     socketio.start_background_task(end_when_asked, socketio, app.extensions["rooms"], readiness)
     socketio.start_background_task(_announce, reachable, port, settings)
     socketio.start_background_task(readiness.begin)
-    # A full collection would halt everyone while it looks at every event of every room. What is
-    # there now stays, and the rest is looked at when rooms have closed (upkeep.py), not in between.
+    # A full garbage collection would block the server while it scans every event of every room.
+    # Freeze the existing objects, and collect the rest only after rooms close (manager/cleanup.py).
     gc.seldom()
     full = "\n".join(word("connections.full", language) for language in catalogues())
     bounded = BoundedListener(
@@ -117,7 +121,7 @@ def run(server: Callable[..., object]) -> None:
     server(
         bounded,
         bounded.watched(app),
-        max_size=2 * connections,  # `bounded` bounds them; a task that ends lives on for a moment.
+        max_size=2 * connections,  # `bounded` enforces the limit; finished tasks linger briefly.
         log_output=False,
         log=Silence(),
         keepalive=IDLE_SECONDS,
@@ -126,7 +130,9 @@ def run(server: Callable[..., object]) -> None:
 
 
 def _rooms_of(port: int, settings: Settings, limits: Limits) -> RoomsOnDisk | None:
-    """Open the rooms of the server at this port. Where that is not possible, say why, and do without."""
+    """Open the room database for `port`. Return None if persistence is off or, with a warning, if
+    opening fails.
+    """
     if settings.data is None:
         return None
     try:
@@ -138,7 +144,9 @@ def _rooms_of(port: int, settings: Settings, limits: Limits) -> RoomsOnDisk | No
 
 
 def _shared_rooms(settings: Settings, limits: Limits) -> tuple[RoomsOnDisk, SharedFrames]:
-    """Return the rooms that this process shares with others, and what carries messages between them. Raises Error."""
+    """Return the Redis room store and the Socket.IO manager that relays between processes. Raises
+    Error.
+    """
     try:
         from raftviz.server.storage.redis import Store, lasting_connection
         from raftviz.server.storage.redis_rooms import RoomsInRedis
@@ -150,7 +158,7 @@ def _shared_rooms(settings: Settings, limits: Limits) -> tuple[RoomsOnDisk, Shar
 
 
 def _announce(reachable: list[str], port: int, settings: Settings) -> None:
-    """Print the addresses at which the server answers by now, and open the browser at the likeliest."""
+    """Print the server's URLs and, if configured, open the first one in a browser."""
     address, *others = reachable
     lang = system_language()
     if settings.port not in (0, port):

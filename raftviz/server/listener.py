@@ -1,13 +1,8 @@
-"""The socket at which the server listens: at the port that is wanted, or the next one that is free.
+"""The listening socket: port selection, this machine's IP addresses, and the connection limit.
 
-Under which addresses others in the network find this machine: read from its interfaces, without asking anybody.
-
-Taking connections: as many as there are file handles for, and no end whatever goes wrong with one.
-
-The web server stops, and all rooms with it, when a connection cannot be taken: because the system is out of
-file handles, or because a browser went away while it waited. So it takes them from a `BoundedListener`, which goes on.
-Browsers keep connections open that they may need again; where there is no handle left for a new one, those
-make place.
+The web server exits, taking all rooms with it, if `accept` fails because file descriptors are
+exhausted or a waiting browser has disconnected. `BoundedListener` survives those errors. At the
+limit, it closes idle keep-alive connections to make room for new ones.
 """
 
 from __future__ import annotations
@@ -36,10 +31,11 @@ BACKLOG = 128
 
 
 def listen(host: str, wanted: int) -> socket.socket:
-    """Return a socket that listens at `wanted`, or at the next port after it that is free; for 0 at any.
+    """Return a socket listening on port `wanted` or the next free port after it. Port 0 picks any
+    free port.
 
-    From then on the port is ours alone: to look first and listen later would give one port to two servers
-    that start together. Raises Error when `host` is no address of this machine, or no port is free.
+    The port is bound immediately: checking first and binding later would race with another server
+    starting up. Raises Error if `host` is not an address of this machine or no port is free.
     """
     for port in range(wanted, min(wanted + PORTS_TRIED, 65_536)):
         try:
@@ -48,7 +44,7 @@ def listen(host: str, wanted: int) -> socket.socket:
             try:
                 if os.name == "posix":
                     listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-                if host == "::":  # On some systems that would leave out IPv4.
+                if host == "::":  # Some systems disable IPv4 on this address by default.
                     with suppress(OSError):
                         listener.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 0)
                 listener.bind(place)
@@ -73,7 +69,7 @@ def listen(host: str, wanted: int) -> socket.socket:
 
 
 EVERYWHERE = ("0.0.0.0", "::")
-"""Hosts that stand for every address of this machine."""
+"""Wildcard hosts, which listen on every interface."""
 
 _IN_A_CONTAINER = (Path("/.dockerenv"), Path("/run/.containerenv"))
 
@@ -82,17 +78,21 @@ _VIRTUAL = re.compile(
     r"|\butun|\btun|\btap|\bwg|\bzt|tailscale|podman|cni|flannel",
     re.IGNORECASE,
 )
-"""Names of interfaces that lead to machines within this one, or through a tunnel: nobody in the room is there."""
+"""Names of virtual machine, container and tunnel interfaces, which a class on the local network
+cannot reach.
+"""
 
 
 def addresses(
     host: str, adapters: Iterable[Any] | None = None, contained: bool | None = None
 ) -> list[str]:
-    """Return where a server that listens at `host` is found, the likeliest first; `host` itself where that is
-    one address, and this very machine where there is no network.
+    """Return the IP addresses at which a server listening on `host` is reachable, most likely
+    first.
 
-    `adapters` are this machine's. A container that is `contained` in a network of its own has one address,
-    which leads nowhere from outside; its port is found at the machine around it.
+    A specific `host` is returned as is. For a wildcard, the addresses come from `adapters`, by
+    default this machine's. The loopback address is returned if there is no network, or if
+    `contained` says that the server is in a container whose only address is unreachable from
+    outside.
     """
     if host not in EVERYWHERE:
         return [host]
@@ -117,26 +117,28 @@ def addresses(
 
 
 def url(address: str, port: int) -> str:
-    """Return an address as browsers write it."""
+    """Return the HTTP URL for an IP address and port."""
     return f"http://[{address}]:{port}" if ":" in address else f"http://{address}:{port}"
 
 
 WANTED_HANDLES = 8192
-"""More than all clients need, and no more than macOS lets a process have."""
+"""Target file descriptor limit: enough for all clients, and within what macOS allows."""
 
 CONNECTIONS = 3 / 4
-"""The share of all handles for connections; the rest is for files that are sent, and for refusing more."""
+"""Fraction of file descriptors for connections. The rest are for serving files and rejecting
+connections.
+"""
 
 CLIENTS = 2 / 3
-"""The share of all connections for rooms, which keep theirs; the rest is for opening pages."""
+"""Fraction of connections for long-lived room clients. The rest are for page loads."""
 
 REFUSED_AT_ONCE = 8
 
 SELECT_HANDLES = 512
-"""What Python can wait for at once on Windows."""
+"""Maximum number of sockets that `select` supports on Windows."""
 
 SETTLED_SECONDS = 1.0
-"""A connection on which nothing was asked for so long is not about to be used."""
+"""A connection that has been idle this long may be closed to make room."""
 
 PAUSE_SECONDS = 0.1
 TOLD_SECONDS = 60.0
@@ -148,7 +150,7 @@ _log = logging.getLogger("raftviz.http")
 
 
 def handles() -> int:
-    """Return how many files this process may have open, after raising that as far as is useful."""
+    """Raise the process's open-file limit as far as is useful, and return the limit."""
     if sys.platform == "win32":
         return SELECT_HANDLES
     import resource
@@ -157,7 +159,7 @@ def handles() -> int:
     for wanted in (WANTED_HANDLES, WANTED_HANDLES // 2, WANTED_HANDLES // 4):
         if soft != resource.RLIM_INFINITY and soft < wanted:
             most = wanted if hard == resource.RLIM_INFINITY else min(wanted, hard)
-            with suppress(OSError, ValueError):  # macOS has a bound that it does not tell.
+            with suppress(OSError, ValueError):  # macOS has a lower limit than it reports.
                 resource.setrlimit(resource.RLIMIT_NOFILE, (most, hard))
                 return most
     return WANTED_HANDLES if soft == resource.RLIM_INFINITY else min(soft, WANTED_HANDLES)
@@ -165,17 +167,18 @@ def handles() -> int:
 
 @dataclass(slots=True, eq=False)
 class _Connection:
-    """An open connection: since when nothing is asked on it; None while something is."""
+    """An open connection. `idle` is the time it became idle, or None during a request."""
 
     client: Any
     idle: float | None
 
 
 class BoundedListener:
-    """A listening socket for the web server: `accept` bounds connections and survives what fails.
+    """Listening socket wrapper whose `accept` limits open connections and survives transient
+    errors.
 
-    `most` is how many may be open; `full` is what a browser reads where all of them are in use. `clock`,
-    `sleep` and `start` (of a task) are the server's.
+    `most` is the connection limit, and `full` is the text of the 503 response when all connections
+    are busy. `start` spawns a background task.
     """
 
     def __init__(
@@ -198,11 +201,11 @@ class BoundedListener:
         self._told_until = 0.0
 
     def __getattr__(self, name: str) -> Any:
-        """All else is the listener's."""
+        """Delegate all other attributes to the wrapped socket."""
         return getattr(self._listener, name)
 
     def accept(self) -> tuple[socket.socket, Any]:
-        """Return the next connection that there is place for, and where it comes from."""
+        """Return the next connection that fits within the limit, and its peer address."""
         while True:
             try:
                 client, address = self._listener.accept()
@@ -225,7 +228,7 @@ class BoundedListener:
             self._refuse(client)
 
     def watched(self, app: Callable[..., Iterable[bytes]]) -> Callable[..., Iterable[bytes]]:
-        """Return the application such that the listener knows which connections are in use."""
+        """Wrap a WSGI application so that the listener can track which connections are busy."""
 
         def watched(environ: dict[str, Any], start_response: Any) -> Iterable[bytes]:
             connection = self._connections.get((environ["REMOTE_ADDR"], environ["REMOTE_PORT"]))
@@ -240,7 +243,9 @@ class BoundedListener:
         connection.idle = self._clock()
 
     def _make_place(self) -> bool:
-        """Wait until fewer than `most` connections are open; False where all of them are in use."""
+        """Wait until the connection count is below the limit. Return False if every connection is
+        busy.
+        """
         while len(self._connections) >= self._most:
             self._forget_closed()
             if len(self._connections) < self._most or self._end_idle(SETTLED_SECONDS):
@@ -255,7 +260,9 @@ class BoundedListener:
             del self._connections[key]
 
     def _end_idle(self, seconds: float) -> bool:
-        """End the connections on which nothing was asked for longest, a few at once, if that is so long."""
+        """Close a few of the connections that have been idle longest, for at least `seconds`.
+        Return whether any were.
+        """
         before = self._clock() - seconds
         idle = sorted(
             (each.idle, key)
@@ -263,7 +270,7 @@ class BoundedListener:
             if each.idle is not None and each.idle <= before
         )
         for _, key in idle[: 1 + self._most // 20]:
-            with suppress(OSError):  # Its task sees the end, and closes it.
+            with suppress(OSError):  # The connection's task sees EOF and closes the socket.
                 self._connections.pop(key).client.shutdown(socket.SHUT_RDWR)
         return bool(idle)
 
@@ -275,7 +282,9 @@ class BoundedListener:
         self._start(self._say_full, client)
 
     def _say_full(self, client: Any) -> None:
-        """Read what a browser asks, as it would not read the answer otherwise, and answer."""
+        """Send a 503 response and close the connection. Read the request first, or the browser
+        ignores the response.
+        """
         try:
             client.settimeout(SETTLED_SECONDS)
             with suppress(OSError):
@@ -288,7 +297,7 @@ class BoundedListener:
             self._refusing -= 1
 
     def _tell(self, words: str) -> None:
-        """Write a line into the log, but not one for each connection."""
+        """Log a warning once per burst, instead of once per connection."""
         now = self._clock()
         if now >= self._told_until:
             _log.warning("%s", words)

@@ -1,4 +1,4 @@
-"""Ending the server when a person or the system asks for it: what was begun is finished, and everybody is told."""
+"""Graceful shutdown: finish queued requests, notify the clients and close the storage."""
 
 from __future__ import annotations
 
@@ -19,18 +19,20 @@ from raftviz.server.manager.registry import Rooms
 
 LONGEST_SECONDS = 5.0
 TELL_SECONDS = 0.1
-"""How long the last words take on their way."""
+"""Time allowed for the shutdown notice to be sent."""
 
 _log = logging.getLogger("raftviz.rooms")
 
 
 def end_when_asked(socketio: Any, rooms: Rooms, readiness: Readiness) -> None:
-    """Wait for SIGINT or SIGTERM, then end. A second one ends at once."""
+    """Wait for SIGINT or SIGTERM, then shut down gracefully. A second signal exits immediately."""
     asked, ask = socket.socketpair()
     signals: list[int] = []
 
     def on_signal(number: int, _frame: FrameType | None) -> None:
-        """Only wake the task below: a handler comes in the middle of whatever is being done."""
+        """Wake the shutdown task. A signal handler can interrupt any code, so it must do no more
+        than that.
+        """
         if signals:
             os._exit(1)
         signals.append(number)
@@ -55,7 +57,7 @@ def end_when_asked(socketio: Any, rooms: Rooms, readiness: Readiness) -> None:
             _log.info("%d rooms %s", len(rooms), where)
         rooms.disk.close()
     if sys.stdout.isatty():
-        with suppress(OSError):  # Whoever read it may be gone.
+        with suppress(OSError):  # The terminal may have closed.
             sys.stdout.write("\n")  # after the ^C
             sys.stdout.flush()
     os._exit(0)

@@ -1,4 +1,4 @@
-"""The lessons as the first page shows them: by chapters, with all that one chooses a lesson by."""
+"""The lesson catalog on the home page, grouped by chapter."""
 
 from __future__ import annotations
 
@@ -9,14 +9,15 @@ from raftviz.lessons import Lesson
 from raftviz.lessons.loader import CHAPTERS
 from raftviz.server.http.locale import catalogues, word
 
-#: The chapter of lessons that raftviz does not ship.
+#: The chapter for lessons that are not built in.
 OWN = "own"
 
 
 def catalogue(lessons: Sequence[Lesson], language: str) -> list[dict[str, Any]]:
-    """Return the chapters that have lessons, each with its lessons, told in `language` where they can be.
+    """Return the non-empty chapters with their lesson cards, translated into `language` where
+    possible.
 
-    A lesson's `search` is what it is found by: its texts in every language.
+    A card's `search` field holds the lesson's searchable text in every language.
     """
     known = {lesson.id: lesson for lesson in lessons}
     shipped = {name for names in CHAPTERS.values() for name in names}
@@ -37,7 +38,10 @@ def catalogue(lessons: Sequence[Lesson], language: str) -> list[dict[str, Any]]:
 
 
 def _card(lesson: Lesson, index: int, order: Sequence[Lesson], language: str) -> dict[str, Any]:
-    """Return one lesson. It builds on those that it names, or else on those before it that lead to it."""
+    """Return the catalog card for one lesson.
+
+    Its prerequisites are the lessons it names or, by default, the earlier lessons that link to it.
+    """
     told = lesson.texts.get(language, lesson)
     return {
         "id": lesson.id,

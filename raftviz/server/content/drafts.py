@@ -1,7 +1,7 @@
-"""Lessons that somebody is writing: read and run as they stand, within a room's limits.
+"""Running draft lessons from the editor.
 
-A draft is text of a stranger. It is data for the loader and commands of the vocabulary, and each of its
-commands is bounded as one that comes over the socket.
+A draft is untrusted input. It is only parsed as lesson data, and its commands are subject to the
+same limits as commands received over the socket.
 """
 
 from __future__ import annotations
@@ -24,14 +24,17 @@ from raftviz.server.room.start import RoomStart
 from raftviz.server.wire.serialize import Encoded, wire_failure
 
 FILE = "lesson.yaml"
-"""What a draft's text is called in messages."""
+"""File name that error messages use for a draft."""
 
 LOOK_SECONDS = 0.05
-"""How often a draft that waits for others looks whether one of them has ended."""
+"""Interval at which a queued draft polls for a free slot."""
 
 
 def drafted(text: str, limits: Limits) -> Generator[None, None, Run]:
-    """Run the lesson in `text`, piece by piece. Raises LessonError, which names the line, and Refusal."""
+    """Parse and run the lesson in `text`, yielding regularly, and return the finished run.
+
+    Raises LessonError, with the line number, or RequestError.
+    """
     lesson = lessons.loads(text, FILE)
     _within(lesson, limits)
     simulation = lesson.start()
@@ -52,7 +55,7 @@ def drafted(text: str, limits: Limits) -> Generator[None, None, Run]:
 
 
 def _within(lesson: Lesson, limits: Limits) -> None:
-    """Bound each command as one that comes over the socket. Raises LessonError."""
+    """Raise LessonError if any command in the lesson exceeds the limits for socket commands."""
     for step in lesson.steps:
         asked = step.predict.after if step.predict else ()
         for commands, place in ((step.do, ("do",)), (asked, ("predict", "after"))):
@@ -65,7 +68,7 @@ def _within(lesson: Lesson, limits: Limits) -> None:
 
 
 def begun(run: Run) -> RoomStart:
-    """Return the beginning of a room for a draft that was run."""
+    """Return the initial room state for the finished run of a draft."""
     start = ServedLessons([run.lesson], [run]).start(run.lesson.id)
     kept = start.branch
     branch = Branch(
@@ -75,7 +78,9 @@ def begun(run: Run) -> RoomStart:
 
 
 class DraftRunner:
-    """Where drafts are tried: so many a second for each browser and address, each within a time of work."""
+    """Runner for draft lessons, with a rate limit per browser and IP address and a time limit per
+    draft.
+    """
 
     def __init__(
         self, limits: Limits, clock: Callable[[], float], sleep: Callable[[float], None]
@@ -91,12 +96,14 @@ class DraftRunner:
         self._queue: deque[object] = deque()
 
     def start(self, text: str) -> RoomStart:
-        """Return the beginning of a room for the lesson in `text`. Raises Error."""
+        """Run the draft in `text` and return the initial room state. Raises Error."""
         return begun(self._run(text))
 
     def attempt(self, text: str, visitor: Visitor) -> dict[str, Any]:
-        """Answer whoever tries a draft: with its run as a lesson's is told, the line of each step, what does
-        not hold and what may not be meant, or with the error and its line.
+        """Run a draft for the editor and return the response.
+
+        On success the response has the session, its events, each step's line number, failed
+        expectations and warnings. On failure it has the error and its line number.
         """
         try:
             self._charge(visitor)
@@ -121,7 +128,7 @@ class DraftRunner:
         }
 
     def _run(self, text: str) -> Run:
-        """Run a draft, letting others have their turn. Raises Error."""
+        """Wait for a free slot, then run the draft in time slices. Raises Error."""
         seconds = self._limits.draft_seconds
         self._wait_for_turn()
         self._running += 1
@@ -142,8 +149,9 @@ class DraftRunner:
             self._running -= 1
 
     def _wait_for_turn(self) -> None:
-        """Wait until few enough drafts are run, so that the rooms go on smoothly: first come, first served.
-        Raises Refusal.
+        """Wait in FIFO order for a free slot, so that drafts do not slow down the rooms.
+
+        Raises RequestError on timeout.
         """
         until = self._clock() + self._limits.drafts_wait_seconds
         mine = object()
@@ -160,7 +168,9 @@ class DraftRunner:
             self._queue.remove(mine)
 
     def _charge(self, visitor: Visitor) -> None:
-        """Take a try from what a browser and its address may. Raises Refusal."""
+        """Count one attempt against the visitor's rate limit. Raises RequestError if the limit is
+        exceeded.
+        """
         wait, rate = self._allowances.take(visitor, self._clock())
         if wait > 0:
             raise Refusal(

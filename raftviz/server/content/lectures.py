@@ -1,4 +1,4 @@
-"""Plans for lectures, and exercises, as pages offer them: told in the page's language, and found by their ids."""
+"""Translated lecture plans and exercises for the web pages."""
 
 from __future__ import annotations
 
@@ -12,7 +12,9 @@ from raftviz.server.core.errors import NoLesson
 
 
 def told_plans(served: ServedLessons, language: str) -> list[dict[str, Any]]:
-    """Return the plans with all that the page says of their lessons, such as their titles and minutes."""
+    """Return the lecture plans in `language`, with each lesson's card and each lecture's total
+    minutes filled in.
+    """
     cards = {card["id"]: card for card in served.cards(language)}
 
     def lecture(planned: dict[str, Any]) -> dict[str, Any]:
@@ -27,7 +29,7 @@ def told_plans(served: ServedLessons, language: str) -> list[dict[str, Any]]:
 
 
 def find_exercise(exercise_id: str) -> Lesson:
-    """Return an exercise by its id. Raises Refusal."""
+    """Return the exercise with the given id. Raises RequestError if there is none."""
     known = exercises()
     if exercise_id not in known:
         raise NoLesson(exercise_id, known, what="exercise")
@@ -35,7 +37,9 @@ def find_exercise(exercise_id: str) -> Lesson:
 
 
 def exercise_cards(language: str) -> list[dict[str, Any]]:
-    """Describe all exercises, in their order; `lessons` are the ids of those that each goes with."""
+    """Return a card for each exercise, in order. A card's `lessons` are the ids of the related
+    lessons.
+    """
     return [
         {
             "id": exercise.id,

@@ -1,7 +1,4 @@
-"""The lessons that this server offers, each run once, and how they are described to the browser.
-
-A lesson as it went by the rules of an earlier version, for a run of it that was saved then.
-"""
+"""The server's lesson library: cached lesson runs and their descriptions for the browser."""
 
 from __future__ import annotations
 
@@ -24,9 +21,9 @@ from raftviz.simulation import CORRECTED, Simulation
 
 
 class ServedLessons:
-    """The lessons of this server. Each is run once, when first asked for, and shared by all rooms.
+    """The lessons that this server offers. Each is run on first use, and all rooms share the run.
 
-    A lesson's own branch never changes (acting on it forks), so sharing is safe.
+    Sharing is safe because a lesson's branch never changes: a command on it creates a fork.
     """
 
     def __init__(
@@ -45,12 +42,14 @@ class ServedLessons:
 
     @cached_property
     def _lessons(self) -> dict[str, Lesson]:
-        """All lessons by their ids. They are read when first asked for: that takes a third of a server's start."""
+        """All lessons by id. They are loaded lazily because loading takes a third of the startup
+        time.
+        """
         library = lessons.library() if self._library is None else self._library
         return {lesson.id: lesson for lesson in library} | self._own
 
     def refresh(self) -> list[str]:
-        """Take in the lessons whose files have changed, and return their ids."""
+        """Reload the lessons whose files have changed, and return their ids."""
         found = []
         for before, run in self._files.changed() if self._files else ():
             lesson = run.lesson
@@ -70,31 +69,35 @@ class ServedLessons:
 
     @property
     def follows(self) -> bool:
-        """Whether any lesson may change while the server runs."""
+        """Whether any lesson file is watched for changes."""
         return bool(self._editions)
 
     def edition(self, lesson_id: str) -> str | None:
-        """Return what tells a lesson from the same one as its file was before; None where it stays as it is."""
+        """Return the content hash of a watched lesson, or None for a lesson that never changes."""
         return self._editions.get(lesson_id)
 
     def cards(self, language: str = "en") -> list[dict[str, Any]]:
-        """Describe all lessons, in their order, without their steps; in `language` where they can."""
+        """Return a summary card for each lesson, in order, translated into `language` where
+        possible.
+        """
         return [self._card(lesson, language) for lesson in self._lessons.values()]
 
     def lessons(self) -> list[Lesson]:
-        """Return all lessons, in their order."""
+        """Return all lessons in order."""
         return list(self._lessons.values())
 
     def find(self, lesson_id: str) -> Lesson:
-        """Return a lesson by its id. Raises Refusal."""
+        """Return the lesson with the given id. Raises RequestError if there is none."""
         lesson = self._lessons.get(lesson_id)
         if lesson is None:
             raise NoLesson(lesson_id, self._lessons)
         return lesson
 
     def texts(self, lesson_id: str, language: str) -> dict[str, Any]:
-        """Return a lesson's texts in another language, a step for each of its steps, to be laid over
-        what a room tells of it. Raises Refusal, LessonError.
+        """Return the translation of a lesson and its steps, which the browser overlays on the
+        room's session.
+
+        Raises RequestError if the lesson or translation does not exist, or LessonError.
         """
         lesson = self.find(lesson_id)
         if language not in lesson.texts:
@@ -114,14 +117,16 @@ class ServedLessons:
         }
 
     def notes(self, lesson_id: str, language: str) -> list[dict[str, Any]]:
-        """Return what whoever presents a lesson is told at each step, in a language where it can be.
-
-        Raises Refusal, LessonError.
+        """Return the presenter notes for each step, translated where possible. Raises RequestError
+        or LessonError.
         """
         return notes(lessons.told_in(self._run(self.find(lesson_id)), language))
 
     def outcome(self, lesson_id: str, step: int) -> dict[str, Any]:
-        """Return what happens where a lesson's step (from 1) asks for a prediction. Raises Refusal, LessonError."""
+        """Return the events that resolve the prediction in a lesson step (1-based).
+
+        Raises RequestError if the step has no prediction, or LessonError.
+        """
         run = self._run(self.find(lesson_id))
         key = (lesson_id, step)
         if key not in self._outcomes:
@@ -140,7 +145,7 @@ class ServedLessons:
         return self._outcomes[key]
 
     def title(self, session: dict[str, Any], language: str) -> str:
-        """Return what a session is called in a language."""
+        """Return the title of a session in `language`."""
         lesson = session.get("lesson")
         if session.get("draft"):
             return str(session["title"])
@@ -149,7 +154,7 @@ class ServedLessons:
         return sandbox_title(len(session["nodes"]), session["cluster"]["protocol"], language)
 
     def start(self, lesson_id: str) -> RoomStart:
-        """Return the beginning of a room for a lesson. Raises Refusal, LessonError."""
+        """Return the initial room state for a lesson. Raises RequestError or LessonError."""
         lesson = self.find(lesson_id)
         if lesson_id not in self._starts:
             self._starts[lesson_id] = self._begin(self._run(lesson))
@@ -160,8 +165,10 @@ class ServedLessons:
         return RoomStart(kept.session, branch)
 
     def start_as_saved(self, lesson_id: str, saved: Simulation) -> RoomStart | None:
-        """Return the beginning of a room for a lesson of which a run was saved; None where the lesson goes
-        differently by now. Raises Refusal, LessonError.
+        """Return the initial room state for a lesson if it reproduces the `saved` run, and None
+        otherwise.
+
+        Raises RequestError or LessonError.
         """
         start = self.start(lesson_id)
         if digest(start.branch.simulation) == digest(saved):
@@ -170,7 +177,7 @@ class ServedLessons:
         return self._begin(run, shared=False) if run else None
 
     def run(self, lesson_id: str) -> Run:
-        """Return a lesson as it goes, from its start to its end. Raises Refusal, LessonError."""
+        """Return the complete, cached run of a lesson. Raises RequestError or LessonError."""
         return self._run(self.find(lesson_id))
 
     def _run(self, lesson: Lesson) -> Run:
@@ -219,30 +226,33 @@ class ServedLessons:
         }
 
     def _follow(self, lesson: Lesson, after: Lesson | None) -> list[Lesson]:
-        """Return where a lesson leads: to those it names, or else to the one after it."""
+        """Return the suggested next lessons: those that `lesson` names or, by default, the one
+        after it.
+        """
         named = [self._lessons[each] for each in lesson.follow if each in self._lessons]
         return named or ([after] if after else [])
 
 
-#: What of a lesson, and what of a step, is said in each language.
+#: The translated fields of a lesson and of a step.
 _TEXTS = ("title", "summary", "goal", "recap", "try", "nextTitle", "leads", "builds")
 _STEP_TEXTS = ("title", "html", "sources", "differs", "ask", "predict")
 
 
 def lesson_title(lesson: Lesson, language: str) -> str:
-    """Return what a lesson is called in a language, or else in its own."""
+    """Return the lesson's title in `language`, falling back to the original."""
     return _texts(lesson, language).title
 
 
 def _texts(lesson: Lesson, language: str) -> Lesson | Texts:
-    """Return who knows the lesson's title and summary in a language: if nobody else, the lesson."""
+    """Return the lesson's translation into `language`, or the lesson itself if there is none."""
     return lesson.texts.get(language, lesson)
 
 
 def run_as_before(lesson: Lesson, saved: Simulation) -> Run | None:
-    """Run the lesson with the mistakes of earlier versions that a saved run of it makes from its start.
+    """Rerun a lesson with the since-fixed bugs that were enabled in a run saved by an earlier
+    version.
 
-    Returns None where there are none, or where something else comes of it. Raises LessonError.
+    Return None if the saved run has no such bugs or the rerun differs from it. Raises LessonError.
     """
     own = lesson.cluster.get("options", {}).get("bugs", ())
     mistakes = [

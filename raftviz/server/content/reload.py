@@ -1,4 +1,4 @@
-"""Lessons that their author goes on writing while the server runs: read again once their files have changed."""
+"""Live reloading of lesson files while the server runs."""
 
 from __future__ import annotations
 
@@ -15,19 +15,20 @@ from raftviz.server.core.logs import one_line
 _log = logging.getLogger("raftviz.lessons")
 
 Stamp = tuple[tuple[str, int, int], ...]
-"""When the files of a lesson were written, and how long they are."""
+"""Name, modification time and size of each of a lesson's files."""
 
 
 class LessonFiles:
-    """The files of lessons, and which lesson each held when it was last read well."""
+    """Watched lesson files, each with the last lesson successfully loaded from it."""
 
     def __init__(self, files: Sequence[str]) -> None:
         self._stamps = {file: _stamp(file) for file in files}
         self.lessons = {file: lessons.load(file) for file in files}
 
     def changed(self) -> Iterator[tuple[str, Run]]:
-        """Read and run what has changed: each lesson with the id that it had before. Of a file that cannot be
-        run as it is now, the lesson stays, and the log says why.
+        """Reload and run each changed lesson, yielding its previous id and the new run.
+
+        If a file fails to load or run, log the error and keep the old lesson.
         """
         for file, stamp in self._stamps.items():
             now = _stamp(file)
@@ -46,30 +47,30 @@ class LessonFiles:
 
 
 def edition(lesson: Lesson) -> str:
-    """Return a name for what the lesson's file holds."""
+    """Return a short hash of the lesson's source text."""
     return hashlib.sha256(lesson.tree.text.encode()).hexdigest()[:8]
 
 
 def news() -> Error:
-    """Tell whoever looks at a lesson whose file has changed."""
+    """Return the notice shown to viewers of a lesson whose file has changed."""
     return Error(
         kind="lesson.changed",
     )
 
 
 def _stamp(file: str) -> Stamp:
-    """Look at a lesson's file and at those of its texts in other languages."""
+    """Return the name, modification time and size of a lesson file and its translation files."""
     path = Path(file)
     found = []
     for each in (path, *sorted(path.parent.glob(f"{_plain(path.stem)}.*"))):
         try:
             status = each.stat()
         except OSError:
-            continue  # an editor that replaces the file may be at it
+            continue  # an editor may be replacing the file
         found.append((each.name, status.st_mtime_ns, status.st_size))
     return tuple(found)
 
 
 def _plain(stem: str) -> str:
-    """A name in which nothing is a pattern."""
+    """Escape the glob characters in a file name."""
     return "".join(f"[{letter}]" if letter in "[*?" else letter for letter in stem)

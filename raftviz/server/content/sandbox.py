@@ -1,4 +1,4 @@
-"""A room that begins as a sandbox: a new cluster with as many nodes, and by such rules, as somebody wishes."""
+"""Sandbox rooms: a new cluster with the size, protocol and options that the user chooses."""
 
 from __future__ import annotations
 
@@ -32,7 +32,9 @@ _SANDBOX = fields(
 
 
 def sandbox_title(nodes: int, protocol: str, language: str) -> str:
-    """Return what a sandbox is called. Any protocol but the usual one is named."""
+    """Return a sandbox's title in `language`. The title names the protocol unless it is the
+    default.
+    """
     if protocol == USUAL:
         return word("sandbox.title", language, count=nodes)
     name = word(f"protocol.{protocol}", language)
@@ -40,10 +42,10 @@ def sandbox_title(nodes: int, protocol: str, language: str) -> str:
 
 
 def start_sandbox(wish: dict[str, Any], limits: Limits) -> RoomStart:
-    """Return the beginning of a sandbox: nodes, seed, protocol, options, timing, each with a default.
+    """Validate a sandbox configuration and return the initial room state.
 
-    Raises Refusal for a number of nodes that the stage has no place for, and raftviz.Error for
-    options or timing that the simulation does not know.
+    `nodes`, `seed`, `protocol`, `options` and `timing` are all optional. Raises RequestError for a
+    node count that the page cannot display, and raftviz.Error for unknown options or timing.
     """
     wish = read("sandbox", wish, _SANDBOX)
     nodes = wish.get("nodes", USUAL_NODES)

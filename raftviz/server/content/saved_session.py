@@ -1,4 +1,4 @@
-"""A room that goes on from a saved session: all of it carried out anew, within what a room may hold."""
+"""Restoring a room from a saved session by replaying it, within the room limits."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ from raftviz.session import Line, Session, replay
 def start_saved(
     value: dict[str, Any], served: ServedLessons, limits: Limits, spare: int
 ) -> Generator[None, None, RoomStart]:
-    """Carry out a saved session anew, piece by piece, and return the beginning of its room.
+    """Replay a saved session, yielding regularly, and return the initial room state.
 
-    `spare` is how many events the server has memory for. Raises Refusal where it is too much for a
-    room, and raftviz.Error where it cannot be carried out.
+    `spare` is the number of events that the server still has memory for. Raises RequestError if the
+    session exceeds the room limits, and raftviz.Error if it cannot be replayed.
     """
 
     def check(command: dict[str, Any], where: str) -> None:
@@ -60,8 +60,9 @@ def start_saved(
 def collecting(
     made: dict[str, Branch], limits: Limits, later: Mapping[str, int] | None = None
 ) -> Callable[[Line], None]:
-    """Return what is to be told of each line of a session while it is carried out, to make a branch of it. `later` says
-    how many of a branch's events need not be encoded before somebody asks for them.
+    """Return a replay callback that builds a branch in `made` for each line of a session.
+
+    `later` maps a branch id to the number of leading events to encode lazily.
     """
 
     def follow(line: Line) -> None:
@@ -69,13 +70,13 @@ def collecting(
             made[line.id] = _branch_of(line, made, limits)
         made[line.id].collect(
             (later or {}).get(line.id, 0)
-        )  # Piece by piece: all events at once would halt everybody.
+        )  # Encoding all events at once would block the server.
 
     return follow
 
 
 def _begin_saved(session: Session, made: dict[str, Branch], served: ServedLessons) -> RoomStart:
-    """Return the beginning of a room from a session that has been carried out anew."""
+    """Return the initial room state for a replayed session."""
     first, *rest = session.lines
     ids = {line.id: f"b{number}" if number else "main" for number, line in enumerate(session.lines)}
     lesson = _lesson_of(session, served)
@@ -95,14 +96,16 @@ def _begin_saved(session: Session, made: dict[str, Branch], served: ServedLesson
 
 
 def _lesson_of(session: Session, served: ServedLessons) -> RoomStart | None:
-    """Return the lesson of which a session tells, if its run is the same here."""
+    """Return the initial room state of the session's lesson, or None unless this server reproduces
+    the saved run.
+    """
     if session.lesson is None or session.lesson not in [card["id"] for card in served.cards()]:
         return None
     return served.start_as_saved(session.lesson, session.lines[0].simulation)
 
 
 def _branch_of(line: Line, made: dict[str, Branch], limits: Limits) -> Branch:
-    """Return the branch of a line as it begins; those before it are `made`."""
+    """Create the branch for a session line. Its parent must already be in `made`."""
     name = readable(line.name, limits)
     if line.parent is None or line.at is None:
         return Branch(line.id, name or "Main", line.simulation)

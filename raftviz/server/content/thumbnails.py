@@ -1,4 +1,4 @@
-"""Pictures of lessons for the first page: which moments of a run are worth seeing, and how they look."""
+"""SVG thumbnails for the home page, drawn from the most interesting moments of each lesson."""
 
 from __future__ import annotations
 
@@ -15,26 +15,29 @@ from raftviz.server.content.library import ServedLessons
 from raftviz.server.core.errors import Code, Refusal
 
 FRAMES = 6
-"""The most frames of a picture that moves."""
+"""Maximum number of frames in an animated thumbnail."""
 
 THEMES = ("light", "dark")
 
 _MESSAGES = 4
-"""Of more messages in flight than these a picture does not become worth more."""
+"""In-flight messages beyond this number do not raise a view's score."""
 _REMARKABLE = {"invariant_violated": 9, "role_changed": 2, "snapshot_installed": 3}
-"""What it adds that an event of a kind has just happened."""
+"""Score bonus for the moment right after an event, by event kind."""
 
 
 class LessonPictures:
-    """The pictures of a server's lessons. Each is drawn once, when first asked for."""
+    """Cache of lesson thumbnails, each drawn on first request."""
 
     def __init__(self, served: ServedLessons) -> None:
         self._served = served
         self._drawn: dict[tuple[str, str | None, int | None, bool, str], str] = {}
 
     def picture(self, lesson_id: str, step: int | None, moves: bool, theme: str) -> str:
-        """Return a picture of a lesson as SVG: of a step, counted from 1, or of the one that stands for it;
-        one that `moves` holds other steps too. Raises Refusal, LessonError.
+        """Return the SVG thumbnail for a lesson step (1-based), or for the most representative step
+        if `step` is None.
+
+        If `moves` is true, the SVG also has frames of other steps for animation. Raises
+        RequestError or LessonError.
         """
         lesson = self._served.find(lesson_id)
         if step is not None and not 1 <= step <= len(lesson.steps):
@@ -57,8 +60,9 @@ class LessonPictures:
 
 
 def draw(run: Run, step: int | None = None, moves: bool = False, theme: str = THEMES[0]) -> str:
-    """Return a picture of a step (from 1) of a lesson that was run, as SVG; of the step that stands for
-    the lesson where none is given. One that `moves` holds frames of other steps too, hidden.
+    """Draw a step (1-based) of a lesson run as SVG, by default the most representative step.
+
+    If `moves` is true, the SVG also has hidden frames of other steps for animation.
     """
     best = list(_best_of_steps(run))
     still = step or run.lesson.picture or _richest(best)
@@ -68,7 +72,9 @@ def draw(run: Run, step: int | None = None, moves: bool = False, theme: str = TH
 
 
 def worth(view: Mapping[str, Any], protocol: Description) -> int:
-    """How much there is to see in a view: messages, cuts, who leads or wants to, who is gone."""
+    """Score how interesting a cluster view looks, counting messages, cut links, leaders, candidates
+    and failed nodes.
+    """
     names = list(view["nodes"])
     roles = [how(node) for node in view["nodes"].values()]
     leaders = roles.count(LEADER)
@@ -84,7 +90,9 @@ def worth(view: Mapping[str, Any], protocol: Description) -> int:
 
 
 def _best_of_steps(run: Run) -> Iterator[tuple[int, int]]:
-    """For each step the worth of its richest moment, and the event after which that is."""
+    """Yield the highest score within each step, with the sequence number of the event that reaches
+    it.
+    """
     simulation = run.simulation
     view: View = simulation.view_at(0)
     seq = 0
@@ -105,13 +113,15 @@ def _best_of_steps(run: Run) -> Iterator[tuple[int, int]]:
 
 
 def _richest(best: list[tuple[int, int]]) -> int:
-    """The number of the step with most to see; of several alike the later, which has more behind it."""
+    """Return the number of the highest-scoring step. Ties go to the later step, which has more
+    history.
+    """
     return max(range(len(best)), key=lambda index: (best[index][0], index)) + 1
 
 
 def _spread(best: list[tuple[int, int]], still: int) -> list[int]:
-    """The numbers of the steps for a picture that moves: `still` and others along the run that show
-    something of their own, in order.
+    """Return the step numbers for an animated thumbnail, in order: `still` and the highest-scoring
+    others.
     """
     able = [i + 1 for i, (value, _) in enumerate(best) if value >= 0 or i + 1 == still]
     while len(able) > FRAMES:

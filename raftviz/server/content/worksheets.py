@@ -1,6 +1,7 @@
-"""A lesson as a sheet of paper: its questions with the cluster as it is then, and room for the answers.
+"""Printable lesson worksheets.
 
-A moment of a cluster for a sheet of paper: a small picture, and the nodes with their whole logs as a table.
+A worksheet lists a lesson's questions. Each comes with a scene: a small diagram of the cluster at
+that moment and a table of the nodes and their logs.
 """
 
 from __future__ import annotations
@@ -19,17 +20,19 @@ from raftviz.server.http.locale import word
 from raftviz.variants import under
 
 COLUMNS = 14
-"""So many columns of a log fit on paper."""
+"""Number of log columns that fit on a page."""
 WORDED = 8
-"""Up to so many, blank entries say what they are. Among more they have their terms alone."""
+"""With more columns than this, no-op entries show only their term."""
 
 _COLOURS = 8
-"""After so many terms their colours repeat (static/css/tokens.css)."""
+"""Number of term colors before they repeat (static/css/tokens.css)."""
 
 
 @dataclass(frozen=True, slots=True)
 class Cell:
-    """What a log has in a column, or in several. `kind` is committed, open, snapshot, or empty for nothing."""
+    """A log cell spanning one or more columns. `kind` is "committed", "open", "snapshot", or empty
+    for no entry.
+    """
 
     kind: str = ""
     text: str = ""
@@ -40,7 +43,9 @@ class Cell:
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """A node: what it does, its facts in the order of the scene's, and its log."""
+    """One node's table row: its role, its field values in the order of the scene's headings, and
+    its log.
+    """
 
     name: str
     role: str
@@ -50,8 +55,10 @@ class Row:
 
 @dataclass(frozen=True, slots=True)
 class Scene:
-    """A cluster at a moment. `picture` is SVG. `rules` are those beside the usual ones, and its mistakes. `sent` tells
-    the messages on their way, and `members` what the entries say that change them, by index.
+    """The printable state of a cluster at one moment.
+
+    `picture` is SVG. `rules` lists the enabled options and injected bugs, `sent` the in-flight
+    messages, and `members` the membership-change entries by index.
     """
 
     picture: str
@@ -64,7 +71,7 @@ class Scene:
 
 
 def scene(view: Mapping[str, Any], protocol: Description, title: str, language: str) -> Scene:
-    """Return what a sheet shows of a view, in a language."""
+    """Build the printable scene for a cluster view, in `language`."""
     fields = [
         field
         for field in protocol.fields
@@ -86,7 +93,7 @@ def scene(view: Mapping[str, Any], protocol: Description, title: str, language: 
 
 
 def _before(node: Mapping[str, Any]) -> int:
-    """The index up to which a snapshot stands for a node's log."""
+    """Return the last log index covered by the node's snapshot, or 0 without one."""
     return int(node["snapshot"]["index"]) if node["snapshot"] else 0
 
 
@@ -95,7 +102,9 @@ def _last(node: Mapping[str, Any]) -> int:
 
 
 def _columns(nodes: Any) -> tuple[int, ...]:
-    """The indexes to show: all that a log holds, or else where each log ends, and the last ones."""
+    """Return the log indexes to show: all if they fit, otherwise the end of each log and the latest
+    indexes.
+    """
     first = max(1, min(map(_before, nodes)))
     last = max(map(_last, nodes))
     ends = sorted({each for node in nodes if (each := _last(node)) >= first}, reverse=True)
@@ -124,7 +133,7 @@ def _row(
 
 
 def _fact(value: int | str | None, field: Field) -> str:
-    """A number, or a node by its name."""
+    """Format a field value as a number, a node name or a dash."""
     if field.holds is Holds.VOTE and isinstance(value, int):
         return f"node{value}"
     return "–" if value is None else str(value)
@@ -164,7 +173,7 @@ def _cells(
 def _members(
     view: Mapping[str, Any], indexes: tuple[int, ...], language: str
 ) -> Iterator[tuple[int, str]]:
-    """What each entry says that changes the members and is in a column."""
+    """Return the index and description of each membership-change entry in the visible columns."""
     found = {
         (_before(node) + offset, _members_text(entry["configuration"], language))
         for node in view["nodes"].values()
@@ -192,7 +201,9 @@ def _rules(options: Mapping[str, Any], language: str) -> Iterator[str]:
 
 
 def _sent(view: Mapping[str, Any], language: str) -> Iterator[str]:
-    """The messages on their way: what one node asks of several, or several answer to one, is told together."""
+    """Yield descriptions of the in-flight messages, grouping requests by sender and replies by
+    recipient.
+    """
     groups: dict[tuple[str, bool, str], list[str]] = {}
     for each in flying(view):
         one, other = (each.end, each.start) if each.reply else (each.start, each.end)
@@ -209,7 +220,7 @@ def _sent(view: Mapping[str, Any], language: str) -> Iterator[str]:
 
 @dataclass(frozen=True, slots=True)
 class Choice:
-    """A choice of a question: whether it is right, and why or why not, where the lesson says so."""
+    """One choice of a question, with whether it is correct and the lesson's explanation, if any."""
 
     text: str
     right: bool
@@ -218,9 +229,11 @@ class Choice:
 
 @dataclass(frozen=True, slots=True)
 class Item:
-    """A question of a step, counted from 1. `said` is the step's text above it, as HTML. `scene` is the cluster, or
-    None where the one before shows it. `other` is the same moment under the protocol `beside` which the step shows the
-    run, if it does.
+    """One worksheet question.
+
+    `step` is 1-based, and `said` is the step's text as HTML. `scene` is None if the previous
+    question already shows the same state. For a side-by-side step, `other` is the same moment under
+    the protocol `beside`.
     """
 
     step: int
@@ -235,8 +248,8 @@ class Item:
 
 @dataclass(frozen=True, slots=True)
 class Sheet:
-    """What stands on the paper; `protocol` is the one of the lesson's run, `latency` how many ms its messages usually
-    take, and `recap` and `tries` are HTML.
+    """The content of a worksheet. `latency` is the typical message latency in ms; `recap` and
+    `tries` are HTML.
     """
 
     lesson: Lesson
@@ -248,8 +261,9 @@ class Sheet:
 
 
 def sheet(run: Run, language: str) -> Sheet:
-    """Return the sheet of a lesson that was run, in a language. Choices are in the order of the alphabet, which
-    says nothing about the answer.
+    """Build the worksheet for a lesson run, in `language`.
+
+    Choices are sorted alphabetically so that their order does not reveal the answer.
     """
     told = told_in(run, language)
     items: list[Item] = []

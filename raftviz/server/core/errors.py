@@ -1,7 +1,4 @@
-"""What the server says where it does not do what it was asked, with a code for programs to act on.
-
-Errors for rooms that another server process owns.
-"""
+"""Request errors, their machine-readable codes, and their serialization for clients."""
 
 from __future__ import annotations
 
@@ -18,7 +15,7 @@ from raftviz.lessons import Lesson
 
 
 class Code(StrEnum):
-    """What kind of error an answer carries, for a program to act on."""
+    """Machine-readable category of an error response."""
 
     BAD_REQUEST = "bad_request"
     UNKNOWN_COMMAND = "unknown_command"
@@ -32,7 +29,7 @@ class Code(StrEnum):
 
 
 class Refusal(Error):
-    """A request that the server does not carry out, with its code."""
+    """A request that the server rejects, with its error code."""
 
     def __init__(
         self,
@@ -49,10 +46,12 @@ class Refusal(Error):
 
 
 class NoLesson(Refusal):
-    """There is no lesson, or no exercise, of that id; `known` are those that there are, the likeliest first."""
+    """Error for an unknown lesson or exercise id. `known` lists the existing ones, closest matches
+    first.
+    """
 
     NAMED = 20
-    """How many of them a message names."""
+    """Maximum number of ids listed in the message."""
 
     def __init__(self, wanted: str, known: Mapping[str, Lesson], *, what: str = "lesson") -> None:
         near = get_close_matches(wanted, known, n=3)
@@ -72,7 +71,9 @@ class NoLesson(Refusal):
 
 
 def not_possible(name: str, value: str, use: str, **facts: Any) -> Refusal:
-    """Make the error for what an address says; `use` names what it may say, written as addresses have it."""
+    """Return the error for an invalid query parameter. `use` selects the hint that describes the
+    valid values.
+    """
     return Refusal(
         Code.BAD_REQUEST,
         kind="address",
@@ -85,19 +86,20 @@ def not_possible(name: str, value: str, use: str, **facts: Any) -> Refusal:
 FACT_CHARACTERS = 200
 FACT_ITEMS = 50
 FACT_DEPTH = 8
-"""How much of a fact a client is told."""
+"""Size limits for the error parameters sent to a client."""
 
 
 def failure(error: Error, placed: bool = True) -> dict[str, Any]:
-    """Make the answer that tells a client of an error."""
+    """Return the `{"ok": False, ...}` response for an error."""
     return {"ok": False, "error": {**told(error, placed), "code": code_of(error).value}}
 
 
 def told(error: Error, placed: bool = True, remedied: bool = True) -> dict[str, Any]:
-    """Tell what was wrong, where, and what would be right; by what facts, where it has a kind; and all of it
-    as a sentence in each language, as people in a room may read different ones. The sentence names the place
-    where it is `placed`, and not where the page marks the line by itself. It says what would be right where it is
-    `remedied`, and not where nobody can do it any more.
+    """Serialize an error for a client: its message, location, hint, kind and parameters.
+
+    The result also has the full text in every language, because clients in one room may use
+    different ones. Pass `placed` as false to omit the location from the text, when the page marks
+    the line itself, and `remedied` as false to omit the hint, when it is too late to act on it.
     """
     field = _field(error) if placed else None
     return {
@@ -116,13 +118,15 @@ def _sentence(field: str | None, error: Error, said: str, lang: str) -> str:
 
 
 _OF_A_VALUE = re.compile(r"(?:shape|value|missing)\b")
-"""Kinds of errors that do not say by themselves which value they speak of."""
+"""Error kinds whose message does not name the offending field."""
 
 _IN_A_LESSON = re.compile(r"[\w-]+\.yaml:")
 
 
 def _field(error: Error) -> str | None:
-    """The place that the sentence of an error needs: the line of a lesson, or the last part of a longer one."""
+    """Return the location to put before an error's text, if it needs one: a lesson line or the end
+    of a field path.
+    """
     where = error.where or ""
     if _IN_A_LESSON.match(where):
         return where
@@ -141,7 +145,7 @@ def _parts(part: Error | Part, depth: int) -> dict[str, Any]:
 
 
 def _fact(value: object, depth: int) -> Any:
-    """Return a fact as JSON, no longer or deeper than anybody would read."""
+    """Convert an error parameter to a JSON value of bounded length and depth."""
     if depth > 0 and isinstance(value, list | tuple):
         return [_fact(each, depth - 1) for each in value[:FACT_ITEMS]]
     if depth > 0 and isinstance(value, Error | Part):
@@ -152,7 +156,7 @@ def _fact(value: object, depth: int) -> Any:
 
 
 def code_of(error: Error) -> Code:
-    """Tell the code under which an error goes over the wire."""
+    """Return the wire error code for an error."""
     if isinstance(error, Refusal):
         return error.code
     if isinstance(error, UnknownCommandError):
@@ -163,7 +167,9 @@ def code_of(error: Error) -> Code:
 
 
 def internal() -> Refusal:
-    """Make the error that a client is told when our own code failed. Details stay in the server's log."""
+    """Return the generic error that clients receive after an internal failure. Details go only to
+    the log.
+    """
     return Refusal(
         Code.INTERNAL,
         kind="500",
@@ -171,7 +177,7 @@ def internal() -> Refusal:
 
 
 class ElsewhereError(Refusal):
-    """Another `process` of the server has the `room`, as far as both are known."""
+    """The room belongs to another server process. `process` and `room` are empty if unknown."""
 
     def __init__(self, process: str = "", room: str = "") -> None:
         super().__init__(Code.BUSY, kind="room.moved")
@@ -180,7 +186,9 @@ class ElsewhereError(Refusal):
 
 
 class UnansweredError(Refusal):
-    """No answer comes, as another process or what rooms are kept in is away: what was asked may have been done."""
+    """Another process or the room storage did not respond, so the request may or may not have taken
+    effect.
+    """
 
     def __init__(self) -> None:
         super().__init__(Code.BUSY, kind="room.unsure")

@@ -1,7 +1,7 @@
-"""The server's log: to standard error, one line for what others did wrong, all details for our own mistakes.
+"""Server logging to standard error: one line for a client error, a traceback for an internal one.
 
-A line may name a room, and never has a key to one, an address of a person or what people typed. So an error is told
-by its kind, which the catalogue of errors explains, and not by its sentence.
+A log line may name a room, but never contains a token, an IP address or user input. Errors are
+therefore logged by kind, which the error catalog explains, and not by message.
 """
 
 from __future__ import annotations
@@ -19,37 +19,41 @@ from typing import Any
 from raftviz.errors import Error
 
 _SENT = re.compile(r"""['"`].*|(?<=session )\S+|^\S+(?= is not an accepted origin)""", re.DOTALL)
-"""What a message of a library quotes from a request, an id of a connection among it."""
+"""Matches the request data that library messages quote, including connection ids."""
 
 
 def one_line(text: object, limit: int = 300) -> str:
-    """Return a person's text as one line of a log, without control characters and cut when long."""
+    """Return untrusted text as one log line, with control characters replaced and truncated to
+    `limit`.
+    """
     clean = "".join(c if c.isprintable() else "·" for c in str(text)[: limit + 1])
     return clean if len(clean) <= limit else clean[: limit - 1] + "…"
 
 
 def why(error: BaseException) -> str:
-    """Name an error without what a request had in it."""
+    """Describe an exception for the log without including any request data."""
     if isinstance(error, Error):
         return error.kind or type(error).__name__
     return f"{type(error).__name__}: {without_quotes(error)}"
 
 
 def without_quotes(text: object) -> str:
-    """Return a library's message as one line, without what it quotes."""
+    """Return a library's log message as one line, with quoted request data redacted."""
     return one_line(_SENT.sub("…", str(text)))
 
 
 def about(room_id: str | None) -> dict[str, Any]:
-    """Return what a line needs to name a room: `_log.info("…", extra=about(room.id))`."""
+    """Return the logging `extra` that attaches a room id to a record: `_log.info("…",
+    extra=about(room.id))`.
+    """
     return {"room": room_id}
 
 
 class OneLine(logging.Filter):
-    """Turns a logged stack trace into the one line that names its error."""
+    """Logging filter that replaces a traceback with a one-line description of the error."""
 
     def filter(self, record: logging.LogRecord) -> bool:
-        """Shorten the record; keep it."""
+        """Redact the record and shorten it to one line. No record is dropped."""
         error = record.exc_info[1] if record.exc_info else None
         message = without_quotes(record.getMessage())
         record.msg = f"{message}: {why(error)}" if error else message
@@ -60,7 +64,9 @@ class OneLine(logging.Filter):
 
 
 def quiet(name: str) -> logging.Logger:
-    """Return a logger for a library that sees what strangers send: warnings only, a line each."""
+    """Return a logger for a library that handles untrusted input. It logs warnings and above, one
+    line each.
+    """
     logger = logging.getLogger(name)
     logger.setLevel(logging.WARNING)
     if not any(isinstance(known, OneLine) for known in logger.filters):
@@ -69,26 +75,26 @@ def quiet(name: str) -> logging.Logger:
 
 
 class Readable(logging.Formatter):
-    """Lines for a person."""
+    """Human-readable log formatter."""
 
     def __init__(self) -> None:
         super().__init__("%(asctime)s %(name)s: %(message)s", "%H:%M:%S")
 
     def formatMessage(self, record: logging.LogRecord) -> str:
-        """Name the room after the message."""
+        """Format the message and append the room id, if any."""
         room = getattr(record, "room", None)
         return super().formatMessage(record) + (f" (room {room})" if room else "")
 
     def formatException(self, ei: Any) -> str:
-        """Say where our own mistake was."""
+        """Format a traceback without the exception's message."""
         return _trace(ei[1])
 
 
 class JsonLines(logging.Formatter):
-    """A JSON object a line, for programs that gather logs."""
+    """Log formatter that writes one JSON object per line, for log collectors."""
 
     def format(self, record: logging.LogRecord) -> str:
-        """Write a record."""
+        """Format a record as a JSON object."""
         told = {
             "time": datetime.fromtimestamp(record.created, UTC).isoformat(timespec="milliseconds"),
             "level": record.levelname.lower(),
@@ -103,7 +109,9 @@ class JsonLines(logging.Formatter):
 
 
 def _trace(error: BaseException | None) -> str:
-    """Where an error came from, and its type; its words may be those of a request."""
+    """Format the traceback and type of an exception chain. Messages are omitted because they may
+    quote a request.
+    """
     parts: list[str] = []
     while error is not None:
         way: TracebackType | None = error.__traceback__
@@ -113,20 +121,22 @@ def _trace(error: BaseException | None) -> str:
 
 
 class Silence:
-    """What libraries may write notes to that are for nobody here, or have the address of a person."""
+    """Null logger for library output that is irrelevant or contains IP addresses."""
 
     def __getattr__(self, _name: str) -> Any:
         return lambda *_args, **_more: None
 
 
 class _Strays(io.TextIOBase):
-    """Standard output and error where each line has to be an object: what is written there becomes part of the log."""
+    """Replacement for stdout and stderr that forwards text to the log, so that every output line is
+    JSON.
+    """
 
     def __init__(self) -> None:
         self._begun = ""
 
     def write(self, text: str) -> int:
-        """Log all lines that are whole."""
+        """Log each complete line and buffer the remainder."""
         *lines, self._begun = (self._begun + text).split("\n")
         for line in filter(str.strip, lines):
             logging.getLogger("raftviz").info("%s", line)
@@ -134,10 +144,11 @@ class _Strays(io.TextIOBase):
 
 
 def show(as_json: bool = False) -> None:
-    """Write the log of raftviz to standard error."""
+    """Configure the raftviz logger to write to standard error, as text or as JSON lines."""
     handler = logging.StreamHandler(sys.__stderr__)
     if as_json:
-        logging.raiseExceptions = False  # That would be told where it has just failed.
+        # Logging errors would be written back into the failing log.
+        logging.raiseExceptions = False
         sys.stdout = sys.stderr = _Strays()
     handler.setFormatter(JsonLines() if as_json else Readable())
     logger = logging.getLogger("raftviz")

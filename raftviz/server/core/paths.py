@@ -1,6 +1,6 @@
-"""Where the page's files are: `app.py`, `templates/` and `static/`, at the top of a checkout.
+"""Location of the web files: `app.py`, `templates/` and `static/`.
 
-An installed copy has them in the package, in the folder `web`, where the wheel puts them.
+They are at the top of a checkout, and in the package's `web` folder when installed from a wheel.
 """
 
 from __future__ import annotations

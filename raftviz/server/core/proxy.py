@@ -1,8 +1,8 @@
-"""How people reach the server: straight, or through proxies, which may show it in a folder of their host.
+"""Reverse proxy support: URL prefixes, client IP addresses and origin checks.
 
-A proxy tells it by headers, and anybody can send those. So whose request it is, by which people are bounded, is
-taken from the proxies alone that a setting names. The folder changes nothing but the answer's own links, so
-any request may name it.
+Anyone can forge forwarding headers, so the client address used for rate limits is accepted only
+from configured proxies. The prefix affects only the links in the response, so any request may set
+it.
 """
 
 from __future__ import annotations
@@ -27,11 +27,11 @@ _WITH_PORT = re.compile(r"\[([^\]]+)\](?::\d+)?|([^:]+):\d+")
 
 @dataclass(frozen=True, slots=True)
 class Deployment:
-    """What stands before the server.
+    """How the server is reached from outside.
 
-    `prefix` is the folder in which browsers find it, such as "/raft"; a proxy's X-Forwarded-Prefix goes before it.
-    `proxies` are the networks whose X-Forwarded-For is believed. `shared` is the address by which others in the
-    network find this machine, for links on pages that were opened at the machine itself.
+    `prefix` is its URL path prefix, such as "/raft", which X-Forwarded-Prefix overrides. `proxies`
+    are the networks whose X-Forwarded-For is trusted. `shared` is this machine's URL on the local
+    network, used for share links on pages opened through localhost.
     """
 
     prefix: str = ""
@@ -39,7 +39,7 @@ class Deployment:
     shared: str = ""
 
     def settle(self, environ: Environ) -> None:
-        """Write into a request's WSGI environment where the pages lie, and whose request it is."""
+        """Set the URL prefix and the real client address in a request's WSGI environment."""
         told = environ.get("HTTP_X_FORWARDED_PREFIX", "")
         prefix = folder(told) if told else self.prefix
         if prefix:
@@ -53,7 +53,9 @@ class Deployment:
             )
 
     def _sender(self, peer: str, forwarded: str) -> str:
-        """The last address on the way here that is no trusted proxy's; each proxy adds the one it hears from."""
+        """Return the client's IP address: the last one in the forwarding chain that is not a
+        trusted proxy.
+        """
         way = [each.strip() for each in forwarded.split(",") if each.strip()]
         sender = peer
         while way and self._is_trusted(sender):
@@ -70,10 +72,10 @@ class Deployment:
 
 
 def is_own_page(origin: str | None, environ: Environ) -> bool:
-    """Whether a page of `origin` is one of ours, so that it may connect: it has the host that the request names.
+    """Return whether `origin` matches the request's host and may therefore open a socket.
 
-    Many a proxy says neither that it speaks https nor on which port, so the scheme does not count, nor the port
-    where the request names none. Over https browsers also say it themselves, in a header that no page can write.
+    Many proxies forward neither scheme nor port, so the scheme is ignored, as is the port if the
+    request has none. Over HTTPS, browsers also send Sec-Fetch-Site, which pages cannot forge.
     """
     if environ.get("HTTP_SEC_FETCH_SITE") == "same-origin":
         return True
@@ -87,20 +89,20 @@ def is_own_page(origin: str | None, environ: Environ) -> bool:
 
 
 def is_within(text: str, networks: Iterable[IpNetwork]) -> bool:
-    """Whether a text is an address in one of these networks."""
+    """Return whether `text` is an IP address in one of `networks`."""
     address = _address(text)
     return address is not None and any(address in network for network in networks)
 
 
 def is_local(host: str) -> bool:
-    """Whether a request's Host names the machine by what every machine calls itself."""
+    """Return whether a Host header names localhost or a loopback address."""
     name = host.rpartition(":")[0] if re.search(r":\d+$", host) else host
     address = _address(name.strip("[]"))
     return name == "localhost" or (address is not None and address.is_loopback)
 
 
 def _address(text: str) -> IPv4Address | IPv6Address | None:
-    """Read an address; an IPv4 one may come in the clothes of IPv6."""
+    """Parse an IP address, unwrapping IPv4-mapped IPv6 addresses. Return None if it is invalid."""
     try:
         address = ip_address(text.partition("%")[0])
     except ValueError:
@@ -109,13 +111,13 @@ def _address(text: str) -> IPv4Address | IPv6Address | None:
 
 
 def folder(text: str) -> str:
-    """Return a path as a prefix of paths: "/raft" for "/raft/"; "" for the root, and for what is no plain path."""
+    """Normalize a URL prefix: "/raft/" becomes "/raft". Return "" for the root or an invalid path."""
     path = text.strip().rstrip("/")
     return path if len(path) <= _LONGEST_FOLDER and _FOLDER.fullmatch(path) else ""
 
 
 def prefix_of(text: str) -> str:
-    """Read the setting RAFTVIZ_PREFIX. Raises Error."""
+    """Parse the RAFTVIZ_PREFIX setting. Raises Error if it is invalid."""
     found = folder(text)
     if text.strip().strip("/") and not found:
         raise Error(kind="setting.prefix", where="RAFTVIZ_PREFIX", text=shown(text))
@@ -123,7 +125,9 @@ def prefix_of(text: str) -> str:
 
 
 def networks_of(text: str, setting: str) -> tuple[IpNetwork, ...]:
-    """Read a setting that holds addresses or networks, with commas or spaces between. Raises Error."""
+    """Parse a setting that lists IP addresses or networks, separated by commas or spaces. Raises
+    Error.
+    """
     found = []
     for each in text.replace(",", " ").split():
         try:

@@ -1,13 +1,13 @@
-"""So much at once, and so much a second: how often something may be done.
+"""Token-bucket rate limiting.
 
-Nothing here knows a clock: whoever asks brings the time along, as seconds of any monotonic clock.
+Callers pass in the current time, in seconds of any monotonic clock.
 """
 
 from __future__ import annotations
 
 
 class TokenBucket:
-    """So much at once, so much a second: `take` says whether there is enough left."""
+    """Token bucket that holds up to `burst` tokens and refills at `rate` tokens per second."""
 
     __slots__ = ("_filled", "_left", "burst", "rate")
 
@@ -18,14 +18,14 @@ class TokenBucket:
         self._filled: float | None = None
 
     def take(self, now: float, cost: float = 1.0) -> bool:
-        """Take `cost` if it is there; if it is not, take nothing."""
+        """Take `cost` tokens and return True, or take none and return False if there are too few."""
         if self.wait(now, cost) > 0:
             return False
         self._left -= cost
         return True
 
     def wait(self, now: float, cost: float = 1.0) -> float:
-        """Seconds until `cost` is there; 0 if it is there now."""
+        """Return the seconds until `cost` tokens are available, or 0 if they already are."""
         if self._filled is not None and now > self._filled:
             self._left = min(self.burst, self._left + (now - self._filled) * self.rate)
         self._filled = now if self._filled is None else max(now, self._filled)

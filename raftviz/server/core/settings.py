@@ -1,4 +1,4 @@
-"""What a person sets for a server by variables of the environment: RAFTVIZ_HOST, RAFTVIZ_PORT and others."""
+"""Server settings, read from the RAFTVIZ_* environment variables."""
 
 from __future__ import annotations
 
@@ -28,17 +28,21 @@ _DESKTOP = ("DISPLAY", "WAYLAND_DISPLAY")
 
 @dataclass(frozen=True, slots=True)
 class Settings:
-    """How to serve.
+    """Parsed server settings.
 
-    RAFTVIZ_HOST and RAFTVIZ_PORT say where; the next free port is taken where that one is not free.
-    RAFTVIZ_OPEN says whether to open the browser: yes, no, or auto (only on a desktop).
-    RAFTVIZ_LESSONS names lesson files to offer beside the shipped ones, separated as in PATH or as a list of JSON.
-    RAFTVIZ_PREFIX and RAFTVIZ_PROXIES say how the server is reached.
-    RAFTVIZ_DATA names the folder in which rooms are kept, or "none" to keep them in memory alone; RAFTVIZ_DAYS says
-    for how long after the last visit, and RAFTVIZ_DATA_MB how much they may take.
-    RAFTVIZ_METRICS names who may read the server's figures; RAFTVIZ_LOG says whether the log is text or json.
-    RAFTVIZ_REDIS_URL names a Redis by which several processes share all rooms, in place of RAFTVIZ_DATA; RAFTVIZ_LEASE
-    says after how many seconds of silence others take over the rooms of one.
+    - RAFTVIZ_HOST, RAFTVIZ_PORT: where to listen. If the port is taken, the next free one is used.
+    - RAFTVIZ_OPEN: whether to open the browser: yes, no, or auto (only on a desktop).
+    - RAFTVIZ_LESSONS: additional lesson files, separated as in PATH or given as a JSON list.
+    - RAFTVIZ_PREFIX, RAFTVIZ_PROXIES: the URL prefix and the trusted proxies.
+    - RAFTVIZ_DATA: the folder for persisted rooms, or "none" to keep rooms only in memory.
+    - RAFTVIZ_DAYS, RAFTVIZ_DATA_MB: how long rooms are stored after their last visit, and their
+      total size limit.
+    - RAFTVIZ_METRICS: the networks allowed to read the metrics.
+    - RAFTVIZ_LOG: the log format, text or json.
+    - RAFTVIZ_REDIS_URL: a Redis server through which several processes share rooms. It replaces
+      RAFTVIZ_DATA.
+    - RAFTVIZ_LEASE: the seconds after which other processes take over an unresponsive process's
+      rooms.
     """
 
     host: str
@@ -55,7 +59,9 @@ class Settings:
 
     @classmethod
     def of(cls, environment: Mapping[str, str]) -> Settings:
-        """Read them; what is left out or empty is as usual. Raises Error."""
+        """Parse the settings from `environment`, using defaults for missing or empty variables.
+        Raises Error.
+        """
         log = environment.get("RAFTVIZ_LOG") or "text"
         if log not in ("text", "json"):
             raise Error(kind="setting.log", where="RAFTVIZ_LOG", text=shown(log))
@@ -109,7 +115,9 @@ def _port(text: str) -> int:
 
 
 def _files(text: str) -> list[str]:
-    """Return the names of files; of one file, also where its name holds what separates others."""
+    """Parse RAFTVIZ_LESSONS into file names. The name of an existing file is not split, even if it
+    has a separator.
+    """
     if text.startswith("["):
         with suppress(ValueError):
             return [str(name) for name in json.loads(text)]

@@ -1,4 +1,4 @@
-"""Long work in a server whose tasks take turns: done piece by piece, within bounds."""
+"""Cooperative time slicing, so that long tasks do not block the server."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import Any, TypeVar
 from raftviz.errors import Error
 
 TURN_SECONDS = 0.010
-"""How long work goes on before others have their turn."""
+"""Length of a time slice, after which a task yields to the others."""
 
 Result = TypeVar("Result")
 
@@ -20,8 +20,11 @@ def in_turns(
     sleep: Callable[[float], None],
     too_long: Callable[[], Error],
 ) -> Result:
-    """Do work that yields after each piece, and return what it returns. Raises what it raises, and
-    `too_long()` where it takes more than `seconds`, the turns of others not counted.
+    """Run the generator `work` to completion, yielding to other tasks between time slices, and
+    return its result.
+
+    Raises `too_long()` if the work takes more than `seconds`, not counting time spent in other
+    tasks.
     """
     spent, begun = 0.0, clock()
     while True:

@@ -1,4 +1,4 @@
-"""Answers in a content coding that the browser reads, where that makes them smaller."""
+"""Brotli and gzip compression of HTTP responses."""
 
 from __future__ import annotations
 
@@ -10,22 +10,28 @@ import flask
 SMALLEST = 1024
 
 LARGE = 80 * 1024
-"""What is longer, bytes, is not made as small as it gets: seconds of work would save a twelfth."""
+"""From this size in bytes, Brotli runs below its top quality, which would take seconds to save
+about 8%.
+"""
 
 CODINGS = ("br", "gzip")
-"""Content codings, the better ones first."""
+"""Supported content encodings, in order of preference."""
 
 _TEXT = ("text/", "application/json", "application/javascript", "image/svg+xml")
 
 
 class Compression:
-    """Compresses answers. What has an ETag is a file, and what became of it is kept."""
+    """Response compressor. Responses with an ETag are static, so their compressed bodies are
+    cached.
+    """
 
     def __init__(self) -> None:
         self._kept: dict[tuple[str, str, str], bytes] = {}
 
     def apply(self, response: flask.Response, path: str) -> None:
-        """Replace the body of the answer to a request of `path` by a smaller one, if that is worth it."""
+        """Compress the body of the response for `path` in place, if the client supports it and it
+        is worthwhile.
+        """
         if not _is_worth_it(response):
             return
         response.vary.add("Accept-Encoding")
@@ -49,7 +55,9 @@ class Compression:
 
 
 def packed(body: bytes, coding: str, *, kept: bool) -> bytes:
-    """Return a body in a content coding, as small as it soon gets where the result is `kept`."""
+    """Compress `body` with the given content encoding, at a higher level if `kept` says the result
+    will be cached.
+    """
     if coding == "br":
         small: bytes = brotli.compress(
             body, quality=4 if not kept else 11 if len(body) < LARGE else 9
@@ -59,7 +67,7 @@ def packed(body: bytes, coding: str, *, kept: bool) -> bytes:
 
 
 def put_body(response: flask.Response, body: bytes) -> None:
-    """Put a body into the place of the one that is there; where that is a file, it is closed."""
+    """Replace a response's body, closing the old one if it is a file."""
     close = getattr(response.response, "close", None)
     if close is not None:
         close()

@@ -1,7 +1,8 @@
-"""Which language a page speaks, and its words: `static/words/<language>.json`, the browser's too.
+"""Language negotiation and UI translations, from the `static/words/<language>.json` catalogs that
+the browser also uses.
 
-The address says it (`?lang=zh`) and is remembered in a cookie; else the cookie says it, else the
-browser's own preference, else English.
+The language comes from the URL (`?lang=zh`, which is remembered in a cookie), then the cookie, then
+Accept-Language, and defaults to English.
 """
 
 from __future__ import annotations
@@ -28,7 +29,7 @@ _NAME = re.compile(r"\{(\w+)\}")
 
 @cache
 def catalogues() -> Mapping[str, Mapping[str, Any]]:
-    """Return every language's words, English first."""
+    """Return the UI message catalogs by language, English first."""
     found = {
         path.stem: json.loads(path.read_text(encoding="utf-8"))
         for path in sorted(WORDS.glob("*.json"))
@@ -37,7 +38,7 @@ def catalogues() -> Mapping[str, Mapping[str, Any]]:
 
 
 def spoken() -> str:
-    """Return the language in which this request is to be answered."""
+    """Return the language for the current request."""
     for wish in (flask.request.args.get("lang", ""), flask.request.cookies.get(COOKIE, "")):
         if found := narrate.language(wish):
             return found
@@ -46,9 +47,10 @@ def spoken() -> str:
 
 
 def word(key: str, language: str | None = None, **params: Any) -> str:
-    """Return a text of the catalogue, filled in; `count` chooses between `one` and `other`.
+    """Return the translation of `key` with its placeholders filled in. `count` selects the plural
+    form.
 
-    Raises KeyError where no catalogue has the key.
+    Raises KeyError for an unknown key.
     """
     text = catalogues()[language or spoken()][key]
     if not isinstance(text, str):
@@ -57,14 +59,16 @@ def word(key: str, language: str | None = None, **params: Any) -> str:
 
 
 def in_language(language: str) -> str:
-    """Return the address of the page that is being answered, in another language."""
+    """Return the URL of the current page in another language."""
     wish = [(key, value) for key, value in flask.request.args.items(multi=True) if key != "lang"]
     path = flask.request.script_root + flask.request.path
     return f"{quote(path)}?{urlencode([*wish, ('lang', language)])}"
 
 
 def install(app: flask.Flask) -> None:
-    """Give the templates `t`, `lang` and `languages`, and keep what an address chose."""
+    """Register the template globals `t`, `lang` and `languages`, and remember a `?lang=` choice in
+    a cookie.
+    """
 
     @app.context_processor
     def words() -> dict[str, Any]:

@@ -1,7 +1,5 @@
-"""The outermost layer of HTTP: what holds for every answer, whoever made it.
-
-Headers that keep a browser from running or embedding what is not ours, a bound on request bodies, and
-no stack trace for anyone.
+"""WSGI middleware for every request: security headers, a body size limit, and error responses
+without stack traces.
 """
 
 from __future__ import annotations
@@ -22,19 +20,22 @@ FOR_ALL = [
 ]
 
 EMBED = "/embed"
-"""The one page that other sites may show inside theirs: it holds nothing that steers or is secret."""
+"""The only page that other sites may frame. It cannot control a room and holds no secrets."""
 
 PARTS_OF_A_PAGE = ("text/javascript", "application/javascript", "text/css", "font/")
-"""What only a page makes use of: the page's own headers speak for it, and each would repeat them."""
+"""Content types of subresources. The page's security headers cover them, so they get none of their
+own.
+"""
 
 _log = logging.getLogger("raftviz.http")
 
 
 def content_security_policy(host: str | None, frames: str = "'self'") -> str:
-    """Return the policy: scripts, styles and connections of this server alone, nothing inline.
+    """Return a Content-Security-Policy that allows only this server's scripts, styles and
+    connections, none inline.
 
-    `host` is named for its websocket, which older browsers do not count as 'self'; `frames` says whose
-    pages may show this one inside theirs.
+    `host` is listed for WebSockets, which older browsers do not count as 'self'. `frames` is the
+    value of frame-ancestors.
     """
     sockets = f" ws://{host} wss://{host}" if host and _HOST.fullmatch(host) else ""
     return "; ".join(
@@ -54,7 +55,7 @@ def content_security_policy(host: str | None, frames: str = "'self'") -> str:
 
 
 class OutermostLayer:
-    """WSGI middleware around everything, Socket.IO's polling included."""
+    """WSGI middleware that wraps the whole application, including Socket.IO's polling transport."""
 
     def __init__(
         self, inner: Callable[..., Iterable[bytes]], body_bytes: int, deployment: Deployment
@@ -64,7 +65,7 @@ class OutermostLayer:
         self._body_bytes = body_bytes
 
     def __call__(self, environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
-        """Answer one request."""
+        """Handle one request, enforcing the body size limit and adding security headers."""
         self._deployment.settle(environ)
 
         def start(status: str, headers: list[tuple[str, str]], *more: Any) -> Any:
@@ -101,7 +102,9 @@ def _resource_policy(embedded: bool) -> str:
 
 
 def _for_pages(environ: Environ, embedded: bool) -> list[tuple[str, str]]:
-    """Return the headers of what a browser may show by itself: a page, a picture, an answer."""
+    """Return the security headers for a response that a browser can display directly, such as HTML,
+    SVG or JSON.
+    """
     host = environ.get("HTTP_HOST")
     framing = (
         [("Content-Security-Policy", content_security_policy(host, frames="*"))]

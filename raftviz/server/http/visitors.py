@@ -1,7 +1,7 @@
-"""Who asks: one browser of the many that a school may have behind one address.
+"""Anonymous browser ids, for rate limiting browsers that share an IP address, as in a school.
 
-A browser is known by a number that the first page gives it and that it forgets when it is closed. It says nothing
-about anybody. Whoever leaves it out, or makes one up, is still bounded with the whole address.
+The id is a random session cookie set by the first page, and holds no personal data. A client that
+omits or forges it is still subject to the limit for its IP address.
 """
 
 from __future__ import annotations
@@ -18,23 +18,23 @@ from raftviz.server.http.middleware import EMBED
 
 COOKIE = "visitor"
 MOST_KNOWN = 10_000
-"""Of so many it is known how often they asked; beyond, those who asked longest ago are forgotten."""
+"""Maximum number of token buckets. The least recently used are evicted."""
 
 _NUMBER = re.compile(r"[\w-]{16}", re.ASCII)
 _IPV6_SITE = 64
-"""Bits of an IPv6 address that a provider gives out; all others are up to whoever got it."""
+"""Prefix length that an IPv6 provider assigns. The customer controls the remaining bits."""
 
 
 @dataclass(frozen=True, slots=True)
 class Visitor:
-    """Where a request comes from, and from which browser there; None where it does not say."""
+    """The origin of a request: its IP address or subnet, and its browser id if it sent one."""
 
     address: str
     browser: str | None = None
 
 
 def visitor() -> Visitor:
-    """Return who sent the request that is being answered."""
+    """Return the IP address and browser id of the current request."""
     number = flask.request.cookies.get(COOKIE, "")
     return Visitor(
         subnet(flask.request.remote_addr or "unknown"),
@@ -43,7 +43,9 @@ def visitor() -> Visitor:
 
 
 def subnet(address: str) -> str:
-    """Return what stands for all addresses that one person can have at once."""
+    """Return the rate-limit key for an IP address: the address itself for IPv4, or its /64 network
+    for IPv6.
+    """
     try:
         found = ip_address(address.partition("%")[0])
     except ValueError:
@@ -54,7 +56,7 @@ def subnet(address: str) -> str:
 
 
 def install(app: flask.Flask) -> None:
-    """Give each browser its number with the first page that it opens."""
+    """Register a hook that sets the browser id cookie on the first page a browser opens."""
 
     @app.after_request
     def number(response: flask.Response) -> flask.Response:
@@ -72,14 +74,14 @@ def install(app: flask.Flask) -> None:
 
 @dataclass(frozen=True, slots=True)
 class Rate:
-    """So much a second, and so much at once."""
+    """A rate limit: sustained requests per second, and burst size."""
 
     second: float
     burst: float
 
 
 class Allowances:
-    """What each browser, and each address with all its browsers, may still do."""
+    """Rate limiter with one limit per browser and another per IP address."""
 
     def __init__(self, browser: Rate, address: Rate) -> None:
         self._browser = browser
@@ -87,7 +89,10 @@ class Allowances:
         self._buckets: dict[Visitor, TokenBucket] = {}
 
     def take(self, visitor: Visitor, now: float) -> tuple[float, Rate]:
-        """Take one where there is one; return how long to wait, 0 if not at all, and by which bound."""
+        """Take one token from the visitor's buckets if all of them have one.
+
+        Return the seconds to wait, which is 0 on success, and the rate that causes the wait.
+        """
         asked = [(self._bucket(Visitor(visitor.address), self._address), self._address)]
         if visitor.browser is not None:
             asked.append((self._bucket(visitor, self._browser), self._browser))
@@ -100,7 +105,7 @@ class Allowances:
         return longest
 
     def wait(self, visitor: Visitor, now: float) -> float:
-        """Return how long to wait until there is one again, and take none."""
+        """Return the seconds until the visitor has a token again, without taking one."""
         asked = [self._bucket(Visitor(visitor.address), self._address)]
         if visitor.browser is not None:
             asked.append(self._bucket(visitor, self._browser))

@@ -1,5 +1,5 @@
-"""What the server does by itself while there are rooms: it closes those that are over, deletes what the disk need not
-keep any more, and follows lessons' files.
+"""Background maintenance: closing idle rooms, deleting expired ones from storage, and reloading
+lesson files.
 """
 
 from __future__ import annotations
@@ -17,13 +17,15 @@ from raftviz.server.manager.registry import Rooms, gone
 SWEEP_SECONDS = 30.0
 TIDY_SECONDS = 3600.0
 CLOCK_SECONDS = 60.0
-"""The date may differ by so much from what has passed since the last look; else somebody has set the clock."""
+"""If the wall clock and the monotonic clock drift apart by this much, the system clock has been
+changed.
+"""
 DAY = 86_400.0
 FOLLOW_SECONDS = 1.0
 
 
 class Upkeep:
-    """Runs a task for each of both, as long as there are rooms."""
+    """Owner of the room cleanup and lesson reload tasks, which run while any room is open."""
 
     def __init__(
         self,
@@ -43,7 +45,7 @@ class Upkeep:
         self._following = False
 
     def begin(self) -> None:
-        """See to it that the tasks run: there is a room."""
+        """Start the background tasks unless they are already running."""
         if not self._sweeping:
             self._sweeping = True
             self._io.start_background_task(self._sweep)
@@ -52,7 +54,7 @@ class Upkeep:
             self._io.start_background_task(self._follow)
 
     def refresh(self) -> None:
-        """Take in lessons whose files have changed, and tell those who look at them."""
+        """Reload changed lesson files and notify the rooms that show those lessons."""
         for lesson_id in self._served.refresh():
             for room in self._rooms.showing(lesson_id):
                 told = {"level": "info", **errors.told(news())}
@@ -69,7 +71,7 @@ class Upkeep:
             self._io.sleep(SWEEP_SECONDS)
             self.tidy()
             if self._close_rooms():
-                gc.collect()  # Nothing here holds the rooms any more.
+                gc.collect()  # The closed rooms are unreferenced at this point.
         self._sweeping = False
 
     def _close_rooms(self) -> bool:
@@ -81,8 +83,10 @@ class Upkeep:
         return bool(closed)
 
     def tidy(self) -> None:
-        """Delete rooms that nobody has visited for long, once an hour. Where the clock was set in between, it may be
-        wrong now, so nothing is deleted before it has been right for an hour.
+        """Delete expired rooms from storage, at most once an hour.
+
+        A system clock that has just changed may be wrong, so nothing is deleted until it has been
+        steady for an hour.
         """
         disk = self._rooms.disk
         if disk is None:
@@ -98,4 +102,4 @@ class Upkeep:
                 while old := disk.old(date - self._days * DAY, self._rooms.here()):
                     disk.delete(*old)
         except Refusal:
-            pass  # The log says why, and the next hour may be better.
+            pass  # Already logged. Retry in an hour.

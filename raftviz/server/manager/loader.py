@@ -1,4 +1,4 @@
-"""Finding a room wherever it is: in memory, or on disk, from where it is taken up once for all who want it."""
+"""Room lookup that loads persisted rooms on demand."""
 
 from __future__ import annotations
 
@@ -14,19 +14,21 @@ from raftviz.server.manager.registry import Rooms, gone
 from raftviz.server.room.room import Room
 
 EVENTS_PER_SECOND = 80_000
-"""How many are carried out anew on a usual machine."""
+"""Replay speed on a typical machine, for estimating load times."""
 
 
 @dataclass
 class _Waking:
-    """A room that is being taken up. Whoever waits until that is `over` shares what comes of it."""
+    """A room load in progress. Concurrent callers wait on `over` and share the result."""
 
     over: Any
     failure: Exception | None = None
 
 
 class SleepingRooms:
-    """Wakes rooms. `make_event` makes something to wait for and to set, `sleep` lets others have their turn."""
+    """Loader for persisted rooms. `make_event` creates a waitable event, and `sleep` yields to
+    other tasks.
+    """
 
     def __init__(
         self,
@@ -46,7 +48,9 @@ class SleepingRooms:
         self._waking: dict[str, _Waking] = {}
 
     def find(self, room_id: str) -> Room:
-        """Return a room by its id. Raises Refusal with the code "gone" where there is none."""
+        """Return a room by id, loading it from storage if needed. Raises RequestError ("gone") if
+        it does not exist.
+        """
         disk = self._rooms.disk
         if disk is None:
             return self._rooms.find(room_id)
@@ -55,13 +59,15 @@ class SleepingRooms:
         return self.take_up(room_id)
 
     def seconds(self, room_id: str) -> int:
-        """Tell about how long it takes until a room is there; 0 where that is soon."""
+        """Estimate the whole seconds needed to load a room. Return 0 if it is already in memory."""
         if room_id in self._rooms or self._rooms.disk is None:
             return 0
         return self._rooms.disk.events(room_id) // EVENTS_PER_SECOND
 
     def take_up(self, room_id: str) -> Room:
-        """Carry out anew what the disk has of a room, also in place of one in memory. Raises Refusal."""
+        """Load a room from storage by replaying it, replacing any copy in memory. Raises
+        RequestError.
+        """
         assert self._rooms.disk is not None
         there = self._waking.get(room_id)
         if there is not None:

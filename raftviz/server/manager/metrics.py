@@ -1,7 +1,7 @@
-"""What a server counts for those who run it, in the form that Prometheus reads.
+"""Prometheus metrics.
 
-What can be looked at is looked at when somebody reads it. Only frames and refusals are counted as they happen, a
-frame once for all who get it. Nothing here has the name of a room or of anybody in it.
+Gauges are computed at scrape time. Only frames and rejected requests are counted as they happen,
+each frame once for all its recipients. No metric identifies a room or a user.
 """
 
 from __future__ import annotations
@@ -24,16 +24,20 @@ from raftviz.server.core.errors import Code, code_of
 from raftviz.server.manager.registry import Rooms
 
 DELAYS = (0.001, 0.005, 0.02, 0.05, 0.1, 0.2, 0.5, 1.0, 5.0)
-"""Seconds; with 12 frames a second, most of an event's delay is the wait for the next frame."""
+"""Histogram buckets in seconds. At 12 frames per second, most of an event's delay is the wait for
+the next frame.
+"""
 
 CONTENT_TYPE = CONTENT_TYPE_LATEST
 
-# Else each figure has another line, with when it was counted first.
+# Omit the extra `_created` series for each counter.
 disable_created_metrics()  # type: ignore[no-untyped-call]
 
 
 class Metrics:
-    """The figures of one server. `unread` gives how many packets wait for each client that is connected."""
+    """The metrics of one server process. `unread` returns the number of queued packets for each
+    connected client.
+    """
 
     def __init__(self, rooms: Rooms) -> None:
         self.unread: Callable[[], Iterable[int]] = tuple
@@ -56,32 +60,32 @@ class Metrics:
         )
 
     def sent(self, clients: int, size: int) -> None:
-        """Count a frame of `size` bytes that so many clients get."""
+        """Count a frame of `size` bytes sent to `clients` recipients."""
         self._frames.inc(clients)
         self._bytes.inc(clients * size)
 
     def delayed(self, seconds: float) -> None:
-        """Note how long a frame's first event has waited."""
+        """Record the delay between a frame's first event and its broadcast."""
         self._delay.observe(seconds)
 
     def refused(self, error: Error) -> None:
-        """Count a request that was refused."""
+        """Count a rejected request by its error code."""
         self._refusals[code_of(error)].inc()
 
     def text(self) -> bytes:
-        """Return all figures as Prometheus reads them."""
+        """Return all metrics in the Prometheus text format."""
         return generate_latest(self._registry)
 
 
 class _Present(Collector):
-    """What there is at the moment when somebody looks."""
+    """Collector for the gauges, which are computed at scrape time."""
 
     def __init__(self, rooms: Rooms, unread: Callable[[], list[int]]) -> None:
         self._rooms = rooms
         self._unread = unread
 
     def collect(self) -> Iterable[GaugeMetricFamily]:
-        """Look around."""
+        """Yield the current value of each gauge."""
         unread = self._unread()
         for name, what, value in (
             ("rooms", "Rooms in memory", len(self._rooms)),

@@ -1,4 +1,6 @@
-"""Whether new people can be sent to this server: not while it starts or ends, nor where it cannot write."""
+"""Readiness check: the server is not ready while starting, shutting down, or unable to persist
+rooms.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +9,9 @@ from raftviz.server.manager.registry import Rooms
 
 
 class Readiness:
-    """Starts as not ready. Where rooms are `to_be_kept`, there has to be a disk for them."""
+    """The server's readiness state, initially not ready. If `to_be_kept` is set, room storage is
+    required.
+    """
 
     def __init__(self, rooms: Rooms) -> None:
         self._rooms = rooms
@@ -15,15 +19,15 @@ class Readiness:
         self.to_be_kept = False
 
     def begin(self) -> None:
-        """From now on the server answers."""
+        """Mark the server as started."""
         self._why = None
 
     def end(self) -> None:
-        """From now on it finishes what was begun."""
+        """Mark the server as shutting down."""
         self._why = "ready.ending"
 
     def check(self) -> None:
-        """Raise an Error that says why the server is not ready, if it is not."""
+        """Raise RequestError with the reason if the server is not ready."""
         if self._why is not None:
             raise Refusal(Code.BUSY, kind=self._why)
         if self._rooms.disk is not None:

@@ -1,6 +1,7 @@
-"""All rooms of a server that are in memory: making, finding and closing them, within the server's limits.
+"""Registry of the rooms in memory: creation, lookup, membership and eviction, within the server's
+limits.
 
-Like the rooms, it knows no clock: `now` is given, in seconds of a monotonic clock.
+Callers pass in the current time as `now`, in seconds of a monotonic clock.
 """
 
 from __future__ import annotations
@@ -24,16 +25,16 @@ class _Entry:
     address: str
     browser: str | None
     heard: float
-    """When a client last sent something."""
+    """Time of the last message from any client."""
     left: float | None
-    """When the last client left; None while one is there."""
+    """Time when the last client left, or None while the room is occupied."""
 
 
 class Rooms:
-    """The rooms by id, and which client is in which.
+    """The rooms in memory by id, and the room of each client.
 
-    Where there is a `disk`, a room that leaves memory is only asleep: its clients stay in it, and it is taken up
-    again as soon as one of them asks for something.
+    With a `disk`, an evicted room is only unloaded: its clients remain members, and their next
+    request loads it again.
     """
 
     def __init__(
@@ -48,7 +49,7 @@ class Rooms:
 
     @property
     def shared(self) -> bool:
-        """Whether other processes have rooms of the same server."""
+        """Whether rooms are shared with other server processes."""
         return self.disk is not None and self.disk.shared
 
     def __len__(self) -> int:
@@ -69,10 +70,10 @@ class Rooms:
         browser: str | None = None,
         key: str = "",
     ) -> Room:
-        """Make a room for someone at `address`, in a `browser` that is known there. Raises Refusal when there
-        are too many. `key` is the hash of its token where that was made elsewhere.
+        """Create a room for the given IP address and browser id.
 
-        Rooms that nobody has been in for a while make place for new ones.
+        `key` is the hash of the room's token if another process generated the token. At a room
+        limit, the longest-vacant room is evicted; raises RequestError if none can be.
         """
         there = [e for e in self._entries.values() if e.address == address]
         mine = [e for e in there if browser is not None and e.browser == browser]
@@ -105,7 +106,9 @@ class Rooms:
         return room
 
     def take_up(self, kept: KeptRoom, now: float) -> Room:
-        """Put a room into memory again that was written down. Raises Refusal where there is no place for it."""
+        """Register a room that was loaded from storage. Raises RequestError if the room limit is
+        reached.
+        """
         if len(self._entries) >= self._limits.rooms:
             self._make_place(list(self._entries.values()), now, "rooms.server")
         assert self.disk is not None
@@ -137,14 +140,16 @@ class Rooms:
         return room
 
     def find(self, room_id: str) -> Room:
-        """Return a room by its id. Raises Refusal with the code "gone"."""
+        """Return an in-memory room by id. Raises RequestError ("gone") if there is none."""
         entry = self._entries.get(room_id)
         if entry is None:
             raise gone()
         return entry.room
 
     def session(self, room_id: str) -> dict[str, Any] | None:
-        """Return what the browser is told of a room, in memory or asleep; None where there is none."""
+        """Return the session description of a room, loaded or not, or None if the room does not
+        exist.
+        """
         entry = self._entries.get(room_id)
         if entry is not None:
             return entry.room.session
@@ -152,21 +157,21 @@ class Rooms:
 
     @property
     def busy(self) -> bool:
-        """Whether somebody still waits for an answer."""
+        """Whether any room has queued requests."""
         return self.waiting > 0
 
     @property
     def playing(self) -> int:
-        """In how many rooms time goes on."""
+        """The number of rooms that are playing."""
         return sum(entry.room.playback.on for entry in self._entries.values())
 
     @property
     def waiting(self) -> int:
-        """How many requests wait for their turn in all rooms."""
+        """The number of queued requests across all rooms."""
         return sum(entry.room.waiting for entry in self._entries.values())
 
     def showing(self, lesson_id: str) -> list[Room]:
-        """Return the rooms that began as a lesson."""
+        """Return the rooms that were created from the given lesson, excluding drafts."""
         rooms = [entry.room for entry in self._entries.values()]
         return [
             room
@@ -176,13 +181,13 @@ class Rooms:
         ]
 
     def new_code(self) -> str:
-        """Make a code for a class that no other room has."""
+        """Generate a class join code that no other room uses."""
         while self.by_code(code := new_code()) is not None:
             pass
         return code
 
     def by_code(self, code: str) -> str | None:
-        """Return the id of the room that a class finds by a code."""
+        """Return the id of the room with the given join code, or None."""
         for entry in self._entries.values():
             if entry.room.classroom.code == code:
                 return entry.room.id
@@ -191,9 +196,10 @@ class Rooms:
     def enter(
         self, client: str, room: Room, token: str | None, now: float, shown: str | None = None
     ) -> ClientRole:
-        """Let a client into a room, out of the one it was in, and tell its role. Raises Refusal.
+        """Move a client into a room and return its role. Raises RequestError if the room is full.
 
-        `shown` is the hash of its token where that is all that is known of it here.
+        `shown` is the hash of the client's token, passed instead of `token` for a client of another
+        process.
         """
         if client not in room.members and len(room.members) >= self._limits.viewers:
             raise Refusal(
@@ -215,7 +221,7 @@ class Rooms:
         return role
 
     def leave(self, client: str, now: float) -> Room | None:
-        """Take a client out of the room that it is in, if any; return the room if it is in memory."""
+        """Remove a client from its room, if any, and return that room if it is in memory."""
         entry = self._entries.get(self._where.pop(client, ("",))[0])
         if entry is None:
             return None
@@ -225,7 +231,7 @@ class Rooms:
         return entry.room
 
     def dismiss(self, room: Room) -> list[str]:
-        """Let those who steer by a key that was handed on only watch from now on, and return them."""
+        """Demote all of a room's helpers to viewers, and return their client ids."""
         helpers = [each for each, role in room.members.items() if role is ClientRole.HELPER]
         for client in helpers:
             room.members[client] = ClientRole.VIEWER
@@ -233,11 +239,11 @@ class Rooms:
         return helpers
 
     def where(self, client: str) -> str | None:
-        """Return the id of the room that a client is in, if any."""
+        """Return the id of the client's room, or None."""
         return self._where[client][0] if client in self._where else None
 
     def whereabouts(self, client: str) -> str:
-        """Return the id of the room that a client is in. Raises Refusal."""
+        """Return the id of the client's room. Raises RequestError if the client has not joined one."""
         room_id = self.where(client)
         if room_id is None:
             raise Refusal(
@@ -247,7 +253,7 @@ class Rooms:
         return room_id
 
     def room_of(self, client: str, now: float) -> tuple[Room, ClientRole]:
-        """Return the room that a client is in, and its role there. Raises Refusal."""
+        """Return the client's room and role, and mark the room as active. Raises RequestError."""
         entry = self._entries.get(self.whereabouts(client))
         if entry is None:
             raise gone()
@@ -255,7 +261,7 @@ class Rooms:
         return entry.room, entry.room.members[client]
 
     def sweep(self, now: float) -> list[Room]:
-        """Close and return the rooms that nobody has been in, or sent anything to, for too long."""
+        """Close and return the rooms that have been vacant or inactive for too long."""
         over = [
             entry
             for entry in self._entries.values()
@@ -267,7 +273,7 @@ class Rooms:
         return [entry.room for entry in over]
 
     def delete(self, room: Room) -> None:
-        """End a room, and keep nothing of it. Raises Refusal."""
+        """Close a room and delete it from storage. Raises RequestError."""
         if self.disk:
             self.disk.delete(room.id)
         self._close(self._entries[room.id])
@@ -276,7 +282,7 @@ class Rooms:
         }
 
     def let_go(self, room_id: str) -> list[str]:
-        """Forget a room that another process has taken over, and return who was in it."""
+        """Drop a room that another process has taken over, and return the ids of its clients."""
         entry = self._entries.get(room_id)
         if entry is not None:
             self._close(entry)
@@ -286,7 +292,9 @@ class Rooms:
         return there
 
     def _make_place(self, entries: list[_Entry], now: float, kind: str) -> None:
-        """Close the room of `entries` that has been left alone longest. Raises Refusal if none has."""
+        """Evict the longest-vacant room among `entries`. Raises RequestError if none has been
+        vacant long enough.
+        """
         spared = self._limits.spared_seconds
         left = [(e.left, e) for e in entries if e.left is not None and now - e.left > spared]
         if not left:
@@ -306,11 +314,11 @@ class Rooms:
 
 
 def _keep_nothing(_room: Room) -> None:
-    """Rooms live in memory alone."""
+    """Do nothing. This is the persistence callback for a server without storage."""
 
 
 def gone() -> Refusal:
-    """Make the error for a room that is no more."""
+    """Return the error for a room that does not exist or has been closed."""
     return Refusal(
         Code.GONE,
         kind="gone",

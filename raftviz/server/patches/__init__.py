@@ -1,11 +1,12 @@
-"""All that relies on how eventlet, python-engineio and python-socketio are made inside, and nothing else does.
+"""All code that depends on the internals of eventlet, python-engineio and python-socketio.
 
-They trust what comes over the wire more than a server can that is open to anyone. Each patch says why it is
-needed. They were read as `requirements.txt` names them: eventlet 0.41.3, python-engineio 4.15.1 and
-python-socketio 5.18.1. `tests/server/test_patches.py` names the patches to look at again when one of their parts
-has changed.
+These libraries trust network input more than a public server can. Each patch explains why it is
+needed. The patches were written against the versions in `requirements.txt`: eventlet 0.41.3,
+python-engineio 4.15.1 and python-socketio 5.18.1. `tests/server/test_patches.py` lists the patches
+to review when library code changes.
 
-One more is in `app.py`, as it has to come before all imports: eventlet's own patch of the standard library.
+eventlet's own monkey patching is in the top-level `app.py`, because it must precede all other
+imports.
 """
 
 from raftviz.server.patches.connections import (

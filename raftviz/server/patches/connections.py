@@ -1,4 +1,4 @@
-"""What the server has to know of a connection, and do to it, that the libraries offer nobody."""
+"""Connection operations for which the libraries have no public API."""
 
 from __future__ import annotations
 
@@ -10,15 +10,15 @@ from engineio.packet import MESSAGE, Packet
 
 
 def connection_of(server: Any, client: str) -> str:
-    """Return the id under which Engine.IO knows a client of the Socket.IO server."""
+    """Return the Engine.IO connection id of a Socket.IO client."""
     return str(server.manager.eio_sid_from_sid(client, "/"))
 
 
 def unread_packets(server: Any, connections: Mapping[str, str]) -> dict[str, int]:
-    """Return how many packets each client has not read yet, of those that are still there; `connections` has the
-    connection of each.
+    """Return the number of queued outgoing packets for each client that is still connected.
 
-    Engine.IO keeps them all, so one client that does not read would fill the memory.
+    `connections` maps client ids to Engine.IO connection ids. Engine.IO's queues are unbounded, so
+    one client that stops reading could exhaust memory.
     """
     sockets = server.eio.sockets
     return {
@@ -29,9 +29,10 @@ def unread_packets(server: Any, connections: Mapping[str, str]) -> dict[str, int
 
 
 def send_bytes(server: Any, connections: Iterable[str], data: bytes) -> None:
-    """Send the same bytes to many connections, as one message of a websocket each.
+    """Send the same bytes to many connections, as one WebSocket message each.
 
-    Socket.IO would announce them in a message of their own, which doubles the work for a class of hundreds.
+    Socket.IO would precede them with a separate header message, doubling the work for a class of
+    hundreds.
     """
     for connection in connections:
         if connection in server.eio.sockets:
@@ -58,15 +59,18 @@ def guard_closed_sessions(server: Any) -> None:
 
 
 def end_connection(server: Any, connection: str) -> None:
-    """End a client's connection without waiting for it to read what is queued, as `disconnect` would."""
+    """Close a client's connection immediately. Socket.IO's `disconnect` would wait for the queue to
+    drain.
+    """
     sock = server.eio.sockets.get(connection)
     if sock is not None:
         sock.close(wait=False, abort=True, reason=server.eio.reason.SERVER_DISCONNECT)
 
 
 def tell_when_answered(environ: dict[str, Any], told: Callable[..., object], about: object) -> None:
-    """Call `told(environ, about)` once the request of a WSGI environment has been answered in full.
+    """Register `told` to be called with `environ` and `about` once the response has been fully
+    sent.
 
-    The application ends before its answer is sent, so it cannot see that by itself.
+    A WSGI application returns before its response is sent, so it cannot detect this itself.
     """
     environ["eventlet.posthooks"].append((told, (about,), {}))

@@ -1,4 +1,4 @@
-"""Packets of Socket.IO from anyone: only those that our protocol has, and no stack trace for the others."""
+"""Strict decoding of untrusted Socket.IO packets."""
 
 from __future__ import annotations
 
@@ -17,16 +17,17 @@ _log = logging.getLogger("raftviz.wire")
 
 
 class WirePacket(Packet):  # type: ignore[misc]
-    """A Socket.IO packet without binary attachments, encoded by our JSON.
+    """Socket.IO packet that uses our JSON codec and rejects binary attachments.
 
-    Binary packets are no part of our protocol, and could ask us to wait for a billion attachments.
+    Our protocol has no binary packets, and one could announce a billion attachments for the server
+    to wait for.
     """
 
     uses_binary_events = False
     json = Json
 
     def decode(self, encoded_packet: str) -> int:
-        """Read a packet; raise ValueError for one that we do not speak."""
+        """Decode a packet. Raises ValueError for a binary packet or an event without a name."""
         count: int = super().decode(encoded_packet)
         if count or self.packet_type in (BINARY_EVENT, BINARY_ACK):
             raise ValueError("binary packets are not spoken here")
@@ -38,9 +39,9 @@ class WirePacket(Packet):  # type: ignore[misc]
 
 
 def guard_packets(server: Any) -> None:
-    """Close the connection from which a packet comes that cannot be read, with a word why.
+    """Patch the server to answer a malformed packet with an error notice and close the connection.
 
-    Socket.IO would write a stack trace for each into the log, and leave the client without an answer.
+    By default, Socket.IO logs a stack trace and sends the client nothing.
     """
     server.eio.handlers["message"] = _guarded(server, server.eio.handlers["message"])
 

@@ -1,6 +1,7 @@
-"""Frames on their way to the viewers at other processes, by Socket.IO's own Redis manager.
+"""Relaying of compressed frames to other processes through Socket.IO's Redis manager.
 
-By itself it would send everybody the same long text, and also those who do not read.
+The stock manager would send uncompressed text to every client, including those that have stopped
+reading.
 """
 
 from __future__ import annotations
@@ -16,20 +17,20 @@ ECHO = "raftviz:echo"
 
 
 class SharedFrames(socketio.RedisManager):  # type: ignore[misc]
-    """The manager of a server whose clients may be in rooms of other processes. Frames are given to `take_frame`, with
-    the id of their room.
+    """Socket.IO manager for a multi-process server. It passes each incoming frame and its room id
+    to `take_frame`.
     """
 
     take_frame: Callable[[str, bytes], None]
     hears = True
-    """Whether the messages of the other processes arrive."""
+    """Whether messages from other processes are known to arrive."""
 
     def send_frame(self, room_id: str, packed: bytes) -> None:
-        """Send a frame to the other processes."""
+        """Publish a compressed frame to the other processes."""
         self._send(FRAME, room_id, b64encode(packed).decode("ascii"), self.host_id)
 
     def listen_for_myself(self) -> None:
-        """Find out whether messages arrive, after a time in which they could not."""
+        """Publish an echo to this process, to confirm that the subscription works after an outage."""
         self._send(ECHO, self.host_id, "", "")
 
     def _send(self, event: str, room: str, data: str, sender: str) -> None:

@@ -1,4 +1,4 @@
-"""Websockets of eventlet, within bounds whatever anyone sends over them."""
+"""Hardening of eventlet's WebSocket implementation against untrusted input."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import Silence, why
 
 OVERSIZE = "oversize"
-"""The message that stands in for one that was too long; its value is the number of bytes."""
+"""Name of the event that replaces an oversized message. Its argument is the size in bytes."""
 
 PROBE_SECONDS = 2.0
-"""How long a websocket that is to take the place of polling may be silent."""
+"""Timeout for the first message on a WebSocket that is upgrading from polling."""
 
 _HEAD_BYTES = 64
 UNSENT_BYTES = 16 * 1024
-"""How much the system may hold of what is still to be sent to a client."""
+"""Maximum amount of unsent data per client in the kernel's buffer."""
 
 _EVENT = re.compile(rb"42(\d{0,15})\[")
 
@@ -28,7 +28,9 @@ _log = logging.getLogger("raftviz.wire")
 
 
 def guard_websockets(server: Any, limits: Limits) -> None:
-    """Let a Socket.IO server take websockets of the class below; other web servers bring their own."""
+    """Install the hardened WebSocket class on a Socket.IO server. Do nothing if the server does not
+    use eventlet.
+    """
     engine = server.eio
     transport = engine._async.get("websocket")
     if hasattr(transport, "_negotiate_permessage_deflate"):
@@ -36,22 +38,23 @@ def guard_websockets(server: Any, limits: Limits) -> None:
 
 
 def guarded_websocket(base: Any, limits: Limits) -> Any:
-    """Return the websocket class of the server's engine with bounds on what comes in."""
+    """Return a subclass of Engine.IO's WebSocket class that limits incoming data."""
     failed = sys.modules[base.__mro__[1].__module__].FailedConnectionError
 
     class Guarded(base):  # type: ignore[misc]
         def __init__(self, handler: Any, server: Any) -> None:
-            connection = handler.__self__  # Engine.IO's, of which the handler is a method
+            connection = handler.__self__  # the Engine.IO socket that the handler is bound to
 
             def guarded(ws: Any) -> None:
                 ws.Message = bounded(ws.Message, limits, failed)
                 ws.max_frame_length = limits.discarded_bytes
                 ws._apply_mask = unmask
-                # It would name the address of a person whose connection cannot be closed.
+                # eventlet would log the client's IP address if closing fails.
                 ws.log = Silence()
-                # A frame and the answer after it are two small writes: neither may wait for the other.
+                # Disable Nagle's algorithm: a frame and the response after it are two small writes.
                 ws.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-                # What a slow client has not read waits with us, where it can be left out, and not in the system.
+                # Queue a slow client's backlog here, where frames can be skipped, and not in the
+                # kernel.
                 if hasattr(socket, "TCP_NOTSENT_LOWAT"):
                     ws.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NOTSENT_LOWAT, UNSENT_BYTES)
                 if connection.connected:
@@ -59,7 +62,7 @@ def guarded_websocket(base: Any, limits: Limits) -> Any:
                 try:
                     handler(ws)
                 except Exception as error:
-                    # Without this, a frame that is no packet would be a stack trace in the log.
+                    # Log an invalid packet as one line instead of a stack trace.
                     _log.warning("a malformed frame closed its connection: %s", why(error))
                     ws.close(close_data=(1002, "this is not an Engine.IO packet"))
                     connection.close(wait=False, abort=True, reason=server.reason.TRANSPORT_ERROR)
@@ -67,8 +70,8 @@ def guarded_websocket(base: Any, limits: Limits) -> Any:
             super().__init__(guarded, server)
 
         def _negotiate_permessage_deflate(self, extensions: Any) -> None:
-            """Offer no compression: it would be done anew for every client, which costs more time than it
-            saves, and a small message could unpack into a huge one.
+            """Decline compression. Compressing per client costs more than it saves, and permits
+            decompression bombs.
             """
             return
 
@@ -76,10 +79,10 @@ def guarded_websocket(base: Any, limits: Limits) -> Any:
 
 
 def _first_soon(ws: Any) -> Callable[[], Any]:
-    """Return the first `wait` of a websocket that is to take the place of polling: None where nothing comes soon.
+    """Return a one-time replacement for `ws.wait` that returns None if no message arrives in time.
 
-    Engine.IO sends a client nothing while it changes over. Where a proxy lets the websocket open and nothing
-    through, the change is called off so, or it would last for ever.
+    Engine.IO sends a client nothing during the upgrade from polling. If a proxy opens the WebSocket
+    but forwards no data, the timeout aborts an upgrade that would otherwise hang forever.
     """
 
     def wait() -> Any:
@@ -97,10 +100,10 @@ def _first_soon(ws: Any) -> Callable[[], Any]:
 
 
 def bounded(base: Any, limits: Limits, failed: Any) -> Any:
-    """Return the class of incoming messages with a bound on what one may hold.
+    """Return a subclass of eventlet's incoming message class that limits the total message size.
 
-    Eventlet bounds each frame, but not a message of many. One that is too long is read and thrown away, never
-    kept, and its sender is answered with an error as if it had sent a small one; far beyond that the connection
+    eventlet limits each frame, but not a message made of many frames. An oversized message is read
+    and discarded, and the sender gets a normal error response. Far beyond the limit, the connection
     is closed with code 1009.
     """
 
@@ -139,9 +142,9 @@ def bounded(base: Any, limits: Limits, failed: Any) -> Any:
 
 
 def unmask(data: bytes, mask: Any, length: int | None = None, offset: int = 0) -> bytes:
-    """Undo (or do) a websocket's masking by one exclusive-or of two long numbers.
+    """Apply or remove a WebSocket mask with a single big-integer XOR.
 
-    Eventlet's own goes byte by byte, and would halt all rooms while a long message comes in.
+    eventlet's version works byte by byte, which would block all rooms while a long message arrives.
     """
     size = len(data) if length is None else length
     start = offset % 4

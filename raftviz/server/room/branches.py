@@ -1,8 +1,8 @@
-"""The branches of a room: simulations that share a past, each with its events as the wire tells them.
+"""A room's branches: simulations that share a common history, each with its serialized events.
 
-A lesson is run whole when its room opens, so that Back and Next need no server. Whoever acts anywhere but
-at the end of a branch of their own gets a new branch; a lesson's own branch never changes. A branch that
-is left before anything happened on it is removed.
+A lesson is run to the end when its room opens, so Back and Next need no server request. A command
+at an earlier point or on the lesson's branch creates a new branch, so the lesson's branch never
+changes. A branch that is abandoned before anything happens on it is removed.
 """
 
 from __future__ import annotations
@@ -23,17 +23,21 @@ from raftviz.session import Line, Moment, Session, save
 from raftviz.simulation import Simulation
 
 _GIVEN_NAME = re.compile(r"What if (\d+)")
-"""What a branch is called that nobody named."""
+"""Pattern of automatically generated branch names."""
 
 TOLD_ENTRIES = 2_000
-"""A longer command log is not told with each branch. Pages keep only shorter runs by themselves."""
+"""Longer command logs are omitted from branch descriptions. Browsers store only shorter runs
+locally.
+"""
 
 REMEMBERED = 5_000
-"""How many events of a branch stay in memory as objects: those that whoever tells of a new one looks back at."""
+"""Number of recent events per branch that stay in memory as objects, for the narrator to look up
+causes.
+"""
 
 
 def _texts(simulation: Simulation, first: int, end: int) -> list[str]:
-    """Return the events from place `first` up to `end` as JSON."""
+    """Serialize the simulation's events from index `first` up to `end`, each as a JSON string."""
     events = simulation.events
 
     def lookup(seq: int) -> Event:
@@ -44,10 +48,11 @@ def _texts(simulation: Simulation, first: int, end: int) -> list[str]:
 
 @dataclass(slots=True, eq=False)
 class Branch:
-    """One line of history. `encoded[i]` is event i+1 as JSON; those up to `sent` are with the clients.
+    """One line of a room's history.
 
-    `inherited` is the command log as it stood when it left its parent, and `log` what followed there, as
-    far as the clients know; `did` says what was done on it first, as the wire says it, once something was.
+    `encoded[i]` is event i+1 as JSON, and events up to `sent` have been broadcast. `inherited` is
+    the command log at the fork point, and `log` is the part after it that has been broadcast. `did`
+    is the serialized narration of the branch's first command, once there is one.
     """
 
     id: str
@@ -63,11 +68,11 @@ class Branch:
     log: list[dict[str, Any]] = field(default_factory=list)
     did: Any = None
     did_at: int = 0
-    """The event by which it was done."""
+    """Sequence number of the first command's event."""
     counted: int = 0
-    """How many events of its own its room has counted."""
+    """Number of this branch's events that are counted against the room's quota."""
     forked: int | None = field(init=False)
-    """The virtual time at which it left its parent, in µs."""
+    """Virtual time of the fork point, in µs."""
 
     def __post_init__(self) -> None:
         self.forked = self.simulation.events[self.at - 1].time if self.at else None
@@ -76,26 +81,30 @@ class Branch:
 
     @property
     def named(self) -> bool:
-        """Whether it stays until somebody removes it: it is the first, or a person gave it a name."""
+        """Whether the branch is exempt from eviction because it is the root or a user has named it."""
         return self.parent is None or _GIVEN_NAME.fullmatch(self.name) is None
 
     @property
     def untouched(self) -> bool:
-        """Whether nothing has happened on it since it left its parent."""
+        """Whether the branch is a fork with no events of its own."""
         return self.parent is not None and self.last == self.at
 
     @property
     def last(self) -> int:
-        """The number of its last event."""
+        """The sequence number of the last event."""
         return len(self.encoded)
 
     @property
     def own(self) -> int:
-        """How many events in memory are its own: not its parent's, and not a lesson's that rooms share."""
+        """The number of in-memory events that belong to this branch, excluding its parent's and a
+        shared lesson's.
+        """
         return 0 if self.lesson and self.shared else min(self.last - (self.at or 0), IN_MEMORY)
 
     def rejoin(self, parent: Branch) -> None:
-        """Leave the parent of one's parent, as that one is gone."""
+        """Attach this branch to its grandparent after `parent` is removed, taking over the history
+        in between.
+        """
         if parent.did is not None and parent.did_at <= (self.at or 0):
             self.did, self.did_at = parent.did, parent.did_at
         told = len(self.log) + len(self.inherited) - len(parent.inherited)
@@ -104,12 +113,14 @@ class Branch:
         self.log = self.done_after(0)[:told]
 
     def release(self) -> None:
-        """It is gone: so is the memory that it took."""
+        """Free the simulation's memory, unless other rooms share it."""
         if not (self.lesson and self.shared):
             self.simulation.release()
 
     def collect(self, later: int = 0) -> None:
-        """Encode what has happened since the last time. The first `later` events are encoded when somebody asks."""
+        """Serialize the events since the last call. The first `later` events are serialized only on
+        demand.
+        """
         events = self.simulation.events
         have = len(self.encoded)
         if have < later:
@@ -126,7 +137,7 @@ class Branch:
         self.simulation.forget(keeping=REMEMBERED)
 
     def _see_what_was_done(self, events: Sequence[Event]) -> None:
-        """Find the first command among events that come next."""
+        """Record the first command after the fork point, if `events` contains one."""
         for event in events:
             if event.kind == "command" and event.seq > (self.at or 1):
                 (text,) = _texts(self.simulation, event.seq - 1, event.seq)
@@ -134,9 +145,9 @@ class Branch:
                 return
 
     def tell(self) -> dict[str, Any]:
-        """Take into `log` what was done since the last time; return it as a frame tells it.
+        """Append the new commands to `log`, and return the update to include in a frame.
 
-        The entry before is told once more, as time that was passing may have gone on.
+        The previous last entry is sent again, because an entry that advances time may have grown.
         """
         at = max(0, len(self.log) - 1)
         done = self.done_after(at)
@@ -144,17 +155,17 @@ class Branch:
         return {"at": at, "done": done}
 
     def done_after(self, at: int) -> list[dict[str, Any]]:
-        """What was done on it, without the first `at` entries."""
+        """Return the branch's own command log, skipping the first `at` entries."""
         begun = len(self.inherited)
         if begun and self.simulation.log_after(begun - 1, 1)[0] != self.inherited[-1]:
             begun -= 1
         return self.simulation.log_after(begun + at)
 
     def since(self, have: int, limits: Limits, slow: bool = False) -> dict[str, Any]:
-        """Return what a client lacks that holds the events up to `have`, as far as frames have been sent.
+        """Return the catch-up data for a client that has the events up to `have`.
 
-        That is all events after it, or, where these are too many, a state of later on and what came then.
-        The next frame begins right after it.
+        This is all later events that have been broadcast or, if there are too many, a recent
+        snapshot and the events after it. The next frame continues from there.
         """
         have = have if have <= self.sent else 0
         few = limits.events_when_slow if slow else limits.events_after_snapshot
@@ -168,23 +179,27 @@ class Branch:
         }
 
     def places_before(self, seq: int, limits: Limits) -> tuple[int, int]:
-        """Return from where to where a page gets events at once that asks for those before event `seq`."""
+        """Return the index range of the page of events that precedes event `seq`."""
         last = min(seq - 1, self.sent)
         return max(0, last - limits.events_earlier), last
 
     def before(self, seq: int, limits: Limits) -> dict[str, Any]:
-        """Return the events before event `seq`, as many as a page gets at once, and the state before them."""
+        """Return one page of the events before event `seq`, with a snapshot of the state before
+        them.
+        """
         first, last = self.places_before(seq, limits)
         view = {"view": self.simulation.view_at(first), "seq": first} if first else None
         return {"snapshot": view, "events": Encoded(self.encoded[first:last])}
 
     def line(self) -> Line:
-        """Return it as a saved session tells it."""
+        """Return the branch as a line of a saved session."""
         return Line(self.id, self.name, self.simulation, self.parent, self.at, self.inherited)
 
     def to_json(self) -> dict[str, Any]:
-        """Describe it to the browser. `last` is the last event that has been sent, `forked` the virtual
-        time of event `at` in µs, `log` what was done on it up to `last`; None where that is long.
+        """Describe the branch for the browser.
+
+        `last` is the last event broadcast, and `forked` is the virtual time of event `at` in µs.
+        `log` is the command log up to `last`, or None if it is too long.
         """
         return {
             "id": self.id,
@@ -201,7 +216,7 @@ class Branch:
 
 
 class Branches:
-    """All branches of a room, oldest first, and which of them is active: the first if none is named."""
+    """All branches of a room, oldest first. One is active, by default the first."""
 
     def __init__(
         self,
@@ -214,14 +229,14 @@ class Branches:
         self._limits = limits
         self._all = {branch.id: branch for branch in (first, *others)}
         self.made = max(made, len(others))
-        """How many were made beside the first, those that are gone included: no id is given twice."""
+        """Number of forks ever created, including removed ones, so that ids are never reused."""
         self.active = first if active is None else self._all[active]
 
     def __iter__(self) -> Iterator[Branch]:
         return iter(self._all.values())
 
     def get(self, branch_id: str) -> Branch:
-        """Return a branch by its id. Raises Refusal."""
+        """Return the branch with the given id. Raises RequestError if there is none."""
         branch = self._all.get(branch_id)
         if branch is None:
             raise Refusal(
@@ -234,9 +249,10 @@ class Branches:
         return branch
 
     def fork(self, parent: Branch, at: int) -> Branch:
-        """Make a branch that leaves `parent` after event `at`. It joins the others with `add`.
+        """Create a branch that forks from `parent` after event `at`. Call `add` to register it.
 
-        Where that event is a past that the parent shares with its own parent, it leaves that one.
+        If that event precedes the parent's own fork point, the branch forks from the ancestor that
+        owns the event.
         """
         while parent.parent is not None and parent.at is not None and at <= parent.at:
             parent = self._all[parent.parent]
@@ -262,20 +278,20 @@ class Branches:
         )
 
     def _next_number(self) -> int:
-        """The number for the name of another branch: no two have the same."""
+        """Return the next unused number for an automatic branch name."""
         given = [_GIVEN_NAME.fullmatch(each.name) for each in self if not each.untouched]
         return max((int(name[1]) for name in given if name), default=0) + 1
 
     def least_wanted(self) -> Branch | None:
-        """Return the branch that has to make way: the oldest without a name of its own. None where none has to."""
+        """Return the branch to evict if there are too many: the oldest inactive, unnamed one.
+        Otherwise return None.
+        """
         if sum(not each.untouched for each in self) <= self._limits.branches:
             return None
         return next((each for each in self if not each.named and each is not self.active), None)
 
     def remove(self, branch: Branch) -> list[Branch]:
-        """Take out a branch that has a parent. Those that left it have left its parent instead, and what was done
-        on it until then is theirs; they are returned.
-        """
+        """Remove a non-root branch, attach its children to its parent, and return those children."""
         del self._all[branch.id]
         children = [each for each in self if each.parent == branch.id]
         for child in children:
@@ -283,25 +299,31 @@ class Branches:
         return children
 
     def add(self, branch: Branch) -> None:
-        """Keep a branch that `fork` made."""
+        """Register a branch created by `fork`."""
         self.made += 1
         self._all[branch.id] = branch
 
     def activate(self, branch: Branch) -> Branch | None:
-        """Make a branch the active one. One that is left untouched is no branch: it goes, and is returned."""
+        """Make `branch` active. If the previously active branch is an empty fork, remove and return
+        it.
+        """
         left, self.active = self.active, branch
         if left is branch or not left.untouched:
             return None
         return self._all.pop(left.id)
 
     def saved(self, told: dict[str, Any], moment: Moment) -> dict[str, Any]:
-        """Return the session that the browser is told of as a file holds it."""
+        """Return all branches in the saved-session file format. `told` is the room's session
+        description.
+        """
         lesson = told.get("lesson")
         lines = tuple(branch.line() for branch in self)
         return save(Session(lines, told["title"], lesson and lesson["id"], moment))
 
     def rename(self, branch_id: str, name: str) -> Branch:
-        """Give a branch another name: one line of readable text. Raises Refusal."""
+        """Rename a branch, sanitizing the name. Raises RequestError if the branch is unknown or the
+        name is empty.
+        """
         branch = self.get(branch_id)
         shown = readable(name, self._limits)
         if not shown:
@@ -316,6 +338,8 @@ class Branches:
 
 
 def readable(name: str, limits: Limits) -> str:
-    """Return a name as one line of readable text, no longer than names may be; it may be empty."""
+    """Sanitize a name to one line of printable text within the length limit. The result may be
+    empty.
+    """
     line = " ".join("".join(c if c.isprintable() else " " for c in name).split())
     return line[: limits.name_characters]

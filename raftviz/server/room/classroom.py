@@ -1,8 +1,7 @@
-"""What makes a room a classroom: where the teacher is, who may act, what is asked, and whether the teacher is there.
+"""A room's classroom state and the requests that change it.
 
-It knows no socket and no clock, like its room.
-
-What teachers and classes ask for, carried out on a room's classroom.
+The state covers the join code, the teacher's position and presence, the commands students may run,
+helper keys and polls. Like the room, it does no I/O and reads no clock.
 """
 
 from __future__ import annotations
@@ -30,23 +29,23 @@ from raftviz.server.wire.messages import (
 from raftviz.server.wire.serialize import written_bytes
 
 CODE_DIGITS = 7
-"""So few can be said aloud; so many are not found by trying, as wrong ones are bounded."""
+"""Short enough to read aloud, and infeasible to guess because wrong codes are rate limited."""
 
 AWAY_SECONDS = 3.0
-"""A teacher whose page is loaded again is back sooner."""
+"""Grace period before a disconnected teacher counts as away. It covers a page reload."""
 
 NEWS_SECONDS = 0.25
-"""Counts come in at once from a whole class, and are told no more often than this."""
+"""Minimum interval between class updates, because a whole class votes at once."""
 
 
 def new_code() -> str:
-    """Make a code for a class."""
+    """Generate a random numeric join code."""
     return "".join(secrets.choice("0123456789") for _ in range(CODE_DIGITS))
 
 
 class Classroom:
-    """The class of one room. `version` grows with each change that has to outlast the server; `place` is kept
-    besides.
+    """The classroom state of one room. `version` increases with every change to persist, except
+    changes to `place`.
     """
 
     def __init__(
@@ -59,21 +58,21 @@ class Classroom:
         self.code: str | None = kept.get("code")
         self.acts: tuple[str, ...] = tuple(kept.get("acts", ()))
         self.helpers: list[str] = list(kept.get("helpers", ()))
-        """The hashes of the keys with which others may steer."""
+        """Hashes of the helper keys."""
         self.place: dict[str, Any] | None = kept.get("place")
-        """Where the teacher is, as the page tells it."""
+        """The teacher's current position, as reported by the browser."""
         self.questions = questions or Questions()
         self.away = False
         self.version = 0
         self.allowance = TokenBucket(limits.class_acts_per_second, limits.class_acts_burst)
-        """How often all who may act together may."""
+        """Rate limit shared by all students' commands."""
         self._limits = limits
         self._alone_since: float | None = None
         self._told = {steers: self.to_json(steers, 0) for steers in (True, False)}
         self._next_news = 0.0
 
     def kept(self) -> dict[str, Any]:
-        """What has to outlast the server, but for the questions."""
+        """Return the state to persist, apart from the questions."""
         return {
             "code": self.code,
             "acts": list(self.acts),
@@ -81,51 +80,55 @@ class Classroom:
             "place": self.place,
         }
 
-    # What a teacher does
+    # Teacher actions
 
     def teach(self, code: str | None) -> None:
-        """Give the room a code by which a class gets here, or take it back."""
+        """Set the room's join code, or clear it with None."""
         self.code = code
         self.version += 1
 
     def allow(self, acts: tuple[str, ...]) -> None:
-        """Let everybody do these commands; none takes all of them back."""
+        """Set the commands that students may run. An empty tuple revokes them all."""
         self.acts = acts
         self.version += 1
 
     def invite(self, hashed: str) -> None:
-        """Let another device steer by the key that has this hash. Raises Refusal where there are too many."""
+        """Add the hash of a helper key. Raises RequestError if there are too many."""
         if len(self.helpers) >= self._limits.helpers:
             raise Refusal(Code.LIMIT, kind="helpers.many", most=str(self._limits.helpers))
         self.helpers.append(hashed)
         self.version += 1
 
     def dismiss(self) -> None:
-        """Take back all keys with which others steer."""
+        """Revoke all helper keys."""
         self.helpers.clear()
         self.version += 1
 
     def ask(self, asked: dict[str, Any]) -> Question:
-        """Put a question to the class. Raises Refusal."""
+        """Open a new poll question. Raises RequestError if there are too many."""
         if sum(1 for _ in self.questions) >= self._limits.questions:
             raise Refusal(Code.LIMIT, kind="questions.many", most=str(self._limits.questions))
         self.version += 1
         return self.questions.ask(asked)
 
     def vote(self, question: int, who: str, choice: int) -> None:
-        """Take somebody's answer. Raises Refusal."""
+        """Record a student's vote. Raises RequestError if the question is closed or the choice is
+        invalid.
+        """
         self.questions.vote(question, who, choice)
         self.version += 1
 
     def close(self, question: int) -> Question:
-        """End a question. Raises Refusal."""
+        """Close a poll question and return it. Raises RequestError unless it is the latest one."""
         self.version += 1
         return self.questions.close(question)
 
-    # Who is there
+    # Presence
 
     def look(self, now: float, teachers: int, people: int) -> bool:
-        """See how many steer, and how many watch; return whether the teacher has just been found to be away."""
+        """Update `away` from the numbers of teachers and viewers, and return whether the teacher
+        just became away.
+        """
         if teachers or not people:
             self._alone_since = None
             self.away = False
@@ -137,10 +140,12 @@ class Classroom:
         self.away = True
         return True
 
-    # What everybody is told
+    # Updates for clients
 
     def to_json(self, steers: bool, people: int) -> dict[str, Any]:
-        """Tell the browser of somebody who steers, or who does not."""
+        """Serialize the classroom state for a presenter or helper if `steers` is true, and
+        otherwise for a viewer.
+        """
         question = self.questions.latest
         told: dict[str, Any] = {
             "taught": self.code is not None,
@@ -153,7 +158,9 @@ class Classroom:
         return told
 
     def news(self, now: float, people: int) -> list[RoomMessage]:
-        """Return what is new, for those who steer and for the others."""
+        """Return update messages for presenters and for viewers, if their state changed and the
+        rate limit allows.
+        """
         if now < self._next_news:
             return []
         found = []
@@ -167,7 +174,9 @@ class Classroom:
         return found
 
     def wait(self, now: float, people: int) -> float | None:
-        """Tell in how many seconds there is something to look at or to tell; None if not by itself."""
+        """Return the seconds until the next presence check or update is due, or None if nothing is
+        pending.
+        """
         times = []
         if self._alone_since is not None and not self.away:
             times.append(self._alone_since + AWAY_SECONDS - now)
@@ -183,7 +192,9 @@ class Classroom:
 def carry_out(
     request: Teaching, classroom: Classroom, messages: RoomMessages, limits: Limits, active: str
 ) -> dict[str, Any]:
-    """Carry out a request and return its answer; `active` is the branch that is shown. Raises Refusal."""
+    """Apply a classroom request and return its response. `active` is the active branch's id. Raises
+    RequestError.
+    """
     answer: dict[str, Any] = {"ok": True}
     if isinstance(request, Teach):
         classroom.teach(request.code)
@@ -191,7 +202,8 @@ def carry_out(
     elif isinstance(request, Show):
         if written_bytes(request.place) > limits.place_bytes:
             raise Refusal(Code.LIMIT, kind="place.long", where="show.place")
-        if request.place.get("branch", active) == active:  # Else everybody has left there by now.
+        # Ignore a position on an inactive branch.
+        if request.place.get("branch", active) == active:
             classroom.place = request.place
             messages.place(request.place)
     elif isinstance(request, Allow):

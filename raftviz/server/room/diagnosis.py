@@ -1,4 +1,4 @@
-"""What waits, as the wire tells it, worked out when somebody asks."""
+"""On-demand explanations of what a cluster is waiting for, serialized for the browser."""
 
 from __future__ import annotations
 
@@ -18,16 +18,20 @@ from raftviz.server.wire.serialize import Encoded
 from raftviz.simulation import Simulation
 
 BAKED_MAX = 5_000
-"""Up to this event a page without a server can be asked what waits; that takes up to some ten seconds."""
+"""Offline pages include explanations up to this event. Computing them takes up to about ten
+seconds.
+"""
 
 KEPT_MAX = 200
-"""So many moments are remembered: a whole class asks about the same one."""
+"""Number of cached results. A whole class tends to ask about the same moment."""
 
 Told = list[dict[str, Any]]
 
 
 def told(answer: WaitAnswer) -> dict[str, Any]:
-    """Something that waits, with the keys of its sentences. What is empty or false is left out."""
+    """Serialize one explanation of a wait, with its narration keys. Empty and false fields are
+    omitted.
+    """
     reason = answer.reason
     ends = say_way_out(answer.passes, answer.helps)
     full = {
@@ -46,13 +50,15 @@ def told(answer: WaitAnswer) -> dict[str, Any]:
 
 
 def why_quiet(simulation: Simulation) -> list[Any]:
-    """Why nothing goes on in a cluster, as the wire tells a sentence."""
+    """Return the serialized sentence that explains why the cluster is idle."""
     (cluster,) = (each for each in simulation.waiting() if each.about == ("cluster",))
     return wire(say_wait(cluster.reason.said))
 
 
 class WaitAnswers:
-    """What waits in the branches of all rooms. Rooms of a lesson share its run, and so the answers."""
+    """Cache of wait explanations for all rooms. Rooms that share a lesson's run also share its
+    entries.
+    """
 
     def __init__(self, clock: Callable[[], float], sleep: Callable[[float], None]) -> None:
         self._clock = clock
@@ -60,7 +66,10 @@ class WaitAnswers:
         self._kept: OrderedDict[tuple[Any, int, int], Told] = OrderedDict()
 
     def answer(self, branch: Branch, seq: int) -> dict[str, Any]:
-        """Return all that waited on a branch after an event. Raises Error where there is no such one."""
+        """Return a response that explains everything waiting on `branch` after event `seq`.
+
+        Raises Error if there is no such event.
+        """
         simulation = branch.simulation
         at_head = seq == len(simulation.events)
         key = (weakref.ref(simulation), seq, simulation.now_us if at_head else 0)
@@ -74,8 +83,10 @@ class WaitAnswers:
 
 
 def baked(branch: Branch) -> dict[str, Any]:
-    """All answers about a branch, for a page without a server: each thing that waits once, and from which
-    event on which of them wait, up to event `last`.
+    """Precompute a branch's wait explanations for an offline page.
+
+    `waits` holds each distinct explanation once. `changes` lists which of them apply from which
+    event on, up to event `last`.
     """
     last = min(len(branch.simulation.events), BAKED_MAX)
     places: dict[str, int] = {}

@@ -1,5 +1,7 @@
-"""The events of a branch as JSON texts: the latest as they are, older ones packed in blocks that forks share, and the
-oldest of a long branch in a file, so that it takes no more memory however long it goes on.
+"""Storage for a branch's serialized events, in bounded memory.
+
+Recent events are plain JSON strings, older ones are compressed in blocks that forks share, and the
+oldest blocks spill to a temporary file.
 """
 
 from __future__ import annotations
@@ -11,46 +13,49 @@ from contextlib import suppress
 from typing import overload
 
 BLOCK = 1_000
-"""How many events are packed together."""
+"""Number of events per compressed block."""
 
 BLOCKS_IN_MEMORY = 50
-"""How many packed blocks stay in memory."""
+"""Number of compressed blocks that stay in memory."""
 
 IN_MEMORY = 55_000
-"""So many events of a branch are in memory, at most."""
+"""Maximum number of a branch's events in memory."""
 
 PLAIN = 4_000
-"""How many of the latest events are never packed: clients that lack a few of them ask for these."""
+"""Number of recent events that are never compressed, because clients that are catching up ask for
+them.
+"""
 
 
 class _Shelf:
-    """A file for old blocks that is gone with whoever uses it."""
+    """Temporary file for old blocks. It is deleted once no branch refers to it."""
 
     def __init__(self) -> None:
         self._file = tempfile.TemporaryFile()  # noqa: SIM115 (closed in __del__)
 
     def put(self, block: bytes) -> tuple[int, int]:
-        """Keep a block; return where it is. Raises OSError where the disk is full."""
+        """Append a block and return its offset and length. Raises OSError if the disk is full."""
         at = self._file.seek(0, 2)
         self._file.write(block)
         self._file.flush()
         return at, len(block)
 
     def get(self, place: tuple[int, int]) -> bytes:
-        """Return a block."""
+        """Read the block with the given offset and length."""
         self._file.seek(place[0])
         return self._file.read(place[1])
 
     def __del__(self) -> None:
-        with suppress(AttributeError):  # There was no place for a file.
+        with suppress(AttributeError):  # The file could not be created.
             self._file.close()
 
 
 class EventTexts(Sequence[str]):
-    """The JSON text of each event, that of event 1 first. It only grows.
+    """Append-only sequence of events as JSON strings, starting with event 1.
 
-    Where a long run is carried out anew, most of its old events are never asked for, and to write one takes longer than
-    to let it happen. So they can be left out, and `write` then returns the texts of the events at some places.
+    When a long run is replayed, most old events are never requested, and serializing one takes
+    longer than simulating it. They can therefore be skipped: the `write` callback serializes an
+    index range on demand.
     """
 
     __slots__ = ("_packed", "_plain", "_shelf", "_shelved", "_unpacked", "write")
@@ -58,17 +63,17 @@ class EventTexts(Sequence[str]):
     def __init__(self, texts: Sequence[str] = ()) -> None:
         self.write: Callable[[int, int], list[str]] | None = None
         self._packed: list[bytes | tuple[int, int] | None] = []
-        """None for a block that was left out."""
+        """Compressed blocks or their file positions. None marks a skipped block."""
         self._shelf: _Shelf | None = None
         self._shelved = 0
-        """How many of the packed blocks, the oldest, are on the shelf."""
+        """Number of leading blocks that have been spilled to the file."""
         self._plain: list[str] = []
         self._unpacked: tuple[int, list[str]] = (-1, [])
         for text in texts:
             self.append(text)
 
     def append(self, text: str) -> None:
-        """Add the next event."""
+        """Append the next event."""
         self._plain.append(text)
         if len(self._plain) >= PLAIN + BLOCK:
             self._packed.append(_pack(self._plain[:BLOCK]))
@@ -77,7 +82,7 @@ class EventTexts(Sequence[str]):
                 self._put_away()
 
     def _put_away(self) -> None:
-        """Put the oldest block that is in memory on the shelf; where the disk is full, it stays."""
+        """Spill the oldest in-memory block to the file. It stays in memory if the disk is full."""
         with suppress(OSError):
             self._shelf = self._shelf or _Shelf()
             block = self._packed[self._shelved]
@@ -86,7 +91,7 @@ class EventTexts(Sequence[str]):
             self._shelved += 1
 
     def leave_out(self, count: int) -> None:
-        """Leave out the texts of the next events, up to about the first `count` of all."""
+        """Skip serializing the events up to index `count`, rounded down to a whole block."""
         missing = count // BLOCK - len(self._packed)
         if missing > 0:
             self._plain.clear()
@@ -95,11 +100,11 @@ class EventTexts(Sequence[str]):
 
     @property
     def whole(self) -> bool:
-        """Whether none is left out."""
+        """Whether no block has been skipped."""
         return None not in self._packed
 
     def fill(self, first: int, end: int) -> Iterator[None]:
-        """Write what was left out between two places, piece by piece."""
+        """Serialize the skipped blocks between indexes `first` and `end`, yielding after each."""
         for number in range(first // BLOCK, min(-(-end // BLOCK), len(self._packed))):
             if self._packed[number] is None:
                 self._write(number)
@@ -114,7 +119,7 @@ class EventTexts(Sequence[str]):
             self._packed[number] = self._shelf.put(block)
 
     def until(self, count: int) -> EventTexts:
-        """The first `count` events, for another branch. What is packed is shared."""
+        """Return a copy of the first `count` events for a fork. Compressed blocks are shared."""
         other = EventTexts()
         whole = min(count // BLOCK, len(self._packed))
         other._packed = self._packed[:whole]
@@ -155,7 +160,7 @@ class EventTexts(Sequence[str]):
     __hash__ = None  # type: ignore[assignment]
 
     def _block(self, number: int) -> list[str]:
-        """The events of a packed block; the last one asked for is kept at hand."""
+        """Decompress a block and return its events. The most recent result is cached."""
         if self._unpacked[0] != number:
             if self._packed[number] is None:
                 self._write(number)

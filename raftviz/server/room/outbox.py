@@ -1,4 +1,4 @@
-"""What everybody in a room is told, in its order: what has happened, which branch is shown, what plays."""
+"""A room's ordered queue of outgoing broadcasts: event frames, branch changes and playback state."""
 
 from __future__ import annotations
 
@@ -13,25 +13,25 @@ from raftviz.server.room.playback import Playback
 from raftviz.server.wire.serialize import Encoded
 
 FRAMES_PER_SECOND = 12.0
-"""More would not look smoother, as pages draw what lies between, but would take more of everybody's network."""
+"""Maximum frame rate. Browsers interpolate between frames, so a higher rate would only use more
+bandwidth.
+"""
 
 
 @dataclass(frozen=True, slots=True)
 class RoomMessage:
-    """Something that every client of the room is told."""
+    """A message to broadcast to a room's clients."""
 
     name: str
     payload: dict[str, Any]
     steers: bool | None = None
-    """Whether it is for those who steer, or for the others; None for everybody."""
+    """The audience: True for presenters and helpers, False for viewers, None for everyone."""
     since: float | None = None
-    """When the first that a frame tells of has happened."""
+    """For a frame, the time of its first event."""
 
 
 class RoomMessages:
-    """The messages of a room that are still to be sent. Events are told in frames, of which there are not too
-    many a second.
-    """
+    """A room's pending broadcasts. Events are batched into rate-limited frames."""
 
     def __init__(self, branches: Branches, playback: Playback) -> None:
         self._branches = branches
@@ -40,10 +40,12 @@ class RoomMessages:
         self._waiting: list[RoomMessage] = []
         self._untold_since: float | None = None
         self.time_passed = False
-        """Whether virtual time has gone on since the last frame, even if nothing happened."""
+        """Whether virtual time has advanced since the last frame, even without events."""
 
     def take(self, now: float) -> list[RoomMessage]:
-        """Return what is to be sent now, with a frame if there is something to tell and it is time for one."""
+        """Remove and return the pending messages, adding a frame if there are updates and the frame
+        rate allows.
+        """
         since = now if self._untold_since is None else self._untold_since
         if self._has_news and self._frames.take(now):
             self._add_frame()
@@ -52,32 +54,36 @@ class RoomMessages:
         return [replace(each, since=since) if each.name == "frame" else each for each in out]
 
     def wait(self, now: float) -> float | None:
-        """Tell in how many seconds it is time for a frame; None where there is nothing to tell."""
+        """Return the seconds until the next frame may be sent, or None if there are no updates."""
         return self._frames.wait(now) if self._has_news else None
 
     def flush(self) -> None:
-        """Tell what has happened before anything else is told."""
+        """Queue a frame of any unsent events, ignoring the frame rate, so that they precede later
+        messages.
+        """
         if self._has_news:
             self._add_frame()
 
     def playing(self, **why: Any) -> None:
-        """Tell whether the room plays, and why it does not."""
+        """Queue the playback state, with an optional reason for stopping."""
         self._waiting.append(RoomMessage("playing", {**self._playback.to_json(), **why}))
 
     def branch(self, branch: Branch, gone: Branch | None = None) -> None:
-        """Tell what is new about a branch, which one is active, and which one is no more."""
+        """Queue a branch update, with the id of the active branch and, optionally, of a removed
+        one.
+        """
         payload: dict[str, Any] = {"branch": branch.to_json(), "active": self._branches.active.id}
         if gone is not None:
             payload["gone"] = gone.id
         self._waiting.append(RoomMessage("branch", payload))
 
     def place(self, place: dict[str, Any]) -> None:
-        """Tell where the teacher is. What was to be told of an earlier place is no news any more."""
+        """Queue the teacher's position, replacing any unsent one."""
         self._waiting = [each for each in self._waiting if each.name != "place"]
         self._waiting.append(RoomMessage("place", place))
 
     def notice(self, level: str, said: Error) -> None:
-        """Tell people something."""
+        """Queue a notice to display to everyone in the room."""
         self._waiting.append(RoomMessage("notice", {"level": level, **told(said)}))
 
     @property
@@ -86,7 +92,7 @@ class RoomMessages:
         return self.time_passed or active.sent < active.last
 
     def _add_frame(self) -> None:
-        """Tell everything that has happened on the active branch since the last frame."""
+        """Queue a frame with all events on the active branch since the last frame."""
         branch = self._branches.active
         payload = {
             "branch": branch.id,

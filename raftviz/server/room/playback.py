@@ -1,6 +1,7 @@
-"""The clock of playing: which virtual time belongs to a real one. It never looks at a clock itself.
+"""The playback clock, which maps real time to virtual time.
 
-`now` is always given, in seconds of any monotonic clock; virtual times are whole microseconds.
+Callers pass in the current time as `now`, in seconds of any monotonic clock. Virtual times are
+whole microseconds.
 """
 
 from __future__ import annotations
@@ -8,22 +9,22 @@ from __future__ import annotations
 from typing import Any
 
 TICK = 1 / 25
-"""Seconds after which a playing room lets virtual time go on."""
+"""Seconds between two advances of a playing room's virtual time."""
 
 DEFAULT_RATE = 0.1
 
 LOOK_SECONDS = 1.0
-"""Over so long it is measured how fast virtual time really passes."""
+"""Window for measuring the actual playback rate."""
 
 SLOWED = 0.85
-"""Below this share of the rate that was asked for, people are told."""
+"""Clients are notified when the actual rate drops below this fraction of the requested rate."""
 
 
 class Playback:
-    """Whether a room plays, and how fast: `rate` virtual seconds in a real one.
+    """A room's playback state. `rate` is in virtual seconds per real second.
 
-    While it plays, virtual time follows the line through its anchor: the (real, virtual) pair at
-    which it started, changed its rate, or was held up.
+    During playback, virtual time grows linearly from an anchor: the (real, virtual) time pair at
+    which playback last started, changed rate or fell behind.
     """
 
     __slots__ = ("_looked", "_real", "_virtual", "next_tick", "on", "rate", "reached")
@@ -33,13 +34,13 @@ class Playback:
         self.rate = rate
         self.next_tick = 0.0
         self.reached: float | None = None
-        """How fast it really plays, where that is clearly less than `rate`."""
+        """The actual playback rate if it is well below `rate`, and None otherwise."""
         self._real = 0.0
         self._virtual = 0
         self._looked = (0.0, 0)
 
     def start(self, now: float, virtual_us: int, rate: float | None = None) -> None:
-        """Play on from `virtual_us`, or go on playing at another rate."""
+        """Start playing from `virtual_us`, or change the rate if already playing."""
         self.rate = self.rate if rate is None else rate
         if not self.on:
             self.next_tick = now
@@ -49,30 +50,32 @@ class Playback:
         self.anchor(now, virtual_us)
 
     def stop(self) -> None:
-        """Pause."""
+        """Pause playback."""
         self.on = False
 
     def anchor(self, now: float, virtual_us: int) -> None:
-        """Say that `virtual_us` is the virtual time of `now`: what was missed until then is let go."""
+        """Anchor the real time `now` to `virtual_us`, discarding any backlog."""
         self._real = now
         self._virtual = virtual_us
 
     def target(self, now: float) -> int:
-        """Tell the virtual time that should have been reached at `now`, in microseconds."""
+        """Return the virtual time, in microseconds, that playback should have reached at `now`."""
         return self._virtual + int(max(0.0, now - self._real) * self.rate * 1_000_000)
 
     def due(self, now: float) -> bool:
-        """Tell whether it is time for the next tick. A microsecond early counts as on time."""
+        """Return whether the next tick is due, with a tolerance of one microsecond."""
         return self.on and now >= self.next_tick - 1e-6
 
     def ticked(self, now: float) -> None:
-        """Plan the next tick. A tick that came late delays the ones after it; none are made up for."""
+        """Schedule the next tick. A late tick delays the following ones; missed ticks are not made
+        up.
+        """
         self.next_tick = max(self.next_tick + TICK, now + TICK / 2)
 
     def look(self, now: float, virtual_us: int) -> None:
-        """Measure how fast virtual time passes."""
+        """Measure the actual playback rate and update `reached`."""
         since, before = self._looked
-        if virtual_us < before:  # Another branch plays now.
+        if virtual_us < before:  # The active branch has changed.
             self._looked = now, virtual_us
         if virtual_us < before or now - since < LOOK_SECONDS:
             return
@@ -81,6 +84,6 @@ class Playback:
         self._looked = now, virtual_us
 
     def to_json(self) -> dict[str, Any]:
-        """Tell the browser."""
+        """Serialize the playback state for the browser."""
         told: dict[str, Any] = {"on": self.on, "rate": self.rate}
         return told if self.reached is None or not self.on else {**told, "reached": self.reached}

@@ -1,4 +1,4 @@
-"""Playing in a room: virtual time passes on the active branch, within bounds, until something makes it stop."""
+"""Room playback: advancing virtual time on the active branch in bounded slices."""
 
 from __future__ import annotations
 
@@ -19,14 +19,16 @@ SLICE_US = 5_000
 EVENTS_PER_SLICE = 20_000
 EVENTS_PER_TICK = 2_000
 SECONDS_PER_TURN = 0.010
-"""How long one room may work before others have their turn."""
+"""Time slice that one room may use before yielding to the others."""
 SECONDS_UNWATCHED = 10.0
 
 _log = logging.getLogger("raftviz.room")
 
 
 class RoomPlayer:
-    """Plays the active branch of a room. `members` are those who watch, `stopwatch()` gives seconds."""
+    """Player for a room's active branch. `members` are the room's clients, and `stopwatch()`
+    returns seconds.
+    """
 
     def __init__(
         self,
@@ -47,11 +49,13 @@ class RoomPlayer:
         self._stopwatch = stopwatch
         self._unwatched_since: float | None = None
         self._beside = False
-        """Whether a run that is shown beside this one has something left to happen."""
+        """Whether the run shown side by side with this one still has pending work."""
 
     def start(self, rate: float | None, now: float, beside: bool = False) -> dict[str, Any]:
-        """Play, where anything may happen by itself, here or in the run `beside`. Raises Refusal where there is no
-        room for more.
+        """Start playback and return the response.
+
+        Playback stops at once if nothing is pending, unless `beside` says that a side-by-side run
+        still has work. Raises RequestError if the event quota is exhausted.
         """
         self._quota.need()
         self._beside = beside
@@ -70,12 +74,14 @@ class RoomPlayer:
         return {"ok": True, "playing": self._playback.to_json()}
 
     def pause(self) -> dict[str, Any]:
-        """Stop playing."""
+        """Pause playback and return the response."""
         self._stop(None)
         return {"ok": True, "playing": self._playback.to_json()}
 
     def switch_to(self, branch: Branch, now: float) -> None:
-        """Make a branch the active one and announce it, after what is still to be told of the one before."""
+        """Activate a branch and announce the change, after flushing the previous branch's unsent
+        events.
+        """
         if branch is self._branches.active:
             return
         self._messages.flush()
@@ -85,14 +91,16 @@ class RoomPlayer:
             self._playback.anchor(now, branch.simulation.now_us)
 
     def acted(self, branch: Branch, broke: bool, now: float) -> None:
-        """Go on from what a command has changed, or stop where it broke a promise."""
+        """Re-anchor playback after a command, and stop it if the command violated a safety
+        property.
+        """
         if self._playback.on:
             self._playback.anchor(now, branch.simulation.now_us)
             if broke:
                 self._stop("violation")
 
     def play(self, now: float, started: float) -> None:
-        """Let virtual time catch up, if it is time to; if that fails, stop playing and say so."""
+        """Advance virtual time if a tick is due. On failure, stop playback and notify the clients."""
         if not self._playback.due(now):
             return
         try:
@@ -106,7 +114,7 @@ class RoomPlayer:
             self._messages.notice("error", internal())
 
     def _stop(self, why: str | None) -> None:
-        """Stop playing and say so, and why, after a last frame."""
+        """Stop playback, then queue a final frame and the reason for stopping."""
         self._playback.stop()
         self._messages.flush()
         reason: dict[str, Any] = {} if why is None else {"why": why}
@@ -150,11 +158,11 @@ class RoomPlayer:
             self._stop(why)
 
     def _is_over(self, branch: Branch) -> bool:
-        """Tell whether time would pass for nothing."""
+        """Return whether nothing is pending, either on `branch` or in the side-by-side run."""
         return branch.simulation.nothing_pending and not self._beside
 
     def _unwatched(self, now: float) -> bool:
-        """Tell whether nobody has been here for a while."""
+        """Return whether the room has been empty for longer than `SECONDS_UNWATCHED`."""
         if self._members:
             self._unwatched_since = None
             return False

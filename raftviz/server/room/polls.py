@@ -1,4 +1,4 @@
-"""Questions that a teacher puts to a class, and how it answers."""
+"""Class polls: a teacher's questions and the students' votes."""
 
 from __future__ import annotations
 
@@ -11,13 +11,15 @@ from typing import Any
 from raftviz.server.core.errors import Code, Refusal
 
 _FORMULA = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠")
-"""With what a cell begins that a spreadsheet would calculate."""
+"""Leading characters that make a spreadsheet treat a cell as a formula."""
 
 
 @dataclass(slots=True)
 class Question:
-    """A question with its choices. `asked` is what the page shows: `text`, `choices`, and where the question comes
-    from. `votes` has the choice of each person, by a number that means nothing elsewhere.
+    """A poll question.
+
+    `asked` holds what the page displays: `text`, `choices` and the question's origin. `votes` maps
+    anonymous, room-specific voter ids to choices.
     """
 
     id: int
@@ -25,20 +27,22 @@ class Question:
     open: bool = True
     votes: dict[str, int] = field(default_factory=dict)
     changes: int = 0
-    """How often somebody has answered."""
+    """Number of votes cast, including changed votes."""
     fresh: set[str] = field(default_factory=set)
-    """Whose answers have not been written down yet."""
+    """Voters whose votes have not been persisted yet."""
 
     @property
     def counts(self) -> list[int]:
-        """How many chose each choice."""
+        """The number of votes for each choice."""
         counts = [0] * len(self.asked["choices"])
         for choice in self.votes.values():
             counts[choice] += 1
         return counts
 
     def to_json(self, results: bool) -> dict[str, Any]:
-        """Tell the browser; with the `results`, and which choice is right, only where they are not a secret."""
+        """Serialize the question for the browser. Include vote counts and the correct choice only
+        if `results` is true.
+        """
         told = {"id": self.id, "open": self.open, **self.asked}
         if not results:
             told.pop("right", None)
@@ -47,7 +51,7 @@ class Question:
 
 
 class Questions:
-    """All questions of a room, the latest last. No more than one is open."""
+    """All poll questions of a room, oldest first. At most one is open."""
 
     def __init__(self, asked: list[Question] | None = None) -> None:
         self._asked = asked or []
@@ -57,11 +61,11 @@ class Questions:
 
     @property
     def latest(self) -> Question | None:
-        """The question that is shown."""
+        """The most recent question, which is the one displayed."""
         return self._asked[-1] if self._asked else None
 
     def ask(self, asked: dict[str, Any]) -> Question:
-        """Put another question. The one before is closed."""
+        """Open a new question, closing the previous one."""
         if self.latest:
             self.latest.open = False
         question = Question(self.latest.id + 1 if self.latest else 1, asked)
@@ -69,7 +73,10 @@ class Questions:
         return question
 
     def vote(self, number: int, who: str, choice: int) -> Question:
-        """Take somebody's answer, in place of an earlier one. Raises Refusal."""
+        """Record a vote, replacing the voter's earlier one.
+
+        Raises RequestError if the question is not open or the choice is invalid.
+        """
         question = self.latest
         if question is None or question.id != number or not question.open:
             raise Refusal(Code.COMMAND, kind="question.closed", where="reply.question")
@@ -86,7 +93,9 @@ class Questions:
         return question
 
     def close(self, number: int) -> Question:
-        """Take no more answers, and let everybody see them. Raises Refusal."""
+        """Close a question to further votes, which reveals its results. Raises RequestError unless
+        it is the latest.
+        """
         question = self.latest
         if question is None or question.id != number:
             raise Refusal(Code.COMMAND, kind="question.none", where="close.question")
@@ -94,8 +103,9 @@ class Questions:
         return question
 
     def table(self, heads: list[str]) -> str:
-        """All answers as the text of a CSV file, a line for each choice. `heads` name its columns: number,
-        question, choice, answers, right.
+        """Return all results as CSV text, one row per choice.
+
+        `heads` are the headings of the five columns: number, question, choice, votes and correct.
         """
         out = io.StringIO()
         writer = csv.writer(out, lineterminator="\r\n")
@@ -107,10 +117,10 @@ class Questions:
             ):
                 right = "x" if asked.get("right") == place else ""
                 writer.writerow([question.id, _cell(asked["text"]), _cell(choice), count, right])
-        return "\ufeff" + out.getvalue()  # the mark by which spreadsheets know UTF-8
+        return "\ufeff" + out.getvalue()  # The BOM makes spreadsheets detect UTF-8.
 
 
 def _cell(text: str) -> str:
-    """Text as a cell that stays text."""
+    """Escape text for a CSV cell so that spreadsheets do not evaluate it as a formula."""
     line = " ".join(text.split())
     return f"'{line}" if text.startswith(_FORMULA) or line.startswith(_FORMULA) else line

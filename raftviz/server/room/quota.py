@@ -1,4 +1,6 @@
-"""How many events of a room are in memory. A room is never used up: old events make way, to the disk."""
+"""Accounting for a room's in-memory events. A single room never fills up, because old events spill
+to disk.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +10,7 @@ from raftviz.server.room.branches import Branch, Branches
 
 
 class RoomQuota:
-    """Counts the events of one room with those of all rooms in `server_quota`."""
+    """Counter of one room's in-memory events, charged to the server-wide quota."""
 
     def __init__(self, server_quota: ServerQuota, branches: Branches) -> None:
         self.events = 0
@@ -16,31 +18,31 @@ class RoomQuota:
         self._branches = branches
 
     def collect(self, branch: Branch) -> None:
-        """Encode what has happened on a branch, and count it."""
+        """Serialize a branch's new events and charge them to the quota."""
         branch.collect()
         new, branch.counted = branch.own - branch.counted, branch.own
         self.events += new
         self._server_quota.kept += new
 
     def forget(self, branch: Branch) -> None:
-        """Count the events of a branch no longer that is gone."""
+        """Release a removed branch's events from the quota."""
         self.events -= branch.counted
         self._server_quota.kept -= branch.counted
         branch.counted = 0
-        for each in self._branches:  # those that left it have a longer past of their own now
+        for each in self._branches:  # its children have taken over part of its history
             self.collect(each)
 
     def give_back(self) -> None:
-        """Count the room's events no longer: it is over."""
+        """Release all of the room's events from the quota when the room closes."""
         self._server_quota.kept -= self.events
         self.events = 0
 
     @property
     def left(self) -> int:
-        """How many more events there is memory for."""
+        """The number of additional events that the server has memory for."""
         return self._server_quota.left
 
     def need(self) -> None:
-        """See to it that there is memory for one more event. Raises Refusal."""
+        """Raise RequestError if the server has no memory for another event."""
         if self.left <= 0:
             raise Refusal(Code.LIMIT, kind="full.server")

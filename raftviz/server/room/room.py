@@ -1,8 +1,8 @@
-"""A room: one cluster's history with its branches, and the single place where it changes.
+"""A room: one cluster's branching history, and the only place where that history changes.
 
-It knows no socket and no clock. Whoever wants a change calls `submit`; one caller, the room's task,
-calls `update(now)` and sends what comes back. Reading (`welcome`, `resync`) changes nothing and needs no
-turn. All calls come from one thread.
+A room uses no sockets and reads no clock. Handlers queue changes with `submit`. The room's task
+alone calls `update(now)` and broadcasts the result. Reads (`welcome`, `resync`) bypass the queue.
+All calls come from one thread.
 """
 
 from __future__ import annotations
@@ -42,17 +42,18 @@ from raftviz.session import Moment
 _log = logging.getLogger("raftviz.room")
 
 RequestResult = dict[str, Any] | Error
-"""What became of a request: the answer's fields, or why not."""
+"""The outcome of a request: its response, or the error that rejected it."""
 
 
 class Room:
-    """A session of one cluster, watched by any number of clients.
+    """A session of one cluster, shared by any number of clients.
 
-    `session` describes it to the browser; `server_quota` counts the events of all rooms; `stopwatch()` gives
-    seconds, to bound the work of one turn. `others` are the branches beside the first where it goes on
-    from a saved session, and `active` is the one to begin with. `key` is the hash of its token where that is all
-    that is known of it. `keep` writes down what has happened, before anybody is told; it raises Refusal where it
-    cannot, and the room is then `lost`: it has to be taken up again as it was written down last.
+    `session` is its description for the browser. `stopwatch()` returns seconds and bounds each time
+    slice. For a restored session, `others` are the additional branches and `active` is the id of
+    the initial one. `key` is the token's hash, for when the token itself is unknown.
+
+    `keep` persists changes before they are broadcast. If it raises, the error is stored in `lost`,
+    and the room must be reloaded from its last saved state.
     """
 
     def __init__(
@@ -77,10 +78,10 @@ class Room:
         self.key = token_hash(token) if token else key
         self.classroom = classroom or Classroom(limits)
         self.kept = True
-        """Whether it outlasts the server."""
+        """Whether the room is persisted and survives a restart."""
         self.lost: Error | None = None
         self.resumes = False
-        """Whether it goes on playing as soon as somebody who steers is there."""
+        """Whether playback resumes as soon as a presenter or helper connects."""
         self.session = session
         self.members: dict[str, ClientRole] = {}
         self.playback = Playback()
@@ -109,11 +110,13 @@ class Room:
 
     @property
     def active(self) -> Branch:
-        """The branch that plays and that commands go to."""
+        """The branch that plays and receives commands."""
         return self.branches.active
 
     def welcome(self, role: ClientRole, have: HistoryPoint | None) -> dict[str, Any]:
-        """Answer a client that enters, or comes back holding the events up to `have`."""
+        """Return the response for a client that joins, or that reconnects with the events up to
+        `have`.
+        """
         known = have.seq if have is not None and have.branch == self.active.id else 0
         answer = {
             "ok": True,
@@ -134,8 +137,10 @@ class Room:
         return answer
 
     def resync(self, branch_id: str, have: int, slow: bool = False) -> dict[str, Any]:
-        """Answer a client that lacks events of a branch; one that is `slow` with the present state and little of what
-        led there. Raises Refusal for an unknown branch.
+        """Return the events of a branch that a client is missing after event `have`.
+
+        A `slow` client gets a snapshot and only a few recent events. Raises RequestError for an
+        unknown branch.
         """
         branch = self.branches.get(branch_id)
         return {
@@ -149,14 +154,19 @@ class Room:
         }
 
     def save(self, at: HistoryPoint | None) -> dict[str, Any]:
-        """Answer with the whole session as a file holds it. Raises Refusal for a place that is not there."""
+        """Return a response with the whole session in the saved-file format. Raises RequestError if
+        `at` is invalid.
+        """
         branch, seq = self.place(at)
         return {"ok": True, "session": self.branches.saved(self.session, Moment(branch.id, seq))}
 
     # Writing
 
     def submit(self, request: Steering, answer: Callable[[RequestResult], None]) -> None:
-        """Queue a request; `answer` is called once, during a later `update`. Raises Refusal if the queue is full."""
+        """Queue a request. A later `update` calls `answer` once with the result.
+
+        Raises RequestError if the queue is full.
+        """
         if self.lost:
             raise self.lost
         many = self._limits.viewers if isinstance(request, Reply) else self._limits.commands_waiting
@@ -169,7 +179,10 @@ class Room:
         self._queue.append((request, answer))
 
     def update(self, now: float) -> list[RoomMessage]:
-        """Do what is due at `now`, within bounds, and return what to tell everyone, in order."""
+        """Run one time slice: process queued requests, advance playback and persist the changes.
+
+        Return the messages to broadcast, in order.
+        """
         started = self._stopwatch()
         results = self._carry_out_queue(now, started)
         self._see_who_is_there(now)
@@ -189,7 +202,9 @@ class Room:
         return messages
 
     def wait(self, now: float) -> float | None:
-        """Tell in how many seconds `update` has something to do; None if not before the next `submit`."""
+        """Return the seconds until `update` has work to do, or None if it has none until the next
+        `submit`.
+        """
         if self._queue:
             return 0.0
         waits = (self._messages.wait(now), self.classroom.wait(now, self.people))
@@ -200,21 +215,23 @@ class Room:
 
     @property
     def waiting(self) -> int:
-        """How many requests wait for their turn."""
+        """The number of queued requests."""
         return len(self._queue)
 
     @property
     def people(self) -> int:
-        """How many watch."""
+        """The number of viewers."""
         return len(self.members) - self.teachers
 
     @property
     def teachers(self) -> int:
-        """How many steer."""
+        """The number of presenters and helpers."""
         return sum(role is not ClientRole.VIEWER for role in self.members.values())
 
     def _see_who_is_there(self, now: float) -> None:
-        """Without the teacher nothing goes on; what went on before the server ended does so when one is back."""
+        """Pause playback when the teacher is away, and resume a reloaded room's playback when a
+        teacher returns.
+        """
         teachers = self.teachers
         away = self.classroom.look(now, teachers, len(self.members) - teachers)
         if away and self.playback.on:
@@ -226,8 +243,8 @@ class Room:
     def _carry_out_queue(
         self, now: float, started: float
     ) -> list[tuple[Callable[[RequestResult], None], RequestResult]]:
-        """Carry out waiting requests: at least one, and no more once the turn's time is used up. Returns whom to
-        tell what became of them.
+        """Execute queued requests until the time slice ends, at least one. Return each callback
+        with its result.
         """
         results = []
         while self._queue:
@@ -268,7 +285,7 @@ class Room:
         raise TypeError(request)
 
     def _drop(self, branch_id: str, now: float) -> dict[str, Any]:
-        """Remove a branch; whoever looks at it is led to the one that it left."""
+        """Remove a branch, first switching to its parent if it is active."""
         branch = self.branches.get(branch_id)
         if branch.parent is None:
             raise Refusal(Code.COMMAND, kind="branch.first", where="drop.branch")
@@ -279,7 +296,7 @@ class Room:
         return {"ok": True, "branch": self.active.id}
 
     def _forget(self, branch: Branch) -> None:
-        """Remove a branch, and tell everybody, also which branches have another parent now."""
+        """Remove a branch, free its memory, and announce the removal and its children's new parent."""
         for child in self.branches.remove(branch):
             self._messages.branch(child)
         self._messages.branch(self.active, branch)
@@ -287,7 +304,7 @@ class Room:
         branch.release()
 
     def _keeping_few(self, answer: dict[str, Any]) -> dict[str, Any]:
-        """Let branches that nobody named make way for the latest one, where there are too many."""
+        """Evict unnamed branches while there are too many, and return `answer` unchanged."""
         while (branch := self.branches.least_wanted()) is not None:
             self._forget(branch)
         return answer
@@ -315,16 +332,18 @@ class Room:
         return {"ok": True, "branch": branch.id, "first": events[0].seq, "last": events[-1].seq}
 
     def _fork(self, at: HistoryPoint, now: float) -> dict[str, Any]:
-        """Make a branch on which what came after a point has not happened."""
+        """Create and activate a branch that forks from the point `at`."""
         branch = self.branches.fork(*self.place(at))
         self.branches.add(branch)
         self._player.switch_to(branch, now)
         return {"ok": True, "branch": branch.id, "last": branch.last}
 
     def place(self, at: HistoryPoint | None) -> tuple[Branch, int]:
-        """Find where a command is to be carried out; event 1 is the start, and nothing can be done before it.
+        """Resolve a history point to a branch and event number, by default the end of the active
+        branch.
 
-        Raises Refusal for a point that does not exist.
+        The event number is at least 1, the start of the cluster. Raises RequestError if the point
+        does not exist.
         """
         if at is None:
             return self.active, self.active.last
@@ -341,7 +360,7 @@ class Room:
         return branch, max(1, at.seq)
 
     def close(self) -> None:
-        """End it: nothing plays on, and what it has used of the server's space is given back."""
+        """Stop playback and release the room's quota and memory."""
         self.playback.stop()
         self.quota.give_back()
         for branch in self.branches:

@@ -1,4 +1,4 @@
-"""How a room begins, whatever it begins as, and how its session is described to the browser."""
+"""A room's initial state, and the session description sent to the browser."""
 
 from __future__ import annotations
 
@@ -15,8 +15,9 @@ from raftviz.simulation import Simulation
 
 @dataclass(frozen=True, slots=True)
 class RoomStart:
-    """How a room begins: its description for the browser, and its first branch; where a saved session
-    goes on also the others, and which of them is looked at.
+    """The initial state of a room: its session description and first branch.
+
+    A restored session also has its other branches and the id of the active one.
     """
 
     session: dict[str, Any]
@@ -26,7 +27,9 @@ class RoomStart:
 
 
 def copy_of(session: dict[str, Any], branch: Branch, seq: int, limits: Limits) -> RoomStart:
-    """Return the beginning of a room that goes on from event `seq` of another room's branch."""
+    """Return the initial state for a new room that continues from event `seq` of another room's
+    branch.
+    """
     simulation = branch.simulation.fork(at=seq)
     simulation.max_events = limits.events_at_once
     own = Branch("main", "Main", simulation, encoded=branch.encoded.until(seq))
@@ -34,7 +37,9 @@ def copy_of(session: dict[str, Any], branch: Branch, seq: int, limits: Limits) -
 
 
 def describe(kind: str, title: str, simulation: Simulation) -> dict[str, Any]:
-    """Return what the browser must know of a session besides its events. Times are in microseconds."""
+    """Return the session description for the browser: everything but the events. Times are in
+    microseconds.
+    """
     promises = RULE_BOOKS[simulation.description.judged_by].promises
     return {
         "kind": kind,
@@ -52,7 +57,7 @@ def describe(kind: str, title: str, simulation: Simulation) -> dict[str, Any]:
 
 
 def _microseconds(milliseconds: Any) -> int | list[int]:
-    """Turn a time, or a range of times, of the lessons' unit into the wire's."""
+    """Convert a time, or a range of times, from milliseconds to microseconds."""
     if isinstance(milliseconds, list):
         return [from_ms(value) for value in milliseconds]
     return from_ms(milliseconds)

@@ -1,8 +1,8 @@
-"""Runs under other rules or another protocol, for whoever wants to see both side by side.
+"""Variants: reruns of a branch under other rules or another protocol, for side-by-side comparison.
 
-A variant is nobody's branch: it changes no room and is told only to the client that asks. What was
-carried out once is kept for the next who asks, within bounds, and goes on where the run has gone on; the
-rooms of a lesson share its run, and so its variants.
+A variant is not a branch. It changes no room and is sent only to the client that requests it.
+Variants are cached, and extended as the original run grows. Rooms that share a lesson's run also
+share its variants.
 """
 
 from __future__ import annotations
@@ -30,19 +30,19 @@ from raftviz.variants import Rerun, rule_set
 
 WAIT_SECONDS = 30.0
 PIECE = 200
-"""Events that are encoded between two looks at the clock."""
+"""Number of events to process between two yields."""
 
 PROTOCOL = "protocol:"
-"""What stands before the name of a protocol, where otherwise a rule set is named."""
+"""Prefix that marks a variant name as a protocol instead of a rule set."""
 
 _Key = tuple["weakref.ref[Simulation]", str]
 
 Steps = Mapping[str, list[tuple[int, float | str | None]]]
-"""Each count of a run (counts.Counts): from which event on it is how much."""
+"""For each statistic in `Counts`, its changes as (event number, new value) pairs."""
 
 
 class _Course:
-    """What a run has come to so far, in steps."""
+    """The history of a run's statistics, recorded as changes."""
 
     def __init__(self, protocol: Description) -> None:
         self.seen = 0
@@ -52,7 +52,7 @@ class _Course:
         }
 
     def observe(self, events: Iterable[Event]) -> Generator[None, None, None]:
-        """Count the next events."""
+        """Update the statistics from the next events, yielding regularly."""
         for event in events:
             self._counter.observe(event)
             counts = self._counter.counts()
@@ -65,7 +65,7 @@ class _Course:
                 yield
 
     def after(self, seq: int) -> Steps:
-        """The steps that came after an event."""
+        """Return the changes to each statistic after event `seq`."""
         return {
             name: steps[bisect_right(steps, seq, key=lambda step: step[0]) :]
             for name, steps in self._steps.items()
@@ -73,7 +73,9 @@ class _Course:
 
 
 class _Kept:
-    """A variant as the wire tells it, and how far its original had come: events, and time in µs."""
+    """A cached, serialized variant. `reached` is the original's event count and time in µs at the
+    last update.
+    """
 
     def __init__(self, original: Simulation, chosen: Mapping[str, Any]) -> None:
         self._rerun = Rerun(original, **chosen, hold=True)
@@ -81,17 +83,17 @@ class _Kept:
         self.events = EventTexts()
         self.now_us = 0
         self.quiet = False
-        """Whether nothing is left to happen by itself."""
+        """Whether the variant has nothing pending."""
         self.skipped: list[dict[str, Any]] = []
         self.added: list[int] = []
-        """Commands that go along with the one before them."""
+        """Extra commands that accompany the preceding command."""
         self.parts: list[tuple[int, Mapping[str, str]]] = []
-        """Who has the parts of others, and from which event of the original on."""
+        """Node mappings, each with the event of the original run from which it applies."""
         self.here = _Course(original.description)
         self.there = _Course(self._rerun.simulation.description)
 
     def go_on(self, original: Simulation, most: int) -> Generator[None, None, None]:
-        """Do what the original has done since the last time."""
+        """Replay the commands that the original has run since the last update, yielding regularly."""
         reached = _reached(original)
         for _ in self._rerun.go_on(most):
             yield
@@ -126,12 +128,12 @@ class _Kept:
         self.reached = reached
 
     def release(self) -> None:
-        """Nobody asks for it any more."""
+        """Free the variant's memory when it is evicted."""
         self._rerun.simulation.release()
 
 
 class VariantAnswers:
-    """The variants of all rooms. `clock`, `sleep` and `make_event` are the server's."""
+    """LRU cache that computes the variants for all rooms."""
 
     def __init__(
         self,
@@ -148,8 +150,9 @@ class VariantAnswers:
         self._under_way: dict[_Key, Any] = {}
 
     def answer(self, branch: Branch, asked: Compare) -> dict[str, Any]:
-        """Return a branch's run under rules of that name, or under "protocol:NAME", as far as it has come,
-        without what whoever asks has of it. Raises Error.
+        """Return a response with the branch's run under the requested rule set or "protocol:NAME".
+
+        Events and statistics that the client already has are omitted. Raises Error.
         """
         chosen = _chosen(asked.rules)
         key = (weakref.ref(branch.simulation), asked.rules)
@@ -181,7 +184,9 @@ class VariantAnswers:
     def _go_on(
         self, key: _Key, kept: _Kept | None, simulation: Simulation, chosen: dict[str, Any]
     ) -> _Kept:
-        """Carry a variant out, or go on with it, while whoever wants the same waits. Raises Error."""
+        """Compute or extend a variant, while other requests for the same variant wait. Raises
+        Error.
+        """
         if len(self._under_way) >= self._limits.variants_at_once:
             raise Refusal(
                 Code.BUSY,
@@ -191,7 +196,7 @@ class VariantAnswers:
         limits = self._limits
         most = limits.variant_events if kept is None else limits.variant_events_followed
         done = self._under_way[key] = self._make_event()
-        self._kept.pop(key, None)  # One that ends in an error cannot go on.
+        self._kept.pop(key, None)  # A variant that fails cannot be resumed.
         try:
             kept = kept or _Kept(simulation, chosen)
             in_turns(
@@ -210,7 +215,9 @@ class VariantAnswers:
         return kept
 
     def _keep(self, key: _Key, kept: _Kept) -> None:
-        """Keep a variant, and forget what nobody asked for lately or whose original is gone."""
+        """Cache a variant, evicting those whose original is gone and, if over the limit, the least
+        recently used.
+        """
         self._kept[key] = kept
         for each in [each for each in self._kept if each[0]() is None]:
             self._kept.pop(each).release()
@@ -227,7 +234,9 @@ class VariantAnswers:
 
 
 def _chosen(rules: str) -> dict[str, Any]:
-    """What `variants.carry_out` needs to know of them. Raises OptionError for rules that there are not."""
+    """Translate a variant name into keyword arguments for `Rerun`. Raises OptionError for an
+    unknown rule set.
+    """
     if rules.startswith(PROTOCOL):
         return {"options": {}, "protocol": rules.removeprefix(PROTOCOL)}
     return {"options": rule_set(rules).options}

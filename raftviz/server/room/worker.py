@@ -1,4 +1,4 @@
-"""The background task of a room: the one caller of `Room.update`."""
+"""Per-room background tasks, the only callers of `Room.update`."""
 
 from __future__ import annotations
 
@@ -9,15 +9,14 @@ from raftviz.server.room.outbox import RoomMessage
 from raftviz.server.room.room import Room
 
 LONGEST_WAIT = 1.0
-"""Seconds after which a waiting task looks around, to be robust against a lost wake-up."""
+"""Maximum seconds that a task sleeps, as a safeguard against a lost wake-up."""
 
 
 class RoomTasks:
-    """Runs a task for each room that has something to do; a room at rest has none.
+    """Runner of one background task per busy room. An idle room has no task.
 
-    `background` starts a task, `event` makes something to wait for and to set, `sleep` lets other
-    tasks run, `tell` sends a message to a room's clients, `clock` gives seconds. `lost` is called with a room of
-    which something could not be written down.
+    `background` spawns a task, `event` creates a waitable event, and `tell` broadcasts a message to
+    a room. `lost` is called with a room whose changes could not be persisted.
     """
 
     def __init__(
@@ -38,7 +37,7 @@ class RoomTasks:
         self._awake: dict[Room, Any] = {}
 
     def wake(self, room: Room) -> None:
-        """See to it that the room's task runs soon."""
+        """Wake the room's task, starting one if needed."""
         event = self._awake.get(room)
         if event is None:
             self._awake[room] = self._event()
@@ -47,7 +46,7 @@ class RoomTasks:
             event.set()
 
     def _run(self, room: Room) -> None:
-        """Update the room until it has nothing more to do."""
+        """Update the room until it has no more work."""
         event = self._awake[room]
         try:
             while (wait := self._turn(room)) is not None:

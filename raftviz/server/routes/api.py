@@ -1,5 +1,5 @@
-"""What programs, and our own page, read over HTTP: all of it public, and unchanging while the server
-runs but for lessons whose files it follows.
+"""The public HTTP API. Responses do not change while the server runs, except for drafts and watched
+lesson files.
 """
 
 from __future__ import annotations
@@ -28,10 +28,10 @@ from raftviz.server.wire.messages import CATALOGUE, FASTEST, PROTOCOL, SLOWEST
 from raftviz.server.wire.serialize import Encoded, Json
 
 KEPT_SECONDS = 60
-"""How long a browser may keep what does not change while the server runs."""
+"""Browser cache lifetime for responses that do not change while the server runs."""
 
 FOREVER_SECONDS = 365 * 86_400
-"""The same for what never changes under its address."""
+"""Browser cache lifetime for immutable, content-addressed responses."""
 
 PHRASES = Path(i18n.__file__).parent / "narration"
 
@@ -39,12 +39,14 @@ PHRASES = Path(i18n.__file__).parent / "narration"
 def blueprint(
     served: ServedLessons, drafts: DraftRunner, frame_packer: FramePacker
 ) -> flask.Blueprint:
-    """Return the addresses for programs."""
+    """Return the blueprint with the API routes."""
     api = flask.Blueprint("api", __name__)
     pictures = LessonPictures(served)
 
     def kept(answer: flask.Response, lesson_id: str) -> flask.Response:
-        """The same answer, which a browser may keep for a while unless the lesson may change."""
+        """Add an ETag and a cache lifetime to a lesson response. The lifetime is 0 if the lesson
+        file is watched.
+        """
         answer.add_etag()
         answer.cache_control.max_age = KEPT_SECONDS if served.edition(lesson_id) is None else 0
         answer.make_conditional(flask.request.environ)
@@ -139,7 +141,7 @@ def blueprint(
 
     @api.post("/api/draft")
     def draft() -> flask.Response:
-        # A type that no form of another site can send.
+        # Cross-site forms cannot send this content type, which prevents CSRF.
         if flask.request.mimetype != "application/yaml":
             raise Refusal(
                 Code.BAD_REQUEST,

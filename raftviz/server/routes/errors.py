@@ -1,4 +1,4 @@
-"""What a browser or a program is told when a request over HTTP cannot be answered as asked."""
+"""HTTP error handlers, which respond with an error page or JSON."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ _STATUS = {
     Code.LIMIT: 429,
 }
 
-#: What an address of an embedded lesson keeps where another lesson is chosen.
+#: Query parameters that an embedded error page preserves in its links to other lessons.
 _KEPT = ("lang", "theme")
 
 _QUOTED = re.compile(r"'([^']*)'")
@@ -37,7 +37,7 @@ _log = logging.getLogger("raftviz.http")
 
 
 def install(app: flask.Flask, metrics: Metrics) -> None:
-    """Make the application answer every fault with one clear error, as a page or as JSON."""
+    """Register handlers that turn every exception into an error page or a JSON error."""
 
     @app.errorhandler(Error)
     def refused(error: Error) -> Any:
@@ -64,13 +64,15 @@ def install(app: flask.Flask, metrics: Metrics) -> None:
 
 
 def _asked() -> str:
-    """Which kind of address was asked for, without what it names."""
+    """Return the current request's route pattern, which is safe to log because it contains no user
+    input.
+    """
     rule = flask.request.url_rule
     return rule.rule if rule else "an unknown address"
 
 
 def _nothing_here(status: int) -> Error:
-    """The error for a request that no address of ours answers."""
+    """Return the user-facing error for an HTTP status such as 404 or 405."""
     kind = (
         f"http.{status}" if status in (404, 405, 413) else "500" if status == 500 else "http.other"
     )
@@ -98,14 +100,14 @@ def _answer(error: Error, status: int) -> tuple[flask.Response, int]:
 
 
 def _said(error: Error) -> tuple[str, str]:
-    """What was wrong and what would be right, in the page's language, as sentences of a page."""
+    """Return an error's message and hint as full sentences in the request's language."""
     lang = spoken()
     if not error.kind:
         return _sentence(str(error), lang), ""
     kind, facts = error.kind, error.facts
     _, of_a_value, use = kind.partition("value.")
     if of_a_value and (asked := flask.request.args.get(facts["name"])) is not None:
-        # Addresses write values in a way of their own.
+        # Query strings have their own value syntax, so they need their own hint.
         use_this = Part(f"address.{use}", **facts)
         kind, facts = "address", {"name": facts["name"], "value": asked[:60], "use": use_this}
     message = _sentence(what_was_wrong(kind, facts, lang), lang)
@@ -116,7 +118,9 @@ def _said(error: Error) -> tuple[str, str]:
 
 
 def _sentence(text: str | None, lang: str) -> str:
-    """What the catalogue says, as a sentence with its capital, its quotes and its full stop."""
+    """Format catalog text as a sentence, with capitalization, typographic quotes and a final
+    period.
+    """
     if not text:
         return ""
     quoted = _QUOTED.sub(r"“\1”", _NEXT.sub(lambda begins: begins[0].upper(), text))
@@ -124,7 +128,7 @@ def _sentence(text: str | None, lang: str) -> str:
 
 
 def _offered(error: NoLesson) -> list[tuple[str, str]]:
-    """What to choose from instead: the address of each, on a page of the same kind, and its title."""
+    """Return the URL and title of each lesson or exercise to suggest in place of an unknown one."""
     embedded = flask.request.path == EMBED
     kept = {name: value for name, value in flask.request.args.items() if name in _KEPT}
 

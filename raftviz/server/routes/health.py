@@ -1,4 +1,4 @@
-"""What those who run a server ask it: whether it is well, whether it is ready, and its figures."""
+"""Monitoring endpoints: liveness, readiness and metrics."""
 
 from __future__ import annotations
 
@@ -17,7 +17,9 @@ from raftviz.server.manager.registry import Rooms
 def blueprint(
     rooms: Rooms, readiness: Readiness, metrics: Metrics, readers: Sequence[IpNetwork]
 ) -> flask.Blueprint:
-    """Return their addresses. Only `readers` may see the figures."""
+    """Return the blueprint for /healthz, /readyz and /metrics. Only the networks in `readers` may
+    read the metrics.
+    """
     health = flask.Blueprint("health", __name__)
 
     @health.after_request
@@ -39,8 +41,8 @@ def blueprint(
 
     @health.get("/metrics")
     def figures() -> flask.Response:
-        # What comes through a proxy is never meant for one process of several, and a proxy that the server was not
-        # told of would lend its own address to everybody.
+        # Reject proxied requests. They cannot target one process among several, and an unconfigured
+        # proxy would make every client appear to have the proxy's address.
         forwarded = "X-Forwarded-For" in flask.request.headers
         if forwarded or not is_within(flask.request.remote_addr or "", readers):
             raise Refusal(Code.FORBIDDEN, kind="metrics")

@@ -1,4 +1,4 @@
-"""How a class finds its room over HTTP: by a code that was said aloud, or by a picture that phones read."""
+"""Routes for joining a class by its numeric code or a QR code."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ from raftviz.server.manager.registry import Rooms, gone
 from raftviz.server.room.classroom import CODE_DIGITS
 
 QUIET_MODULES = 4
-"""The white edge that readers need, in dots of the picture."""
+"""Width of the QR code's quiet zone, in modules."""
 
 
 def blueprint(
     served: ServedLessons, rooms: Rooms, limits: Limits, deployment: Deployment | None
 ) -> flask.Blueprint:
-    """Return the pages by which a class finds its room."""
+    """Return the blueprint for join codes, room QR codes and room summaries."""
     pages = flask.Blueprint("classes", __name__)
     wrong = Allowances(
         Rate(limits.codes_per_second, limits.codes_burst),
@@ -46,13 +46,13 @@ def blueprint(
 
     @pages.get("/room/<room_id>/qr.svg")
     def picture(room_id: str) -> flask.Response:
-        if rooms.session(room_id) is None:  # Pictures lead to our own rooms alone.
+        if rooms.session(room_id) is None:  # Generate QR codes only for existing rooms.
             raise gone()
         request = flask.request
         home = request.host_url.rstrip("/")
         if deployment and deployment.shared and is_local(request.host):
             home = deployment.shared
-        elif request.args.get("https") == "1":  # Proxies do not say how the browser speaks to them.
+        elif request.args.get("https") == "1":  # Proxies may not forward the browser's scheme.
             home = home.replace("http://", "https://", 1)
         address = f"{home}{request.script_root}/room/{room_id}"
         out = io.BytesIO()
@@ -74,7 +74,9 @@ def blueprint(
 
 
 def digits(typed: str) -> str:
-    """Return the code in what somebody typed: with gaps, dashes, or the digits of another script."""
+    """Extract the digits from a typed join code as ASCII, ignoring separators and accepting digits
+    of any script.
+    """
     return "".join(
         str(unicodedata.decimal(each))
         for each in typed

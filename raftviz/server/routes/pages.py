@@ -1,4 +1,6 @@
-"""The pages: home, a lesson, a sandbox, a room to watch, a saved run, a lesson inside another page."""
+"""HTML page routes: home, lessons, worksheets, lectures, sandbox, rooms, saved runs, the editor and
+embeds.
+"""
 
 from __future__ import annotations
 
@@ -27,15 +29,15 @@ _WORDS = {"true": True, "1": True, "yes": True, "false": False, "0": False, "no"
 
 _NUMBERS = ("nodes", "seed", "step", "event")
 
-#: What an embedded lesson may be asked to look like; the first is as the reader's system has it.
+#: Themes for an embedded lesson. The first follows the system setting.
 _THEMES = ("auto", "light", "dark")
 
-#: The levels of lessons, as the first page offers them.
+#: Lesson levels, in the order shown on the home page.
 LEVELS = ("beginner", "intermediate", "advanced")
 
 
 def blueprint(served: ServedLessons, rooms: Rooms, limits: Limits) -> flask.Blueprint:
-    """Return the pages of a server with these lessons and rooms."""
+    """Return the blueprint with the HTML pages."""
     pages = flask.Blueprint("pages", __name__)
 
     def room(kind: str, title: str, **more: Any) -> str:
@@ -49,7 +51,9 @@ def blueprint(served: ServedLessons, rooms: Rooms, limits: Limits) -> flask.Blue
         )
 
     def texts(lesson: Lesson | None) -> str:
-        """The address of a lesson's texts in the page's language; empty where it has none of its own."""
+        """Return the URL of the lesson's translation into the page's language, or "" if there is
+        none.
+        """
         tongue = locale.spoken()
         if lesson is None or tongue not in lesson.texts:
             return ""
@@ -158,13 +162,14 @@ def blueprint(served: ServedLessons, rooms: Rooms, limits: Limits) -> flask.Blue
 
 
 def sandbox_wish(query: Any) -> dict[str, Any]:
-    """Return what an address asks of a sandbox, such as ?nodes=5&seed=7&latency=10-20&pre_vote=1.
+    """Parse a sandbox configuration from a query string such as
+    ?nodes=5&seed=7&latency=10-20&pre_vote=1.
 
-    Whole numbers for nodes and seed, a protocol by its name, milliseconds or ranges of them for the
-    timing, and everything else is an option of the protocol; `bugs` is a list with commas. Raises
-    Refusal; whether a protocol or an option exists is not looked at here. `lang` is the page's
-    language, `compare` what the page puts beside the run, and `play` whether time runs at once: no
-    options.
+    `nodes` and `seed` are integers, `protocol` is a name, and timing values are milliseconds or
+    ranges. `lang`, `compare` and `play` are page settings and are ignored. Every other parameter is
+    a protocol option; `bugs` is comma-separated.
+
+    Raises RequestError for a malformed value. Protocol and option names are not checked here.
     """
     wish: dict[str, Any] = {}
     for name, value in query.items():
@@ -183,7 +188,9 @@ def sandbox_wish(query: Any) -> dict[str, Any]:
 
 
 def _flag(name: str) -> bool:
-    """Return whether the address asks for something that it may leave out. Raises Refusal."""
+    """Return the value of a boolean query parameter, False if it is absent. Raises RequestError if
+    it is invalid.
+    """
     asked = flask.request.args.get(name, "0")
     value = _WORDS.get(asked.lower())
     if value is None:

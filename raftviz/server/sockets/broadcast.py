@@ -1,6 +1,5 @@
-"""What a room tells everyone in it, within what each of them reads.
-
-Clients that do not read what they are sent: who is left out of frames, and who is given up.
+"""Broadcasting room messages, with backpressure: slow clients skip frames and are eventually
+disconnected.
 """
 
 from __future__ import annotations
@@ -22,17 +21,20 @@ from raftviz.server.wire.serialize import Encoded, written_bytes
 
 
 class SlowClients:
-    """Remembers since when each client has had too much unread. Times are seconds of a monotonic clock."""
+    """Tracker of how long each client has had too many unread packets. Times are seconds of a
+    monotonic clock.
+    """
 
     def __init__(self, limits: Limits) -> None:
         self._limits = limits
         self._since: dict[str, float] = {}
 
     def judge(self, unread: Mapping[str, int], now: float) -> tuple[list[str], list[str]]:
-        """Return who gets no frame now, and who of them has not caught up for too long.
+        """Return the clients that should skip this frame, and those among them that have been
+        behind for too long.
 
-        `unread` says how many packets wait for each client. Who is left out notices the gap as soon as
-        it reads again, and asks for the rest.
+        `unread` maps each client to its number of queued packets. A skipped client notices the gap
+        when it reads again, and requests a resync.
         """
         if not self._since and max(unread.values(), default=0) <= self._limits.packets_unread:
             return [], []
@@ -48,7 +50,7 @@ class SlowClients:
         return behind, lost
 
     def forget(self, client: str) -> None:
-        """Forget a client that has left."""
+        """Stop tracking a client that has disconnected."""
         self._since.pop(client, None)
 
 
@@ -56,7 +58,7 @@ _log = logging.getLogger("raftviz.socket")
 
 
 class Broadcasts:
-    """Sends the messages of rooms to `clients`, which are all that are connected, by their ids."""
+    """Sender of room messages. `clients` maps ids to all clients connected to this process."""
 
     def __init__(
         self,
@@ -72,14 +74,14 @@ class Broadcasts:
         self._clock = clock
         self._frame_packer = frame_packer
         self.send_on: Callable[[str, bytes], object] | None = None
-        """Sends a room's frame to those in it who are connected to other processes."""
+        """Callback that relays a room's frame to the clients of other processes."""
         self._slow_clients = SlowClients(limits)
         self._metrics = metrics
 
     def tell(self, room: Room, message: RoomMessage) -> None:
-        """Send a message to those in the room whom it is for.
+        """Send a message to its audience in the room.
 
-        Frames do not go to those who do not read. They notice the gap once they read again, and ask for the rest.
+        Slow clients skip frames. They notice the gap when they read again, and request a resync.
         """
         if message.name == "frame":
             self._tell_frame(room, message.payload)
@@ -96,7 +98,7 @@ class Broadcasts:
                 self._io.emit(message.name, message.payload, to=room.id, skip_sid=leaders)
 
     def forget(self, sid: str) -> None:
-        """Forget a client that has left."""
+        """Stop tracking a client that has disconnected."""
         self._slow_clients.forget(sid)
 
     def _tell_frame(self, room: Room, frame: dict[str, Any]) -> None:
@@ -113,7 +115,9 @@ class Broadcasts:
         packed_frame: Callable[[], bytes],
         frame: Callable[[], dict[str, Any]],
     ) -> None:
-        """Send a room's frame to those who are `there`, as each of them reads it."""
+        """Send a room's frame to the clients in `there`, compressed for those that support it,
+        skipping slow clients.
+        """
         behind = self._left_out(room_id, there)
         packed = [
             client.connection
@@ -129,7 +133,7 @@ class Broadcasts:
             events = frame()["events"]
             size = len(events.text()) if isinstance(events, Encoded) else written_bytes(events)
             self._metrics.sent(len(plain), size)
-        if len(plain) > len(packed):  # Whoever is left out costs a look for everybody.
+        if len(plain) > len(packed):  # Each skipped client costs one comparison per recipient.
             others = [sid for sid in there if sid not in plain]
             self._io.emit("frame", frame(), to=room_id, skip_sid=others, ignore_queue=True)
         else:
@@ -137,7 +141,9 @@ class Broadcasts:
                 self._io.emit("frame", frame(), to=sid, ignore_queue=True)
 
     def _left_out(self, room_id: str, there: Mapping[str, ConnectedClient]) -> set[str]:
-        """Return the clients that have too much unread; disconnect those that never catch up."""
+        """Return the clients that have too many unread packets, and disconnect those that never
+        catch up.
+        """
         connections = {sid: client.connection for sid, client in there.items()}
         unread = unread_packets(self._io.server, connections)
         now = self._clock()

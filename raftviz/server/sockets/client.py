@@ -1,4 +1,4 @@
-"""What the server knows of a browser that is connected."""
+"""Per-connection client state, and the interface to other server processes."""
 
 from __future__ import annotations
 
@@ -13,40 +13,42 @@ from raftviz.server.http.visitors import Visitor
 
 @dataclass(slots=True, eq=False)
 class ConnectedClient:
-    """A connection: where it comes from, what it may still send, and what the log says of it."""
+    """A connected client: its identity, rate limits and supported encodings."""
 
     sid: str
-    """The id under which Socket.IO knows it."""
+    """Socket.IO session id."""
     connection: str
-    """The id under which Engine.IO knows it."""
+    """Engine.IO connection id."""
     address: str
     visitor: Visitor
     allowance: TokenBucket
     acts: TokenBucket
-    """What it may do in a class whose teacher lets it act."""
+    """Rate limit for the commands that this client runs as a student."""
     packs: bool = False
-    """Whether it reads packed answers."""
+    """Whether the client accepts compressed responses."""
     unpacks: bool = False
-    """Whether it reads packed frames."""
+    """Whether the client accepts compressed frames."""
     left_out: float = -1e9
-    """When it last got no frame, as it had not read those before."""
+    """Time when the client last skipped a frame because it was behind."""
     told_until: float = 0.0
-    """Until when messages that come too fast are refused without another line in the log."""
+    """Until this time, further rate-limited messages are rejected without logging."""
 
     shown: str | None = None
-    """The hash of the token that it shows, where that is all that is known of it here."""
+    """Hash of the client's token, for a client of another process."""
     fresh: str = ""
-    """The hash of a token that another process has made for it, to be used where it is given one."""
+    """Hash of a new token that the client's own process generated, for requests that issue one."""
 
     def join(self, server: Any, room_id: str) -> None:
-        """Let it hear what Socket.IO's `server` tells a room, and no other."""
+        """Subscribe the client to a room's Socket.IO broadcasts, and unsubscribe it from any other
+        room's.
+        """
         for old in server.rooms(self.sid):
             if old not in (self.sid, room_id):
                 server.leave_room(self.sid, old)
         server.enter_room(self.sid, room_id)
 
     def new_key(self) -> tuple[str | None, str]:
-        """Return a key for it to hand on, with its hash; without the key where that was made elsewhere."""
+        """Return a new helper key and its hash. The key is None if another process generated it."""
         if self.fresh:
             return None, self.fresh
         key = new_token()
@@ -54,25 +56,25 @@ class ConnectedClient:
 
     @property
     def name(self) -> str:
-        """What others may know it by; its connection's id would let them speak in its place."""
+        """The client's public id. Revealing the connection id itself would allow impersonation."""
         return hashlib.sha256(self.connection.encode()).hexdigest()[:12]
 
     def in_room(self, room_id: str) -> str:
-        """Return a number for whose browser it is, which means nothing in any other room."""
+        """Return an anonymous voter id for the client's browser, valid only in the given room."""
         whose = self.visitor.browser or self.connection
         return hashlib.sha256(f"{room_id} {whose}".encode()).hexdigest()[:20]
 
 
 class OtherProcesses(Protocol):
-    """The other processes of a server that has several."""
+    """Interface to the other processes of a multi-process server."""
 
     def answer(
         self, client: ConnectedClient, name: str, arguments: tuple[Any, ...]
     ) -> dict[str, Any]:
-        """Answer a client of ours, wherever its room is. Raises Refusal."""
+        """Handle a local client's request in the process that owns its room. Raises RequestError."""
 
     def leave(self, sid: str) -> None:
-        """A client of ours is no longer in the room of another process, if it was."""
+        """Remove a local client from its room in another process, if it is in one."""
 
     def moved(self, room_id: str) -> None:
-        """Another process has one of our rooms now: whoever is in it enters anew."""
+        """Release a room that another process has taken over, and make its clients reconnect."""

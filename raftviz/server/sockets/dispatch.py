@@ -1,7 +1,8 @@
-"""The socket: each message is read, checked, answered by `Answers`, and no client may send too many.
+"""Socket.IO dispatch: each message is rate limited, parsed, authorized and passed to `Answers`.
 
-Every message has exactly one answer: `{"ok": true, …}`, or `{"ok": false, "error": …}` with nothing
-changed. A client's messages are taken one after the other, so a fast one slows down only itself.
+Every message gets exactly one response: `{"ok": true, …}`, or `{"ok": false, "error": …}` with
+nothing changed. Each client's messages are handled in order, so a flooding client slows down only
+itself.
 """
 
 from __future__ import annotations
@@ -45,7 +46,7 @@ _log = logging.getLogger("raftviz.socket")
 
 
 class Sockets:
-    """The handlers of all messages, on a Socket.IO server."""
+    """Dispatcher that registers and runs the handlers for all Socket.IO messages."""
 
     def __init__(
         self,
@@ -88,7 +89,9 @@ class Sockets:
         socketio.on("*")(lambda name, *arguments: self._handle(str(name), arguments))
 
     def _find_neighbours(self, frame_packer: FramePacker) -> OtherProcesses:
-        """Return the other processes of this server. Redis is only needed where there are any."""
+        """Create the relay to the other server processes. It is imported here so that Redis stays
+        optional.
+        """
         from raftviz.server.sockets.relay import Neighbours
 
         return Neighbours(
@@ -102,7 +105,7 @@ class Sockets:
             self._leave,
         )
 
-    # Coming and going
+    # Connections
 
     def _connect(self, _auth: Any = None) -> None:
         if len(self._clients) >= self._limits.clients:
@@ -129,13 +132,15 @@ class Sockets:
         self._leave(sid)
 
     def _leave(self, sid: str) -> None:
-        """A client is no longer in its room."""
+        """Remove a client from its room, and wake the room to update the remaining members."""
         room = self._rooms.leave(sid, self._clock())
         if room is not None and room.members:
             self._room_tasks.wake(room)
 
     def _take_up_again(self, room: Room) -> None:
-        """Go on from what was written down last, as what came after it could not be, and was told to nobody."""
+        """Reload the room from its last saved state. Later changes were neither saved nor
+        broadcast.
+        """
         why = room.lost
         assert why is not None
         try:
@@ -155,7 +160,7 @@ class Sockets:
         return lambda *arguments: self._handle(name, arguments)
 
     def _handle(self, name: str, arguments: tuple[Any, ...]) -> dict[str, Any]:
-        """Answer one message."""
+        """Rate limit and handle one message from the current client, and return the response."""
         sid = flask.request.sid  # type: ignore[attr-defined]
         client = self._clients.get(sid)
         if client is None:
@@ -167,13 +172,16 @@ class Sockets:
             answers = self._neighbours.answer if self._neighbours else self._answer
             answer = answers(client, name, arguments)
             return pack(answer) if client.packs and answer["ok"] else answer
-        except Refusal as error:  # Another process has the room, or nobody knows which.
+        except Refusal as error:  # The room belongs to another process, or its owner is unknown.
             return errors.failure(error)
 
     def _answer(
         self, client: ConnectedClient, name: str, arguments: tuple[Any, ...]
     ) -> dict[str, Any]:
-        """Answer a message here. Raises ElsewhereError where another process has the room."""
+        """Handle a message in this process, turning errors into responses.
+
+        Raises `ElsewhereError` if another process owns the room.
+        """
         try:
             return self._answer_request(client, name, arguments)
         except ElsewhereError:
@@ -186,23 +194,25 @@ class Sockets:
             return self._refuse(errors.internal())
 
     def _refuse(self, error: Error) -> dict[str, Any]:
-        """Count a refusal, and return the answer that tells of it."""
+        """Count a rejected request and return its error response."""
         self._metrics.refused(error)
         return errors.failure(error)
 
     def _about(self, sid: str) -> dict[str, Any]:
-        """Name the room of a client to the log."""
+        """Return the logging `extra` that identifies the client's room."""
         return about(self._rooms.where(sid))
 
     def _unread(self) -> Iterable[int]:
-        """Return for each client how many packets it has not read yet."""
+        """Return the number of unread packets for each connected client."""
         connections = {sid: client.connection for sid, client in self._clients.items()}
         return unread_packets(self._io.server, connections).values()
 
     def _answer_request(
         self, client: ConnectedClient, name: str, arguments: tuple[Any, ...]
     ) -> dict[str, Any]:
-        """Answer a message that is well formed and allowed. Raises Error for another."""
+        """Parse, authorize and handle a message. Raises Error if it is malformed, forbidden or
+        fails.
+        """
         request = messages.parse(name, arguments)
         if isinstance(request, Open):
             client.packs, client.unpacks = request.packed, request.frames
@@ -218,16 +228,17 @@ class Sockets:
         return self._answers.answer(room, client, request)
 
     def _oversize(self, size: Any = 0, *_more: Any) -> dict[str, Any]:
-        """Answer a message that was too long to be kept; `size` is its number of bytes."""
+        """Return the error response for a message of `size` bytes that was discarded as too large."""
         size = size if isinstance(size, int) else 0
         error = Refusal(Code.LIMIT, kind="long", bytes=size, most=self._limits.message_bytes)
         _log.warning("refused a message of %d bytes", size)
         return self._refuse(error)
 
     def _charge(self, client: ConnectedClient, name: str) -> Refusal | None:
-        """Take a message from its sender's allowance; one that sends too fast waits for its refusal.
+        """Charge a message to the client's rate limit. If the limit is exceeded, delay and then
+        return the error.
 
-        A flood is one line in the log, until it has ceased for a while.
+        A flood is logged only once, until it has stopped for a while.
         """
         kind = messages.CATALOGUE.get(name)
         cost = kind.cost if kind else 1.0
@@ -244,5 +255,5 @@ class Sockets:
 
 
 def _known(name: str) -> str:
-    """The name of a message as the log may have it: whoever makes one up may write anything."""
+    """Return a message name that is safe to log. Unknown names are user input and are replaced."""
     return name if name in messages.CATALOGUE else "an unknown message"

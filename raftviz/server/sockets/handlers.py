@@ -1,4 +1,4 @@
-"""What each message of a client is answered with, once it is known to be well formed and allowed."""
+"""Handlers for client requests that have been validated and authorized."""
 
 from __future__ import annotations
 
@@ -50,12 +50,12 @@ from raftviz.server.wire.serialize import inflated
 
 ANSWER_SECONDS = 30.0
 LOOK_SECONDS = 1.0
-"""How soon a request that waits for its turn finds out that its room cannot be written."""
+"""Interval at which a queued request checks that its room's storage is still available."""
 WORTH_TELLING_SECONDS = 4
 
 
 class Answers:
-    """Answers requests, each as `{"ok": true, …}`; where one cannot be answered so, it raises Error."""
+    """Request handlers. Each returns `{"ok": true, …}` or raises Error."""
 
     def __init__(
         self,
@@ -82,7 +82,9 @@ class Answers:
         self._waits = WaitAnswers(clock, socketio.sleep)
 
     def open(self, client: ConnectedClient, request: Open) -> dict[str, Any]:
-        """Let a client into a room: the one that it names, or a new one."""
+        """Add a client to the room that it names, or to a newly created one, and return the welcome
+        response.
+        """
         sid = client.sid
         now = self._clock()
         if request.room is not None:
@@ -97,7 +99,7 @@ class Answers:
         self._upkeep.begin()
         role = self._rooms.enter(sid, room, token, now, client.shown)
         client.join(self._io.server, room.id)
-        self._room_tasks.wake(room)  # The others are told how many are there.
+        self._room_tasks.wake(room)  # Broadcast the new viewer count.
         return {**room.welcome(role, request.have), "self": client.name}
 
     def _make(self, start: RoomStart, client: ConnectedClient, key: str = "") -> Room:
@@ -105,7 +107,7 @@ class Answers:
         return self._rooms.make(start, visitor.address, self._clock(), visitor.browser, key)
 
     def answer(self, room: Room, client: ConnectedClient, request: Request) -> dict[str, Any]:
-        """Answer a client in its room."""
+        """Handle a request from a client in `room`, and return the response."""
         if isinstance(request, Resync):
             slow = self._clock() - client.left_out < self._limits.slow_seconds
             return room.resync(request.branch, request.have, slow)
@@ -156,13 +158,15 @@ class Answers:
         raise TypeError(request)
 
     def _dismiss(self, room: Room) -> None:
-        """Tell those who steered by a key that was handed on that they only watch from now on."""
+        """Demote the room's helpers to viewers and notify them."""
         for sid in self._rooms.dismiss(room):
             self._io.emit("role", {"role": "viewer"}, to=sid)
         self._room_tasks.wake(room)
 
     def _start(self, request: Open) -> RoomStart:
-        """Make what a new room begins with."""
+        """Build a new room's initial state from the lesson, saved session, draft or sandbox in the
+        request.
+        """
         if request.lesson is not None:
             return self._served.start(request.lesson)
         if request.deflated is not None:
@@ -174,7 +178,7 @@ class Answers:
         return start_sandbox(request.sandbox or {}, self._limits)
 
     def start_saved(self, session: dict[str, Any]) -> RoomStart:
-        """Carry out a saved session anew, letting others have their turn."""
+        """Replay a saved session in time slices, and return the initial room state."""
         seconds = self._limits.replay_seconds
         return in_turns(
             start_saved(session, self._served, self._limits, self._rooms.server_quota.left),
@@ -187,7 +191,7 @@ class Answers:
         )
 
     def _record(self, room: Room, request: Record) -> dict[str, Any]:
-        """Tell a branch as a lesson, letting others have their turn."""
+        """Convert a branch to lesson source text in time slices, and return it in a response."""
         branch = room.branches.get(request.branch)
         title = readable(request.title, self._limits) or str(room.session["title"])
         name = lessons.id_of(title)
@@ -203,14 +207,14 @@ class Answers:
         return {"ok": True, "id": name, "lesson": text}
 
     def _script(self, room: Room) -> lessons.Lesson | None:
-        """The lesson that a room began as, if it is one that the server offers."""
+        """Return the library lesson that the room was created from, or None."""
         told = room.session.get("lesson")
         if not told or room.session.get("draft"):
             return None
         return next((each for each in self._served.lessons() if each.id == told["id"]), None)
 
     def _see_that_it_is_written(self, room: Room) -> None:
-        """Raise UnansweredError where a room waits for what it is kept in."""
+        """Raise `UnansweredError` if the room's storage is unavailable."""
         try:
             if self._rooms.disk:
                 self._rooms.disk.holds(room.id)
@@ -218,7 +222,9 @@ class Answers:
             raise UnansweredError from None
 
     def _steer(self, room: Room, request: Steering) -> dict[str, Any]:
-        """Queue a request in its room and wait for what becomes of it."""
+        """Queue a request in the room, wait for it to run, and return its response or raise its
+        error.
+        """
         done = self._make_event()
         results: list[RequestResult] = []
 

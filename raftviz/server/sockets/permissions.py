@@ -1,4 +1,4 @@
-"""What somebody who watches may do: what the teacher lets the class do, and no faster than all can follow."""
+"""Permission and rate-limit checks for commands sent by viewers."""
 
 from __future__ import annotations
 
@@ -11,7 +11,11 @@ from raftviz.server.wire.messages import Do, HistoryPoint, Request
 def as_one_of_the_class(
     request: Request, name: str, room: Room, client: ConnectedClient, now: float
 ) -> Do:
-    """Return the command of somebody in the class, to be carried out where the teacher is. Raises Refusal."""
+    """Authorize a student's command and return it, retargeted to the teacher's position.
+
+    Raises RequestError if the command is not allowed, the teacher is away, or a rate limit is
+    exceeded.
+    """
     classroom = room.classroom
     if not isinstance(request, Do) or not classroom.acts:
         raise Refusal(Code.FORBIDDEN, kind="watching", where=name)
@@ -31,7 +35,9 @@ def as_one_of_the_class(
 
 
 def _where_the_teacher_is(room: Room) -> HistoryPoint | None:
-    """Return the step of a lesson at which the teacher is; elsewhere the class acts on what comes last."""
+    """Return the teacher's position in the lesson, or None (the end of the branch) outside a
+    lesson.
+    """
     place = room.classroom.place or {}
     seq = place.get("seq")
     if not room.active.lesson or place.get("branch") != room.active.id or type(seq) is not int:

@@ -1,7 +1,8 @@
-"""Clients whose room is in the memory of another process: what they ask goes there, and what happens comes to them.
+"""Relay for clients whose room lives in another process: requests go to the owner, and frames come
+back.
 
-Whenever somebody may have missed something, as the owner of a room has died or Redis was away, Socket.IO disconnects
-them. Pages then enter anew with the events that they have, as after a restart of the server.
+A client that may have missed a message, because the owner died or Redis was unavailable, is
+disconnected. The browser then rejoins with the events it has, as it does after a server restart.
 """
 
 from __future__ import annotations
@@ -31,12 +32,14 @@ from raftviz.server.wire.serialize import pack
 
 LOOKS_A_LEASE = 4
 LOOK_SECONDS = 0.75
-"""How often to see who is alive at the least."""
+"""Maximum interval between liveness checks."""
 ENTER_SECONDS = 12.0
-"""For how long a room's new owner is waited for: longer than a lease."""
+"""How long a joining client waits for a room to get a new owner. This is longer than a lease."""
 AGAIN_SECONDS = 0.2
 SILENT_SECONDS = 0.5
-"""Who does not listen for as long has died. One that is frozen listens, so the end of its lease has to be awaited."""
+"""A process that has been unsubscribed this long is dead. A frozen one stays subscribed, so its
+lease must expire.
+"""
 
 Answer = Callable[[ConnectedClient, str, tuple[Any, ...]], dict[str, Any]]
 
@@ -45,29 +48,31 @@ _log = logging.getLogger("raftviz.shared")
 
 @dataclass(slots=True, eq=False, kw_only=True)
 class _Guest(ConnectedClient):
-    """A client of another process, in one of our rooms."""
+    """A client of another process that is in one of this process's rooms."""
 
     process: str
     called: str
-    """What others know it by."""
+    """The client's public id."""
     voter: str
 
     def join(self, _server: Any, _room_id: str) -> None:
-        """Its own process has done so."""
+        """Do nothing, because the client's own process manages its subscriptions."""
 
     @property
     def name(self) -> str:
-        """What others may know it by."""
+        """The client's public id."""
         return self.called
 
     def in_room(self, _room_id: str) -> str:
-        """Return a number for whose browser it is, which means nothing in any other room."""
+        """Return the anonymous voter id that the client's own process computed."""
         return self.voter
 
 
 @dataclass(frozen=True, slots=True)
 class _Place:
-    """Where a client of ours is."""
+    """The remote room that a local client is in, with the owning process and the client's token
+    hash.
+    """
 
     room: str
     process: str
@@ -75,8 +80,10 @@ class _Place:
 
 
 class Neighbours:
-    """The other processes. `answer` answers a message here, and raises ElsewhereError where the room is not; `left` is
-    told of a client that is no longer in its room.
+    """Relay between this process and its peers.
+
+    `answer` handles a message locally, and raises `ElsewhereError` if another process owns the
+    room. `left` is called with the id of a client that has left its room.
     """
 
     def __init__(
@@ -106,11 +113,11 @@ class Neighbours:
         self._guests: dict[str, _Guest] = {}
         self._gone: list[tuple[str, str]] = []
         self._silent: dict[str, float] = {}
-        """Since when processes do not listen."""
+        """Time at which each peer was first found to be unsubscribed."""
         self._sought: set[str] = set()
-        """Processes whose rooms were asked for since the last look."""
+        """Peers whose rooms were requested since the last liveness check."""
         self._missed = False
-        """Whether our clients may have missed what other processes said."""
+        """Whether local clients may have missed messages from peers."""
         self._between = Between(
             self._store, socketio.start_background_task, self._answer_guest, self._miss
         )
@@ -119,12 +126,12 @@ class Neighbours:
         socketio.start_background_task(self._between.listen)
         socketio.start_background_task(self._watch)
 
-    # Our clients in the rooms of others
+    # Local clients in remote rooms
 
     def answer(
         self, client: ConnectedClient, name: str, arguments: tuple[Any, ...]
     ) -> dict[str, Any]:
-        """Answer a client of ours, wherever its room is. Raises Refusal."""
+        """Handle a local client's request in the process that owns its room. Raises RequestError."""
         place = self._places.get(client.sid)
         try:
             if name == "open":
@@ -147,7 +154,9 @@ class Neighbours:
             raise
 
     def _enter(self, client: ConnectedClient, arguments: tuple[Any, ...]) -> dict[str, Any]:
-        """Let a client into its room. Where the owner has died, wait until another process can be it, or we can."""
+        """Join a client to a local or remote room. If the owner has died, retry until some process
+        takes the room over.
+        """
         for _ in range(round(ENTER_SECONDS / AGAIN_SECONDS)):
             try:
                 answer = self._answer_here(client, "open", arguments)
@@ -157,7 +166,7 @@ class Neighbours:
                 found = there
             if found.process:
                 self._sought.add(found.process)
-            if not self._missed:  # Otherwise it would have to enter once more.
+            if not self._missed:  # Otherwise the client would be disconnected again.
                 with suppress(ElsewhereError, UnansweredError):
                     return self._enter_there(client, found.process, arguments[0])
             self._io.sleep(AGAIN_SECONDS)
@@ -170,12 +179,13 @@ class Neighbours:
         self.leave(client.sid)
         token = wish.get("token")
         place = _Place(wish["room"], process, None if token is None else token_hash(token))
-        client.join(self._io.server, place.room)  # before it is told anything, to miss nothing
+        # Subscribe first, so that no broadcast is missed.
+        client.join(self._io.server, place.room)
         told = {name: value for name, value in wish.items() if name != "token"}
         try:
             answer = self._ask(client, place, "open", (told,))
         except Refusal:
-            self._gone.append((process, client.sid))  # It may have been let in all the same.
+            self._gone.append((process, client.sid))  # The join may have succeeded anyway.
             raise
         self._places[client.sid] = place
         if not answer["ok"]:
@@ -187,7 +197,9 @@ class Neighbours:
     def _ask(
         self, client: ConnectedClient, place: _Place, name: str, arguments: tuple[Any, ...]
     ) -> dict[str, Any]:
-        """Have the owner of a client's room answer it. Tokens stay here; the owner sees their hashes."""
+        """Forward a request to the owner of the client's room and return the response. Only token
+        hashes are sent.
+        """
         fresh = new_token()
         visitor = client.visitor
         guest = {
@@ -210,7 +222,7 @@ class Neighbours:
         return answer
 
     def leave(self, sid: str) -> None:
-        """A client of ours is no longer in the room of another process, if it was."""
+        """Remove a local client from its room in another process, if it is in one."""
         place = self._places.pop(sid, None)
         if place is not None:
             self._gone.append((place.process, sid))
@@ -229,7 +241,7 @@ class Neighbours:
                 lambda: unpack(packed, self._frame_packer.dictionary),
             )
 
-    # Clients of others in our rooms
+    # Remote clients in local rooms
 
     def _answer_guest(self, question: dict[str, Any]) -> dict[str, Any]:
         if "left" in question:
@@ -249,7 +261,7 @@ class Neighbours:
             self._guests.pop(guest.sid, None)
             return {"moved": True}
         if question["name"] == "open":
-            answer.pop("token", None)  # It has shown it.
+            answer.pop("token", None)  # The client already has the token.
         return pack(answer) if told["packs"] else answer
 
     def _new_guest(self, told: dict[str, Any]) -> _Guest:
@@ -270,17 +282,17 @@ class Neighbours:
         if self._guests.pop(sid, None):
             self._left(sid)
 
-    # Who is alive
+    # Liveness
 
     def moved(self, room_id: str) -> None:
-        """Another process has one of our rooms now: whoever is in it enters anew."""
+        """Release a room that another process has taken over, and make its clients reconnect."""
         _log.warning("another process has taken over a room", extra=about(room_id))
         for sid in self._rooms.let_go(room_id):
             self._guests.pop(sid, None)
             self._io.server.disconnect(sid)
 
     def _watch(self) -> None:
-        """Renew our lease, and see whose has run out, for ever."""
+        """Loop forever, renewing this process's lease and checking for dead peers."""
         away, told = False, ""
         while True:
             try:
@@ -300,13 +312,15 @@ class Neighbours:
             self._io.sleep(min(wait, self._store.lease / LOOKS_A_LEASE))
 
     def _say_whether_rooms_stand_still(self, still: bool) -> None:
-        """Pages show this until it is over: nothing else tells them why nothing happens."""
+        """Notify local clients that a Redis outage has started or ended. Browsers show the warning
+        until it ends.
+        """
         said = self._store.refusal() if still else Error(kind="rooms.again")
         notice = {"level": "warn" if still else "info", "lasts": still, **errors.told(said)}
         self._io.emit("notice", notice, ignore_queue=True)
 
     def _miss(self) -> None:
-        """Messages of other processes may have been lost."""
+        """Record that messages from peers may have been lost."""
         self._frames.hears = self._between.hears = False
         self._missed = True
 
@@ -318,7 +332,7 @@ class Neighbours:
             self._store.lapsed = False
             self._missed = True
         if was_away:
-            return  # The others need a moment, too, before they count as dead.
+            return  # Give peers time to renew their leases before declaring them dead.
         others = {place.process for place in self._places.values()} | self._between.waits_for()
         dead = self._dead(
             others | self._sought | {guest.process for guest in self._guests.values()}
@@ -338,7 +352,7 @@ class Neighbours:
         self._tell_who_left(dead)
 
     def _dead(self, processes: set[str]) -> set[str]:
-        """Return those processes that have died or are frozen."""
+        """Return those of `processes` that have died or are frozen."""
         now, silent = time.monotonic(), self._between.silent(processes)
         self._silent = {each: self._silent.get(each, now) for each in silent}
         for process, since in self._silent.items():

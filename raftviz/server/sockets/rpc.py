@@ -1,4 +1,4 @@
-"""Questions from one process to another, and the answers, by channels of Redis."""
+"""Remote procedure calls between server processes, over Redis pub/sub."""
 
 from __future__ import annotations
 
@@ -23,26 +23,28 @@ _log = logging.getLogger("raftviz.shared")
 CHANNEL = "raftviz:to:"
 
 LONGEST_SECONDS = 60.0
-"""No page waits longer for an answer from a room."""
+"""Timeout for a call. Browsers wait no longer than this for a response."""
 
 
 @dataclass(slots=True)
 class _Asked:
-    """A question that waits for its answer."""
+    """A call that is waiting for its response."""
 
     process: str
     answered: threading.Event = field(default_factory=threading.Event)
     answer: dict[str, Any] | None = None
 
     def settle(self, answer: dict[str, Any] | None) -> None:
-        """Let whoever asked go on; without an answer where none can come any more."""
+        """Store the response and wake the caller. None means that no response will arrive."""
         self.answer = answer
         self.answered.set()
 
 
 class Between:
-    """Sends questions, and has those of others answered by `answer`, each in a task of its own that `start` starts.
-    `missed` is called when the connection has been made, as Redis keeps nothing for those who are away.
+    """One process's RPC endpoint.
+
+    `answer` handles each incoming call in a task that `start` spawns. `missed` is called after
+    every subscription, because Redis does not buffer messages for disconnected subscribers.
     """
 
     def __init__(
@@ -57,14 +59,14 @@ class Between:
         self._answer = answer
         self._missed = missed
         self.hears = False
-        """Whether questions and answers arrive, as far as is known."""
+        """Whether calls and responses are known to arrive."""
         self._deaf = ""
-        """Why nothing could be heard the last time, as far as it is in the log."""
+        """The last subscription error that was logged."""
         self._numbers = itertools.count(1)
         self._asked: dict[int, _Asked] = {}
 
     def listen(self) -> None:
-        """Take what comes from other processes, for ever."""
+        """Receive messages from other processes forever, reconnecting after Redis errors."""
         while True:
             try:
                 self._listen()
@@ -92,22 +94,26 @@ class Between:
                 self._asked.pop(told["number"]).settle(told["answer"])
 
     def _begin_to_listen(self) -> None:
-        """Whatever was asked or answered before may be lost, also where Redis was away for a moment only."""
+        """Fail all pending calls after subscribing, because even a brief disconnection may have
+        lost their messages.
+        """
         self._deaf = ""
         self.give_up(self.waits_for())
         self._missed()
 
     def listen_for_myself(self) -> None:
-        """Find out whether we hear what others say, after a time in which we may not have."""
+        """Publish an echo to this process, to confirm that the subscription works after an outage."""
         self._send(self._store.process, {"echo": True})
 
     def tell(self, process: str, question: dict[str, Any]) -> None:
-        """Send a question without waiting for the answer."""
+        """Send a request to another process without waiting for a response."""
         self._send(process, {"number": 0, "from": self._store.process, "question": question})
 
     def ask(self, process: str, question: dict[str, Any]) -> dict[str, Any]:
-        """Return the answer of another process. Raises ElsewhereError where it is not there, and UnansweredError where
-        nobody knows what became of the question.
+        """Send a request to another process and return its response.
+
+        Raises `ElsewhereError` if the process is not listening, and `UnansweredError` if the
+        outcome is unknown.
         """
         number = next(self._numbers)
         asked = self._asked[number] = _Asked(process)
@@ -123,22 +129,24 @@ class Between:
         return asked.answer
 
     def silent(self, processes: Collection[str]) -> set[str]:
-        """Return those processes that do not listen: the connection of one that dies ends with it."""
+        """Return those of `processes` that are not subscribed to their channel, as happens when a
+        process dies.
+        """
         heard = self._store.listeners(*(CHANNEL + each for each in processes)) if processes else []
         return {each for each, number in zip(processes, heard, strict=True) if number == 0}
 
     def waits_for(self) -> set[str]:
-        """Return the processes of which answers are awaited."""
+        """Return the processes with pending calls."""
         return {asked.process for asked in self._asked.values()}
 
     def give_up(self, processes: set[str]) -> None:
-        """Wait no longer for processes that are dead or cannot be reached."""
+        """Fail the pending calls to `processes`, which are dead or unreachable."""
         for asked in [*self._asked.values()]:
             if asked.process in processes:
                 asked.settle(None)
 
     def _send(self, process: str, told: dict[str, Any]) -> bool:
-        """Return whether the process is there to hear it."""
+        """Publish a message to a process, and return whether the process was subscribed."""
         text = Json.dumps(told, separators=(",", ":"))
         return bool(self._store.do("PUBLISH", CHANNEL + process, text))
 

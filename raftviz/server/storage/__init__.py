@@ -1,4 +1,4 @@
-"""Rooms on disk: what is done in a room is written down before anybody is told that it is done."""
+"""Room persistence. Every change is saved before it is acknowledged or broadcast."""
 
 from raftviz.server.storage.sqlite import Database
 from raftviz.server.storage.sqlite_rooms import KeptRoom, RoomsOnDisk

@@ -1,4 +1,4 @@
-"""What of a room is new since it was written down last, as rows for the tables of `sqlite.py`."""
+"""Change tracking: the difference between a room and its last saved state, as rows for `sqlite.py`."""
 
 from __future__ import annotations
 
@@ -12,23 +12,23 @@ from raftviz.server.room.polls import Question
 from raftviz.server.room.room import Room
 
 Row = tuple[Any, ...]
-"""The name of a statement in `sqlite.ROWS`, and its values."""
+"""The name of a statement in `sqlite.ROWS`, followed by its parameters."""
 
 
 @dataclass(slots=True)
 class Written:
-    """What has been written down of a room, so that only changes are written."""
+    """Summary of a room's last saved state, used to write only the changes."""
 
     room: tuple[Any, ...] = ()
     place: dict[str, Any] | None = None
     branches: dict[str, tuple[Any, ...]] = field(default_factory=dict)
     entries: dict[str, int] = field(default_factory=dict)
-    """How long the command log of each branch is."""
+    """Length of each branch's saved command log."""
     questions: dict[int, tuple[bool, int]] = field(default_factory=dict)
 
 
 class Changes:
-    """What of a room has not been written down yet. Rows that are written twice do no harm."""
+    """A room's unsaved changes. Writing the same rows twice is harmless."""
 
     def __init__(self, room: Room, written: Written) -> None:
         self._room = room
@@ -66,7 +66,9 @@ class Changes:
             self._look_at(branch)
 
     def _look_at(self, branch: Branch) -> None:
-        """See what was done on a branch since, and the entry before once more, as time may have gone on in it."""
+        """Collect a branch's new command log entries, plus the last saved one, whose duration may
+        have grown.
+        """
         if branch.lesson:
             return
         before = self._written.branches.get(branch.id)
@@ -79,7 +81,7 @@ class Changes:
         self.by_people |= self._entries[branch.id] != entries
 
     def rows(self) -> Iterator[Row]:
-        """Yield the rows, in the order in which they have to be written."""
+        """Yield the changed rows in the order in which they must be written."""
         room, classroom = self._room, self._room.classroom
         for name in self._gone:
             yield "branch.gone", room.id, name
@@ -111,7 +113,7 @@ class Changes:
             yield "answer", self._room.id, question.id, who, question.votes[who]
 
     def done(self) -> None:
-        """They have been written down."""
+        """Mark the changes as saved."""
         written = self._written
         written.room = self._told
         written.place = self._room.classroom.place

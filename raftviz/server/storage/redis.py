@@ -1,4 +1,6 @@
-"""The connection to Redis, and this process's lease: others leave its rooms alone while it lasts."""
+"""The Redis connection and this process's lease. While the lease is valid, no other process takes
+its rooms.
+"""
 
 from __future__ import annotations
 
@@ -21,13 +23,13 @@ from raftviz.server.storage import redis_scripts
 from raftviz.server.storage.redis_scripts import PROCESS
 
 PATIENCE_SECONDS = 2.0
-"""How long an answer of Redis may take."""
+"""Timeout for a Redis command."""
 
 CONNECTIONS = 32
-"""At once; all rooms that play take turns on them."""
+"""Size of the connection pool, which all playing rooms share."""
 
 AGAIN_SECONDS = 0.2
-"""How soon a lost connection is tried again."""
+"""Delay before retrying a lost connection."""
 
 _AWAY = "rooms.away"
 
@@ -37,7 +39,7 @@ _KINDS = (
     (redis.exceptions.AuthenticationWrongNumberOfArgsError, "redis.password"),
     (redis.ResponseError, "redis.refuses"),
 )
-"""What is wrong with Redis, by its errors. Where it is none of these, Redis is away."""
+"""Error kind for each Redis exception. Any other exception means that Redis is unreachable."""
 
 _DATABASE = re.compile(r"/?|/[0-9]+")
 
@@ -45,17 +47,21 @@ _log = logging.getLogger("raftviz.shared")
 
 
 class Store:
-    """Redis at `url`. Whatever fails there is raised as a Refusal, and logged once until it is over."""
+    """Client for the Redis server at `url`. Failures raise RequestError and are logged once per
+    outage.
+    """
 
     def __init__(self, url: str, lease: float) -> None:
         self.process = secrets.token_hex(8)
         self.url = url
         self.lease = lease
         self.trouble = ""
-        """Why nothing can be written at the moment, as the kind of an error."""
+        """The error kind that currently prevents writes, or "" if Redis is healthy."""
         self._error = ""
         self.lapsed = False
-        """Whether our lease has run out, and it is not known yet which rooms that has cost us."""
+        """Whether the lease has expired and the rooms lost as a result have not been identified
+        yet.
+        """
         self._lasts_until = 0.0
         try:
             place = urlsplit(url)
@@ -80,11 +86,11 @@ class Store:
         }
 
     def run(self, script: str, keys: Sequence[str], *values: Any) -> Any:
-        """Carry out one of our scripts. Raises Refusal."""
+        """Run a Lua script from `redis_scripts` and return its result. Raises RequestError."""
         return self._ask(self._scripts[script], keys, values)
 
     def do(self, *command: Any) -> Any:
-        """Carry out a command of Redis. Raises Refusal."""
+        """Execute a Redis command and return its result. Raises RequestError."""
         return self._ask(self._redis.execute_command, *command)
 
     def _ask(self, ask: Any, *arguments: Any) -> Any:
@@ -104,7 +110,7 @@ class Store:
         return answer
 
     def refusal(self) -> Refusal:
-        """Say why nothing can be done now."""
+        """Return the error that describes the current Redis outage."""
         return Refusal(Code.BUSY, kind=self.trouble or _AWAY, why=self._error)
 
     def _recover(self) -> None:
@@ -113,41 +119,47 @@ class Store:
         self.trouble = ""
 
     def _try_writing(self) -> None:
-        """Write something that takes memory: a full Redis still does much else."""
+        """Test Redis with a write that allocates memory, because a full Redis still accepts many
+        other commands.
+        """
         self.do("SET", PROCESS + self.process, 1, "PX", round(self.lease * 1000))
         self._recover()
 
     @property
     def lasts(self) -> bool:
-        """Whether our lease lasts."""
+        """Whether this process's lease is still valid."""
         return time.monotonic() < self._lasts_until
 
     def renew(self) -> None:
-        """Renew the lease. Raises Refusal."""
+        """Renew this process's lease. Raises RequestError."""
         begun = time.monotonic()
         span = round(self.lease * 1000)
         if not self.do("PEXPIRE", PROCESS + self.process, span):
             self.lapsed = True
             self.do("SET", PROCESS + self.process, 1, "PX", span)
         self._lasts_until = begun + self.lease
-        with suppress(Refusal):  # The lease lasts all the same.
+        with suppress(Refusal):  # The lease has been renewed regardless.
             self._try_writing()
 
     def dead(self, processes: Iterable[str]) -> set[str]:
-        """Return those processes whose lease has run out."""
+        """Return those of `processes` whose lease has expired."""
         return {each for each in processes if not self.do("EXISTS", PROCESS + each)}
 
     def listeners(self, *channels: str) -> list[int]:
-        """Return how many listen to each of these channels. Raises Refusal."""
+        """Return the number of subscribers to each channel. Raises RequestError."""
         return [number for _, number in self._ask(self._redis.pubsub_numsub, *channels)]
 
     def end(self, process: str) -> None:
-        """End the lease of a process that has died, or ours when we stop, so that nobody waits until it runs out."""
+        """Revoke the lease of a dead or stopping process, so that peers need not wait for it to
+        expire.
+        """
         self.do("DEL", PROCESS + process)
 
 
 def lasting_connection() -> dict[str, Any]:
-    """Return the options of a connection that waits for messages, and makes itself anew whenever it is lost."""
+    """Return the connection options for a subscriber that blocks indefinitely and always
+    reconnects.
+    """
     return {
         "socket_timeout": None,
         "socket_connect_timeout": PATIENCE_SECONDS,

@@ -1,4 +1,6 @@
-"""Rooms in Redis: written as on disk, but to a stream for each room, and only by the process that owns the room."""
+"""Room persistence in Redis. Each room has a stream of the same rows as in SQLite, written only by
+its owner.
+"""
 
 from __future__ import annotations
 
@@ -26,28 +28,30 @@ from raftviz.server.storage.sqlite_rooms import FREED, FULL, packed_beginning, u
 DAY = 86_400
 SCRATCH_BYTES = 2_000_000_000
 SPACE_SECONDS = 1_800
-"""How long nothing more is deleted to make space."""
+"""Minimum interval between two rounds of deleting rooms to free memory."""
 MOST_ENTRIES = 1_000
-"""A log that is as long begins anew, with one entry that says how everything stands."""
+"""A log of this length is compacted into a single entry with the full state."""
 
 _log = logging.getLogger("raftviz.shared")
 
 
 @dataclass(slots=True)
 class _Owned:
-    """A room of this process."""
+    """Bookkeeping for a room that this process owns."""
 
     fence: str
     passing: str = ""
-    """What Redis has of what passed by itself since the last entry of the log."""
+    """The last rows saved for playback progress since the latest log entry."""
     entries: int = 0
-    """How long the log is."""
+    """Number of entries in the room's log."""
     writing: threading.Event | None = None
 
 
 class RoomsInRedis(RoomsOnDisk):
-    """All rooms of several processes. A log is read by way of a database in memory, so that a room is taken up just as
-    from a disk.
+    """Room store shared by several processes.
+
+    A room's log is loaded through an in-memory SQLite database, which reuses the loader of the base
+    class.
     """
 
     shared = True
@@ -59,10 +63,12 @@ class RoomsInRedis(RoomsOnDisk):
         self._owned: dict[str, _Owned] = {}
         self._made_space = 0.0
 
-    # Out.
+    # Writing
 
     def add(self, room: Room) -> bool:
-        """Write a new room down. Raises Refusal where that cannot be done: nobody else could find the room."""
+        """Save a new room. Raises RequestError on failure, because other processes could not find
+        an unsaved room.
+        """
         self._hold()
         first = next(iter(room.branches))
         digest = self._digest(room.session, first)
@@ -79,14 +85,17 @@ class RoomsInRedis(RoomsOnDisk):
         return True
 
     def _hold(self) -> None:
-        """See to it that our lease lasts, as a room without one is anybody's."""
+        """Renew this process's lease if it has expired, because any process may claim a room
+        without one.
+        """
         if not self.store.lasts:
             self.store.renew()
 
     def keep(self, room: Room) -> None:
-        """Write down what has changed in a room. While Redis is away, wait: nobody is told before it is written.
+        """Save a room's changes. Block while Redis is unavailable, so that nothing unsaved is
+        broadcast.
 
-        Raises ElsewhereError where another process has taken the room over.
+        Raises `ElsewhereError` if another process has taken over the room.
         """
         owned = self._owned.get(room.id)
         if owned is None:
@@ -101,7 +110,7 @@ class RoomsInRedis(RoomsOnDisk):
             writing.set()
 
     def _keep_changes(self, room: Room, owned: _Owned) -> bool:
-        """Write down what is new, if anything is; return False where Redis has lost what was written before."""
+        """Save the room's changes, if any. Return False if Redis has lost earlier log entries."""
         changes = Changes(room, self._written[room.id])
         rows = json.dumps([*changes.rows()], separators=(",", ":")) if changes.any else ""
         if rows in ("", owned.passing):
@@ -115,7 +124,9 @@ class RoomsInRedis(RoomsOnDisk):
         return True
 
     def _begin_anew(self, room: Room, owned: _Owned) -> None:
-        """See to it that everything is written once more: the log is too long, or not whole."""
+        """Mark the whole room as unsaved, so that the next write replaces an overlong or incomplete
+        log.
+        """
         self._written[room.id] = Written()
         owned.passing, owned.entries = "", 0
         for question in room.classroom.questions:
@@ -137,20 +148,20 @@ class RoomsInRedis(RoomsOnDisk):
             return bool(said == b"written")
 
     def visited(self, *room_ids: str) -> None:
-        """Somebody is in these rooms, so the time for which they are kept begins anew."""
+        """Mark rooms as visited, which restarts their retention period."""
         for room_id in room_ids:
             self.store.run(redis_scripts.VISITED, [ROOM + room_id, LOG + room_id], self._seconds)
 
     def rest(self, room_id: str) -> None:
-        """A room has left memory: any process may take it up."""
+        """Give up ownership of an unloaded room, so that any process may load it."""
         super().rest(room_id)
         owned = self._owned.pop(room_id, None)
         if owned is not None:
-            with suppress(Refusal):  # It is free as soon as we are gone, or we take it up again.
+            with suppress(Refusal):  # The room is freed anyway when this process exits.
                 self.store.run(redis_scripts.REST, [ROOM + room_id], owned.fence)
 
     def delete(self, *room_ids: str) -> None:
-        """Keep nothing of rooms: of our own, and of those that nobody has."""
+        """Delete the given rooms if they belong to this process or to no live process."""
         for room_id in room_ids:
             keys = [ROOM + room_id, LOG + room_id]
             owned = self._owned.get(room_id)
@@ -162,8 +173,10 @@ class RoomsInRedis(RoomsOnDisk):
             del self._owned[room_id], self._written[room_id]
 
     def old(self, before: float, here: set[str]) -> list[str]:
-        """Return the rooms that were visited longest ago where Redis is nearly full. It deletes by itself what nobody
-        has visited since `before`. What else it may hold is not ours, so it gets no more space than once a while.
+        """Return the least recently visited rooms to delete if Redis is nearly full.
+
+        Redis expires old rooms itself, so the arguments are unused. Other applications may share
+        its memory, so space is freed at most once per `SPACE_SECONDS`.
         """
         used, most = self.store.run(redis_scripts.MEMORY, [])
         if used <= FULL * most or not most or self.date() - self._made_space < SPACE_SECONDS:
@@ -175,7 +188,9 @@ class RoomsInRedis(RoomsOnDisk):
         return [room_id for _, room_id in sorted(rooms)[:spare]]
 
     def _asleep(self) -> list[tuple[int, str]]:
-        """Return the rooms that nobody has, with the seconds for which they would still be kept."""
+        """Return the remaining time to live, in seconds, and the id of each room without a live
+        owner.
+        """
         found: list[tuple[int, str]] = []
         cursor = b"0"
         while True:
@@ -184,10 +199,13 @@ class RoomsInRedis(RoomsOnDisk):
             if cursor == b"0":
                 return found
 
-    # Whose.
+    # Ownership
 
     def holds(self, room_id: str) -> bool:
-        """Tell whether a room in memory is still ours, and as Redis has it. Raises Refusal where nobody knows."""
+        """Return whether this process still owns a room, after waiting for any write in progress.
+
+        Raises RequestError if Redis is unavailable.
+        """
         if self.store.trouble:
             raise self.store.refusal()
         owned = self._owned.get(room_id)
@@ -200,47 +218,48 @@ class RoomsInRedis(RoomsOnDisk):
         return self._fence(room_id) == owned.fence
 
     def lost(self) -> list[str]:
-        """Return the rooms in memory that another process has taken over."""
+        """Return the ids of the in-memory rooms that another process has taken over."""
         return [each for each, owned in [*self._owned.items()] if self._fence(each) != owned.fence]
 
     def _fence(self, room_id: str) -> str:
         return (self.store.do("HGET", ROOM + room_id, "fence") or b"").decode()
 
     def check(self) -> None:
-        """See that rooms can be written now. Raises Refusal."""
+        """Raise RequestError if Redis does not currently accept writes."""
         self.store.renew()
         if self.store.trouble:
             raise self.store.refusal()
 
     def close(self) -> None:
-        """Leave all rooms to the other processes."""
+        """End this process's lease, so that other processes can take over its rooms."""
         with suppress(Refusal):
             self.store.end(self.store.process)
 
-    # In.
+    # Reading
 
     def __contains__(self, room_id: object) -> bool:
         return bool(self.store.do("EXISTS", f"{ROOM}{room_id}"))
 
     def session(self, room_id: str) -> dict[str, Any] | None:
-        """Return what the browser is told of a room besides its events; None where there is no such room."""
+        """Return a room's session description, or None if the room does not exist."""
         digest = self.store.do("HGET", ROOM + room_id, "begins")
         packed = digest and self.store.do("HGET", BEGINS + digest.decode(), "session")
         return unpacked(packed) if packed else None
 
     def events(self, room_id: str) -> int:
-        """Return how many events have to be carried out anew to take a room up again."""
+        """Return the number of events that must be replayed to load a room."""
         return int(self.store.do("HGET", ROOM + room_id, "events") or 0)
 
     def by_code(self, code: str) -> str | None:
-        """Return the room that a class finds by a code."""
+        """Return the id of the room with the given join code, or None."""
         found = self.store.do("GET", CODE + code)
         return found.decode() if found else None
 
     def load(self, room_id: str, served: ServedLessons) -> Generator[None, None, KeptRoom | None]:
-        """Take a room over, piece by piece; None where there is no such room.
+        """Claim a room and replay it, yielding regularly. Return its state, or None if it does not
+        exist.
 
-        Raises ElsewhereError where a living process has it.
+        Raises `ElsewhereError` if a live process owns the room.
         """
         begun = time.monotonic()
         self._hold()
@@ -263,7 +282,9 @@ class RoomsInRedis(RoomsOnDisk):
         return kept
 
     def _read(self, room_id: str) -> int:
-        """Put a room's log into the database, and return how many entries it has."""
+        """Copy a room's log from Redis into the in-memory database, and return the number of
+        entries.
+        """
         digest, new = self.store.do("HMGET", ROOM + room_id, "begins", "new")
         session, log = self.store.do("HMGET", BEGINS + digest.decode(), "session", "log")
         entries = self.store.do("XRANGE", LOG + room_id, "-", "+")

@@ -1,19 +1,20 @@
-"""What Redis carries out in one piece, in Lua.
+"""Redis key prefixes, and the Lua scripts that update rooms atomically.
 
-A room's number, the fence, grows whenever a process takes the room over. Redis refuses whatever comes with an older
-number. So a process that was frozen and wakes can change nothing, whatever its clock says.
+Each room has a fencing token, which increases whenever a process claims the room. Writes with an
+older token are rejected, so a frozen process that wakes up cannot change anything, whatever its
+clock says.
 """
 
 ROOM = "raftviz:room:"
-"""Who has the room, its fence, and what is known of it without its log."""
+"""Hash with a room's owner, fencing token and metadata."""
 LOG = "raftviz:log:"
-"""The room's stream: an entry for each thing that somebody did."""
+"""Stream with one entry for each user action in a room."""
 BEGINS = "raftviz:begins:"
-"""How rooms begin. Those that begin alike share one."""
+"""A room's initial state, by digest. Rooms with the same initial state share one key."""
 CODE = "raftviz:code:"
-"""Which room a class finds by its code."""
+"""The room id for a join code."""
 PROCESS = "raftviz:process:"
-"""There while the process is alive."""
+"""A process's lease. The key exists while the process is alive."""
 
 MAKE = """
 redis.call('HSET', KEYS[1], 'fence', 1, 'owner', ARGV[1], 'begins', ARGV[2], 'new', ARGV[3])
@@ -38,7 +39,9 @@ if passing then
 end
 return {{'ours', tostring(redis.call('HINCRBY', KEYS[1], 'fence', 1))}}
 """
-"""What passed by itself since the last entry becomes an entry, as the next owner goes on from there."""
+"""Claim a room. Playback progress since the last log entry becomes an entry, from which the new
+owner continues.
+"""
 
 KEEP = f"""
 if redis.call('HGET', KEYS[1], 'fence') ~= ARGV[1] then return 'elsewhere' end
@@ -62,10 +65,12 @@ if code ~= ARGV[5] then
 end
 return 'written'
 """
-"""What passes by itself overwrites what passed before. Only what somebody did makes the log longer.
+"""Save a room's changes. Playback progress overwrites the previous progress; only user actions
+extend the log.
 
-The owner says how many entries the log has; with 0 it begins anew. Where there is one more, the owner was not told that
-its last one was written. Where some are missing, Redis has lost them, as after a power cut.
+The owner passes the expected log length, or 0 to restart the log. One extra entry means that the
+owner missed the acknowledgment of its last write. Missing entries mean that Redis has lost data, as
+after a power failure.
 """
 
 REST = """
@@ -95,14 +100,16 @@ DELETE_ASLEEP = f"""
 if not asleep(KEYS[1]) then return 0 end
 {_DELETE}
 """
-"""Of a room that no living process has."""
+"""Delete a room unless a live process owns it."""
 
 MEMORY = """
 local told = redis.pcall('INFO', 'memory')
 if type(told) ~= 'string' then return {0, 0} end
 return {tonumber(told:match('used_memory:(%d+)')), tonumber(told:match('maxmemory:(%d+)'))}
 """
-"""How many bytes Redis has in use, and how many it may use; 0 where there is no limit, or nobody may know."""
+"""Return the used and maximum memory in bytes. The maximum is 0 if it is unlimited or INFO is not
+permitted.
+"""
 
 SLEEPERS = f"""
 {_ASLEEP}
@@ -113,7 +120,7 @@ for _, key in ipairs(found[2]) do
 end
 return {{found[1], rooms}}
 """
-"""Some of the rooms that no living process has, with the seconds for which they would still be kept."""
+"""Scan one batch of rooms, and return those without a live owner, each with its time to live."""
 
 VISITED = f"""
 local code = redis.call('HGET', KEYS[1], 'code') or ''

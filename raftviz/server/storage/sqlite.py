@@ -1,6 +1,5 @@
-"""The file in which rooms are kept: a database of SQLite that belongs to one server alone.
-
-The tables of the file in which rooms are kept, and how a file of an earlier format becomes one of today's.
+"""The SQLite database for rooms: schema, migrations and transactions. One server holds an exclusive
+lock on it.
 """
 
 from __future__ import annotations
@@ -80,7 +79,9 @@ CREATE TABLE answers (
 """
 
 STEPS = {1: _FORMAT_1}
-"""Format → what makes a file of the format before it into one of this. An empty file has format 0."""
+"""Migration script for each schema version, applied to the previous version. An empty file has
+version 0.
+"""
 
 ROWS = {
     "begins": "INSERT OR IGNORE INTO beginnings VALUES (?, ?, ?)",
@@ -101,20 +102,22 @@ ROWS = {
     ),
     "answer": "INSERT OR REPLACE INTO answers VALUES (?, ?, ?, ?)",
 }
-"""How each kind of row is written. The names and values also stand in the logs of shared rooms."""
+"""SQL statement for each kind of row. The names and parameters are also stored in the Redis logs.
+"""
 
 
 PAGE_BYTES = 4096
 SPARE_PAGES = 64
-"""What a file may grow beyond its limit, so that there is room to delete."""
+"""Pages by which the file may exceed its limit, so that deletions still succeed."""
 
 _log = logging.getLogger("raftviz.rooms")
 
 
 class Database:
-    """Opens the file, or makes it. Raises Error where that cannot be done, or another server has it.
+    """A SQLite room database, created if it does not exist. `most_bytes` limits the file size.
 
-    SQLite drops what was half written when a process or the machine stopped. `most_bytes` bounds the file.
+    SQLite rolls back incomplete writes after a crash. Raises Error if the file cannot be opened or
+    another server has locked it.
     """
 
     def __init__(
@@ -154,7 +157,7 @@ class Database:
             "cache_size = -4000",
         ):
             connection.execute(f"PRAGMA {setting}")
-        connection.execute("BEGIN IMMEDIATE")  # from here on it is ours
+        connection.execute("BEGIN IMMEDIATE")  # acquires the exclusive lock
         connection.execute("COMMIT")
         if self.path != ":memory:":
             os.chmod(self.path, 0o600)
@@ -166,7 +169,7 @@ class Database:
             raise sqlite3.DatabaseError(found)
 
     def _put_aside(self, error: Exception) -> None:
-        """Keep a damaged file for whoever can read it, and begin with a new one."""
+        """Rename a corrupt database file for later recovery, and open a new one."""
         number = 1
         while os.path.exists(aside := f"{self.path}.damaged-{number}"):
             number += 1
@@ -178,7 +181,9 @@ class Database:
         self._connection = self._open()
 
     def _migrate(self, steps: Mapping[int, str], newest: int) -> None:
-        """Bring the file into today's format, all at once or not at all. Raises Error for one of a later version."""
+        """Migrate the file to schema version `newest`, one transaction per step. Raises Error if
+        the file is newer.
+        """
         known = self._connection.execute("PRAGMA user_version").fetchone()[0]
         if known > newest:
             raise Error(kind="rooms.newer", where=self.path, format=str(known), ours=str(newest))
@@ -190,10 +195,10 @@ class Database:
 
     @contextmanager
     def write(self, outlasts_power: bool = True) -> Iterator[sqlite3.Connection]:
-        """Write all of it or nothing. Once it is over, no end of this process can undo it; where it
-        `outlasts_power`, no power cut either, which takes longer.
+        """Run the enclosed statements in one transaction.
 
-        Raises Refusal where the disk is full, or broken.
+        A commit always survives a process crash. With `outlasts_power` it also survives a power
+        failure, which is slower. Raises RequestError if the disk is full or failing.
         """
         connection = self._connection
         connection.execute(f"PRAGMA synchronous = {'FULL' if outlasts_power else 'NORMAL'}")
@@ -210,34 +215,38 @@ class Database:
             raise
 
     def try_writing(self) -> None:
-        """Write what stands there already. Raises Refusal as `write` does."""
+        """Test that the database is writable with a write that changes nothing. Raises RequestError
+        if it is not.
+        """
         ((known,),) = self.read("PRAGMA user_version")
         with self.write(outlasts_power=False) as connection:
             connection.execute(f"PRAGMA user_version = {known}")
 
     def read(self, query: str, *values: Any) -> list[tuple[Any, ...]]:
-        """Return the rows that a query finds."""
+        """Run a query and return all rows."""
         return self._connection.execute(query, values).fetchall()
 
     @property
     def bytes(self) -> int:
-        """How much of the file is in use."""
+        """The number of bytes in use in the file."""
         ((pages,),) = self.read("PRAGMA page_count")
         ((free,),) = self.read("PRAGMA freelist_count")
         return int((pages - free) * PAGE_BYTES)
 
     def shrink(self) -> None:
-        """Give back to the disk what is not in use any more."""
+        """Return unused pages to the file system."""
         self._connection.execute("PRAGMA incremental_vacuum").fetchall()
         self._connection.execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchall()
 
     def close(self) -> None:
-        """Put everything into the one file, and let go of it."""
+        """Close the database, which checkpoints the write-ahead log and releases the lock."""
         self._connection.close()
 
 
 def _statements(script: str) -> Iterator[str]:
-    """The statements of a script, which `executescript` would carry out outside of our transaction."""
+    """Split a SQL script into statements. `executescript` would run them outside the current
+    transaction.
+    """
     statement = ""
     for part in script.split(";"):
         statement += f"{part};"

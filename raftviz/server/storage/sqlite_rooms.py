@@ -1,4 +1,6 @@
-"""Rooms as they stand in the file: written as they change, and carried out anew when somebody comes back."""
+"""Room persistence in SQLite. Changes are saved as they happen, and a room is loaded by replaying
+its commands.
+"""
 
 from __future__ import annotations
 
@@ -27,32 +29,34 @@ from raftviz.server.storage.sqlite import ROWS, Database
 from raftviz.session import Line, redo
 
 BEGINNINGS_KNOWN = 200
-"""Of so many beginnings it is known under which digest the file has them."""
+"""Number of initial-state digests to cache."""
 
 FULL, FREED = 0.9, 0.75
-"""From which share of its limit on old rooms are deleted from the file, and to which."""
+"""Old rooms are deleted once storage use exceeds the first fraction of the limit, until it is down
+to the second.
+"""
 
 _log = logging.getLogger("raftviz.rooms")
 
 
 @dataclass(frozen=True, slots=True)
 class KeptRoom:
-    """A room as it was written down last."""
+    """A room's state as loaded from storage."""
 
     id: str
     key: str
     start: RoomStart
     classroom: Classroom
     made: int
-    """How many branches were made in it."""
+    """Number of forks ever created in the room."""
     playing: dict[str, Any]
 
 
 class RoomsOnDisk:
-    """All rooms of a server in its `database`. `date` tells the time in seconds since 1970."""
+    """Room store backed by a SQLite `database`. `date` returns the Unix time."""
 
     shared = False
-    """Whether several processes keep their rooms there."""
+    """Whether several processes share this store."""
 
     def __init__(
         self, database: Database, limits: Limits, date: Callable[[], float] = time.time
@@ -63,10 +67,12 @@ class RoomsOnDisk:
         self._written: dict[str, Written] = {}
         self._beginnings: dict[int, tuple[Any, str]] = {}
 
-    # Out.
+    # Writing
 
     def add(self, room: Room) -> bool:
-        """Write a new room down; return whether that could be done. Where it could not, the room lives in memory."""
+        """Save a new room, and return whether that succeeded. On failure, the room lives only in
+        memory.
+        """
         self._written[room.id] = Written()
         try:
             with self.database.write(outlasts_power=False) as connection:
@@ -80,7 +86,7 @@ class RoomsOnDisk:
         return True
 
     def _begin(self, connection: sqlite3.Connection, room: Room) -> str:
-        """Write down how a room begins, if the file does not have it yet; return under which digest."""
+        """Save a room's initial state unless it is already stored, and return its digest."""
         session, first = room.session, next(iter(room.branches))
         digest = self._digest(session, first)
         if not self.database.read("SELECT 1 FROM beginnings WHERE digest = ?", digest):
@@ -88,7 +94,7 @@ class RoomsOnDisk:
         return digest
 
     def _digest(self, session: dict[str, Any], first: Branch) -> str:
-        """Return under which digest the file has what begins so. That of a lesson is worked out once."""
+        """Return the digest that identifies a room's initial state. Digests of lessons are cached."""
         known = self._beginnings.get(id(session))
         if known is not None:
             return known[1]
@@ -101,7 +107,7 @@ class RoomsOnDisk:
         return digest
 
     def keep(self, room: Room) -> None:
-        """Write down what has changed in a room. Raises Refusal where the disk is full; nothing is written then."""
+        """Save a room's changes. Raises RequestError, and writes nothing, if the disk is full."""
         written = self._written.get(room.id)
         if written is None:
             return
@@ -113,11 +119,11 @@ class RoomsOnDisk:
         changes.done()
 
     def check(self) -> None:
-        """Raise Refusal where nothing can be written at the moment."""
+        """Raise RequestError if the database is not currently writable."""
         self.database.try_writing()
 
     def visited(self, *room_ids: str) -> None:
-        """Somebody is in these rooms, so the time for which they are kept begins anew."""
+        """Mark rooms as visited, which restarts their retention period."""
         with self.database.write(outlasts_power=False) as connection:
             connection.executemany(
                 "UPDATE rooms SET visited = ? WHERE id = ?",
@@ -125,11 +131,11 @@ class RoomsOnDisk:
             )
 
     def rest(self, room_id: str) -> None:
-        """A room has left memory."""
+        """Stop tracking changes for a room that has been unloaded."""
         self._written.pop(room_id, None)
 
     def delete(self, *room_ids: str) -> None:
-        """Keep nothing of rooms."""
+        """Delete rooms from the database and reclaim their space."""
         with self.database.write() as connection:
             for room_id in room_ids:
                 self._written.pop(room_id, None)
@@ -140,8 +146,10 @@ class RoomsOnDisk:
         self.database.shrink()
 
     def old(self, before: float, here: set[str]) -> list[str]:
-        """Return the rooms that nobody has visited since `before`; and where the file is nearly as large as it may
-        be, also those that were visited longest ago. None that is `here`, in memory.
+        """Return the ids of the rooms to delete, excluding those in `here`, which are in memory.
+
+        These are the rooms not visited since `before` and, if the file is nearly full, the least
+        recently visited ones.
         """
         rows = self.database.read("SELECT id, visited FROM rooms ORDER BY visited")
         absent = [(room, visited) for room, visited in rows if room not in here]
@@ -149,44 +157,48 @@ class RoomsOnDisk:
         size = self.database.bytes
         if size > FULL * self.database.most_bytes and rows:
             too_much = size - FREED * self.database.most_bytes
-            spare = round(len(rows) * too_much / size)  # as if all were alike
+            spare = round(len(rows) * too_much / size)  # assumes rooms of equal size
             found = [room for room, _ in absent[: max(spare, len(found), 1)]]
         return found
 
     def holds(self, _room_id: str) -> bool:
-        """Tell whether a room that is in memory is still ours: the file belongs to one server alone."""
+        """Return whether this process still owns a room. This is always true, because the file is
+        not shared.
+        """
         return True
 
     def close(self) -> None:
-        """Let go of the file."""
+        """Close the database."""
         self.database.close()
 
-    # In.
+    # Reading
 
     def __contains__(self, room_id: object) -> bool:
         return bool(self.database.read("SELECT 1 FROM rooms WHERE id = ?", room_id))
 
     def session(self, room_id: str) -> dict[str, Any] | None:
-        """Return what the browser is told of a room besides its events; None where there is no such room."""
+        """Return a room's session description, or None if the room does not exist."""
         rows = self.database.read(
             "SELECT session FROM rooms JOIN beginnings ON digest = beginning WHERE id = ?", room_id
         )
         return unpacked(rows[0][0]) if rows else None
 
     def events(self, room_id: str) -> int:
-        """Return how many events have to be carried out anew to take a room up again."""
+        """Return the number of events that must be replayed to load a room."""
         rows = self.database.read(
             "SELECT sum(events - ifnull(at, 0)) FROM branches WHERE room = ?", room_id
         )
         return int(rows[0][0] or 0)
 
     def by_code(self, code: str) -> str | None:
-        """Return the room that a class finds by a code."""
+        """Return the id of the room with the given join code, or None."""
         rows = self.database.read("SELECT id FROM rooms WHERE code = ?", code)
         return rows[0][0] if rows else None
 
     def load(self, room_id: str, served: ServedLessons) -> Generator[None, None, KeptRoom | None]:
-        """Take a room up again as it was written down last, piece by piece; None where there is no such room."""
+        """Replay a room's saved commands, yielding regularly. Return its state, or None if it does
+        not exist.
+        """
         rows = self.database.read("SELECT * FROM rooms WHERE id = ?", room_id)
         if not rows:
             return None
@@ -235,7 +247,7 @@ class RoomsOnDisk:
                 break
             yield
         for branch in branches.values():
-            branch.collect()  # It may have become shorter than it was.
+            branch.collect()  # The replay may have fewer events than were saved.
         if differs:
             _log.error("it goes differently by now on %s", ", ".join(differs), extra=about(room_id))
         first, *others = branches.values()
@@ -247,7 +259,9 @@ class RoomsOnDisk:
         return KeptRoom(room_id, key, start, classroom, made, json.loads(playing))
 
     def taken_up(self, room: Room) -> None:
-        """A room that was loaded is in memory again: the file has it as it stands."""
+        """Start tracking changes for a room that has just been loaded, treating its current state
+        as saved.
+        """
         written = self._written[room.id] = Written()
         changes = Changes(room, written)
         changes.done()
@@ -255,7 +269,9 @@ class RoomsOnDisk:
     def _shared(
         self, session: dict[str, Any], beginning: str, served: ServedLessons
     ) -> RoomStart | None:
-        """Return the lesson of the server if a room began as just this one."""
+        """Return the library lesson's shared initial state if it is identical to the room's, and
+        None otherwise.
+        """
         lesson = session.get("lesson")
         if not lesson or lesson["id"] not in [each.id for each in served.lessons()]:
             return None
@@ -282,24 +298,28 @@ class RoomsOnDisk:
 
 
 def _beginning(session: dict[str, Any], first: Branch) -> tuple[bytes, bytes | None]:
-    """Return what the file has of a beginning: the session, and what its lesson does if it has one."""
+    """Serialize a room's initial state as JSON: the session description and, for a lesson, its
+    command log.
+    """
     told = json.dumps(session, separators=(",", ":")).encode()
     log = json.dumps(first.simulation.command_log).encode() if first.lesson else None
     return told, log
 
 
 def packed_beginning(session: dict[str, Any], first: Branch) -> tuple[bytes, bytes | None]:
-    """Return the same as the file has it."""
+    """Return a room's session description and lesson command log as compressed JSON, ready to
+    store.
+    """
     told, log = _beginning(session, first)
     return zlib.compress(told, 6), log and zlib.compress(log, 6)
 
 
 def write_rows(connection: sqlite3.Connection, rows: Iterable[Sequence[Any]]) -> None:
-    """Write rows down, within a transaction."""
+    """Execute the SQL statement for each row, within the caller's transaction."""
     for name, *values in rows:
         connection.execute(ROWS[name], values)
 
 
 def unpacked(packed: bytes) -> Any:
-    """Return JSON that was deflated."""
+    """Decompress and parse zlib-compressed JSON."""
     return json.loads(zlib.decompress(packed))

@@ -1,7 +1,8 @@
-"""Frames as few bytes: each is packed once for all who get it, with words that its reader knows already.
+"""Frame compression with a preset deflate dictionary. Each frame is compressed once for all
+recipients.
 
-Events are much alike, so a frame says little that the frames before it did not say. A text of typical events, the
-dictionary, stands for those before: the page fetches it once, and each frame can still be read by itself.
+Events are repetitive, so a dictionary of typical events takes the place of a shared compression
+history. The browser fetches the dictionary once, and each frame can still be decoded on its own.
 """
 
 from __future__ import annotations
@@ -17,18 +18,21 @@ from raftviz.server.wire.serialize import Encoded, Json, encode_event
 from raftviz.simulation import Simulation
 
 WINDOW = 32 * 1024
-"""As far back as deflate looks, bytes."""
+"""Size of the deflate window in bytes."""
 
 ID_BYTES = 4
-"""What a frame begins with: the dictionary's id, by which a page of an earlier version sees that it has another."""
+"""Length of the dictionary id that starts each frame. It lets an outdated page detect a mismatch.
+"""
 
 
 class FramePacker:
-    """Packs frames. The dictionary is made when it is first needed."""
+    """Frame compressor. Its dictionary is built on first use."""
 
     @cached_property
     def dictionary(self) -> bytes:
-        """Typical events as a frame has them, the commonest last: these take the fewest bytes to refer to."""
+        """The deflate dictionary: typical events, with the most common last, where references are
+        cheapest.
+        """
         simulation = Simulation(nodes=5, seed=2, timers="auto")
         simulation.run_to(400_000)
         simulation.do({"write": {"key": "x", "value": 1}})
@@ -41,11 +45,11 @@ class FramePacker:
 
     @cached_property
     def id(self) -> str:
-        """What tells the dictionary from that of another version."""
+        """A short hash that identifies the dictionary's version."""
         return hashlib.sha256(self.dictionary).hexdigest()[: 2 * ID_BYTES]
 
     def pack(self, frame: dict[str, Any]) -> bytes:
-        """Return a frame as a page unpacks it."""
+        """Compress a frame and prefix it with the dictionary id."""
         events = frame["events"]
         told = {
             **frame,
@@ -56,8 +60,10 @@ class FramePacker:
 
 
 def short(events: Iterable[dict[str, Any]]) -> list[list[Any]]:
-    """Events without names, and by what they differ: [µs since the one before, kind, node, events since its cause,
-    data, changes, sentence]. Their numbers follow from the frame's. What repeats itself takes next to nothing.
+    """Delta-encode events as positional lists, which compress well.
+
+    Each list is [µs since the previous event, kind, node, events since the cause, data, changes,
+    narration]. Sequence numbers are implied by the frame.
     """
     told = []
     time = 0
@@ -77,7 +83,7 @@ def short(events: Iterable[dict[str, Any]]) -> list[list[Any]]:
 
 
 def whole(events: Iterable[list[Any]], first: int) -> list[dict[str, Any]]:
-    """Undo `short`, for events of which the first has the number `first`."""
+    """Expand delta-encoded events back into dicts, numbering them from `first`."""
     told = []
     time = 0
     for seq, (since, kind, node, back, data, changes, *say) in enumerate(events, first):
@@ -89,7 +95,7 @@ def whole(events: Iterable[list[Any]], first: int) -> list[dict[str, Any]]:
 
 
 def unpack(packed: bytes, dictionary: bytes) -> dict[str, Any]:
-    """Return the frame that `FramePacker.pack` packed, as programs in Python may read it."""
+    """Decompress a frame produced by `FramePacker.pack`."""
     text = zlib.decompressobj(-zlib.MAX_WBITS, zdict=dictionary).decompress(packed[ID_BYTES:])
     frame = dict(json.loads(text))
     return {**frame, "events": whole(frame["events"], frame["first"])}

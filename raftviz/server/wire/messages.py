@@ -1,8 +1,8 @@
-"""The catalogue of messages between browser and server, and what makes one well formed.
+"""The socket messages that a browser may send: request types, schemas and parsing.
 
-A message of a client is an untrusted JSON value. `parse` turns it into one of the request types
-below or raises a Refusal that names what was wrong and what would be right. Whether a command makes
-sense is for `raftviz.engine.core.commands` to say, and whether it can be carried out, for the simulation.
+A client message is untrusted JSON. `parse` turns it into one of the request types below, or raises
+RequestError with the problem and a hint. Commands are validated later by
+`raftviz.engine.core.commands` and by the simulation.
 """
 
 from __future__ import annotations
@@ -33,18 +33,18 @@ from raftviz.validation import (
 )
 
 PROTOCOL = 1
-"""The version of the wire. A browser with another one is told to reload its page."""
+"""Wire protocol version. A browser with a different version is asked to reload."""
 
 SLOWEST, FASTEST = 0.01, 10.0
-"""Bounds of the rate of playing: virtual seconds in a real second."""
+"""Playback rate limits, in virtual seconds per real second."""
 
 LONGEST_DRAFT = 60_000
-"""Characters of a lesson that comes over the wire."""
+"""Maximum length of a draft lesson, in characters."""
 
 
 @dataclass(frozen=True, slots=True)
 class HistoryPoint:
-    """A place in a room's history: event `seq` of `branch`; 0 is before everything."""
+    """A position in a room's history: event `seq` of `branch`, where 0 precedes the first event."""
 
     branch: str
     seq: int
@@ -52,7 +52,7 @@ class HistoryPoint:
 
 @dataclass(frozen=True, slots=True)
 class Open:
-    """Enter a room, or make a new one from a lesson, a sandbox, a saved session, or a lesson's text."""
+    """Request to join a room, or to create one from a lesson, sandbox, saved session or draft."""
 
     room: str | None
     token: str | None
@@ -63,13 +63,13 @@ class Open:
     frames: bool = False
     session: dict[str, Any] | None = None
     deflated: str | None = None
-    """A saved session as a page sends a long one: JSON, deflated (zlib), in base64."""
+    """A long saved session, as base64-encoded, zlib-compressed JSON."""
     draft: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class Do:
-    """Carry out a command, now or as if at an earlier point."""
+    """Request to run a command, at the end of the active branch or at an earlier point."""
 
     command: dict[str, Any]
     at: HistoryPoint | None
@@ -77,10 +77,10 @@ class Do:
 
 @dataclass(frozen=True, slots=True)
 class Play:
-    """Let virtual time pass at `rate`; without one, at the rate of before.
+    """Request to play at `rate`, or at the previous rate if it is None.
 
-    `beside` says that another run is shown beside this one and has something left to happen: time then passes even
-    where nothing can happen here.
+    `beside` means that a side-by-side run still has pending work, so time advances even if this run
+    is idle.
     """
 
     rate: float | None
@@ -89,19 +89,21 @@ class Play:
 
 @dataclass(frozen=True, slots=True)
 class Pause:
-    """Stop playing."""
+    """Request to pause playback."""
 
 
 @dataclass(frozen=True, slots=True)
 class Fork:
-    """Make a branch that goes on from a point, and make it the active one."""
+    """Request to fork a new branch from a point in history and activate it."""
 
     at: HistoryPoint
 
 
 @dataclass(frozen=True, slots=True)
 class SwitchBranch:
-    """Make another branch the active one. `have` is the last event of it that the client holds."""
+    """Request to activate another branch. `have` is the last event of that branch that the client
+    has.
+    """
 
     id: str
     have: int
@@ -109,7 +111,7 @@ class SwitchBranch:
 
 @dataclass(frozen=True, slots=True)
 class Resync:
-    """Send what is missing of a branch after event `have`."""
+    """Request for a branch's events after event `have`."""
 
     branch: str
     have: int
@@ -117,7 +119,7 @@ class Resync:
 
 @dataclass(frozen=True, slots=True)
 class Earlier:
-    """Send what came on a branch before event `before`."""
+    """Request for one page of a branch's events before event `before`."""
 
     branch: str
     before: int
@@ -125,14 +127,16 @@ class Earlier:
 
 @dataclass(frozen=True, slots=True)
 class Save:
-    """Tell the whole session as a file holds it; `moment` is the place to open it at."""
+    """Request for the whole session in the saved-file format. `moment` is the position at which it
+    will open.
+    """
 
     moment: HistoryPoint | None
 
 
 @dataclass(frozen=True, slots=True)
 class Record:
-    """Tell a branch's run as a lesson, in a language."""
+    """Request to export a branch as a lesson in the given language."""
 
     branch: str
     title: str
@@ -141,7 +145,7 @@ class Record:
 
 @dataclass(frozen=True, slots=True)
 class Rename:
-    """Give a branch another name."""
+    """Request to rename a branch."""
 
     branch: str
     name: str
@@ -149,9 +153,10 @@ class Rename:
 
 @dataclass(frozen=True, slots=True)
 class Compare:
-    """Tell a branch's run as it goes under the rules of that name.
+    """Request for a branch's run under another rule set or protocol.
 
-    Whoever asks holds the first `have` events of that, and knows it for the first `upto` events of the branch.
+    The client already has the variant's first `have` events, which cover the branch's first `upto`
+    events.
     """
 
     branch: str
@@ -162,7 +167,7 @@ class Compare:
 
 @dataclass(frozen=True, slots=True)
 class Why:
-    """Tell all that waited on a branch after an event, and for what."""
+    """Request to explain everything that is waiting on a branch after event `seq`."""
 
     branch: str
     seq: int
@@ -170,28 +175,28 @@ class Why:
 
 @dataclass(frozen=True, slots=True)
 class Notes:
-    """Tell the presenter's notes of the room's lesson, in a language where it can be."""
+    """Request for the presenter notes of the room's lesson, translated where possible."""
 
     language: str
 
 
 @dataclass(frozen=True, slots=True)
 class Drop:
-    """Remove a branch."""
+    """Request to remove a branch."""
 
     branch: str
 
 
 @dataclass(frozen=True, slots=True)
 class Copy:
-    """Make a room of one's own that goes on from a point of this one."""
+    """Request to create a new room for the client, continuing from a point in this room's history."""
 
     at: HistoryPoint
 
 
 @dataclass(frozen=True, slots=True)
 class Teach:
-    """Give the room a code by which a class finds it, or take the code back. The server fills in `code`."""
+    """Request to enable or disable the room's join code. The server fills in `code`."""
 
     on: bool
     code: str | None = None
@@ -199,28 +204,28 @@ class Teach:
 
 @dataclass(frozen=True, slots=True)
 class Show:
-    """Tell everybody where the teacher is."""
+    """Request to broadcast the teacher's position."""
 
     place: dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True)
 class Allow:
-    """Let the class do the commands of these names; none takes them back."""
+    """Request to set the commands that students may run. An empty tuple revokes them all."""
 
     acts: tuple[str, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class Ask:
-    """Put a question to the class."""
+    """Request to open a poll question."""
 
     asked: dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True)
 class Reply:
-    """Answer the question. `who` is filled in by the server: one person has one answer."""
+    """A vote in a poll. The server fills in `who`, so that each voter has one vote."""
 
     question: int
     choice: int
@@ -229,21 +234,23 @@ class Reply:
 
 @dataclass(frozen=True, slots=True)
 class Close:
-    """Take no more answers to a question, and show them to everybody."""
+    """Request to close a poll question and reveal its results."""
 
     question: int
 
 
 @dataclass(frozen=True, slots=True)
 class Results:
-    """Tell all answers as the text of a table; `heads` name its columns."""
+    """Request for all poll results as CSV. `heads` are the column headings."""
 
     heads: tuple[str, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class Invite:
-    """Make a key with which another device may steer. The server puts in the key, and its hash."""
+    """Request for a helper key, which lets another device control the room. The server fills in the
+    key and its hash.
+    """
 
     key: str | None = None
     hashed: str = ""
@@ -251,12 +258,12 @@ class Invite:
 
 @dataclass(frozen=True, slots=True)
 class Dismiss:
-    """Take back all keys with which others steer."""
+    """Request to revoke all helper keys."""
 
 
 @dataclass(frozen=True, slots=True)
 class Delete:
-    """End the room, and keep nothing of it."""
+    """Request to close the room and delete it from storage."""
 
 
 Request = (
@@ -288,9 +295,9 @@ Request = (
     | Delete
 )
 Teaching = Teach | Show | Allow | Ask | Reply | Close | Invite | Dismiss
-"""What changes the class of a room."""
+"""Requests that change a room's classroom state."""
 Steering = Do | Play | Pause | Fork | SwitchBranch | Rename | Drop | Teaching
-"""What changes a room, and so waits for its turn."""
+"""Requests that change a room and therefore go through its queue."""
 
 
 _BRANCH = text(Part("message.branch"))
@@ -315,14 +322,14 @@ def _anything(words: str) -> Schema:
 
 @dataclass(frozen=True, slots=True)
 class MessageKind:
-    """One message of a client: its shape, what becomes of its fields, who may send it, and what it costs of
-    the sender's allowance.
+    """Definition of a client message: its schema, request constructor, required role and rate-limit
+    cost.
     """
 
     shape: Schema
     request: Callable[[Mapping[str, Any]], Request]
     who: Literal["anyone", "presenter", "owner"]
-    """A helper may send what a presenter may, but not what is the owner's."""
+    """Required role. Helpers may send "presenter" messages, but not "owner" messages."""
     cost: float
 
 
@@ -475,7 +482,9 @@ CATALOGUE: dict[str, MessageKind] = {
 
 
 def parse(name: str, arguments: tuple[Any, ...]) -> Request:
-    """Read the message `name` with the arguments that came with it. Raises Refusal."""
+    """Validate the message `name` and its arguments, and return the request object. Raises
+    RequestError.
+    """
     kind = CATALOGUE.get(name)
     if kind is None:
         raise Refusal(Code.BAD_REQUEST, kind="message", name=shown(name), **meant(name, CATALOGUE))
@@ -486,7 +495,10 @@ def parse(name: str, arguments: tuple[Any, ...]) -> Request:
 
 
 def read(name: str, given: Any, shape: Schema) -> dict[str, Any]:
-    """The fields of a message, of which `null` is left out. Raises Refusal, which names the first that is wrong."""
+    """Validate a message's fields against a schema, and return them without null values.
+
+    Raises RequestError for the first invalid field.
+    """
     if not isinstance(given, dict):
         kind = Part(f"message.{_type(given)}")
         raise Refusal(Code.BAD_REQUEST, kind="message.shape", where=name, what=kind)
@@ -498,7 +510,7 @@ def read(name: str, given: Any, shape: Schema) -> dict[str, Any]:
 
 
 def _wrong(name: str, given: dict[str, Any], shape: Schema, problem: Problem) -> Refusal:
-    """The error for a message, said of its field as a whole."""
+    """Return the error for a validation problem, attributed to the message's top-level field."""
     field = problem.facts["key"] if problem.kind == "missing" else str(problem.path[0])
     known = shape["properties"]
     if field not in known:
@@ -510,7 +522,8 @@ def _wrong(name: str, given: dict[str, Any], shape: Schema, problem: Problem) ->
             **meant(field, known),
         )
     where, value = f"{name}.{field}", given.get(field)
-    if field == "protocol" and "const" in known[field]:  # of messages, not of a cluster
+    # the wire version, not the consensus protocol
+    if field == "protocol" and "const" in known[field]:
         ours = str(PROTOCOL)
         return Refusal(
             Code.BAD_REQUEST, kind="version", where=where, theirs=shown(value), ours=ours
@@ -522,6 +535,6 @@ def _wrong(name: str, given: dict[str, Any], shape: Schema, problem: Problem) ->
 
 
 def _type(value: Any) -> str:
-    """The name of a value's type, as people call it."""
+    """Return the catalog name for a value's type, for use in an error message."""
     names = {bool: "flag", int: "number", float: "number", str: "text", list: "list"}
     return names.get(type(value), "binary")

@@ -1,9 +1,7 @@
-"""Events as the browser gets them: the one place where an event becomes JSON.
+"""Serialization of events, responses and lesson steps for the browser.
 
-An event is encoded once, when it happens, and the text is kept: a frame, an answer to a client that
-joins, and a resync all join the same texts. `Encoded` carries them through Socket.IO unopened.
-
-A lesson's steps and ends as the wire tells them, and what becomes of a prediction.
+Each event is encoded as JSON once and the text is stored, so frames, welcome responses and resyncs
+only join existing strings. `Encoded` passes them through Socket.IO without encoding them again.
 """
 
 from __future__ import annotations
@@ -23,18 +21,18 @@ from raftviz.narrate import say, wire
 from raftviz.server.core.errors import Code, Refusal
 
 _MARK = secrets.token_hex(16)
-"""Stands for encoded texts while the message around them is encoded; nobody can guess it."""
+"""Unguessable placeholder for pre-encoded arrays while the surrounding message is encoded."""
 
 
 WORTH_PACKING = 8 * 1024
-"""Characters from which on an answer's events are worth packing."""
+"""Responses are compressed if their events have at least this many characters."""
 
 _FAST_FROM = 1024 * 1024
-"""Characters from which on packing quickly matters more than packing well."""
+"""Above this many characters, compression favors speed over size."""
 
 
 class Encoded:
-    """A JSON array whose items are JSON texts already."""
+    """A JSON array whose items are already JSON strings."""
 
     __slots__ = ("items",)
 
@@ -45,24 +43,25 @@ class Encoded:
         return len(self.items)
 
     def text(self) -> str:
-        """Return the array as JSON."""
+        """Return the array as a JSON string."""
         return f"[{','.join(self.items)}]"
 
     def decode(self) -> list[Any]:
-        """Return the array as Python values."""
+        """Parse the array into Python values."""
         return list(json.loads(self.text()))
 
 
 def written_bytes(value: object) -> int:
-    """How many bytes a value takes in a list of a saved session, as a browser writes it."""
+    """Return the size in bytes of a value as compact UTF-8 JSON, plus one for a list separator."""
     text = json.dumps(value, ensure_ascii=False, separators=(",", ":"))
     return len(text.encode("utf-8", "backslashreplace")) + 1
 
 
 def wire_event(event: Event, lookup: Callable[[int], Event]) -> dict[str, Any]:
-    """Return the event as the wire tells it: without old values, with the key of its sentence.
+    """Convert an event to its wire form, dropping old values from its changes and adding its
+    narration.
 
-    `lookup` gives the event of a number; the narrator looks at causes.
+    `lookup` returns an event by sequence number, so that the narrator can inspect causes.
     """
     told = event.to_json()
     told["changes"] = [[path, new] for path, _, new in told["changes"]]
@@ -73,16 +72,18 @@ def wire_event(event: Event, lookup: Callable[[int], Event]) -> dict[str, Any]:
 
 
 def encode_event(event: Event, lookup: Callable[[int], Event]) -> str:
-    """Return `wire_event` as compact JSON."""
+    """Return an event's wire form as a compact JSON string."""
     return json.dumps(wire_event(event, lookup), separators=(",", ":"), allow_nan=False)
 
 
 class Json:
-    """The JSON module of our packets: the standard one, plus `Encoded`, minus NaN and infinities."""
+    """JSON codec for Socket.IO packets. It supports `Encoded` arrays and rejects NaN and
+    infinities.
+    """
 
     @staticmethod
     def dumps(value: Any, **options: Any) -> str:
-        """Encode; arrays of the type `Encoded` are put in as they are."""
+        """Encode `value` as JSON, inserting `Encoded` arrays verbatim."""
         encoded: list[Encoded] = []
 
         def set_aside(part: Any) -> str:
@@ -98,15 +99,16 @@ class Json:
 
     @staticmethod
     def loads(text: str | bytes, **options: Any) -> Any:
-        """Decode; NaN and infinities are not JSON and raise ValueError."""
+        """Decode JSON. Raises ValueError for NaN and infinities."""
         return json.loads(text, parse_constant=_refuse_constant, **options)
 
 
 def pack(answer: dict[str, Any]) -> dict[str, Any]:
-    """Return the answer as `{"ok": True, "packed": text}` where its events are many, else as it is.
+    """Compress a response with many events into `{"ok": True, "packed": text}`. Return others
+    unchanged.
 
-    The text is the answer's JSON, deflated (zlib) and in base64. Websocket frames are not compressed
-    otherwise: a client's own compressed frames would be too easy a way to fill our memory.
+    `text` is the response as base64-encoded, zlib-compressed JSON. WebSocket compression is
+    disabled because it would let clients send decompression bombs.
     """
     events = answer.get("events")
     if not isinstance(events, Encoded) or sum(map(len, events.items)) < WORTH_PACKING:
@@ -117,8 +119,9 @@ def pack(answer: dict[str, Any]) -> dict[str, Any]:
 
 
 def inflated(text: str, most: int) -> Any:
-    """Return a JSON value that came deflated and in base64. Raises Refusal where it is damaged, or longer than `most`
-    bytes: so it cannot fill the memory.
+    """Decode base64-encoded, zlib-compressed JSON.
+
+    Raises RequestError if the data is corrupt or expands to more than `most` bytes.
     """
     try:
         unpacker = zlib.decompressobj()
@@ -135,7 +138,7 @@ def _refuse_constant(name: str) -> Any:
 
 
 def ends(lesson: Lesson) -> dict[str, str]:
-    """Return what a lesson says at its end, as HTML: what was learnt, and what to try."""
+    """Return a lesson's closing texts as HTML: the recap and the suggestions to try."""
     return {
         "recap": template.html(lesson.recap),
         "try": template.html(lesson.try_it),
@@ -143,14 +146,14 @@ def ends(lesson: Lesson) -> dict[str, str]:
 
 
 def notes(run: Run) -> list[dict[str, Any]]:
-    """Return what whoever presents a lesson is told at each step, and how long it is meant to take."""
+    """Return each step's presenter notes as HTML, with the step's planned duration."""
     return [
         {"html": template.html(step.notes), "seconds": step.seconds} for step in run.lesson.steps
     ]
 
 
 def wire_step(step: StepResult) -> dict[str, Any]:
-    """Return one step of a lesson that was run as the wire tells it; `start` is its first event."""
+    """Serialize one step of a lesson run for the browser. `start` is the step's first event."""
     differs = step.differs_html
     ask = step.ask
     predict = step.predict
@@ -187,7 +190,7 @@ def wire_step(step: StepResult) -> dict[str, Any]:
 
 
 def wire_failure(failure: Failure) -> dict[str, Any]:
-    """Return an expectation that does not hold as the wire tells it."""
+    """Serialize a failed lesson expectation for the browser."""
     return {
         "file": Path(failure.file).name,
         "line": failure.line,
@@ -199,7 +202,7 @@ def wire_failure(failure: Failure) -> dict[str, Any]:
 
 
 def _screen(screen: Screen) -> dict[str, Any]:
-    """Return what a step wishes of the screen, without what it does not say."""
+    """Serialize a step's display settings, omitting those that are unset."""
     wishes: dict[str, Any] = {
         "shows": None if screen.shows is None else list(screen.shows),
         "hides": list(screen.hides) or None,
@@ -212,9 +215,10 @@ def _screen(screen: Screen) -> dict[str, Any]:
 
 
 def outcome(run: Run, step: int) -> dict[str, Any] | None:
-    """Return the events by which a prediction comes true, as they would follow on a step of a run (from 0).
+    """Return the events that resolve the prediction in a step (0-based), or None if the step has no
+    prediction.
 
-    The run itself stays as it is. None where the step predicts nothing.
+    The prediction's commands run on a fork, so `run` is unchanged.
     """
     predict = run.steps[step].predict
     if predict is None:
