@@ -1,12 +1,12 @@
-"""The search for a violation: random schedules (swarm), now and then a tree of them, shrinking, and a lesson
-at the end.
+"""Randomized search for property violations.
 
-The laws of this room:
+The search runs random schedules (swarm testing) and an occasional tree search, shrinks the first
+failing schedule, and writes it as a lesson. It follows three rules:
 
-1. The same seed finds the same, on any machine and with any number of workers: all chance comes
-   from the seed's streams, and what is told is the first schedule by its number.
-2. A schedule is a list of commands; one that cannot be carried out is left out.
-3. No schedule is written for a mistake: the same swarm and the same trees find all of them.
+1. A seed gives the same result on any machine and with any number of workers. All randomness comes
+   from the seed's streams, and the lowest-numbered failing schedule is reported.
+2. A schedule is a list of commands. A command that cannot be executed is skipped.
+3. No schedule targets a particular bug. The same swarm and tree searches find them all.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from raftviz.explore.search import Finding, Report, search
 from raftviz.explore.swarm import FAULTS, faults
 
 PROMISES = promises()
-"""The properties that may fall under Raft."""
+"""The names of the properties that the search can find violated under Raft."""
 
 __all__ = [
     "FAULTS",

@@ -1,4 +1,4 @@
-"""What of all that may be in a schedule a protocol has, by its description."""
+"""Filters that restrict a schedule's moves and options to those that a protocol supports."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from raftviz.protocols.description import Description
 from raftviz.simulation import PROTOCOLS
 
 ORDERS = tuple(order for protocol in PROTOCOLS.values() for order in protocol.orders)
-"""Commands that only some protocols know."""
+"""Commands that only some protocols support."""
 
 
 def knows(protocol: Description, kind: WeightedMoves) -> bool:
-    """Whether it knows the commands of these moves, and may be asked the same twice."""
+    """Return whether `protocol` supports every move in a group. Retries require client sessions."""
     names = [move.__name__ for move, _ in kind]
     if moves.retry.__name__ in names and "client_sessions" not in protocol.options:
         return False
@@ -25,5 +25,5 @@ def knows(protocol: Description, kind: WeightedMoves) -> bool:
 def options_of(
     protocol: Description, options: Mapping[str, Sequence[Any]]
 ) -> dict[str, Sequence[Any]]:
-    """Those of these options that it has, with their values."""
+    """Return the items of `options` that `protocol` supports."""
     return {name: values for name, values in options.items() if name in protocol.options}

@@ -1,7 +1,7 @@
-"""What a schedule may ask of Raft: nothing that it does not promise to endure.
+"""The fault model: limits that keep a schedule within what Raft is designed to tolerate.
 
-Schedules are drawn within these bounds, and shrinking must stay within them: else what falls in the
-end would fall without any mistake, too.
+Both generation and shrinking must respect these limits. Otherwise, a property could be violated
+without any injected bug.
 """
 
 from __future__ import annotations
@@ -12,20 +12,19 @@ from raftviz.explore import initial_states
 from raftviz.explore.schedule import Schedule
 
 REPEATS = ("retry", "client")
-"""Without sessions a repeated command may rightly be executed twice (dissertation §6.3)."""
+"""Commands that repeat requests. Without sessions, those may execute twice (dissertation §6.3)."""
 
 BEFORE_TIME = ("timeout", "heartbeat", "timer")
-"""A timer that a command fires may fire before its time, and leases trust in time (§6.4.1)."""
+"""Commands that can fire a timer early, which breaks the timing assumption of leases (§6.4.1)."""
 
 NEVER = ("inject", "wipe", "restore", "force_new_cluster")
-"""Forged messages, a cluster forced without a majority, and disks that are lost or set back (Raft §5.1:
-the model is one of crashes, not of lies)."""
+"""Commands outside the crash-fault model (Raft §5.1): forging messages, losing or rolling back a
+disk, and forcing a new cluster without a majority.
+"""
 
 
 def is_fair(schedule: Schedule, faults: Sequence[str] = ()) -> bool:
-    """Whether Raft without a mistake keeps all its promises in such a schedule, but for what comes of
-    the `faults` that are asked for.
-    """
+    """Return whether `schedule` stays within Raft's fault model, apart from the requested `faults`."""
     cluster = schedule.cluster
     options = cluster["options"]
     names = [name for command in schedule.commands for name in command]

@@ -1,7 +1,7 @@
-"""Where a schedule may begin besides fresh nodes: somewhere in a leader's term, as `given`.
+"""Random initial states, in `given` format, that start a schedule in the middle of a leader's term.
 
-Only states that Raft can be in. nextIndex is a guess (Fig. 2, Volatile state on leaders), so that
-any value is one that is possible, though few runs from fresh nodes lead to the odd ones.
+Only valid Raft states are generated. nextIndex is a guess (Fig. 2, Volatile state on leaders), so
+any value is possible, although few runs from fresh nodes reach the unusual ones.
 """
 
 from __future__ import annotations
@@ -17,8 +17,11 @@ TERM = 2
 
 
 def in_a_term(chance: Stream, nodes: int) -> dict[str, dict[str, Any]]:
-    """node1 leads term 2. Its log holds entries of term 1 and perhaps some of its own, blank ones; a
-    majority, which elected it, holds some of them; others may hold entries of term 1 that it lacks.
+    """Generate a random cluster state in which node1 is the leader for term 2.
+
+    Its log has entries from term 1 and possibly no-op entries from term 2. The majority that
+    elected it holds prefixes of that log. Other nodes may hold entries from term 1 that the leader
+    lacks.
     """
     needed = nodes // 2 + 1
     older, own = chance.between(1, 3), chance.between(0, 2)
@@ -41,9 +44,10 @@ def in_a_term(chance: Stream, nodes: int) -> dict[str, dict[str, Any]]:
 
 
 def is_possible(given: Mapping[str, Mapping[str, Any]], nodes: int) -> bool:
-    """Whether Raft can be in such a state, as `in_a_term` makes them or with less in it: the leader
-    has the votes of a majority, whoever voted holds a beginning of its log and the others nothing
-    but entries of term 1, and what it takes for committed is.
+    """Return whether a state from `in_a_term`, possibly shrunk, is one that Raft can reach.
+
+    The leader must have a majority of votes, each voter must hold a prefix of its log, the other
+    nodes may hold only entries from term 1, and its commit index must be justified.
     """
     leader = given.get(LEADER, {})
     if leader.get("state") != "leader" or leader.get("term") != TERM:
@@ -67,11 +71,11 @@ def is_possible(given: Mapping[str, Mapping[str, Any]], nodes: int) -> bool:
 
 
 BEGINNINGS: Mapping[str, Callable[[Stream, int], dict[str, dict[str, Any]]]] = {"raft": in_a_term}
-"""By protocol; where it has none, all schedules begin with fresh nodes."""
+"""Initial-state generators by protocol. Other protocols always start with fresh nodes."""
 
 
 def _committed(given: Mapping[str, Mapping[str, Any]], needed: int) -> int:
-    """The highest index whose entry is of the leader's term and held by a majority; 0 for none."""
+    """Return the highest index from the leader's term that is replicated on a majority, or 0."""
     log = given[LEADER].get("log", [])
     for index in range(len(log), 0, -1):
         holders = sum(fields.get("log", [])[:index] == log[:index] for fields in given.values())

@@ -1,6 +1,4 @@
-"""What was found as a lesson: it replays, says at each step what is done, and ends where a promise
-falls.
-"""
+"""Conversion of a search finding to a lesson that replays the schedule up to the violation."""
 
 from __future__ import annotations
 
@@ -15,7 +13,7 @@ from raftviz.i18n import narration
 
 
 def text(finding: Finding, seed: int) -> str:
-    """The lesson as YAML. `seed` is the search's."""
+    """Return a YAML lesson that reproduces `finding`. `seed` is the seed of the search."""
     schedule, fell = finding.schedule, finding.found
     options = schedule.cluster["options"]
     mistakes = options.get("bugs", [])
@@ -42,10 +40,10 @@ def text(finding: Finding, seed: int) -> str:
 
 
 class _Plain(yaml.SafeDumper):
-    """Writes what occurs twice twice, as people do."""
+    """YAML dumper that writes repeated values in full instead of using aliases."""
 
     def ignore_aliases(self, data: Any) -> bool:
-        """Nothing is worth an anchor."""
+        """Disable anchors and aliases for all values."""
         return True
 
 
@@ -58,7 +56,7 @@ def _id(*words: str) -> str:
 
 
 def _steps(finding: Finding) -> list[dict[str, Any]]:
-    """A step for each command, with the promises that have fallen by then where one falls."""
+    """Build one lesson step per command, with the expected violations on the steps that cause them."""
     steps: list[dict[str, Any]] = []
     fallen: list[str] = []
     for number, command in enumerate(finding.schedule.commands, 1):
@@ -79,7 +77,9 @@ def _steps(finding: Finding) -> list[dict[str, Any]]:
 
 
 def _stuck(ending: Ending) -> list[dict[str, Any]]:
-    """The last steps of a cluster that does not go on: it is mended, then tried out."""
+    """Build the final lesson steps for a stalled cluster: heal all faults, then run the failing
+    probe.
+    """
     say = f"**{ending.property}**: {ending.message}."
     done = [ending.commands, ending.attempt] if ending.attempt else [ending.commands]
     steps: list[dict[str, Any]] = [
@@ -91,5 +91,5 @@ def _stuck(ending: Ending) -> list[dict[str, Any]]:
 
 
 def replay(lesson: str, name: str) -> bool:
-    """Whether the lesson runs and all that it expects holds. Raises LessonError where it does not run."""
+    """Run a lesson given as YAML, and return whether it passes. Raise LessonError if it cannot run."""
     return lessons.run(lessons.loads(lesson, name)).ok

@@ -1,7 +1,8 @@
-"""What a schedule may do next, one move of each kind: a few commands that fit the scene, or none.
+"""Moves: functions that generate the next few commands of a random schedule.
 
-A move knows of no mistake that it is to find. What makes one likely to be found is which kinds are
-on together, and how often each comes, and that is drawn anew for each schedule (swarm).
+A move returns commands that suit the observed cluster state, or an empty list if it does not apply.
+No move targets a particular bug. Finding one depends on which moves are enabled together and on
+their weights, which `swarm` draws separately for each schedule.
 """
 
 from __future__ import annotations
@@ -15,33 +16,33 @@ from raftviz.explore.sampling import one_of, some_of, weighted
 
 WrittenCommand = dict[str, Any]
 Move = Callable[[Scene, Stream], list[WrittenCommand]]
-"""A function that has the name of its command, if there is only one."""
+"""A command generator. A move that issues a single kind of command is named after that command."""
 WeightedMoves = Sequence[tuple[Move, int]]
-"""Moves that belong together, with their weights."""
+"""A group of related moves with their weights."""
 
 CLIENTS = ("alice", "bob", "carol")
 KEYS = ("x", "y")
 NODES_MOST = 6
-"""A schedule adds no node beyond so many."""
+"""Cluster size at which a schedule stops adding new nodes."""
 
 
 # Timers and time.
 
 
 def timeout(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """An election timer fires."""
+    """Fire the election timer of a random running node."""
     armed = _with_timer(scene, "election")
     return [{"timeout": one_of(chance, armed)}] if armed else []
 
 
 def heartbeat(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A leader's heartbeat timer fires."""
+    """Fire the heartbeat timer of a random running leader."""
     armed = _with_timer(scene, "heartbeat")
     return [{"heartbeat": one_of(chance, armed)}] if armed else []
 
 
 def other_timer(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A timer fires that only some options and orders arm."""
+    """Fire a random armed timer other than an election or heartbeat timer."""
     armed = [key for key in scene.timers if key[1] not in ("election", "heartbeat")]
     if not armed:
         return []
@@ -54,25 +55,25 @@ def _with_timer(scene: Scene, name: str) -> list[str]:
 
 
 def settle(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """Everything in flight arrives."""
+    """Deliver all in-flight messages."""
     return [{"settle": True}] if scene.flights else []
 
 
 def pass_moment(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """About the time that a message needs."""
+    """Advance time by about one message latency."""
     return [{"advance": one_of(chance, (5, 10, 20, 50))}]
 
 
 def pass_time(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """Time for some heartbeats, or for an election."""
+    """Advance time by enough for a few heartbeats or an election."""
     return [{"advance": one_of(chance, (20, 50, 100, 200, 400, 800))}]
 
 
-# Messages by hand.
+# Message manipulation.
 
 
 def _chosen(scene: Scene, chance: Stream) -> dict[str, Any] | None:
-    """A selector that means some message in flight, and perhaps others like it."""
+    """Return a selector that matches a random in-flight message and possibly similar ones, or None."""
     if not scene.flights:
         return None
     letter = one_of(chance, list(scene.flights.values()))
@@ -89,19 +90,19 @@ def _chosen(scene: Scene, chance: Stream) -> dict[str, Any] | None:
 
 
 def deliver(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """Chosen messages overtake the others."""
+    """Deliver randomly selected in-flight messages ahead of the others."""
     selector = _chosen(scene, chance)
     return [{"deliver": selector}] if selector else []
 
 
 def drop(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """Chosen messages are lost."""
+    """Drop randomly selected in-flight messages."""
     selector = _chosen(scene, chance)
     return [{"drop": selector}] if selector else []
 
 
 def duplicate(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """Chosen messages come twice, the second copy perhaps much later."""
+    """Duplicate randomly selected in-flight messages, sometimes delaying one of the copies."""
     selector = _chosen(scene, chance)
     if selector is None or len(scene.flights) > 40:
         return []
@@ -112,7 +113,7 @@ def duplicate(scene: Scene, chance: Stream) -> list[WrittenCommand]:
 
 
 def delay(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """Chosen messages are overtaken by others."""
+    """Delay randomly selected in-flight messages."""
     selector = _chosen(scene, chance)
     return [{"delay": {"messages": selector, "by": _long(chance)}}] if selector else []
 
@@ -125,14 +126,14 @@ def _long(chance: Stream) -> int:
 
 
 def partition(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """Two sides that do not reach each other."""
+    """Partition the nodes into two random groups."""
     one = some_of(chance, scene.nodes)
     other = [node for node in scene.nodes if node not in one]
     return [{"partition": [one, other]}] if one and other else []
 
 
 def isolate(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A node is alone; often one that leads."""
+    """Isolate a random node, with a bias toward leaders."""
     return [{"isolate": _often_leader(scene, chance)}]
 
 
@@ -142,7 +143,7 @@ def _often_leader(scene: Scene, chance: Stream) -> str:
 
 
 def cut(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A link breaks, both ways or one way."""
+    """Cut a random link in one or both directions."""
     ends = _two(scene, chance)
     if ends is None:
         return []
@@ -157,12 +158,12 @@ def _two(scene: Scene, chance: Stream) -> list[str] | None:
 
 
 def heal(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """Links are mended."""
+    """Heal all links, or those of one random node."""
     return [{"heal": True if chance.chance(0.7) else one_of(chance, scene.nodes)}]
 
 
 def worsen_link(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A link becomes slow or lossy, or well again."""
+    """Make a random link slow, lossy or duplicating, or reset its loss and duplication."""
     ends = _two(scene, chance)
     if ends is None:
         return []
@@ -180,51 +181,51 @@ def worsen_link(scene: Scene, chance: Stream) -> list[WrittenCommand]:
 
 
 def crash(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A node goes down."""
+    """Crash a random node, with a bias toward leaders."""
     node = _often_leader(scene, chance)
     return [] if node in scene.down else [{"crash": node}]
 
 
 def restart(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A node comes back."""
+    """Restart a random crashed node."""
     return [{"restart": one_of(chance, list(scene.down))}] if scene.down else []
 
 
 def bounce(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A node goes down and comes back at once."""
+    """Crash a random node, unless it is already down, and restart it immediately."""
     node = one_of(chance, scene.nodes)
     return [{"restart": node}] if node in scene.down else [{"crash": node}, {"restart": node}]
 
 
 def halt(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A node stands still, or goes on."""
+    """Pause a random node or resume a paused one."""
     if scene.paused and chance.chance(0.7):
         return [{"resume": one_of(chance, list(scene.paused))}]
     return [{"pause": _often_leader(scene, chance)}]
 
 
 def stall(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A disk stands still, or goes on."""
+    """Stall a random node's disk or resume a stalled one."""
     if scene.stalled and chance.chance(0.7):
         return [{"resume": {"disk": one_of(chance, list(scene.stalled))}}]
     return [{"pause": {"disk": _often_leader(scene, chance)}}]
 
 
 def snapshot(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A node compacts its log."""
+    """Make a random node compact its log into a snapshot."""
     return [{"snapshot": one_of(chance, scene.nodes)}]
 
 
 def transfer(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """The leader hands over."""
+    """Transfer leadership to a random node."""
     return [{"transfer": {"to": one_of(chance, scene.nodes)}}] if scene.leaders else []
 
 
-# Members.
+# Membership changes.
 
 
 def add_node(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """One more member, new or removed before."""
+    """Add a new or previously removed node to the cluster."""
     if not scene.leaders:
         return []
     new = [f"node{len(scene.nodes) + 1}"] if len(scene.nodes) < NODES_MOST else []
@@ -232,7 +233,7 @@ def add_node(scene: Scene, chance: Stream) -> list[WrittenCommand]:
 
 
 def remove_node(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """One member less; often one that its leader does not reach."""
+    """Remove a random member, with a bias toward nodes that the leader cannot reach."""
     if not scene.leaders:
         return []
     gone = scene.out_of_reach(one_of(chance, scene.leaders))
@@ -240,7 +241,7 @@ def remove_node(scene: Scene, chance: Stream) -> list[WrittenCommand]:
 
 
 def reconfigure(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """Other members, any number of them."""
+    """Change the membership to a random subset of the nodes."""
     members = some_of(chance, scene.nodes)
     return [{"reconfigure": members}] if members and scene.leaders else []
 
@@ -249,13 +250,13 @@ def reconfigure(scene: Scene, chance: Stream) -> list[WrittenCommand]:
 
 
 def write(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A client sets a key to a value that nobody else writes."""
+    """Issue a client write that sets a random key to a unique value."""
     asked = _asked(scene, chance)
     return [{"write": {"key": one_of(chance, KEYS), "value": scene.value(), **asked}}]
 
 
 def lose_write(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """What a leader sends for a write is lost, with all else that it has under way; the next write is not."""
+    """Issue two writes to a leader, and drop all of its in-flight messages between them."""
     if not scene.leaders:
         return []
     leader = one_of(chance, scene.leaders)
@@ -264,7 +265,7 @@ def lose_write(scene: Scene, chance: Stream) -> list[WrittenCommand]:
 
 
 def cas(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A client sets a key if it holds what was written lately."""
+    """Issue a compare-and-set on a random key, usually expecting a recently written value."""
     found: dict[str, Any] = {"key": one_of(chance, KEYS)}
     if scene.written and chance.chance(0.8):
         found["expected"] = chance.between(max(1, scene.written - 2), scene.written)
@@ -272,17 +273,17 @@ def cas(scene: Scene, chance: Stream) -> list[WrittenCommand]:
 
 
 def delete(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A client deletes a key."""
+    """Issue a client request that deletes a random key."""
     return [{"delete": {"key": one_of(chance, KEYS), **_asked(scene, chance)}}]
 
 
 def read(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A client reads a key."""
+    """Issue a client request that reads a random key."""
     return [{"read": {"key": one_of(chance, KEYS), **_asked(scene, chance)}}]
 
 
 def retry(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A client asks the same again, perhaps of another node."""
+    """Make a random client retry its request, possibly on a different node."""
     if not scene.clients:
         return []
     return [{"retry": {"client": one_of(chance, list(scene.clients)), **_to(scene, chance)}}]
@@ -293,47 +294,47 @@ def _asked(scene: Scene, chance: Stream) -> dict[str, Any]:
 
 
 def _to(scene: Scene, chance: Stream) -> dict[str, str]:
-    """Whom to ask: one that leads, and now and then one that does not."""
+    """Pick the target node of a client request, which is usually a leader."""
     if scene.leaders and chance.chance(0.95):
         return {"to": one_of(chance, scene.leaders)}
     return {"to": one_of(chance, scene.nodes)}
 
 
 def act_alone(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A client follows redirects and repeats its requests by itself from now on."""
+    """Make a random client follow redirects and retry its requests automatically."""
     patience = one_of(chance, (0, 100, 300, 1000))
     return [{"client": {"client": one_of(chance, CLIENTS), "patience": patience, "tries": 5}}]
 
 
-# What Raft does not tolerate: only where somebody asks for it.
+# Faults that Raft does not tolerate. These moves are enabled only on request.
 
 
 def wipe(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A node comes back with an empty disk."""
+    """Restart a random node with an empty disk."""
     node = one_of(chance, scene.nodes)
     return [{"wipe": node}, {"restart": node}]
 
 
 def backup(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A disk is copied."""
+    """Back up a random node's disk."""
     return [{"backup": one_of(chance, scene.nodes)}]
 
 
 def restore(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A disk is set back, if there is a copy."""
+    """Restore a random node's disk from its backup, if it has one."""
     return [{"restore": one_of(chance, scene.nodes)}]
 
 
 def force_new_cluster(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-    """A node goes on alone."""
+    """Force a random running node to continue as a single-node cluster."""
     return [{"force_new_cluster": one_of(chance, scene.up)}] if scene.up else []
 
 
-# What depends on the schedule.
+# Move factories, parameterized per schedule.
 
 
 def clock(rates: Sequence[float]) -> Move:
-    """Clocks run at one of these rates."""
+    """Return a move that sets a random node's clock rate to one of `rates`."""
 
     def move(scene: Scene, chance: Stream) -> list[WrittenCommand]:
         return [{"clock": {"node": one_of(chance, scene.nodes), "rate": one_of(chance, rates)}}]
@@ -342,7 +343,7 @@ def clock(rates: Sequence[float]) -> Move:
 
 
 def option(choices: Mapping[str, Sequence[Any]]) -> Move:
-    """One of these options gets one of its values."""
+    """Return a move that sets a random option from `choices` to one of its values."""
 
     def move(scene: Scene, chance: Stream) -> list[WrittenCommand]:
         name = one_of(chance, list(choices))

@@ -1,7 +1,7 @@
-"""What a schedule knows of the cluster that it moves: what the events tell, and no more.
+"""The cluster state that a schedule generator infers from events.
 
-It is enough to choose commands that can be carried out and are worth it; one that cannot is refused
-by the simulation, which changes nothing.
+It is just enough to choose commands that are likely to be valid and useful. The simulation rejects
+an invalid command without changing its state.
 """
 
 from __future__ import annotations
@@ -13,13 +13,14 @@ from raftviz.engine.core.events import Dropped, Event, Flight, Timer, TimerSet
 from raftviz.protocols.description import LEADER
 
 FIRED_BY_HAND = ("election", "heartbeat", "check_quorum", "transfer", "catch_up")
-"""Timers that a command may fire early: a clock that runs fast would. The others mark that time has
-passed, and to say so of time that has not would be a lie."""
+"""Timers that a command may fire early, as a fast clock would. The others certify that time has
+passed, so firing them early would violate the protocol's assumptions.
+"""
 
 
 @dataclass(frozen=True, slots=True)
 class Letter:
-    """A message in flight, as a selector can name it."""
+    """The fields of an in-flight message that a selector can match."""
 
     type: str
     reply: bool
@@ -30,7 +31,7 @@ class Letter:
 
 @dataclass(slots=True)
 class Scene:
-    """Who leads, who is down, what is in flight, and who has asked for what."""
+    """Cluster state inferred from events: leaders, faults, timers, in-flight messages and clients."""
 
     nodes: list[str] = field(default_factory=list)
     leads: dict[str, bool] = field(default_factory=dict)
@@ -41,13 +42,13 @@ class Scene:
     cuts: dict[tuple[str, str], None] = field(default_factory=dict)
     flights: dict[int, Letter] = field(default_factory=dict)
     clients: dict[str, None] = field(default_factory=dict)
-    """Who has asked for something already."""
+    """The clients that have sent a request."""
     written: int = 0
-    """How many values have been given out, so that each is given once."""
+    """The number of values generated so far, which keeps written values unique."""
     violations: list[Event] = field(default_factory=list)
 
     def see(self, events: Iterable[Event]) -> None:
-        """Learn from events, in their order."""
+        """Update the observed state from `events`, in order."""
         for event in events:
             learn = _LEARN.get(event.kind)
             if learn is not None:
@@ -55,16 +56,16 @@ class Scene:
 
     @property
     def leaders(self) -> list[str]:
-        """The nodes that lead, perhaps of different terms."""
+        """The nodes in the leader role, possibly for different terms."""
         return [node for node, leads in self.leads.items() if leads]
 
     @property
     def up(self) -> list[str]:
-        """The nodes that run."""
+        """The nodes that are neither crashed nor paused."""
         return [node for node in self.nodes if node not in self.down and node not in self.paused]
 
     def out_of_reach(self, node: str) -> list[str]:
-        """The nodes that `node` gets no answers from."""
+        """Return the nodes that are down or cut off from `node` in either direction."""
         return [
             other
             for other in self.nodes
@@ -72,7 +73,7 @@ class Scene:
         ]
 
     def value(self) -> int:
-        """A value that nobody has written yet."""
+        """Return a new value that no client has written yet."""
         self.written += 1
         return self.written
 

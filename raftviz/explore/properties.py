@@ -1,4 +1,4 @@
-"""What may fall under a protocol, and which of it a deliberate mistake breaks."""
+"""The properties that the search can check, by protocol and by injected bug."""
 
 from __future__ import annotations
 
@@ -15,17 +15,17 @@ _ALSO: Mapping[str, tuple[Property, ...]] = {
     ACCEPT_STALE_TERM: (figure3.LOG_MATCHING, figure3.LEADER_APPEND_ONLY),
     WAIT_FOR_LOST_PROBE: (liveness.EVERYONE_CATCHES_UP, progress.WRITES_GO_THROUGH),
 }
-"""Mistakes that break one or the other, as the run will have it."""
+"""Bugs that can violate one of several properties, depending on the run."""
 
 
 def promises_of(bug: str, protocol: str = USUAL) -> tuple[str, ...]:
-    """The properties of which the mistake breaks one. Raises KeyError for one that there is not."""
+    """Return the names of the properties that `bug` can violate. Raise KeyError for an unknown bug."""
     breaks, _ = PROTOCOLS[protocol].mistakes[bug]
     also = [promise.name for promise in _ALSO.get(bug, ())]
     return tuple(dict.fromkeys((breaks, *also)))
 
 
 def promises(protocol: str = USUAL) -> tuple[str, ...]:
-    """The properties that may fall: as events happen, or once everything is mended."""
+    """Return the names of the safety and liveness properties that the search checks for `protocol`."""
     always = (*RULE_BOOKS[PROTOCOLS[protocol].judged_by].promises, LINEARIZABILITY)
     return (*(promise.name for promise in always), *promised(protocol))

@@ -1,7 +1,7 @@
-"""Does a cluster go on once every fault is mended? Carried out at the end of a schedule whose timers
-fire by command, so that nothing but the algorithm can keep it from doing so.
+"""Liveness checks: heal every fault, then probe whether the cluster makes progress.
 
-What is done there is part of what was found: it ends the lesson.
+The checks run at the end of a schedule with manual timers, so only the algorithm can prevent
+progress. Their commands are part of the finding and become the last steps of its lesson.
 """
 
 from __future__ import annotations
@@ -20,35 +20,37 @@ from raftviz.i18n.narration import Sentence, sentence, text
 from raftviz.simulation import Simulation
 
 PROMISED = tuple(promise.name for promise in (*PROMISES, *PROGRESS))
-"""What may fall here."""
+"""The names of the properties that are checked after all faults are healed."""
 
 SETTLE: WrittenCommand = {"settle": True}
 VOTE = "RequestVote"
 WRITES = 20
-"""So many writes follow each other, twice in the time that a message takes."""
+"""Number of writes in the throughput probe, issued at two per message latency."""
 
 MESSAGES_A_WRITE = 4
-"""To each follower and back; and as much again where a limit cuts a request short."""
+"""Message budget per write and follower: one round trip, doubled in case a limit splits a request.
+"""
 
 CALM_MS = 1_000
-"""Longer than any server remembers that it heard a leader."""
+"""Long enough for every node to forget its last contact with a leader."""
 
 
 @dataclass(frozen=True, slots=True)
 class Ending:
-    """A promise that does not hold although everything is mended: what was done to find that out, and
-    the state that shows it, as a lesson expects it.
+    """A liveness violation that persists after all faults are healed.
+
+    `expect` is the state that demonstrates it, as a lesson's `expect` block.
     """
 
     property: str
     message: str
     expect: dict[str, Any]
     commands: tuple[WrittenCommand, ...] = ()
-    """By which everything was mended."""
+    """The commands that healed the cluster and elected a leader."""
     attempt: tuple[WrittenCommand, ...] = ()
-    """What was tried then."""
+    """The commands of the probe that failed."""
     said: Sentence | None = None
-    """The message for any language."""
+    """The message in translatable form."""
 
 
 def _ending(name: str, said: Sentence, expect: dict[str, Any]) -> Ending:
@@ -57,19 +59,21 @@ def _ending(name: str, said: Sentence, expect: dict[str, Any]) -> Ending:
 
 @dataclass(slots=True)
 class Trying:
-    """A cluster that is being mended and tried, and what was done for that."""
+    """A simulation wrapper that records the commands used to heal and probe the cluster."""
 
     simulation: Simulation
     done: list[WrittenCommand] = field(default_factory=list)
 
     def do(self, command: WrittenCommand) -> list[Event]:
-        """Carry out a command and remember it. Raises Error where it is refused."""
+        """Execute and record `command`, and return its events. Raise Error if it is rejected."""
         events = self.simulation.do(command)
         self.done.append(command)
         return events
 
     def beat(self, leader: str) -> None:
-        """Heartbeats, and all that follows from them; twice, as the first may find what is missing."""
+        """Run two full heartbeat rounds from `leader`, because the first may only detect missing
+        entries.
+        """
         for _ in range(2):
             if self.simulation.state(leader)["state"] == "leader":
                 self.do({"heartbeat": leader})
@@ -77,11 +81,11 @@ class Trying:
 
 
 def try_out(simulation: Simulation) -> tuple[Ending | None, int]:
-    """Mend everything and see if the cluster goes on: None where it does, and how many events that
-    cost beside those of the simulation.
+    """Heal all faults and probe whether the cluster makes progress.
 
-    Clusters whose members have changed are not judged: a server that was removed may rightly go on
-    disturbing the others (dissertation §4.2.3).
+    Return the liveness violation, or None, and the number of extra events generated on forks. Skip
+    clusters whose membership has changed, because a removed node may legitimately keep disrupting
+    the others (dissertation §4.2.3).
     """
     trying = Trying(simulation)
     nodes = simulation.view()["nodes"]
@@ -101,7 +105,7 @@ def try_out(simulation: Simulation) -> tuple[Ending | None, int]:
         return replace(_ending(ONE_LEADER.name, said, {"leader": "none"}), commands=mended), 0
     events = 0
     for attempt in attempts:
-        # Each on a copy, so that what is found needs nothing of the others.
+        # Run each probe on its own fork, so that a finding does not depend on the other probes.
         again = Trying(simulation.fork())
         stuck = attempt(again, leader)
         events += len(again.simulation.events) - len(simulation.events)
@@ -111,7 +115,7 @@ def try_out(simulation: Simulation) -> tuple[Ending | None, int]:
 
 
 def _mending(view: Mapping[str, Any]) -> Iterator[WrittenCommand]:
-    """Links whole and quick, disks and servers running, clocks right; then all that is under way."""
+    """Yield commands that restore all links, disks and nodes, and then let the cluster settle."""
     if any(link["cut"] for link in view["links"].values()):
         yield {"heal": True}
     for name, link in view["links"].items():
@@ -133,7 +137,7 @@ def _mending(view: Mapping[str, Any]) -> Iterator[WrittenCommand]:
 
 
 def _leader(simulation: Simulation) -> str | None:
-    """Who leads the latest term that any server is in."""
+    """Return the leader for the highest term that any node has reached, or None."""
     nodes = simulation.view()["nodes"]
     latest = max(node["term"] for node in nodes.values())
     for name, node in nodes.items():
@@ -143,8 +147,9 @@ def _leader(simulation: Simulation) -> str | None:
 
 
 def _elect(trying: Trying) -> str | None:
-    """A leader that everybody follows; where there is none, servers campaign, those with the best log
-    first.
+    """Establish a stable leader and return its name, or None if that fails.
+
+    If there is no leader, nodes campaign in turn, starting with the most up-to-date log.
     """
     simulation = trying.simulation
     disks = {name: node["disk"] for name, node in simulation.view()["nodes"].items()}
@@ -152,19 +157,21 @@ def _elect(trying: Trying) -> str | None:
     for name in [*reversed(best)] * 3:
         leader = _leader(simulation)
         if leader is None:
-            leads = simulation.state(name)["state"] == "leader"  # of a term that is over
+            leads = simulation.state(name)["state"] == "leader"  # A stale leader.
             trying.do({"heartbeat" if leads else "timeout": name})
             trying.do(SETTLE)
             trying.do({"advance": CALM_MS})
         else:
             trying.beat(leader)
-            if _leader(simulation) == leader:  # it may have been handing over
+            if _leader(simulation) == leader:  # It may have been transferring leadership.
                 return leader
     return None
 
 
 def _join(trying: Trying, leader: str) -> Ending | None:
-    """Under joint consensus a server may join before anything is written."""
+    """Check that a node can join under joint consensus while the log is empty. Return any
+    violation.
+    """
     simulation = trying.simulation
     options = simulation.options
     if options["membership"] != "joint" or simulation.state(leader)["log"]:
@@ -173,7 +180,7 @@ def _join(trying: Trying, leader: str) -> Ending | None:
     try:
         trying.do({"add_node": joining})
     except Error:
-        return None  # there are as many as there may be
+        return None  # The cluster is at its maximum size.
     trying.do(SETTLE)
     trying.beat(leader)
     members = simulation.state(leader)["members"]
@@ -184,7 +191,7 @@ def _join(trying: Trying, leader: str) -> Ending | None:
 
 
 def _write(trying: Trying, leader: str) -> Ending | None:
-    """Quick writes: all are committed, and the messages are counted."""
+    """Check that a burst of writes commits within the message budget. Return any violation."""
     simulation = trying.simulation
     peers = len(simulation.node_ids) - 1
     before = _last_index(simulation, leader)
@@ -203,7 +210,7 @@ def _write(trying: Trying, leader: str) -> Ending | None:
 
 
 def _write_and_look(trying: Trying, leader: str) -> Ending | None:
-    """The same; then nothing that was answered is gone, and all have caught up."""
+    """Run `_write`, then check that all nodes caught up and no acknowledged write was lost."""
     stuck = _write(trying, leader)
     simulation = trying.simulation
     for violation in [] if stuck else eventually(simulation.view(), simulation.events):
@@ -215,7 +222,7 @@ def _write_and_look(trying: Trying, leader: str) -> Ending | None:
 
 
 def _ask_twice(trying: Trying, old: str) -> Ending | None:
-    """A candidate asks for votes in two terms, and what it asked first is refused first."""
+    """Check that a candidate counts a majority of votes after rejections from its previous term."""
     simulation = trying.simulation
     new = next((name for name in simulation.node_ids if name != old), None)
     if new is None:
@@ -239,7 +246,7 @@ def _ask_twice(trying: Trying, old: str) -> Ending | None:
 
 
 def _lose_first(trying: Trying, old: str) -> Ending | None:
-    """The first entry of a new leader is lost on its way to everybody, and no other message is."""
+    """Check that a new leader commits its first write after every message carrying it is dropped."""
     simulation = trying.simulation
     new = next((name for name in simulation.node_ids if name != old), None)
     if new is None:
@@ -249,7 +256,7 @@ def _lose_first(trying: Trying, old: str) -> Ending | None:
         flying = simulation.view()["messages"].values()
         if any((each["type"], each["reply"]) == (VOTE, reply) for each in flying):
             trying.do({"deliver": {"type": VOTE, "reply": reply}})
-    if _leader(simulation) != new:  # a rule beyond Figure 2 keeps it from leading
+    if _leader(simulation) != new:  # A rule beyond Figure 2 prevented its election.
         trying.do(SETTLE)
         trying.do({"advance": CALM_MS})
         return None
@@ -264,7 +271,7 @@ def _lose_first(trying: Trying, old: str) -> Ending | None:
 
 
 def _uncommitted(simulation: Simulation, leader: str, index: int) -> Ending | None:
-    """Whether the entry at `index` is not committed though all others can be reached."""
+    """Return a liveness violation if `leader` has not committed the entry at `index`, or else None."""
     committed = simulation.state(leader)["commitIndex"]
     if committed >= index:
         return None
@@ -277,7 +284,9 @@ def _last_index(simulation: Simulation, node: str) -> int:
 
 
 def _replace_disk(trying: Trying, leader: str) -> Ending | None:
-    """While all others are up and nobody campaigns, a follower with a new disk is filled again."""
+    """Check that a follower restarted with an empty disk catches up with the leader. Return any
+    violation.
+    """
     simulation = trying.simulation
     followers = [name for name in simulation.node_ids if name != leader]
     if not followers:
@@ -295,7 +304,7 @@ def _replace_disk(trying: Trying, leader: str) -> Ending | None:
 
 
 def _state(simulation: Simulation, node: str) -> dict[str, Any]:
-    """What a lesson expects of the node that shows it."""
+    """Return a lesson `expect` block with the current role, term and commit index of `node`."""
     shown = simulation.state(node)
     return {node: {name: shown[name] for name in ("state", "term", "commitIndex")}}
 
@@ -313,11 +322,11 @@ ATTEMPTS: Mapping[str, Mapping[Callable[[Trying, str], Ending | None], Sequence[
         _replace_disk: (EVERYONE_CATCHES_UP,),
     },
 }
-"""What is tried under each protocol that has leaders, and what may turn out not to hold."""
+"""The probes for each leader-based protocol, with the properties that each one checks."""
 
 
 def promised(protocol: str) -> list[str]:
-    """What may fall here under a protocol."""
+    """Return the names of the liveness properties that are checked for `protocol`."""
     attempts = ATTEMPTS.get(protocol, {}).values()
     may_fall = [ONE_LEADER, *(promise for each in attempts for promise in each)] if attempts else []
     return [name for name in PROMISED if any(promise.name == name for promise in may_fall)]

@@ -1,4 +1,4 @@
-"""Choices from a stream of chance."""
+"""Random sampling from a deterministic RNG stream."""
 
 from __future__ import annotations
 
@@ -11,17 +11,17 @@ T = TypeVar("T")
 
 
 def one_of(chance: Stream, things: Sequence[T]) -> T:
-    """One of `things`, of which there must be some."""
+    """Return a random item of a non-empty sequence."""
     return things[chance.between(0, len(things) - 1)]
 
 
 def some_of(chance: Stream, things: Sequence[T]) -> list[T]:
-    """Each of `things` or not, in their order."""
+    """Return a random subsequence that includes each item with probability 0.5."""
     return [thing for thing in things if chance.chance(0.5)]
 
 
 def weighted(chance: Stream, things: Sequence[tuple[T, int]]) -> T:
-    """One of `things`, each as often as its weight, a whole number, says."""
+    """Return a random item from (item, weight) pairs, in proportion to the integer weights."""
     place = chance.between(1, sum(weight for _, weight in things))
     for thing, weight in things:
         place -= weight

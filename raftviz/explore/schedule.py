@@ -1,4 +1,4 @@
-"""Schedules: a cluster and the commands that befall it, and what comes of carrying them out."""
+"""Generation and execution of schedules, which are cluster settings plus a list of commands."""
 
 from __future__ import annotations
 
@@ -18,24 +18,25 @@ from raftviz.i18n.narration import Sentence
 from raftviz.simulation import USUAL, Simulation
 
 EVENTS_MOST = 20_000
-"""One command of a schedule causes no more than so many events, or is left out."""
+"""Maximum number of events per command. A command that would exceed it is skipped."""
 
 JUDGE: WrittenCommand = {"check": "linearizability"}
 
 TREES = 50
-"""Every so manieth schedule is the outcome of a tree, which writes as many events as some ten to forty others."""
+"""Every Nth schedule is a tree search, which generates as many events as 10 to 40 other schedules.
+"""
 
 TRIED_OUT = 5
-"""Where any promise may fall, every so manieth schedule is mended at its end and tried out."""
+"""When no property is specified, every Nth schedule ends with the liveness checks."""
 
 
 @dataclass(frozen=True, slots=True)
 class Aim:
-    """What is looked for, and in which clusters.
+    """Search parameters: the properties to violate and the clusters to try.
 
-    `nodes` and `options` are as given; None and what is not there are drawn for each schedule.
-    `properties` are the names of those of which one is to fall; none means any. `faults` are things
-    that no protocol tolerates and that may happen all the same (swarm.FAULTS).
+    `nodes` and `options` are fixed if given, and otherwise drawn for each schedule. An empty
+    `properties` means any property. `faults` enables faults that no protocol tolerates (see
+    `swarm.FAULTS`).
     """
 
     seed: int = 1
@@ -48,7 +49,7 @@ class Aim:
 
 @dataclass(frozen=True, slots=True)
 class Schedule:
-    """`cluster` is what Simulation takes."""
+    """A sequence of commands, and the `Simulation` keyword arguments of the cluster to run them on."""
 
     cluster: dict[str, Any]
     commands: tuple[WrittenCommand, ...]
@@ -56,34 +57,36 @@ class Schedule:
 
 @dataclass(frozen=True, slots=True)
 class Broken:
-    """A property that fell: its name, what happened, and after how many commands."""
+    """A property violation, with its message and the number of commands that led to it."""
 
     property: str
     message: str
     commands: int
     said: Sentence | None = None
-    """The message for any language."""
+    """The message in translatable form."""
 
 
 @dataclass(frozen=True, slots=True)
 class Trial:
-    """What came of a schedule: it, without the commands that could not be carried out and without
-    what would have come after the property fell; and all that fell.
+    """The result of running a schedule.
+
+    `schedule` omits rejected commands and those after the target violation. `broken` lists all
+    violations.
     """
 
     schedule: Schedule
     broken: tuple[Broken, ...]
     found: Broken | None
-    """What was aimed at."""
+    """The first violation of a target property, if any."""
     events: int
     reached: tuple[str, ...]
-    """The goals (checks.GOALS) that it came to."""
+    """The names of the coverage goals that the run reached."""
     ending: recovery.Ending | None = None
-    """How the cluster was mended and tried out, where it turned out to be stuck."""
+    """Details of the liveness violation, if the cluster stalled."""
 
 
 def explore(number: int, aim: Aim) -> Trial:
-    """Draw schedule `number` and carry it out; the same every time."""
+    """Generate and run schedule `number`, deterministically for a given `aim`."""
     chance = rng.stream(aim.seed, f"schedule {number}")
     if number % TREES == 0 and _may_fall_in_a_tree(aim):
         return _grow(number, aim, chance)
@@ -101,7 +104,9 @@ def explore(number: int, aim: Aim) -> Trial:
 
 
 def _may_fall_in_a_tree(aim: Aim) -> bool:
-    """Whether a tree, which has neither reads nor faults, and timers that fire by command, is of any use."""
+    """Return whether a tree search suits `aim`. Trees use manual timers and no reads or extra
+    faults.
+    """
     return (
         not aim.faults
         and aim.options.get("read_mode") != "lease"
@@ -111,7 +116,9 @@ def _may_fall_in_a_tree(aim: Aim) -> bool:
 
 
 def _grow(number: int, aim: Aim, chance: Stream) -> Trial:
-    """The branch of a tree in which a promise fell, or its last one; with the events of the whole tree."""
+    """Run a tree search, and return its violating or last branch with the event count of the whole
+    tree.
+    """
     cluster: dict[str, Any] = {
         "nodes": aim.nodes or 3, "seed": number, "timers": "manual", "options": dict(aim.options),
     }  # fmt: skip
@@ -125,7 +132,7 @@ def _grow(number: int, aim: Aim, chance: Stream) -> Trial:
 
 
 def play(schedule: Schedule, properties: tuple[str, ...] = ()) -> Trial:
-    """Carry out a schedule, until one of these falls; none means any."""
+    """Run `schedule` until one of `properties` is violated, or any property if none is given."""
     tried = _asks_for_progress(properties)
     return _carry_out(schedule.cluster, schedule.commands, Scene(), properties, tried)
 

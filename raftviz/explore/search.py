@@ -1,7 +1,7 @@
-"""The search: schedules in their order, in batches on all cores, until one of them breaks a promise.
+"""The search loop, which runs numbered schedules in parallel batches until one violates a property.
 
-What is found does not depend on how many workers there are or how fast they are: it is the first
-schedule, by its number, that breaks what is looked for, and it is shrunk in one place.
+The result does not depend on the number or speed of the workers: it is always the lowest-numbered
+failing schedule, shrunk in the main process.
 """
 
 from __future__ import annotations
@@ -20,31 +20,31 @@ from raftviz.explore.shrink import shrink
 from raftviz.simulation import PROTOCOLS
 
 BATCH = 20
-"""So many schedules a worker carries out before it reports."""
+"""Number of schedules that a worker runs before it reports back."""
 
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """A promise that fell: in which schedule, and the simplest one in which it falls too."""
+    """A violation found by the search: the number of the failing schedule and its shrunk version."""
 
     number: int
     commands: int
-    """How many commands there were before shrinking."""
+    """The number of commands before shrinking."""
     schedule: Schedule
     broken: tuple[Broken, ...]
-    """All that falls in the simplest schedule, in order."""
+    """All violations in the shrunk schedule, in order."""
     found: Broken
-    """What was looked for."""
+    """The violation of the target property."""
     ending: Ending | None = None
-    """How a cluster that is stuck was mended and tried out."""
+    """Details of the liveness violation, if the cluster stalled."""
     mistakes: tuple[str, ...] = ()
-    """Those without any of which it does not fall."""
+    """The injected bugs that are each necessary for the violation."""
 
 
 @dataclass(slots=True)
 class Report:
-    """What a search came to: how much it carried out, which goals its schedules reached how often,
-    and what it found.
+    """The result of a search: schedule and event counts, hits per coverage goal, and the finding,
+    if any.
     """
 
     schedules: int = 0
@@ -55,11 +55,11 @@ class Report:
 
 @dataclass(frozen=True, slots=True)
 class _Batch:
-    """What a worker reports of the schedules from `first` on."""
+    """A worker's results for consecutive schedules, starting at number `first`."""
 
     first: int
     trials: tuple[tuple[int, tuple[str, ...]], ...]
-    """Of each schedule, how many events it wrote, and which goals it reached."""
+    """The event count and the reached goals of each schedule."""
     trial: Trial | None
 
 
@@ -69,9 +69,11 @@ def search(
     workers: int = 1,
     progress: Callable[[Report], None] = lambda report: None,
 ) -> Report:
-    """Carry out schedules 1, 2, 3 … until one breaks what `aim` looks for, or the next one would write
-    more than `events` events with those before it. `progress` is told of each batch, in the order of
-    their numbers.
+    """Run schedules 1, 2, 3, … until one violates a property in `aim` or the event budget is used
+    up.
+
+    `events` is the budget for all schedules together. `progress` is called with the report after
+    each batch, in order.
     """
     goals = RULE_BOOKS[PROTOCOLS[aim.protocol].judged_by].goals
     report = Report(reached={goal.name: 0 for goal in goals})
@@ -89,7 +91,9 @@ def search(
 
 
 def _add(report: Report, batch: _Batch, most: int) -> bool:
-    """Count a batch's schedules; whether all of them are within `most` events."""
+    """Add a batch's counts to `report`, and return whether the whole batch fit within `most`
+    events.
+    """
     for events, reached in batch.trials:
         if report.events + events > most:
             return False
@@ -116,7 +120,7 @@ def _shrunk(trial: Trial, number: int, aim: Aim) -> Finding:
 
 
 def _needed(schedule: Schedule, property: str) -> tuple[str, ...]:
-    """The mistakes on which it depends that the property falls."""
+    """Return the injected bugs that are each necessary for `schedule` to violate `property`."""
     cluster = schedule.cluster
     made = cluster["options"].get("bugs", ())
     needed = []
@@ -130,12 +134,12 @@ def _needed(schedule: Schedule, property: str) -> tuple[str, ...]:
 
 @contextmanager
 def _batches(aim: Aim, workers: int, most: int) -> Iterator[Iterator[_Batch]]:
-    """The batches in the order of their numbers, without end."""
+    """Provide an endless iterator of batch results in order, using a process pool if `workers` > 1."""
     orders = ((aim, first, most) for first in _firsts())
     if workers <= 1:
         yield map(_carry_out, orders)
         return
-    # Fresh interpreters: what a server has patched, or a test has opened, does not come along.
+    # Spawn fresh interpreters, so that workers inherit no monkey patches or open resources.
     context = multiprocessing.get_context("spawn")
     with _interrupts_held_back():
         pool = context.Pool(workers, _leave_interrupts)
@@ -145,11 +149,13 @@ def _batches(aim: Aim, workers: int, most: int) -> Iterator[Iterator[_Batch]]:
 
 @contextmanager
 def _interrupts_held_back() -> Iterator[None]:
-    """Ctrl-C reaches every process of a terminal. Workers that start meanwhile are born deaf to it:
-    who began the search ends them, and nobody else has anything to say about it.
+    """Ignore SIGINT within the block, so that workers started in it inherit that setting.
+
+    Ctrl-C reaches every process in the terminal, but only the parent should react and stop the
+    workers.
     """
     if threading.current_thread() is not threading.main_thread():
-        yield  # only the main thread may decide on signals
+        yield  # Only the main thread can set signal handlers.
         return
     before = signal.signal(signal.SIGINT, signal.SIG_IGN)
     try:
@@ -159,7 +165,7 @@ def _interrupts_held_back() -> Iterator[None]:
 
 
 def _leave_interrupts() -> None:
-    """The same for a worker that starts later, in place of one that died."""
+    """Ignore SIGINT in a worker process, including one started later to replace a dead worker."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
 
 
@@ -168,7 +174,7 @@ def _in_order(
     orders: Iterator[tuple[Aim, int, int]],
     ahead: int,
 ) -> Iterator[_Batch]:
-    """Results in the order of their orders, of which no more than `ahead` are given out at a time."""
+    """Yield batch results in submission order, keeping at most `ahead` batches pending."""
     running = [start(_carry_out, (next(orders),)) for _ in range(ahead)]
     while True:
         batch = running.pop(0).get()
@@ -184,8 +190,8 @@ def _firsts() -> Iterator[int]:
 
 
 def _carry_out(order: tuple[Aim, int, int]) -> _Batch:
-    """One batch, up to the first schedule in which what is looked for falls, or that is more than is
-    to be looked at.
+    """Run one batch of schedules, stopping at the first target violation or when over the event
+    budget.
     """
     aim, first, most = order
     trials: list[tuple[int, tuple[str, ...]]] = []

@@ -1,8 +1,8 @@
-"""Making a schedule short enough to read, with the same property falling at its end.
+"""Shrinking of a failing schedule to a readable one that violates the same property.
 
-Delta debugging (Zeller, Hildebrandt 2002) on the list of commands, then a simpler cluster and simpler
-commands. Whatever is tried is carried out from the start; nothing is kept that is not simpler, or in
-which a promise could fall without any mistake (fair).
+The shrinker applies delta debugging (Zeller, Hildebrandt 2002) to the commands, and then simplifies
+the cluster and individual commands. Each candidate runs from the start. It is accepted only if it
+is smaller and stays within the fault model (see `fairness`).
 """
 
 from __future__ import annotations
@@ -17,17 +17,18 @@ from raftviz.explore.fairness import is_fair
 from raftviz.explore.schedule import Schedule, Trial, play
 
 TRIES_MOST = 4000
-"""So many schedules are tried at most: some ten seconds."""
+"""Maximum number of candidate schedules to run, which takes about ten seconds."""
 
 PAIRS_MOST = 40
-"""Of no more commands than these are pairs left out together."""
+"""Maximum schedule length at which the shrinker tries removing pairs of commands."""
 
 
 def shrink(
     trial: Trial, property: str, keep: tuple[str, ...] = (), faults: tuple[str, ...] = ()
 ) -> Trial:
-    """The simplest trial found in which `property` falls at the end, as it does in `trial`. The
-    options in `keep` stay as they are, and what `faults` names may happen.
+    """Shrink `trial`, and return the simplest trial found that still violates `property`.
+
+    Options in `keep` are left unchanged, and the commands in `faults` are allowed.
     """
     shrinker = _Shrinker(trial, property, faults)
     while shrinker.passes(keep):
@@ -36,14 +37,14 @@ def shrink(
 
 
 def size(schedule: Schedule) -> tuple[int, int, int]:
-    """How much there is to read: commands first, then nodes, then text."""
+    """Return a schedule's complexity as a sort key: command count, node count and JSON length."""
     nodes = schedule.cluster["nodes"]
     text = json.dumps([schedule.cluster, schedule.commands], ensure_ascii=False)
     return len(schedule.commands), nodes, len(text)
 
 
 class _Shrinker:
-    """The best trial so far, and how many were tried."""
+    """Shrinking state: the smallest failing trial so far and the candidates already tried."""
 
     def __init__(self, trial: Trial, property: str, faults: tuple[str, ...]) -> None:
         self.best = trial
@@ -53,7 +54,7 @@ class _Shrinker:
         self._known: dict[str, None] = {}
 
     def passes(self, keep: tuple[str, ...]) -> bool:
-        """Go once through all that might make it simpler; whether anything did."""
+        """Apply every shrinking strategy once, and return whether another pass is worthwhile."""
         before = size(self.best.schedule)
         self._leave_out_chunks()
         self._each(lambda schedule: simplify.clusters(schedule, keep))
@@ -63,7 +64,9 @@ class _Shrinker:
         return size(self.best.schedule) < before and self._tries < TRIES_MOST
 
     def _try(self, schedule: Schedule) -> bool:
-        """Whether the schedule does it and is simpler; if so it is the best one."""
+        """Adopt `schedule` as the best one if it is smaller and still fails, and return whether it
+        was.
+        """
         if self._tries >= TRIES_MOST or not size(schedule) < size(self.best.schedule):
             return False
         text = json.dumps([schedule.cluster, schedule.commands])
@@ -76,14 +79,14 @@ class _Shrinker:
         try:
             trial = play(schedule, (self._property,))
         except Error:
-            return False  # no such cluster can be made
+            return False  # The cluster settings are invalid.
         if trial.found is None:
             return False
         self.best = trial
         return True
 
     def _leave_out_chunks(self) -> None:
-        """Leave out halves, quarters, and so on down to single commands, the last ones first."""
+        """Try removing halves, quarters and so on down to single commands, working from the end."""
         width = max(1, len(self.best.schedule.commands) // 2)
         while True:
             end = len(self.best.schedule.commands)
@@ -98,13 +101,15 @@ class _Shrinker:
             width //= 2
 
     def _each(self, variants: Callable[[Schedule], Iterator[Schedule]]) -> None:
-        """Try the variants of the best schedule; of one that is better, from the start again."""
+        """Try the variants of the best schedule, starting over after each improvement."""
         while any(self._try(variant) for variant in variants(self.best.schedule)):
             pass
 
 
 def _without_pairs(schedule: Schedule) -> Iterator[Schedule]:
-    """Two commands that need each other, such as a cut and its mending."""
+    """Yield the schedule with each pair of commands removed, to catch pairs such as a cut and its
+    heal.
+    """
     commands = schedule.commands
     for second in range(len(commands) - 1, 0, -1):
         for first in range(second - 1, -1, -1):

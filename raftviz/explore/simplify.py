@@ -1,4 +1,4 @@
-"""Variants of a schedule that would be simpler if they did the same: what shrinking tries."""
+"""Generators of simpler schedule variants for the shrinker to try."""
 
 from __future__ import annotations
 
@@ -13,7 +13,11 @@ SETTLE: WrittenCommand = {"settle": True}
 
 
 def clusters(schedule: Schedule, keep: Sequence[str]) -> Iterator[Schedule]:
-    """Fresh nodes, fewer of them, options as in Figure 2 but for those to `keep`, usual timing."""
+    """Yield variants of `schedule` with a simpler cluster.
+
+    Each has less initial state, fewer nodes, fewer options (except those in `keep`), default
+    timing, manual timers or seed 1.
+    """
     cluster, commands = schedule.cluster, schedule.commands
     if "given" in cluster:
         yield Schedule(_without(cluster, "given"), commands)
@@ -44,7 +48,9 @@ def _without(mapping: Mapping[str, Any], name: str) -> dict[str, Any]:
 
 
 def _beginnings(given: Mapping[str, Mapping[str, Any]]) -> Iterator[dict[str, Any]]:
-    """Less given: not this node, not this field, not this last entry."""
+    """Yield copies of an initial state with one node, field, last log entry or nextIndex item
+    removed.
+    """
     for node, fields in given.items():
         yield _without(given, node)
         for name, value in fields.items():
@@ -57,7 +63,7 @@ def _beginnings(given: Mapping[str, Mapping[str, Any]]) -> Iterator[dict[str, An
 
 
 def without_node(schedule: Schedule, number: int) -> Schedule:
-    """The schedule without node number `number`; those after it move up."""
+    """Return `schedule` with node `number` removed and the higher-numbered nodes renumbered."""
     old = [f"node{place}" for place in range(1, 10)]
     new = [*old[: number - 1], "", *old[number - 1 :]]
     names = dict(zip(old, new))
@@ -88,7 +94,7 @@ def _leaves(value: Any) -> list[Any]:
 
 
 def commands(schedule: Schedule) -> Iterator[Schedule]:
-    """Values and keys as few as possible, then each command by itself simpler."""
+    """Yield variants of `schedule` with renumbered values, a single key or one simplified command."""
     done = schedule.commands
     yield _with_values(schedule)
     yield Schedule(
@@ -100,7 +106,7 @@ def commands(schedule: Schedule) -> Iterator[Schedule]:
 
 
 def _variants(command: WrittenCommand) -> Iterator[WrittenCommand]:
-    """Commands that say less, or the same for more."""
+    """Yield simpler or more general versions of `command`."""
     ((name, argument),) = command.items()
     if name in ("deliver", "advance"):
         yield SETTLE
@@ -125,7 +131,7 @@ def _variants(command: WrittenCommand) -> Iterator[WrittenCommand]:
 
 
 def _with_values(schedule: Schedule) -> Schedule:
-    """The values that clients write, counted from 1."""
+    """Return `schedule` with the values that clients write renumbered from 1."""
     order: dict[str, int] = {}
 
     def counted(value: Any) -> Any:
@@ -138,7 +144,9 @@ def _with_values(schedule: Schedule) -> Schedule:
 
 
 def _mapped(command: WrittenCommand, change: Mapping[str, Callable[[Any], Any]]) -> WrittenCommand:
-    """A client's command with some of its fields changed."""
+    """Apply the functions in `change` to the fields of a client command. Return other commands as
+    is.
+    """
     ((name, argument),) = command.items()
     if name not in ("write", "read", "cas", "delete"):
         return command

@@ -1,8 +1,8 @@
-"""What a schedule is drawn from: swarm testing (Groce, Zhang, Eide, Chen, Regehr 2012).
+"""Random schedule configurations for swarm testing (Groce, Zhang, Eide, Chen, Regehr 2012).
 
-Kinds of trouble hide each other: where nodes crash all the time, no log grows long enough to
-conflict. So each schedule has its own few kinds, with weights of their own, its own number of
-nodes, options and length; what one cannot find, another does.
+Faults can mask each other: if nodes crash constantly, no log grows long enough to conflict. Each
+schedule therefore gets only a few fault groups, with its own weights, cluster size, options and
+length.
 """
 
 from __future__ import annotations
@@ -48,11 +48,11 @@ TROUBLES_BY_HAND: Sequence[tuple[WeightedMoves, int]] = (
 TROUBLES_BY_ITSELF: Sequence[tuple[WeightedMoves, int]] = (
     (SIDES, 3), (LINKS, 3), (LATE, 2), (SLOW, 4), (CRASHES, 2), (BOUNCES, 2), (HALTS, 1), (DISKS, 1),
 )  # fmt: skip
-"""Kinds of trouble, with how often they are chosen: where timers fire by command, and by themselves."""
+"""Fault groups with their weights, for manual timers and for automatic timers."""
 
 GAPS: WeightedMoves = ((moves.lose_write, 3), (moves.isolate, 2), (moves.heal, 1))
 MORE_TROUBLES: Mapping[str, Sequence[tuple[WeightedMoves, int]]] = {"multipaxos": ((GAPS, 4),)}
-"""Kinds that there are besides under some protocols: a log may have gaps, for one."""
+"""Additional fault groups by protocol, such as those that create gaps in the log."""
 
 READS: WeightedMoves = ((moves.read, 4),)
 RETRIES: WeightedMoves = ((moves.retry, 4),)
@@ -66,13 +66,13 @@ EXTRAS: Sequence[tuple[WeightedMoves, float]] = (
     (READS, 0.4), (MEMBERS, 0.25), (SNAPSHOTS, 0.15), (TRANSFERS, 0.15), (COMPARES, 0.1),
     (OTHER_TIMERS, 0.1), (RETRIES, 0.2),
 )  # fmt: skip
-"""What else may be on in a wide schedule, and how likely each is."""
+"""Optional move groups for a wide schedule, each with its probability of being enabled."""
 
 SMALL_EXTRAS: Sequence[tuple[tuple[WeightedMoves, ...], int]] = (
     ((), 8), ((MEMBERS,), 4), ((READS,), 2), ((READS, RETRIES), 2), ((SNAPSHOTS,), 1),
     ((TRANSFERS,), 1),
 )  # fmt: skip
-"""What else is on in a small schedule, with how often each is chosen."""
+"""Alternative sets of extra move groups for a small schedule, with their weights."""
 
 ALTERED: Mapping[str, Sequence[Any]] = {
     "pre_vote": (True, False),
@@ -82,7 +82,7 @@ ALTERED: Mapping[str, Sequence[Any]] = {
     "max_inflight": (None, 1, 3),
     "snapshot_threshold": (None, 2, 5),
 }
-"""Options that may change while a cluster runs, and their values."""
+"""Options that may change during a run, with their possible values."""
 
 OPTIONS: Mapping[str, Sequence[Any]] = {
     "pre_vote": (True,),
@@ -96,37 +96,40 @@ OPTIONS: Mapping[str, Sequence[Any]] = {
     "max_inflight": (1, 3),
     "snapshot_threshold": (1, 2, 4),
 }
-"""Options that a cluster may begin with, and values other than the paper's Figure 2."""
+"""Options that a cluster may start with, and values that depart from the paper's Figure 2."""
 
 LEASE = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
 
 DRIFTS = (0.5, 0.8, 1, 1.25, 2)
 SMALL_DRIFTS = (0.97, 1, 1.03)
-"""How fast clocks run; under leases, which trust them, within the bound (dissertation §6.4.1)."""
+"""Clock rates. Leases rely on clocks, so they use rates within the drift bound (dissertation
+§6.4.1).
+"""
 
 FAULTS: Mapping[str, WeightedMoves] = {
     "wipe": ((moves.wipe, 2),),
     "restore": ((moves.backup, 3), (moves.restore, 3)),
     "force_new_cluster": ((moves.force_new_cluster, 1),),
 }
-"""What no protocol tolerates, by the name of the command; on only where it is asked for."""
+"""Faults that no protocol tolerates, by command name. They are enabled only on request."""
 
 
 def faults(protocol: str) -> list[str]:
-    """Those that may be asked for under a protocol."""
+    """Return the names in `FAULTS` that `protocol` supports."""
     return [name for name, kind in FAULTS.items() if knows(PROTOCOLS[protocol], kind)]
 
 
 ACTS = (moves.timeout, moves.heartbeat, moves.write, moves.read, moves.cas, moves.delete,
         moves.retry, moves.transfer, moves.add_node, moves.remove_node, moves.reconfigure)  # fmt: skip
-"""Moves that send messages, after which a tidy schedule lets everything arrive."""
+"""Moves that send messages, and may therefore be followed by `settle`."""
 
 
 @dataclass(frozen=True, slots=True)
 class Swarm:
-    """One schedule's making: `cluster` is what Simulation takes, `length` how many moves it has.
+    """The configuration from which one schedule is generated.
 
-    `tidy` is how often, in percent, everything arrives after a move that sends something.
+    `cluster` holds the `Simulation` keyword arguments, and `length` is the number of moves. `tidy`
+    is the percent chance that all messages are delivered after a move that sends any.
     """
 
     cluster: dict[str, Any]
@@ -134,10 +137,10 @@ class Swarm:
     tidy: int
     moves: tuple[tuple[Move, int], ...]
     judged: bool
-    """Whether the clients' history is judged at its end."""
+    """Whether the schedule ends with a linearizability check."""
 
     def next(self, scene: Scene, chance: Stream) -> list[WrittenCommand]:
-        """The commands of the next move."""
+        """Pick a move at random by weight, and return its commands."""
         move = weighted(chance, self.moves)
         commands = move(scene, chance)
         if commands and move in ACTS and chance.between(1, 100) <= self.tidy:
@@ -153,10 +156,10 @@ def draw(
     faults: Sequence[str] = (),
     protocol: str = USUAL,
 ) -> Swarm:
-    """One schedule's making. `nodes` and the options in `fixed` are as given, and `faults` are on.
+    """Draw a random schedule configuration with the given `nodes`, `fixed` options and `faults`.
 
-    Most schedules are small: as most mistakes show in few nodes with few kinds of trouble, all that
-    is not needed there is in the way. The others are wide, for what needs more.
+    Most configurations are small, because most bugs appear with few nodes and few kinds of faults,
+    and anything more gets in the way. The others are wide, for bugs that need more.
     """
     small = fixed.get("read_mode") != "lease" and chance.chance(0.6)
     make = _small if small else _wide
@@ -170,14 +173,14 @@ def draw(
 def _small(
     chance: Stream, nodes: int | None, fixed: Mapping[str, Any], protocol: Description
 ) -> Swarm:
-    """Three fresh nodes without options, whose timers fire by command, with one or two kinds of
-    trouble and at most one thing besides.
+    """Draw a small configuration: three fresh nodes, manual timers, one or two fault groups, few
+    extras.
     """
     choice = [each for each in SMALL_EXTRAS if all(knows(protocol, kind) for kind in each[0])]
     extras = weighted(chance, choice)
     options: dict[str, Any] = {}
     if RETRIES in extras:
-        # Without sessions a repeated command may rightly be executed twice (dissertation §6.3).
+        # Without sessions, a retried command may legitimately execute twice (dissertation §6.3).
         options["client_sessions"] = True
         if not fixed.get("client_sessions", True):
             extras = (READS,)
@@ -191,13 +194,15 @@ def _small(
 def _wide(
     chance: Stream, nodes: int | None, fixed: Mapping[str, Any], protocol: Description
 ) -> Swarm:
-    """Any number of nodes and options, timers of either kind, perhaps in the middle of a term."""
+    """Draw a wide configuration with random size, options and timer mode, possibly starting
+    mid-term.
+    """
     free = all(
         name in protocol.options and fixed.get(name, value) == value
         for name, value in LEASE.items()
     )
     lease = fixed.get("read_mode") == "lease" or (free and chance.chance(0.1))
-    # A timer fired by command may fire before its time, and leases trust in time.
+    # Manual timers can fire early, which breaks the timing assumption of leases.
     by_hand = not lease and chance.chance(0.6)
     basic = _basic_by_hand(chance) if by_hand else [(moves.pass_time, 6), (moves.write, 3)]
     choice = TROUBLES_BY_HAND if by_hand else TROUBLES_BY_ITSELF
@@ -239,7 +244,9 @@ def _made(
     by_hand: bool,
     lengths: Sequence[int],
 ) -> Swarm:
-    """The schedule's making from its moves that are on, with what is drawn last."""
+    """Build a schedule configuration from the enabled moves, drawing its latency, length and settle
+    rate.
+    """
     cluster["timers"] = "manual" if by_hand else "auto"
     cluster["timing"] = {"latency": [10, 10] if by_hand else one_of(chance, ([10, 20], [1, 80]))}
     reads = any(move is moves.read for move, _ in on)
@@ -253,7 +260,7 @@ def _made(
 
 
 def _basic_by_hand(chance: Stream) -> list[tuple[Move, int]]:
-    """What a schedule cannot do without if its timers fire by command."""
+    """Draw the basic weighted moves that every schedule with manual timers needs."""
     found: list[tuple[Move, int]] = [
         (moves.timeout, 5),
         (moves.write, one_of(chance, (1, 1, 2, 4))),
@@ -266,7 +273,9 @@ def _basic_by_hand(chance: Stream) -> list[tuple[Move, int]]:
 
 
 def _weighed(chance: Stream, kinds: Sequence[WeightedMoves]) -> list[tuple[Move, int]]:
-    """All their moves, some more often than others; of each kind the first is on, others may not be."""
+    """Flatten move groups and randomly scale their weights, dropping some moves but never a group's
+    first.
+    """
     found = []
     for kind in kinds:
         for place, (move, weight) in enumerate(kind):
@@ -279,7 +288,9 @@ def _weighed(chance: Stream, kinds: Sequence[WeightedMoves]) -> list[tuple[Move,
 def _troubles(
     chance: Stream, choice: Sequence[tuple[WeightedMoves, int]], how_many: Sequence[tuple[int, int]]
 ) -> list[WeightedMoves]:
-    """Some kinds, each once; `how_many` of them, with weights."""
+    """Draw distinct fault groups by weight. `how_many` holds the possible counts with their
+    weights.
+    """
     left, found = list(choice), []
     for _ in range(weighted(chance, how_many)):
         kind = weighted(chance, left)
@@ -289,7 +300,7 @@ def _troubles(
 
 
 def _options(chance: Stream, choices: Mapping[str, Sequence[Any]]) -> dict[str, Any]:
-    """A few options at random."""
+    """Draw up to three options from `choices`, each with a random value."""
     found: dict[str, Any] = {}
     if not choices:
         return found

@@ -1,14 +1,15 @@
-"""Schedules that grow from each other: a search that goes on from every situation it has not met before.
+"""Tree search, which forks the simulation at every new state and continues from there.
 
-Some mistakes show only after several exchanges that each went wrong at one certain message; fresh schedules
-hardly ever meet all of that in a row. Here a run is copied where it stands and goes on in every way of a small
-repertoire, so that many short runs are tried instead of one long one (Ecoffet et al. 2021, "First return, then
+Some bugs appear only after several exchanges have each gone wrong at one specific message, which
+random schedules rarely produce. This search forks a run and continues it with every action from a
+small set, trying many short runs instead of one long one (Ecoffet et al. 2021, "First return, then
 explore").
 
-All that quorums promise hangs on the node that two of them share. So one node swings between two halves of the
-others, and each half has a majority only with it. Each exchange is carried out once as it goes, and then once for
-each kind of message in it, which goes astray. That happens only a few times on any way, as few faults are enough
-for most mistakes (Drăgoi et al. 2020, "Testing consensus implementations using communication closure").
+Quorum guarantees depend on the node that two quorums share. One swing node therefore moves between
+two halves of the other nodes, and neither half has a majority without it. Each exchange runs once
+normally, and then once per message kind with that message dropped or duplicated. A path has only a
+few such faults, which is enough for most bugs (Drăgoi et al. 2020, "Testing consensus
+implementations using communication closure").
 """
 
 from __future__ import annotations
@@ -27,46 +28,48 @@ from raftviz.protocols.fields import Holds
 from raftviz.simulation import Simulation
 
 EVENTS_MOST = 30_000
-"""A tree ends after about so many events."""
+"""Approximate event budget of one tree."""
 
 ASTRAY_MOST = 2
-"""So many messages go astray on the way to a situation."""
+"""Maximum number of message faults on the path to a state."""
 
 EARLY = 2
-"""Only on so many ways from the start does anything go astray: what follows shows what came of it."""
+"""Message faults are injected only up to this depth. Deeper actions expose their consequences."""
 
 LATE_MS = 3_000
-"""A copy that is so late comes after all that a few commands bring about."""
+"""Delay of a duplicated message, long enough to arrive after the effects of several commands."""
 
 CALM_MS = 200
-"""Long enough for an exchange, and too short for a late copy."""
+"""Long enough for one exchange, but too short for a delayed duplicate to arrive."""
 
 SETTLE: WrittenCommand = {"settle": True}
 
 MessageKind = tuple[str, bool]
-"""Its type, and whether it is a reply."""
+"""The message type, and whether the message is a reply."""
 
 TOLD_BY_VALUE = (Holds.ROLE, Holds.WORD, Holds.NODE, Holds.VOTE, Holds.NODES)
-"""Fields whose values tell situations apart; of numbers only their order does."""
+"""Field types whose values distinguish states. For numbers, only the relative order matters."""
 
 OCCURRENCES = ("message_delivered", "message_dropped", "timer_fired")
-"""The first events of what the command `step` counts."""
+"""The events that start each scheduled item that the `step` command counts."""
 
 
 @dataclass(frozen=True, slots=True)
 class Repertoire:
-    """What may happen in one tree."""
+    """The settings of one tree search."""
 
     swing: str
-    """The node that changes sides."""
+    """The node that moves between the two sides of the partition."""
     late: bool
-    """Whether a message that goes astray comes twice, the second time much later; else it is lost."""
+    """Whether a message fault is a delayed duplicate rather than a drop."""
     writes: bool
 
 
 @dataclass(frozen=True, slots=True)
 class Way:
-    """How to go on from a situation, and which kind of message goes astray after how many steps."""
+    """An action to try from a state: commands, and optionally a message kind to fault after `steps`
+    steps.
+    """
 
     commands: tuple[WrittenCommand, ...]
     steps: int = 0
@@ -75,19 +78,19 @@ class Way:
 
 @dataclass(slots=True)
 class Place:
-    """A situation that was reached, by which commands, and the ways that are left to go on from there."""
+    """A state in the search tree, with the commands that reached it and its untried actions."""
 
     simulation: Simulation
     done: tuple[WrittenCommand, ...]
     ways: list[Way]
     astray: int = 0
-    """How many messages went astray on the way here."""
+    """The number of message faults on the path to this state."""
     length: int = 0
-    """How many ways led here, one after the other."""
+    """The number of actions on the path to this state."""
     tried: int = 0
 
     def next(self, chance: Stream) -> Way:
-        """A way that was not gone yet; those on which nothing goes astray come first."""
+        """Remove and return a random untried action, preferring those without a message fault."""
         way = one_of(chance, [way for way in self.ways if way.astray is None] or self.ways)
         self.ways.remove(way)
         self.tried += 1
@@ -96,24 +99,28 @@ class Place:
 
 @dataclass(slots=True)
 class Tree:
-    """What came of it: the commands of its last branch, in which a promise may have fallen."""
+    """The result of a tree search: the commands of its last branch, and whether it found a
+    violation.
+    """
 
     done: tuple[WrittenCommand, ...] = ()
     found: bool = False
     events: int = 0
     reached: dict[str, None] = field(default_factory=dict)
-    """The goals that any branch came to."""
+    """The coverage goals that any branch reached."""
 
 
 def repertoire(turn: int, nodes: Sequence[str]) -> Repertoire:
-    """That of tree number `turn`, counted from 0: a few trees in a row have all there are."""
+    """Return the settings for the 0-based tree number `turn`, cycling through the combinations."""
     rounds, place = divmod(turn, len(nodes))
     late = rounds % 2 == 0
     return Repertoire(nodes[place], late, writes=late or rounds % 4 == 3)
 
 
 def grow(cluster: Mapping[str, Any], properties: Sequence[str], turn: int, chance: Stream) -> Tree:
-    """Grow tree number `turn` from fresh nodes, until one of `properties` falls; none means any."""
+    """Run tree search number `turn` until one of `properties` (any, if empty) is violated or the
+    budget ends.
+    """
     simulation = Simulation(**cluster, max_events=EVENTS_MOST)
     has = repertoire(turn, simulation.node_ids)
     tree = Tree(events=len(simulation.events))
@@ -156,20 +163,20 @@ def _is_wanted(event: Event, properties: Sequence[str]) -> bool:
 
 
 def _is_quiet(simulation: Simulation) -> bool:
-    """Whether nothing is in flight: one late copy at a time is enough."""
+    """Return whether no messages are in flight. The search allows one delayed duplicate at a time."""
     return not simulation.view()["messages"]
 
 
 def _ways(simulation: Simulation, has: Repertoire) -> list[Way]:
-    """All ways to go on on which nothing goes astray."""
+    """Return all actions without a message fault that can be tried from the current state."""
     protocol, nodes = simulation.description, simulation.node_ids
-    value = simulation.now_us  # nobody has written it before
+    value = simulation.now_us  # A value that has not been written yet.
     others = [node for node in nodes if node != has.swing]
     half = len(others) // 2
     found = []
     for away in (others[:half], others[half:]):
         near = [node for node in nodes if node not in away]
-        # Where all who look for a leader share a round, it does not matter who begins it.
+        # If all nodes share an election round, it does not matter which one starts it.
         first = [has.swing] if protocol.shared_rounds else [has.swing, *near[:1]]
         for node in dict.fromkeys(first):
             asks = {"timeout": node} if protocol.has_leader else _write(node, value)
@@ -187,12 +194,14 @@ def _write(node: str, value: int) -> WrittenCommand:
 
 
 def _with_one_astray(way: Way, events: Iterable[Event]) -> Iterator[Way]:
-    """The same way, once for each kind of message that set out on it, the first of which goes astray."""
+    """Yield one variant of `way` per message kind sent in `events`, faulting the first such
+    message.
+    """
     seen: dict[MessageKind, None] = {}
     steps = 0
     for event in events:
         if event.kind == "command":
-            steps = 0  # what a command does itself is no step
+            steps = 0  # A command's immediate effects do not count as a step.
         elif event.kind in OCCURRENCES:
             steps += 1
         elif event.kind == "message_sent":
@@ -205,7 +214,10 @@ def _with_one_astray(way: Way, events: Iterable[Event]) -> Iterator[Way]:
 
 
 def _go(simulation: Simulation, way: Way, late: bool) -> tuple[list[WrittenCommand], list[Event]]:
-    """Go a way, until all but late copies has arrived: the commands that were not refused, and the events."""
+    """Execute an action and deliver all messages but delayed duplicates.
+
+    Return the accepted commands and their events.
+    """
     commands = list(way.commands)
     if way.steps:
         commands.append({"step": way.steps})
@@ -229,7 +241,7 @@ def _go(simulation: Simulation, way: Way, late: bool) -> tuple[list[WrittenComma
 
 
 def _situation(simulation: Simulation) -> str:
-    """What tells one situation from another: who is what, who is ahead of whom, and what is in flight."""
+    """Return a fingerprint of the cluster state: roles, relative progress and in-flight messages."""
     view = simulation.view()
     nodes = list(view["nodes"].values())
     found: list[Any] = []
@@ -243,7 +255,7 @@ def _situation(simulation: Simulation) -> str:
             found.append(_order(values))
     lasts = [(node["disk"].get("lastTerm", 0), node["disk"].get("lastIndex", 0)) for node in nodes]
     found.append(_order(lasts))
-    # A log may be shorter than what its node takes for committed.
+    # A node's commit index may be past the end of its log.
     found.append([node.get("commitIndex", 0) > last for node, (_, last) in zip(nodes, lasts)])
     flying = view["messages"].values()
     found.append(sorted((each["type"], each["reply"], each["to"]) for each in flying))
@@ -251,6 +263,6 @@ def _situation(simulation: Simulation) -> str:
 
 
 def _order(values: Sequence[Any]) -> list[int]:
-    """Their places among each other."""
+    """Return the rank of each value, giving equal values the same rank."""
     places = sorted(set(values))
     return [places.index(value) for value in values]

@@ -1,4 +1,4 @@
-"""Events in words: one plain sentence each, with the rule that fired and where it is written."""
+"""Narration: one plain sentence per event, stating the rule that applied and citing its source."""
 
 from __future__ import annotations
 

@@ -1,6 +1,7 @@
-"""What to say of a rule that a server of Paxos or ZAB breaks on purpose, where the usual reason would be false.
+"""Narration keys for Paxos and ZAB events caused by an injected bug, where the normal text is
+false.
 
-Its events name the mistakes that it makes, and often what the rule asked for.
+These events list the node's bugs, and often what the correct rule would have required.
 """
 
 from __future__ import annotations
@@ -16,27 +17,29 @@ Data = dict[str, Any]
 Facts = dict[str, Value]
 
 SHORT = "majority-minus-one"
-"""One server less than a majority is taken for one."""
+"""The bug that accepts one node fewer than a majority as a quorum."""
 
 
 def makes(data: Data, *names: str) -> bool:
-    """Whether the server of an event makes one of these mistakes."""
+    """Return whether the event data lists any of the injected bugs in `names`."""
     return any(name in data.get("bugs", ()) for name in names)
 
 
 def short(data: Data) -> str:
-    """The ending for what was decided by one server less than a majority."""
+    """Return the key suffix ".short" if the node has the majority-minus-one bug, or else ""."""
     return ".short" if makes(data, SHORT) else ""
 
 
 def ending(mistake: str) -> str:
-    """A mistake as keys end with it."""
+    """Convert a bug name to its spelling in catalog keys, with underscores for hyphens."""
     return mistake.replace("-", "_")
 
 
 def lost(event: Event, lookup: Lookup) -> str:
-    """The ending for a crash that takes what the disk lacks; empty where the server has written nothing since it
-    restarted, as it then knows no more than its disk holds.
+    """Return the key suffix for a crash that loses state that an injected bug did not persist.
+
+    Return "" if the last write was complete, or if the node has written nothing since it restarted
+    and so knows only what is on disk.
     """
     for earlier in back(event, lookup):
         if earlier.node == event.node and earlier.kind in ("persisted", "restarted"):
@@ -48,21 +51,23 @@ def lost(event: Event, lookup: Lookup) -> str:
 
 
 def of_role(data: Data) -> str:
-    """The ending for a role that a proposer should not have got."""
+    """Return the key suffix for a proposer's role change that was caused by an injected bug, or ""."""
     if data["why"] != "promises":
         return ""
     return ".closed" if "promised" in data else short(data)
 
 
 def of_choice(data: Data) -> str:
-    """The key for a value that is taken for chosen and need not be; empty where it is."""
+    """Return the catalog key for a value that an injected bug may have wrongly marked chosen, or
+    "".
+    """
     if makes(data, SHORT):
         return "chosen.short"
     return "chosen.forgotten" if makes(data, "forget-acceptance") else ""
 
 
 def of_acceptance(event: Event, lookup: Lookup) -> tuple[str, Facts]:
-    """The key for an acceptance or a proposal against the rules, with what it has to tell; empty for others."""
+    """Return the catalog key and parameters for an acceptance that breaks the rules, or ("", {})."""
     data = event.data
     if "promised" in data and makes(data, "accept-below-promise", "use-closed-ballot"):
         return "accepted.broken", {"promised": data["promised"]}
@@ -79,7 +84,7 @@ def of_acceptance(event: Event, lookup: Lookup) -> tuple[str, Facts]:
 
 
 def _by_what_was_lost(event: Event, lookup: Lookup) -> tuple[str, Facts]:
-    """The same for a server that does not know any more what would have kept it from that."""
+    """Return the catalog key and parameters for an acceptance explained by lost state, or ("", {})."""
     data = event.data
     if makes(data, "forget-promise") and "promised" not in data:
         promised = _forgotten_promise(event, lookup)
@@ -97,7 +102,7 @@ def _by_what_was_lost(event: Event, lookup: Lookup) -> tuple[str, Facts]:
 
 
 def _forgotten_promise(event: Event, lookup: Lookup) -> int:
-    """The highest ballot that a server has promised before it crashed."""
+    """Return the highest ballot that the event's node promised before its last crash, or 0."""
     crashed, highest = False, 0
     for earlier in back(event, lookup):
         if earlier.node == event.node:
@@ -108,7 +113,7 @@ def _forgotten_promise(event: Event, lookup: Lookup) -> int:
 
 
 def _is_vacated(event: Event, lookup: Lookup) -> bool:
-    """Whether a leader has moved the value of this slot to another one."""
+    """Return whether the current leader has moved the value of the event's slot to another slot."""
     for earlier in back(event, lookup):
         if earlier.node == event.node and earlier.kind == "role_changed":
             break
@@ -118,8 +123,9 @@ def _is_vacated(event: Event, lookup: Lookup) -> bool:
 
 
 def _forgotten_value(event: Event, lookup: Lookup) -> Event | None:
-    """Which acceptance for this slot a server has forgotten in a crash, as it was not on its disk. None where there
-    is no such thing, or where the slot has been filled again since.
+    """Return the node's unpersisted `accepted` event for this slot that a crash erased.
+
+    Return None if there is none, or if the slot has been filled again since.
     """
     index, crashed = event.data["index"], False
     held: int | None = None
@@ -139,8 +145,8 @@ def _forgotten_value(event: Event, lookup: Lookup) -> Event | None:
 
 
 def is_done_again(event: Event, lookup: Lookup) -> bool:
-    """Whether a server carries out a client's command that it has carried out since it restarted: then it
-    begins anew.
+    """Return whether the retry-twice bug is reapplying a client command since the node's last
+    restart.
     """
     done = event.data["entry"]
     if not makes(event.data, "retry-twice") or "client" not in done:
@@ -161,7 +167,9 @@ def is_done_again(event: Event, lookup: Lookup) -> bool:
 
 
 def already_leads(event: Event, lookup: Lookup) -> str | None:
-    """Who has led an epoch before the server that is elected for it now: one server has counted for both."""
+    """Return another node that was already elected for this epoch under the share-epoch bug, or
+    None.
+    """
     if not makes(event.data, "share-epoch"):
         return None
     for earlier in back(event, lookup):
@@ -172,7 +180,9 @@ def already_leads(event: Event, lookup: Lookup) -> str | None:
 
 
 def accepted_from(event: Event, lookup: Lookup) -> str | None:
-    """From which other leader the server that answers has accepted the epoch; None where it is the right one."""
+    """Return the other leader whose epoch the replying node accepted under the share-epoch bug, or
+    None.
+    """
     if not makes(event.data, "share-epoch"):
         return None
     epoch = handled(event, lookup).data["term"]
@@ -185,7 +195,9 @@ def accepted_from(event: Event, lookup: Lookup) -> str | None:
 
 
 def cuts_again(event: Event, lookup: Lookup) -> bool:
-    """Whether a server removes what it has stored since it took over this leader's history."""
+    """Return whether the cut-again bug is truncating entries stored after synchronizing with this
+    leader.
+    """
     if not makes(event.data, "cut-again") or event.cause is None:
         return False
     epoch = lookup(event.cause).data.get("term")

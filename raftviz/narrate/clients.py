@@ -1,4 +1,4 @@
-"""Clients as sentences: what they ask, what they are told, and what they make of silence."""
+"""Narration of client requests, replies and timeouts."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from raftviz.narrate.formatting import clip, held, shown
 
 
 def request(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A client asks a node, for the first time or again."""
+    """Narrate a client's request or retry."""
     asked = data["request"]
     again = data.get("attempt", 1) > 1
     key = "client_request.again" if again else known("client_request", asked["op"])
@@ -29,7 +29,7 @@ def request(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
 
 
 def reply(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A client is answered."""
+    """Narrate a node's reply to a client."""
     outcome, why, value = data["outcome"], data.get("why"), data.get("value")
     hint = data.get("hint")
     if outcome == "ok":
@@ -48,7 +48,7 @@ def reply(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
 
 
 def _asked(event: Event, lookup: Lookup) -> str | None:
-    """What the client that is answered had asked for; None where that is too far back."""
+    """Return the operation that a client reply answers, or None if the request is too far back."""
     for earlier in context.back(event, lookup):
         if earlier.kind == "client_request" and earlier.data["client"] == event.data["client"]:
             return str(earlier.data["request"]["op"])
@@ -56,9 +56,10 @@ def _asked(event: Event, lookup: Lookup) -> str | None:
 
 
 def _done(event: Event, why: str | None, value: Any, lookup: Lookup) -> str:
-    """The key for a request that was carried out. One that is answered the moment it arrives was
-    neither replicated nor confirmed by anybody: a read of somebody who just knows, or a write that
-    a session remembers.
+    """Return the catalog key for a successful client reply.
+
+    An immediate reply involved no replication or confirmation. It is either a read from the node's
+    own state or a write answered from the session cache.
     """
     handled = context.handled(event, lookup).kind
     at_once = handled == "client_request"
@@ -75,14 +76,14 @@ def _done(event: Event, why: str | None, value: Any, lookup: Lookup) -> str:
 
 
 def timed_out(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A client has waited long enough."""
+    """Narrate a client's request timing out."""
     asked = lookup(event.cause).data.get("request", {}) if event.cause else {}
     key = "client_timed_out.read" if asked.get("op") == "read" else "client_timed_out"
     return sentence(key, client=clip(data["client"]), node=clip(event.node))
 
 
 def gave_up(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A client asks no more."""
+    """Narrate a client giving up on its request."""
     return sentence(
         f"client_gave_up.{data['outcome']}",
         client=clip(data["client"]),

@@ -1,4 +1,4 @@
-"""Commands as sentences: what was asked for, in words."""
+"""Narration of cluster commands."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from raftviz.narrate.formatting import (
 
 
 def say_command(command: Mapping[str, Any]) -> Sentence:
-    """The sentence for a `command` event's command, a mapping of one key."""
+    """Return a sentence that describes `command`, a mapping from one command name to its argument."""
     ((name, argument),) = command.items()
     tell = _TELL.get(name)
     if tell is not None:
@@ -33,7 +33,7 @@ def say_command(command: Mapping[str, Any]) -> Sentence:
 
 
 def selected(selector: Any) -> Sentence:
-    """A selector in words: "all messages in flight", "RequestVote from node1 to node2"."""
+    """Describe a message selector, such as "all messages in flight" or "RequestVote from node1"."""
     if not isinstance(selector, Mapping):
         return sentence("selected.all")
     key = "selected.messages"
@@ -63,7 +63,7 @@ def _settings(argument: Mapping[str, Any]) -> Value:
 
 
 def _quality(name: str, value: Any) -> Value:
-    """What a link is set to: milliseconds and shares as people write them."""
+    """Format a link setting, with latencies in milliseconds and probabilities as percentages."""
     if name == "latency" and isinstance(value, list | tuple):
         return latency(*value)
     if (name, value) == ("latency", "usual"):
@@ -163,7 +163,7 @@ def _delay(argument: Mapping[str, Any]) -> Sentence:
 
 
 def _pause(name: str) -> Callable[[Any], Sentence]:
-    """A node, or its disk alone."""
+    """Return a narrator for the `pause` or `resume` command, which targets a node or only its disk."""
 
     def tell(argument: Any) -> Sentence:
         if isinstance(argument, Mapping):
@@ -191,7 +191,7 @@ def _clock(argument: Mapping[str, Any]) -> Sentence:
     return sentence("command.clock", node=clip(argument["node"]), rate=f"{argument['rate']:g}")
 
 
-#: Commands whose sentence depends on more than what their argument names.
+#: Narrators for commands that need more than their arguments substituted into a template.
 _TELL: dict[str, Callable[[Any], Sentence]] = {
     "start": _start,
     "deliver": lambda a: sentence("command.deliver", messages=selected(a)),

@@ -1,8 +1,8 @@
-"""What a sentence must know beyond its event, found by looking back in the journal.
+"""Queries over earlier events that supply the context a sentence needs.
 
-An answer that arrives says nothing of the receiver; but the request that it answers was sent by
-that receiver, and tells in which term it then was. What has changed since stands between the two.
-Every look back is bounded, so that telling an event costs about the same wherever it stands.
+For example, a delivered reply does not record the receiver's term. The request that it answers
+does, and any later change is an event between the two. Every scan is bounded, so narrating an event
+costs about the same anywhere in a run.
 """
 
 from __future__ import annotations
@@ -14,29 +14,29 @@ from raftviz.engine.core.events import Event
 
 Lookup = Callable[[int], Event]
 
-#: How many events one look back may visit.
+#: Maximum number of events that one backward scan visits.
 REACH = 3000
 
 
 def back(event: Event, lookup: Lookup) -> Iterator[Event]:
-    """The events before `event`, latest first, as far as a look back may go."""
+    """Yield up to `REACH` events that precede `event`, most recent first."""
     for seq in range(event.seq - 1, max(0, event.seq - 1 - REACH), -1):
         yield lookup(seq)
 
 
 def handled(event: Event, lookup: Lookup) -> Event:
-    """What the node of `event` was handling then: a message, a request, a timer or a command."""
+    """Return the input that caused `event`: a message delivery, client request, timer or command."""
     while event.cause is not None and event.kind not in _INPUTS:
         event = lookup(event.cause)
     return event
 
 
-#: What a node reacts to. All else that concerns it comes of that.
+#: The event kinds that a node reacts to. All its other events result from one of these.
 _INPUTS = ("message_delivered", "client_request", "timer_fired", "command")
 
 
 def sending(event: Event, lookup: Lookup) -> Event | None:
-    """The message_sent event of the message that `event` delivers."""
+    """Return the `message_sent` event for the message that `event` delivers, or None if not found."""
     number = event.data["message"]
     cause = lookup(event.cause) if event.cause else None
     while cause is not None:
@@ -52,7 +52,7 @@ def sending(event: Event, lookup: Lookup) -> Event | None:
 
 
 def request_of(reply: Event, lookup: Lookup) -> Event | None:
-    """The message_sent event of the request that a delivered reply answers."""
+    """Return the `message_sent` event of the request that a delivered reply answers, or None."""
     sent = sending(reply, lookup)
     cause = lookup(sent.cause) if sent is not None and sent.cause else None
     while cause is not None and cause.kind not in ("message_delivered", "command"):
@@ -64,11 +64,12 @@ def request_of(reply: Event, lookup: Lookup) -> Event | None:
 
 
 def standing(event: Event, lookup: Lookup) -> tuple[int, str]:
-    """Term and role of the node to which `event` brings an answer, as it then stands.
+    """Return the term and role of the node that receives the reply in `event`, at the time of
+    delivery.
 
-    It was a candidate when it asked for votes, a precandidate of the term before when it asked
-    whether it would get them, and a leader when it sent entries; its later changes of term and role
-    are events in between.
+    The request gives the starting point: a candidate sends RequestVote, a precandidate sends
+    PreVote for its next term, and a leader sends entries. Later changes come from the events in
+    between.
     """
     request = request_of(event, lookup)
     term: int | None = None
@@ -94,28 +95,29 @@ def standing(event: Event, lookup: Lookup) -> tuple[int, str]:
     return (int(request.data["term"]) - ahead if term is None else term), role or asked_as
 
 
-#: As what a node asks, and how far ahead of its own term the term in its request is.
+#: For each request type, the sender's role and how far the request's term is ahead of its own.
 _ASKING = {"RequestVote": ("candidate", 0), "PreVote": ("precandidate", 1)}
 
 
 def least_election_timeout_ms(lookup: Lookup) -> str:
-    """The least election timeout of the cluster, from the command that started it."""
+    """Return the cluster's minimum election timeout in milliseconds, formatted as a string."""
     timing = _start(lookup).get("timing") or {}
     low = (timing.get("election_timeout") or [150])[0]
     return f"{low:g}"
 
 
-#: How much slower than right a clock may be, at worst.
+#: The largest factor by which a clock can run slow.
 _SLOWEST = 10
 
 
 def loyalty(event: Event, lookup: Lookup) -> tuple[str, str | None, str]:
-    """Why `event.node` holds to a leader, and so refuses a vote: "follower" of one that it heard,
-    "leader" itself, "restarted" and unsure whom it heard, or "other" if that is too far back.
+    """Return (reason, leader, milliseconds) to explain why `event.node` denied a vote in favor of a
+    leader.
 
-    Also the leader's name, and within how many milliseconds that was: the least election timeout,
-    or more where the node's clock is slow. A node sets a timer whenever it hears from a leader, and
-    none for a message that it refuses; so the timer tells.
+    The reason is "follower" if it heard from a leader, "leader" if it is one, "restarted" if it
+    cannot know, or "other" if the cause is too far back. The milliseconds bound the time since that
+    contact: the minimum election timeout, or more with a slow clock. Contact is detected by the
+    timer that a node sets when it hears from a leader, and not when it rejects a message.
     """
     least = least_election_timeout_ms(lookup)
     oldest = event.time
@@ -139,12 +141,14 @@ def loyalty(event: Event, lookup: Lookup) -> tuple[str, str | None, str]:
 
 
 def _is_contact(event: Event) -> bool:
-    """Whether a node begins to hold to a leader: it has heard from one, or it restarts and may have before."""
+    """Return whether `event` sets the leader-contact timer, after a leader's message or a restart."""
     return event.kind == "timer_set" and event.data["name"] == "leader_contact"
 
 
 def has_heard_leader(event: Event, lookup: Lookup) -> bool:
-    """Whether `event.node` last held to a leader that it had heard, and not because it had restarted."""
+    """Return whether the node's leader-contact timer was last set by a message rather than a
+    restart.
+    """
     for earlier in back(event, lookup):
         if earlier.node == event.node and _is_contact(earlier):
             return handled(earlier, lookup).kind == "message_delivered"
@@ -152,7 +156,7 @@ def has_heard_leader(event: Event, lookup: Lookup) -> bool:
 
 
 def disk(event: Event, lookup: Lookup) -> dict[str, Any] | None:
-    """What `event.node`'s disk holds: the data of its last write, or None if that is too far back."""
+    """Return the disk state of `event.node` at the time of `event`, or None if it is too far back."""
     for earlier in back(event, lookup):
         if earlier.node == event.node:
             held = earlier.data if earlier.kind == "persisted" else _disk_since(earlier)
@@ -162,7 +166,7 @@ def disk(event: Event, lookup: Lookup) -> dict[str, Any] | None:
 
 
 def _disk_since(event: Event) -> dict[str, Any] | None:
-    """What a disk holds since `event`, where that has taken it or set it back."""
+    """Return the new disk state if `event` wiped or restored a disk, or else None."""
     if event.kind == "disk_restored":
         return event.data
     return _EMPTY_DISK if event.kind == "crashed" and event.data.get("wiped") else None
@@ -174,10 +178,11 @@ _EMPTY_DISK: dict[str, Any] = {
 
 
 def log_end(event: Event, lookup: Lookup) -> tuple[int, int] | None:
-    """Term and index of the last entry of `event.node`'s log, or None if that is too far back.
+    """Return the term and index of the last log entry of `event.node`, or None if it is too far
+    back.
 
-    A log that changes is on the disk before anybody hears of it, so the disk tells, or an entry
-    since that a crash has not taken away.
+    A node persists log changes before it sends messages, so the answer comes from the last disk
+    write or from a later append that no crash has erased.
     """
     crashed = False
     written: tuple[int, int] | None = None
@@ -195,7 +200,7 @@ def log_end(event: Event, lookup: Lookup) -> tuple[int, int] | None:
         held = earlier.data if earlier.kind == "persisted" else _disk_since(earlier)
         if held is not None and written is None:
             written = held["lastTerm"], held["lastIndex"]
-            # By a mistake, the disk may lack the last entry, which was added earlier.
+            # With an injected bug, the disk may lack the last entry, which was appended earlier.
             if crashed or not event.mistaken or earlier.kind != "persisted":
                 return written
         crashed = crashed or earlier.kind == "crashed"
@@ -203,7 +208,7 @@ def log_end(event: Event, lookup: Lookup) -> tuple[int, int] | None:
 
 
 def earlier_vote(event: Event, lookup: Lookup) -> str | None:
-    """For whom else the node that votes in `event` has voted in the same term, if for anybody."""
+    """Return another candidate that the voting node already voted for in the same term, or None."""
     data = event.data
     for earlier in back(event, lookup):
         if earlier.node == event.node and earlier.kind == "voted":
@@ -214,8 +219,9 @@ def earlier_vote(event: Event, lookup: Lookup) -> str | None:
 
 
 def lacks_votes(event: Event, lookup: Lookup) -> bool:
-    """Whether a node that has just won has fewer votes than are needed. It has counted enough of
-    them right before, or it has nobody to ask.
+    """Return whether a node that just won an election had fewer votes than required.
+
+    A legitimate win directly follows a sufficient vote count, unless the node has no peers.
     """
     before = lookup(event.seq - 1) if event.seq > 1 else event
     if before.kind == "vote_counted":
@@ -224,8 +230,10 @@ def lacks_votes(event: Event, lookup: Lookup) -> bool:
 
 
 def electorate(event: Event, lookup: Lookup) -> str:
-    """Who decides about `event.node`'s candidacy: "" for members with the node among them, "joint" for
-    those of two configurations, "outside" for members without the node, whose own vote does not count.
+    """Classify the configuration that votes on the candidacy of `event.node`.
+
+    Return "joint" for joint consensus, "outside" if the node is not a member and its own vote does
+    not count, and "" otherwise.
     """
     for earlier in _kept(event, lookup):
         if earlier.kind == "configuration_changed":
@@ -236,8 +244,9 @@ def electorate(event: Event, lookup: Lookup) -> str:
 
 
 def _kept(event: Event, lookup: Lookup) -> Iterator[Event]:
-    """What has happened to `event.node`, latest first, as far as it still holds what came of that: a crash
-    has lost what was not on the disk by then, and a disk that was set back, what came after its copy.
+    """Yield the earlier events of `event.node` whose effects survive, most recent first.
+
+    A crash discards unpersisted changes, and a disk restore discards everything after the backup.
     """
     lost = set_back = False
     for earlier in back(event, lookup):
@@ -258,7 +267,7 @@ def _kept(event: Event, lookup: Lookup) -> Iterator[Event]:
 
 
 def is_alone(event: Event, lookup: Lookup) -> bool:
-    """Whether `event.node` is the only member, as far as it knows."""
+    """Return whether `event.node` is the only member of its current configuration."""
     for earlier in _kept(event, lookup):
         if earlier.kind == "configuration_changed":
             return earlier.data["members"] == [event.node] and not earlier.data["old"]
@@ -266,10 +275,11 @@ def is_alone(event: Event, lookup: Lookup) -> bool:
 
 
 def commitment(event: Event, lookup: Lookup) -> str:
-    """How a leader came to commit: "" by the rules, ".joint" by two majorities, ".old" by counting
-    copies of an entry of an older term, ".short" by one copy less than a majority.
+    """Return the key suffix that explains how a leader committed an entry.
 
-    Who holds the entry has been noted since the leader appended it; so the look back ends there.
+    It is "" for a normal majority, ".joint" for two majorities, ".old" for counting replicas of an
+    entry from an earlier term, and ".short" for one replica fewer than a majority. The scan stops
+    where the leader appended the entry, because all acknowledgments come later.
     """
     index, kinds = event.data["to"], ("index_changed", "log_appended", "message_sent")
     holders, servers = {event.node: True}, {event.node: True}
@@ -289,7 +299,7 @@ def commitment(event: Event, lookup: Lookup) -> str:
 
 
 def _way_of_committing(event: Event, entry: dict[str, Any], few: bool, lookup: Lookup) -> str:
-    # Where the copies look like too few, it is worth looking further back for the reason.
+    # Scan further back for the bug only if there appear to be too few replicas.
     if few and "majority-minus-one" in mistakes(event, lookup):
         return ".short"
     if event.cause and entry["term"] < lookup(event.cause).data.get("requestTerm", 0):
@@ -298,8 +308,10 @@ def _way_of_committing(event: Event, entry: dict[str, Any], few: bool, lookup: L
 
 
 def _commits_jointly(event: Event, lookup: Lookup) -> bool:
-    """Whether two configurations are joint for a leader that commits. The joint one is not committed then, so
-    it came with the first entry that commits now or after it.
+    """Return whether the leader is in joint consensus when it commits.
+
+    The joint configuration is not committed yet in that case, so the scan can stop at the first
+    newly committed entry.
     """
     for earlier in back(event, lookup):
         if earlier.node != event.node:
@@ -312,8 +324,8 @@ def _commits_jointly(event: Event, lookup: Lookup) -> bool:
 
 
 def mistakes(event: Event, lookup: Lookup) -> list[str]:
-    """The deliberate mistakes of `event.node`: by the latest change of that option for it or for all,
-    or as the run began.
+    """Return the bugs injected into `event.node`, from the latest change of that option or the
+    start.
     """
     for earlier in back(event, lookup):
         of_it = earlier.kind == "option_changed" and earlier.node in (None, event.node)
@@ -323,11 +335,11 @@ def mistakes(event: Event, lookup: Lookup) -> list[str]:
 
 
 def protocol(lookup: Lookup) -> str:
-    """The protocol of the run."""
+    """Return the name of the run's protocol."""
     return str(_start(lookup).get("protocol", "raft"))
 
 
 def _start(lookup: Lookup) -> dict[str, Any]:
-    """What the command said that started the cluster."""
+    """Return the arguments of the run's `start` command."""
     start: dict[str, Any] = lookup(1).data.get("command", {}).get("start", {})
     return start

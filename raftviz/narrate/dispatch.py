@@ -1,7 +1,6 @@
-"""From an event to its sentence: which rule fired, and why something was refused.
+"""Dispatch from an event to the function that narrates it.
 
-One function for each kind of event, most of them in the modules beside this one; all words are in
-the catalogue, none here.
+There is one narrator per event kind, mostly in the sibling modules. All text lives in the catalog.
 """
 
 from __future__ import annotations
@@ -20,9 +19,9 @@ Teller = Callable[[Event, dict[str, Any], Lookup], Sentence | None]
 
 
 def say(event: Event, lookup: Lookup) -> Sentence | None:
-    """The sentence for `event`; None for what nobody can see (a timer being armed).
+    """Return the sentence for `event`, or None for an invisible event such as setting a timer.
 
-    `lookup` gives an earlier event by its seq; it is asked a bounded number of times.
+    `lookup` returns an earlier event by sequence number, and is called a bounded number of times.
     """
     tell = TELL.get(event.kind)
     if tell is None:
@@ -65,14 +64,14 @@ def _restarted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
 
 
 def _disk(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A disk is copied, or set back to the copy."""
+    """Narrate a disk being backed up or restored."""
     index = data["lastIndex"]
     held = sentence("held" if index else "held.empty", term=data["term"], index=index)
     return sentence(event.kind, node=clip(event.node), held=held)
 
 
 def _paused(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A node, or its disk alone, stands still or goes on."""
+    """Narrate a node or its disk being paused or resumed."""
     return sentence(f"{event.kind}.disk" if data.get("disk") else event.kind, node=clip(event.node))
 
 
@@ -171,6 +170,6 @@ OWN_WORDS: Mapping[str, tuple[str, Mapping[str, Teller]]] = {
     "multipaxos": ("paxos.", paxos.TELL),
     "zab": ("zab.", zab.TELL),
 }
-"""By protocol: what its own phrases begin with, and what is told otherwise than of Raft. Where a phrase of Raft
-has one of the same name there, that is said in its place.
+"""Each protocol's catalog key prefix and the narrators that override Raft's. A key that exists with
+the prefix replaces the Raft key of the same name.
 """

@@ -1,4 +1,4 @@
-"""Small words: values of users and of the wire as short plain text."""
+"""Formatting of user input and wire values as short plain text for narration."""
 
 from __future__ import annotations
 
@@ -12,7 +12,9 @@ LONGEST = 60
 
 
 def clip(value: Any, longest: int = LONGEST) -> str:
-    """One short line of plain text: control characters become spaces, what is long is cut."""
+    """Convert `value` to one line, replacing unprintable characters with spaces and truncating long
+    text.
+    """
     text = str(value)
     if not text.isprintable():
         text = "".join(letter if letter.isprintable() else " " for letter in text)
@@ -20,7 +22,7 @@ def clip(value: Any, longest: int = LONGEST) -> str:
 
 
 def clipped(value: Value) -> Value:
-    """What fills a place, with every text in it as one short line."""
+    """Apply `clip` recursively to every string in a sentence parameter."""
     if isinstance(value, Sentence):
         return replace(value, params={name: clipped(each) for name, each in value.params.items()})
     if isinstance(value, str):
@@ -29,7 +31,7 @@ def clipped(value: Value) -> Value:
 
 
 def shown(value: Any) -> str:
-    """A value as the document writes it; a text of nothing to see in quotes, so that it is not missed."""
+    """Format a value in state notation, quoting blank strings so that they remain visible."""
     if isinstance(value, Mapping):
         return clip("{" + ", ".join(f"{key}: {shown(item)}" for key, item in value.items()) + "}")
     if isinstance(value, list | tuple):
@@ -43,19 +45,19 @@ def shown(value: Any) -> str:
 
 
 def chosen(value: Any) -> Value:
-    """What an option is set to. Some are lists of names, which may be empty."""
+    """Format an option's value as a sentence parameter, with a phrase for an empty list."""
     if not isinstance(value, list | tuple):
         return shown(value)
     return [clip(each) for each in value] or sentence("setting.none")
 
 
 def held(value: Any) -> Value:
-    """What a key holds, as people say it: it may hold nothing."""
+    """Format a key's value as a sentence parameter, with a phrase for a missing value."""
     return sentence("value.none") if value is None else shown(value)
 
 
 def entry(value: Mapping[str, Any]) -> str:
-    """A log entry as the document writes it: (set, key=value)."""
+    """Format a log entry in state notation, such as (set, key=value)."""
     if "set" in value:
         ((key, new),) = value["set"].items()
         return clip(f"(set, {key}={shown(new)})")
@@ -72,17 +74,19 @@ def entry(value: Mapping[str, Any]) -> str:
 
 
 def listed(names: Sequence[Any]) -> list[str]:
-    """The names, for a language to join: node1, node2 and node3."""
+    """Return the names as a list of short strings, which the renderer joins as "a, b and c"."""
     return [clip(name) for name in names]
 
 
 def role(name: Any) -> Value:
-    """A role in words; one that nobody knows by its name."""
+    """Return the translatable name of a role, or the raw name if the catalog lacks it."""
     return _named("role", name)
 
 
 def promise(name: Any) -> Value:
-    """What is promised, by its name, like "Election Safety"; what nobody knows by its own."""
+    """Return the translatable name of a property such as "Election Safety", or the raw name if
+    unknown.
+    """
     return _named("promise", str(name).lower().replace(" ", "_").replace("-", "_"), name)
 
 
@@ -92,7 +96,7 @@ def _named(stem: str, ending: str, name: Any = None) -> Value:
 
 
 def settings(values: Mapping[str, Value]) -> Value:
-    """What is set to what: "latency 5 ms, loss 30 %"."""
+    """Format named settings as a phrase such as "latency 5 ms, loss 30 %"."""
     each = [
         sentence(known("setting", name), name=clip(name), value=value)
         for name, value in values.items()
@@ -101,16 +105,16 @@ def settings(values: Mapping[str, Value]) -> Value:
 
 
 def latency(lowest: float, highest: float) -> Sentence:
-    """Milliseconds as "5 ms" or "50–100 ms"."""
+    """Format a latency range as "5 ms" or "50–100 ms"."""
     low, high = milliseconds(lowest), milliseconds(highest)
     return sentence("span.one" if low == high else "span", low=low, high=high)
 
 
 def percent(share: float) -> str:
-    """0.3 as "30 %"."""
+    """Format a fraction as a percentage, so that 0.3 becomes "30 %"."""
     return f"{share * 100:g} %"
 
 
 def milliseconds(ms: float) -> str:
-    """150, 12.5."""
+    """Format milliseconds without a unit or trailing zeros, such as "150" or "12.5"."""
     return f"{ms:g}"

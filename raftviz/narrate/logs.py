@@ -1,4 +1,4 @@
-"""Logs, disks, snapshots and members as sentences: what a server holds, and who counts."""
+"""Narration of log, disk, snapshot and membership events."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ Params = dict[str, Value]
 
 
 def log_appended(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A log grows by one entry."""
+    """Narrate a node appending an entry to its log."""
     return sentence(
         known("log_appended", data.get("why") or "other"),
         node=clip(event.node),
@@ -25,14 +25,14 @@ def log_appended(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence
 
 
 def log_truncated(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A log loses its end."""
+    """Narrate a node truncating its log."""
     stem = "log_truncated.always" if data.get("why") == "always" else "log_truncated"
     key = f"{stem}.one" if data["from"] == data["to"] else f"{stem}.many"
     return sentence(key, **{"node": clip(event.node), "from": data["from"], "to": data["to"]})
 
 
 def index_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """commitIndex, nextIndex or matchIndex changes."""
+    """Narrate a change of commitIndex, nextIndex or matchIndex."""
     key = f"index_changed.{data['what']}.{data.get('why')}"
     if key == "index_changed.commitIndex.majority":
         key += context.commitment(event, lookup)
@@ -53,7 +53,9 @@ def index_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentenc
 
 
 def _past_new_entries(event: Event, index: int, lookup: Lookup) -> str:
-    """Whether a follower commits more than the message that told it so has shown it to hold."""
+    """Return the key suffix ".past" if a follower commits beyond the entries the request verified,
+    or "".
+    """
     request = lookup(event.cause).data if event.cause else {}
     if "prevLogIndex" not in request:
         return ""
@@ -61,7 +63,7 @@ def _past_new_entries(event: Event, index: int, lookup: Lookup) -> str:
 
 
 def applied(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """An entry is applied to the state machine."""
+    """Narrate a node applying an entry to its state machine."""
     done = data["entry"]
     params: Params = {"node": clip(event.node), "index": data["index"]}
     cause = lookup(event.cause) if event.cause else None
@@ -94,7 +96,7 @@ def applied(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
 
 
 def persisted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A node writes to its disk what must survive a crash."""
+    """Narrate a node writing its persistent state to disk."""
     params: Params = {
         "node": clip(event.node),
         "term": data["term"],
@@ -110,13 +112,13 @@ def persisted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
 
 
 def snapshot_taken(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A node compacts its log."""
+    """Narrate a node compacting its log into a snapshot."""
     key = known("snapshot_taken", data.get("why") or "other")
     return sentence(key, node=clip(event.node), index=data["index"], term=data["term"])
 
 
 def snapshot_installed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A follower takes its leader's snapshot."""
+    """Narrate a follower installing the leader's snapshot."""
     return sentence(
         "snapshot_installed.kept" if data["kept"] else "snapshot_installed",
         **{
@@ -128,11 +130,11 @@ def snapshot_installed(event: Event, data: dict[str, Any], lookup: Lookup) -> Se
     )
 
 
-# Members.
+# Membership.
 
 
 def configuration_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """Other servers are members for a node from now on."""
+    """Narrate a node adopting a new cluster configuration."""
     members, old = data["members"], data["old"]
     key = known("configuration_changed", data.get("why") or "other")
     if not members:
@@ -143,7 +145,7 @@ def configuration_changed(event: Event, data: dict[str, Any], lookup: Lookup) ->
 
 
 def learner_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A leader brings new servers up to date, before they count."""
+    """Narrate a leader's progress in catching up a new, non-voting node."""
     why = data["why"]
     return sentence(
         known("learner_changed", why),
@@ -156,7 +158,7 @@ def learner_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sente
 
 
 def cluster_forced(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A server goes on alone, and what that may cost."""
+    """Narrate a node being forced into a single-node cluster, and the data that this puts at risk."""
     first, last = data["from"] + 1, data["to"]
     unsure = (
         "empty" if last == 0 else "sure" if first > last else "one" if first == last else "many"

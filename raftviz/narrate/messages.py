@@ -1,4 +1,4 @@
-"""Messages as sentences: sent, delivered, lost, and what the one who gets them makes of them."""
+"""Narration of messages being sent, delivered, dropped, duplicated and delayed."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ Params = dict[str, Value]
 
 
 def _message(event: Event, data: dict[str, Any]) -> Params:
-    """What every sentence about a message may speak of."""
+    """Return the sentence parameters shared by all message events."""
     params: Params = {
         "node": clip(event.node),
         "type": clip(data["type"]),
@@ -42,13 +42,13 @@ def _message(event: Event, data: dict[str, Any]) -> Params:
 
 
 def _entries(data: dict[str, Any]) -> str:
-    """Which AppendEntries it is: a heartbeat, or with one or many entries."""
+    """Classify an AppendEntries request by its entry count: "heartbeat", "one" or "many"."""
     count = len(data.get("entries") or ())
     return "heartbeat" if count == 0 else "one" if count == 1 else "many"
 
 
 def sent(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A message sets out; of one that was made by hand nobody can say why."""
+    """Narrate a message being sent, giving no reason if the user injected it."""
     cause = lookup(event.cause) if event.cause else None
     by_hand = cause is not None and cause.kind == "command" and "inject" in cause.data["command"]
     key = "message_sent.injected" if by_hand else _sent_key(data)
@@ -85,7 +85,7 @@ def _reason(data: dict[str, Any]) -> str:
 
 
 def delivered(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A message arrives; an answer may come too late to matter."""
+    """Narrate a message being delivered, noting if it is a reply that came too late to matter."""
     params = _message(event, data)
     key, now = _delivered_key(event, data, lookup)
     if now is not None:
@@ -94,7 +94,9 @@ def delivered(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
 
 
 def _delivered_key(event: Event, data: dict[str, Any], lookup: Lookup) -> tuple[str, int | None]:
-    """The key, and the receiver's own term where the sentence speaks of it."""
+    """Return the catalog key for a delivered message, and the receiver's term if the sentence needs
+    it.
+    """
     kind, reply = data["type"], data["reply"]
     stem = f"message_delivered.{kind}"
     if not reply:
@@ -107,7 +109,7 @@ def _delivered_key(event: Event, data: dict[str, Any], lookup: Lookup) -> tuple[
 
 
 def _vote_standing(data: dict[str, Any], now: int, role: str) -> str:
-    """What the arriving answer to a RequestVote means to one who stands so."""
+    """Return the key suffix for a RequestVote reply, given the receiver's current term and role."""
     if data["term"] < now:
         return "stale"
     if data["term"] == now and role != "candidate":
@@ -116,9 +118,10 @@ def _vote_standing(data: dict[str, Any], now: int, role: str) -> str:
 
 
 def _pre_vote_standing(data: dict[str, Any], now: int, role: str) -> str:
-    """What the arriving answer to a PreVote means to one who stands so.
+    """Return the key suffix for a PreVote reply, given the receiver's current term and role.
 
-    A yes carries the term asked about, the one after the asker's; a no carries the voter's own.
+    A grant carries the proposed term, which is the receiver's plus one. A denial carries the
+    voter's term.
     """
     granted = data["voteGranted"]
     if not granted and data["term"] > now:
@@ -131,7 +134,7 @@ def _pre_vote_standing(data: dict[str, Any], now: int, role: str) -> str:
 
 
 def _append_standing(data: dict[str, Any], now: int, role: str) -> str:
-    """What the arriving answer to an AppendEntries means to one who stands so."""
+    """Return the key suffix for an AppendEntries reply, given the receiver's current term and role."""
     if data["term"] > now:
         return "deposed"
     if role != "leader":
@@ -144,7 +147,9 @@ def _append_standing(data: dict[str, Any], now: int, role: str) -> str:
 
 
 def _install_standing(data: dict[str, Any], now: int, role: str) -> str:
-    """What the arriving answer to an InstallSnapshot means to one who stands so."""
+    """Return the key suffix for an InstallSnapshot reply, given the receiver's current term and
+    role.
+    """
     return _append_standing({**data, "success": True}, now, role)
 
 
@@ -157,19 +162,19 @@ _STANDING: dict[str, Callable[[dict[str, Any], int, str], str]] = {
 
 
 def dropped(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A message is lost, and why."""
+    """Narrate a message being dropped, with the reason."""
     key = known("message_dropped", data["why"])
     params = _message(event, data) | {"why": clip(data["why"])}
     return sentence(f"{key}.reply" if data["reply"] else key, **params)
 
 
 def duplicated(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A second copy of a message sets out."""
+    """Narrate a message being duplicated."""
     key = "message_duplicated.reply" if data["reply"] else "message_duplicated"
     return sentence(key, **_message(event, data))
 
 
 def delayed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A message will arrive later."""
+    """Narrate a message being delayed."""
     key = "message_delayed.reply" if data["reply"] else "message_delayed"
     return sentence(key, **_message(event, data), ms=milliseconds(data["by"] / 1000))

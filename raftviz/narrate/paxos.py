@@ -1,4 +1,4 @@
-"""Events of Paxos as sentences. Where its words are others than Raft's, it has a sentence of its own."""
+"""Narration of Paxos events, and of shared events that Paxos words differently from Raft."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def _sent(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 
 def _sent_key(data: Data) -> str:
-    """What a message says, by its type and what it brings."""
+    """Return the catalog key suffix for a sent Paxos message, based on its type and contents."""
     kind, reply = data["type"], data["reply"]
     count = len(data.get("entries") or ())
     snapshot = "snapshot" in data
@@ -87,7 +87,7 @@ def _role_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 
 def promised(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    """A node promises a ballot, an own one or another's."""
+    """Narrate a node promising its own or another proposer's ballot."""
     key = "promised.own" if data["by"] == event.node else "promised"
     key += ".shared" if "owner" in data else ""
     names = {"by": clip(data["by"]), "owner": clip(data.get("owner"))}
@@ -95,19 +95,19 @@ def promised(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 
 def promise_counted(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    """An answer to a proposer is counted."""
+    """Narrate a proposer counting a promise."""
     counts = {name: data[name] for name in ("promises", "needed")}
     return sentence("promise_counted", node=clip(event.node), **counts)
 
 
 def acceptance_counted(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    """An answer to a proposal is counted, slot by slot."""
+    """Narrate a proposer counting an acceptance for one slot."""
     counts = {name: data[name] for name in ("index", "acceptances", "needed")}
     return sentence("acceptance_counted", node=clip(event.node), **counts)
 
 
 def _slot(event: Event, data: Data) -> Params:
-    """What a sentence about a slot may speak of."""
+    """Return the sentence parameters shared by all events about a slot."""
     return {
         "node": clip(event.node),
         "index": data["index"],
@@ -117,13 +117,13 @@ def _slot(event: Event, data: Data) -> Params:
 
 
 def accepted(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    """A node accepts a value; the first to do so proposes it."""
+    """Narrate a node accepting a value, or proposing it if the node is the first to accept."""
     key, facts = bugs.of_acceptance(event, lookup)
     return sentence(key or f"accepted.{data['why']}", **_slot(event, data), **facts)
 
 
 def chosen(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    """A majority has accepted the same."""
+    """Narrate a value being chosen by a majority of acceptors."""
     acceptors = data["acceptors"]
     key = bugs.of_choice(data) or ("chosen" if len(acceptors) > 1 else "chosen.alone")
     if key == "chosen" and not _have_accepted(event, acceptors, lookup):
@@ -138,7 +138,10 @@ def chosen(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 
 def _have_accepted(event: Event, acceptors: list[str], lookup: Lookup) -> bool:
-    """Whether these nodes have accepted the same in this very ballot. A snapshot lets a node agree without that."""
+    """Return whether all `acceptors` accepted the same value for the event's slot and ballot.
+
+    A node that has a snapshot can agree without accepting.
+    """
     held: dict[str | None, Any] = {}
     slot = (event.data["index"], event.data["term"])
     for earlier in back(event, lookup):
@@ -150,7 +153,7 @@ def _have_accepted(event: Event, acceptors: list[str], lookup: Lookup) -> bool:
 
 
 def learned(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    """A node is told what was chosen."""
+    """Narrate a node learning a chosen value from another node."""
     return sentence("learned", **_slot(event, data), **{"from": clip(data["from"])})
 
 
@@ -203,7 +206,7 @@ def _restarted(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 
 def _snapshot(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    """One is taken, or taken over."""
+    """Narrate a node taking or installing a snapshot."""
     params: Params = {"node": clip(event.node), "index": data["index"]}
     if event.kind == "snapshot_installed":
         machine = shown(data["stateMachine"])
@@ -262,4 +265,4 @@ TELL: dict[str, Callable[[Event, Data, Lookup], Sentence | None]] = {
     "client_request": _client_request,
     "client_reply": _client_reply,
 }
-"""What is told otherwise than of Raft."""
+"""Narrators that override Raft's, by event kind."""

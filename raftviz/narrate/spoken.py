@@ -1,4 +1,4 @@
-"""The language that a person asks for by name."""
+"""Validation of a language requested by the user."""
 
 from __future__ import annotations
 
@@ -7,7 +7,9 @@ from raftviz.i18n.narration import language, languages
 
 
 def spoken(lang: str) -> str:
-    """The language of a tag. Raises Error, which names those that there are."""
+    """Return the supported language for the tag `lang`, or raise an Error that lists the supported
+    ones.
+    """
     found = language(lang)
     if found is None:
         raise Error(kind="language", lang=repr(lang), known=languages())

@@ -1,4 +1,4 @@
-"""What the checks say of a run, as sentences: a promise that fell, and a verdict that somebody asked for."""
+"""Narration of property violations and of checks that the user requested."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from raftviz.i18n.narration import Sentence, Value, sentence
 from raftviz.narrate.context import Lookup
 from raftviz.narrate.formatting import clipped, promise
 
-#: What Raft promises in the paper's own list; what is checked beside it has other sources.
+#: The safety properties in Figure 3 of the Raft paper. Other properties cite different sources.
 FIGURE_3 = (
     "Election Safety", "Leader Append-Only", "Log Matching", "Leader Completeness", "State Machine Safety",
 )  # fmt: skip
 
 
 def violated(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A promise fell."""
+    """Narrate a property violation."""
     name = data["property"]
     key = "invariant_violated"
     if name not in FIGURE_3:
@@ -26,7 +26,10 @@ def violated(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
 
 
 def checked(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A verdict on the run so far. What it says goes along in any case: the page shows it by itself."""
+    """Narrate the result of a requested check.
+
+    The `message` parameter is always included, because the page displays it separately.
+    """
     message = _message(event)
     key = "checked.ok" if data["ok"] else "checked.broken"
     said = sentence(key, property=promise(data["property"]), message=message)
@@ -34,7 +37,7 @@ def checked(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
 
 
 def _message(event: Event) -> Value:
-    """What the checks say. An event that was not made by them has a text of its own."""
+    """Return a check event's translatable message, or its plain text if it has no translatable one."""
     payload = event.payload
     return clipped(
         payload.told["message"] if isinstance(payload, Judged) else event.data["message"]

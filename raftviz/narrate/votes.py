@@ -1,4 +1,4 @@
-"""Roles, terms and votes as sentences, and what gives a leader its right to lead."""
+"""Narration of role, term, vote, leadership transfer and lease events."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ Params = dict[str, Value]
 
 
 def role_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A node has another role, and why."""
+    """Narrate a node changing its role, with the reason."""
     why = data.get("why") or "other"
     key = known("role_changed", f"{why}.{data['to']}", f"{why}.{data['from']}", why)
     if why in ("majority", "pre_vote_majority") and context.lacks_votes(event, lookup):
@@ -31,7 +31,7 @@ def role_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence
 
 
 def term_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A node is in another term, and why."""
+    """Narrate a node changing its term, with the reason."""
     key = known("term_changed", data.get("why") or "other")
     if key == "term_changed.higher_term" and not data.get("by"):
         key = "term_changed.other"
@@ -47,7 +47,7 @@ def term_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence
 
 
 def voted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A vote, or under PreVote only whether it would be given."""
+    """Narrate a node granting or denying a vote or pre-vote."""
     kind, why = event.kind, data["why"]
     params: Params = {
         "node": clip(event.node),
@@ -66,7 +66,7 @@ def voted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     params |= {name: request[name] for name in ("lastLogIndex", "lastLogTerm")}
     key, params["other"] = _weighed(event, data, request, lookup)
     if key == "voted.granted" and event.mistaken and event.seq > context.REACH:
-        key += ".plain"  # What would make its reason false may be too far back.
+        key += ".plain"  # Evidence that the normal reason is false may be too far back.
     if key.endswith("behind") and not request["lastLogIndex"]:
         key += ".empty"
     return sentence(key, **params)
@@ -75,10 +75,11 @@ def voted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
 def _weighed(
     event: Event, data: dict[str, Any], request: dict[str, Any], lookup: Lookup
 ) -> tuple[str, str]:
-    """The key for a vote that was weighed, and for whom else the node had voted.
+    """Return the catalog key for a vote decided by comparing logs, and any candidate voted for
+    earlier.
 
-    A rule that was broken on purpose shows in what went before: an earlier vote of the same term,
-    or a log that does not compare as the vote says.
+    An injected bug shows up as an earlier vote in the same term, or as a log comparison that
+    contradicts the vote.
     """
     kind, granted = event.kind, data["granted"]
     other = context.earlier_vote(event, lookup) if granted and kind == "voted" else None
@@ -95,14 +96,14 @@ def _weighed(
 
 
 def vote_counted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """An answer to a candidate or precandidate is counted."""
+    """Narrate a candidate or precandidate counting a vote reply."""
     stem = "vote_counted.pre" if data.get("pre") else "vote_counted"
     key = f"{stem}.granted" if data["granted"] else f"{stem}.refused"
     electorate = context.electorate(event, lookup)
     if not electorate and data["votes"] > data["needed"]:
-        electorate = "joint"  # Nothing else needs more, though that began too far back.
+        electorate = "joint"  # Only joint consensus needs extra votes. Its start is too far back.
     if electorate and event.mistaken:
-        # By a mistake, a crash may have taken away the change that this follows from.
+        # With an injected bug, a crash may have erased the configuration change behind this.
         return sentence(
             "vote_counted.answer", **{"node": clip(event.node), "from": clip(data["from"])}
         )
@@ -118,7 +119,7 @@ def vote_counted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence
 
 
 def transfer_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A transfer of leadership begins or is given up."""
+    """Narrate a leadership transfer being started or abandoned."""
     why = data["why"]
     return sentence(
         known("transfer_changed", why), node=clip(event.node), to=clip(data["to"]), why=clip(why)
@@ -126,13 +127,13 @@ def transfer_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sent
 
 
 def lease_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A leader gets or loses its lease."""
+    """Narrate a leader acquiring or losing its lease."""
     why = data["why"]
     return sentence(known("lease_changed", why), node=clip(event.node), why=clip(why))
 
 
 def leader_known(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    """A node learns who leads, or that nobody does that it knows of."""
+    """Narrate a node learning which node is the leader, or no longer knowing of one."""
     leader = data["leader"]
     node = clip(event.node)
     if leader is None:

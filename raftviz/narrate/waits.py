@@ -1,4 +1,4 @@
-"""What waits, in sentences: why, and what ends it."""
+"""Narration of wait diagnoses: why something is blocked, and how to unblock it."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ from raftviz.protocols.waits import Said, Topic, Way, WrittenCommand
 
 
 def say_wait(told: Sequence[Said]) -> Sentence:
-    """Why something waits, as one text."""
+    """Combine the reasons for a wait into a single Sentence."""
     return reduce(lambda a, b: sentence("help.sentences", a=a, b=b), map(_say, told))
 
 
 def wait_sources(told: Sequence[Said]) -> list[str]:
-    """Where the rules behind it are written, each once."""
+    """Return the citations for the rules behind a wait, without duplicates."""
     return list(dict.fromkeys(source for each in told for source in sources(each.key)))
 
 
@@ -32,13 +32,16 @@ def _value(fact: str | int | Sequence[str]) -> Value:
 
 
 def say_help(command: WrittenCommand) -> Sentence:
-    """What a command does that ends a wait, as one says it to somebody who may do it."""
+    """Describe a command that would end a wait, phrased as advice to the user."""
     ((name, argument),) = command.items()
     return _HELPS[name](argument)
 
 
 def say_way_out(passes: bool, helps: Way) -> Sentence | None:
-    """What ends a wait, in one sentence; None where nothing is known that does."""
+    """Return a sentence that explains how a wait can end, or None if no way is known.
+
+    `passes` means that it ends by itself. Otherwise, `helps` lists the commands that end it.
+    """
     if passes:
         return sentence("help.passes")
     if not helps:
@@ -47,7 +50,9 @@ def say_way_out(passes: bool, helps: Way) -> Sentence | None:
 
 
 def say_topic(about: Topic) -> Sentence | None:
-    """What a wait is about, as a heading; None for a client or a node, whose name says it."""
+    """Return a heading for the subject of a wait, or None for a client or node, whose name is
+    enough.
+    """
     kind, *parts = about
     if kind in ("client", "node"):
         return None

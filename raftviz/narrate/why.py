@@ -1,4 +1,4 @@
-"""Why did that happen? The chain of causes from an event back to a command."""
+"""The chain of causes from an event back to a command."""
 
 from __future__ import annotations
 
@@ -7,14 +7,15 @@ from raftviz.i18n.narration import Sentence
 from raftviz.narrate.context import Lookup
 from raftviz.narrate.dispatch import say
 
-#: A chain is cut here; no run that a person follows comes near.
+#: Maximum length of a chain, far above that of any run that a user could follow.
 LONGEST = 500
 
 
 def why(event: Event, lookup: Lookup) -> list[tuple[Event, Sentence]]:
-    """`event` and what led to it, one sentence each, latest first; the last is a command.
+    """Return `event` and its chain of causes as (event, sentence) pairs, from `event` back to a
+    command.
 
-    Events that have no sentence (a timer being armed) are passed over.
+    Events without a sentence, such as setting a timer, are skipped.
     """
     chain: list[tuple[Event, Sentence]] = []
     link: Event | None = event

@@ -1,4 +1,4 @@
-"""Events of ZAB as sentences. Its own kinds are told here, and what is to be said otherwise than of Raft."""
+"""Narration of ZAB events, and of shared events that ZAB words differently from Raft."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def _zxid(epoch: int, counter: int) -> str:
 
 
 def vote_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    """A node votes for somebody, and why."""
+    """Narrate a node changing its vote in a leader election, with the reason."""
     key, node = f"vote_changed.{data['why']}", clip(event.node)
     params: Params = {"node": node, "to": clip(data["to"]), "round": data["round"]}
     if data["why"] == "joined" and data["to"] == event.node:
@@ -38,7 +38,7 @@ def vote_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 
 def vote_seen(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    """Another node votes for the same."""
+    """Narrate a node seeing another vote for its own choice of leader."""
     counts = {name: data[name] for name in ("votes", "needed")}
     return sentence("vote_seen", node=clip(event.node), **counts, **{"from": clip(data["from"])})
 
@@ -47,7 +47,7 @@ def vote_seen(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 
 def phase_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    """A node comes to another phase, or has to begin again."""
+    """Narrate a node entering another phase or returning to leader election."""
     why = data["why"]
     params: Params = {"node": clip(event.node)}
     if why == "answers":
@@ -72,14 +72,14 @@ def phase_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 
 def epoch_accepted(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    """A node accepts a new epoch, or proposes it."""
+    """Narrate a node accepting or proposing a new epoch."""
     own = f"epoch_accepted.own{bugs.short(data)}"
     key = own if data["by"] == event.node else "epoch_accepted"
     return sentence(key, node=clip(event.node), to=data["to"], by=clip(data["by"]))
 
 
 def answer_counted(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    """A leader-to-be has one answer more."""
+    """Narrate a prospective leader counting a follower's reply."""
     counts = {name: data[name] for name in ("answers", "needed")}
     key = f"answer_counted.{data['phase']}"
     other = bugs.accepted_from(event, lookup) if data["phase"] == "discovery" else None
@@ -122,7 +122,7 @@ def _leader_known(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 
 def _transaction(event: Event, data: Data) -> Params:
-    """What a sentence about a transaction may speak of."""
+    """Return the sentence parameters shared by all events about a transaction."""
     held = data["entry"]
     zxid = _zxid(held["term"], held["counter"])
     return {"node": clip(event.node), "zxid": zxid, "entry": entry(held)}
@@ -136,7 +136,9 @@ def _log_appended(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 
 def _is_early(event: Event, lookup: Lookup) -> bool:
-    """Whether a server heeds a leader before it has taken over that leader's history."""
+    """Return whether the store-too-early bug made a node obey a leader before synchronizing with
+    it.
+    """
     if not bugs.makes(event.data, "store-too-early"):
         return False
     held = disk(event, lookup)
@@ -172,7 +174,7 @@ def _applied(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 
 def _disk(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    """It is written to, copied, or set back to the copy."""
+    """Narrate a disk being written, backed up or restored."""
     key = f"zab.{event.kind}"
     if event.kind == "persisted" and "leftOut" in data:
         key += f".{bugs.ending(data['leftOut'])}"
@@ -188,7 +190,7 @@ def _disk(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 
 def _stopped(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    """A node crashes or restarts, and what its disk has kept."""
+    """Narrate a node crashing or restarting, including what survives on its disk."""
     held = disk(event, lookup)
     if held is None and event.kind == "restarted":
         return sentence("restarted.other", node=clip(event.node))
@@ -290,7 +292,7 @@ _ANSWERED = {
     "Proposal": _answer,
     "Ping": _ping_answer,
 }
-"""By type: the rest of the key, which tells what a message says."""
+"""Functions that return the catalog key suffix for a sent message, by message type."""
 
 
 def _delivered(event: Event, data: Data, lookup: Lookup) -> Sentence:
@@ -344,4 +346,4 @@ TELL = {
     "message_delivered": _delivered,
     "client_reply": _client_reply,
 }
-"""What is told otherwise than of Raft."""
+"""Narrators that override Raft's, by event kind."""
