@@ -91,7 +91,7 @@ def test_every_import_of_its_scripts_is_in_the_page() -> None:
     found = re.search(r'<script type="importmap">(.*?)</script>', page)
     assert found
     held = json.loads(found[1])["imports"]
-    assert "raftviz/js/main.js" in held and "raftviz/js/takeaway/dialog.js" in held
+    assert "raftviz/js/pages/main.js" in held and "raftviz/js/export/dialog.js" in held
     for name, address in held.items():
         script = base64.b64decode(address.partition(",")[2]).decode()
         code = re.sub(r"/\*.*?\*/", "", script, flags=re.DOTALL)

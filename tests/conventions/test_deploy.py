@@ -122,7 +122,7 @@ def test_nginx_passes_on_what_the_manual_says() -> None:
 
 def test_nginx_leaves_a_frozen_process_before_the_page_gives_up() -> None:
     (silent,) = re.findall(r"/socket.io/ {[^}]+proxy_read_timeout (\d+)s;", NGINX)
-    page = (ROOT / "static" / "js" / "link" / "socket.js").read_text("utf-8")
+    page = (ROOT / "static" / "js" / "net" / "socket.js").read_text("utf-8")
     (again,) = re.findall(r"again: (\d+)", page)
     assert PING_SECONDS < int(silent) < int(again) / 1000
 

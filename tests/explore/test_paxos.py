@@ -7,7 +7,7 @@ import yaml
 
 from raftviz import lessons
 from raftviz.cli import main
-from raftviz.explore import Aim, faults, lesson_text, promises_of, properties, search
+from raftviz.explore import Aim, faults, lesson_text, promises, promises_of, search
 from raftviz.simulation import PROTOCOLS
 from tests.explore.stories import (
     HEAL,
@@ -118,9 +118,9 @@ def test_without_mistakes_nothing_is_found(protocol: str) -> None:
 
 
 def test_only_what_a_protocol_has_may_fall_or_be_asked_for() -> None:
-    assert "Election Safety" in properties("raft") and "Agreement" not in properties("raft")
-    assert "Agreement" in properties("paxos") and "Writes go through" not in properties("paxos")
-    assert "Writes go through" in properties("multipaxos")
+    assert "Election Safety" in promises("raft") and "Agreement" not in promises("raft")
+    assert "Agreement" in promises("paxos") and "Writes go through" not in promises("paxos")
+    assert "Writes go through" in promises("multipaxos")
     assert faults("raft") == ["wipe", "restore", "force_new_cluster"]
     assert faults("multipaxos") == ["wipe", "restore"]
 

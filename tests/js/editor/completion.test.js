@@ -79,7 +79,9 @@ for (const [name, text, wanted] of /** @type {Array<[string, string, string[]]>}
 }
 
 test('a command is described by what it does', () => {
-  const place = /** @type {import('../../../static/js/editor/completion.js').Place} */ (placeAt('steps:\n  - do: {', 16));
+  const place = /** @type {import('../../../static/js/editor/completion.js').Place} */ (
+    placeAt('steps:\n  - do: {', 16)
+  );
   assert.equal(suggestions(SCHEMA, place)[0].detail, 'its timer fires');
 });
 

@@ -4,7 +4,14 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { newRound, withTurn } from '../../../static/js/store/prediction_round.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
-import { changesBetween, FIELDS, fittingValues, judge, nextTurn, shownAs } from '../../../static/js/store/prediction.js';
+import {
+  changesBetween,
+  FIELDS,
+  fittingValues,
+  judge,
+  nextTurn,
+  shownAs,
+} from '../../../static/js/store/prediction.js';
 import { journalOf, recorded } from '../recorded.js';
 
 const election = journalOf(recorded('election'));

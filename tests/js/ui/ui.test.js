@@ -42,7 +42,9 @@ test('Shift tells a lesson step from an event; a capital is the same key; browse
 });
 
 test('every sentence of the recordings is filled in, by the very catalogue', () => {
-  const catalogue = JSON.parse(readFileSync(new URL('../../../raftviz/i18n/narration/en.json', import.meta.url), 'utf8'));
+  const catalogue = JSON.parse(
+    readFileSync(new URL('../../../raftviz/i18n/narration/en.json', import.meta.url), 'utf8'),
+  );
   const explain = createPhrases(catalogue);
   for (const name of /** @type {const} */ (['election', 'partition', 'sandbox'])) {
     for (const each of recorded(name).events) {

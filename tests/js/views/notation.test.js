@@ -4,7 +4,14 @@ import { test } from 'node:test';
 import '../english.js';
 import { entryLabel, value as printed } from '../../../static/js/lib/format.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
-import { changedFields, comment, documentLines, entryText, lineText, logText } from '../../../static/js/views/notation.js';
+import {
+  changedFields,
+  comment,
+  documentLines,
+  entryText,
+  lineText,
+  logText,
+} from '../../../static/js/views/notation.js';
 import { cutFor, entryWidth } from '../../../static/js/views/parts/log_cells.js';
 import { lastMessageText } from '../../../static/js/views/stage/clients.js';
 
