@@ -1,5 +1,5 @@
 /**
- * The branches as a tree: each one is below the branch that it forked from, in the order in which they forked.
+ * Tree layout of the branches. Each branch appears under its parent, in fork order.
  *
  * @module geometry/branch_tree
  */
@@ -9,16 +9,15 @@
 /**
  * @typedef {object} Row One branch of the tree.
  * @property {Branch} branch
- * @property {number} level 1 for the first branch.
- * @property {number} place Its position among the branches with the same parent, from 1.
- * @property {number} of How many branches have the same parent.
- * @property {boolean[]} rails For each level from the second to its own: whether the line there continues to a later
- *   branch.
+ * @property {number} level Depth in the tree; 1 for a root.
+ * @property {number} place 1-based position among its siblings.
+ * @property {number} of Number of siblings, including this branch.
+ * @property {boolean[]} rails For each level from 2 to `level`, whether the connector line continues to a later branch.
  */
 
 /**
  * @param {Branch[]} branches
- * @returns {Row[]} From top to bottom.
+ * @returns {Row[]} The rows of the branch tree, from top to bottom.
  */
 export function treeRows(branches) {
   const known = new Set(branches.map(({ id }) => id));
@@ -42,10 +41,10 @@ export function treeRows(branches) {
 }
 
 /**
- * Where a key moves the focus in the tree.
+ * Handles keyboard navigation in the branch tree.
  * @param {Row[]} tree
- * @param {string} id The branch that has the focus.
- * @param {string} key As in KeyboardEvent.key.
+ * @param {string} id The focused branch.
+ * @param {string} key A `KeyboardEvent.key` value.
  * @returns {string|null} The branch to focus; null if the key does nothing in the tree.
  */
 export function treeStep(tree, id, key) {

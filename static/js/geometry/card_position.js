@@ -1,5 +1,5 @@
 /**
- * Where to place a card that explains an element of the page.
+ * Positions a help card next to the page element it describes.
  *
  * @module geometry/card_position
  */
@@ -7,18 +7,18 @@
 /** @typedef {import('./labels.js').Box} Box */
 /** @typedef {{width: number, height: number}} Size px. */
 
-/** The distance from the card to its element, px. */
+/** Gap between the card and its target element, px. */
 const APART = 14;
 
-/** The smallest distance from the card to the edges of the window, px. */
+/** Minimum distance from the card to the viewport edges, px. */
 const EDGE = 12;
 
 /**
  * @param {Box} target The element that the card explains.
  * @param {Size} card
- * @param {Size} room The window.
- * @returns {{x: number, y: number}} Below the element, above it, or to its right or left, if there is space. Otherwise
- *   over its lower end, so that most of it can still be seen.
+ * @param {Size} room The viewport size.
+ * @returns {{x: number, y: number}} The card's position: below, above, right or left of the target, whichever fits
+ *   first. If none fits, the card covers the bottom of the target, leaving most of it visible.
  */
 export function cardPlace(target, card, room) {
   const within = (/** @type {number} */ at, /** @type {number} */ size, /** @type {number} */ all) =>

@@ -1,5 +1,5 @@
 /**
- * Where the clients are on the stage, and which of them are shown if there is no place for all.
+ * Positions clients on the stage and chooses which to show when they do not all fit.
  *
  * @module geometry/client_positions
  */
@@ -9,23 +9,26 @@ import { clientBox } from './node_labels.js';
 
 /** @typedef {import('./labels.js').Box} Box */
 /** @typedef {import('../types.js').ClientView} ClientView */
-/** @typedef {{x: number, y: number, width?: number}} Middle `width` is that of a client that has little space, px. */
+/**
+ * @typedef {{x: number, y: number, width?: number}} Middle A client's center. `width` overrides the default width where
+ *   space is tight, px.
+ */
 /** @typedef {Middle & {id: string, client: ClientView|null}} PlacedClient */
 /** @typedef {Omit<import('../views/stage/layout.js').Layout, 'least'|'gap'|'lane'|'outlines'>} Stage */
 
-/** The largest number of clients that are drawn. */
+/** Maximum number of clients drawn. */
 const MOST = 4;
 
-/** How much of a node's label a client's may cover. The last line below a node is mostly empty. */
+/** Maximum fraction of a node's label that a client's label may cover. The last line under a node is usually empty. */
 const MOST_HIDDEN = 0.4;
 
-/** The distance between two clients, from middle to middle, px. */
+/** Center-to-center distance between clients, px. */
 const APART = Object.freeze({ across: 132, least: 92, down: 78, up: 72 });
 
 /**
  * @param {Box} box
  * @param {Pick<Stage, 'ids'|'ring'|'radius'|'scale'>} stage
- * @returns {boolean} Whether the box lies on a node. A client has no label rather than one that covers a node.
+ * @returns {boolean} Whether the box overlaps a node. A client's label is hidden if it would cover a node.
  */
 function touchesNode({ x, y, width, height }, { ids, ring: { places }, radius, scale }) {
   return ids.some((id) => {
@@ -38,8 +41,8 @@ function touchesNode({ x, y, width, height }, { ids, ring: { places }, radius, s
  * @param {number} index
  * @param {number} count The number of clients.
  * @param {Stage} stage
- * @param {Middle[]} corners Those that are free.
- * @returns {Middle} In a corner, at the left edge, one above the other, or in a row at the bottom.
+ * @param {Middle[]} corners The unobstructed corners.
+ * @returns {Middle} The client's center: in a corner, in a column at the left edge, or in a row at the bottom.
  */
 function placeOf(index, count, { ring: { client, narrow, slim }, width, scale }, corners) {
   if (count <= corners.length) return corners[index];
@@ -52,14 +55,14 @@ function placeOf(index, count, { ring: { client, narrow, slim }, width, scale },
   return { x: client.x + (right ? -index : index) * apart, y: client.y };
 }
 
-/** @param {ClientView} client @returns {number} When it last asked or got an answer, µs. */
+/** @param {ClientView} client @returns {number} Time of the client's last request or response, µs. */
 const lastHeard = ({ sent, done }) => Math.max(sent, done ?? 0);
 
 /**
  * @param {Record<string, ClientView>} clients
  * @param {Stage} stage
- * @returns {PlacedClient[]} Those that have a place beside the nodes. Whoever has been silent for longest is left out
- *   first: a lesson speaks of what has just happened.
+ * @returns {PlacedClient[]} The clients that fit next to the nodes, with their positions. The least recently active
+ *   client is dropped first, because lessons refer to recent events.
  */
 export function placeClients(clients, stage) {
   const { ring, scale } = stage;
@@ -80,7 +83,7 @@ export function placeClients(clients, stage) {
     });
   let list = placed();
   while (list.length > 1 && ring.slim && !isFree(list, [])) {
-    // A wide and low stage has its nodes beside the first client, and space above it.
+    // A wide, short stage has nodes beside the first client but free space above it.
     const { x, y } = ring.client;
     const column = list.map((each, i) => ({ ...each, x, y: y - (list.length - 1 - i) * APART.up * scale }));
     if (ring.corners.length === 0 && isFree(column, stage.labels.texts)) return column;
@@ -94,9 +97,9 @@ export function placeClients(clients, stage) {
  * @param {PlacedClient} item
  * @param {number} width The size of the label.
  * @param {number} height
- * @param {boolean} row Whether other clients are next to it.
+ * @param {boolean} row Whether the clients are arranged in a row.
  * @param {Stage} stage
- * @returns {Box[]} Above the client, below it, next to it, or further away if there are other labels.
+ * @returns {Box[]} Candidate boxes for the client's label: above, below, beside, then farther away.
  */
 function wordPlaces(item, width, height, row, stage) {
   const { scale } = stage;
@@ -121,7 +124,7 @@ function wordPlaces(item, width, height, row, stage) {
           [beside, above],
           [beside, above - line],
         ])),
-    // With one end above or below the end of the client's box.
+    // Aligned with either end of the client's box, above or below it.
     ...[1, -1].flatMap((way) =>
       [above, below].map((top) => /** @type {[number, number]} */ ([(way * (width - own.width)) / 2, top])),
     ),
@@ -131,12 +134,12 @@ function wordPlaces(item, width, height, row, stage) {
 
 /**
  * @param {PlacedClient} item
- * @param {string[]} texts What can be written at the client, the longest first.
- * @param {PlacedClient[]} clients All that are shown.
- * @param {Box[]} spoken The labels of the others.
+ * @param {string[]} texts Candidate label texts, longest first.
+ * @param {PlacedClient[]} clients All visible clients.
+ * @param {Box[]} spoken The other clients' labels.
  * @param {Stage} stage
- * @returns {{said: string, box: Box}|null} The longest text that leaves the nodes and their labels readable, if there
- *   is one.
+ * @returns {{said: string, box: Box}|null} The longest text that leaves the nodes and their labels readable, and its
+ *   box; null if none fits.
  */
 export function placeWord(item, texts, clients, spoken, stage) {
   const row = clients.length > 1 && (stage.ring.slim || stage.ring.narrow);

@@ -1,5 +1,5 @@
 /**
- * The tool that cuts links: which links a line crosses, and what that does to them.
+ * Geometry of the cut tool: finds the links that a drawn line crosses and plans the commands to cut or heal them.
  *
  * @module geometry/cut_line
  */
@@ -10,9 +10,9 @@ import { linesCross } from './message_path.js';
 /** @typedef {[a: string, b: string]} Pair The two nodes of a link, in ring order. */
 
 /**
- * @typedef {object} Plan What a line does.
+ * @typedef {object} Plan The effect of a drawn line.
  * @property {'cut'|'mend'|'none'} kind
- * @property {Pair[]} pairs The links that it changes.
+ * @property {Pair[]} pairs The affected links.
  * @property {Array<Record<string, any>>} commands
  */
 
@@ -30,7 +30,7 @@ export function crossedLinks(from, to, ids, places) {
 }
 
 /**
- * A line cuts the links that it crosses. If all of them are cut already, it mends them.
+ * Plans the commands that cut the crossed links, or heal them if all are already cut.
  * @param {Pair[]} pairs
  * @param {Record<string, {cut: boolean}>} links The links by "from>to".
  * @returns {Plan}

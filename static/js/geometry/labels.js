@@ -1,6 +1,6 @@
 /**
- * Places labels so that they do not overlap. The most important labels choose first, and each takes the first free one
- * of its places. Labels without a free place are hidden.
+ * Greedy label placement. In priority order, each label takes its first free candidate position. A label with no free
+ * position is hidden.
  *
  * @module geometry/labels
  */
@@ -10,16 +10,16 @@
 /**
  * @typedef {object} Label
  * @property {string|number} id
- * @property {number} weight Labels with a higher weight choose first; with equal weights the order of the list decides.
- * @property {Box[]} places The possible places, the best first.
- * @property {number} [held] The place in the last frame. The label stays there if it is still free, so that labels do
- *   not flicker.
+ * @property {number} weight Priority. Higher weights are placed first, and list order breaks ties.
+ * @property {Box[]} places Candidate positions, best first.
+ * @property {number} [held] Index of the position used in the previous frame. It is reused if still free, to avoid
+ *   flicker.
  */
 
 /**
  * @param {Box} a
  * @param {Box} b
- * @returns {boolean} Whether they share any area.
+ * @returns {boolean} Whether the two boxes overlap.
  */
 export function overlap(a, b) {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
@@ -28,7 +28,7 @@ export function overlap(a, b) {
 /**
  * @param {Box} a
  * @param {Box} b
- * @returns {number} The size of the area that they share, px².
+ * @returns {number} The area of the boxes' intersection, px².
  */
 export function sharedArea(a, b) {
   const wide = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x);
@@ -39,8 +39,8 @@ export function sharedArea(a, b) {
 /**
  * @param {Label[]} labels
  * @param {Box[]} taken The areas that no label may cover.
- * @param {Box} [within] The area that no label may leave.
- * @returns {Map<string|number, number>} The index of the place of each visible label; the other labels are hidden.
+ * @param {Box} [within] The area that all labels must stay within.
+ * @returns {Map<string|number, number>} The index of the chosen position, by label id. Hidden labels are omitted.
  */
 export function placeLabels(labels, taken, within) {
   const covered = [...taken];
@@ -76,14 +76,14 @@ function inside(box, within) {
   );
 }
 
-/** Characters that are as wide as they are high: Chinese, Japanese, Korean, and their punctuation. */
+/** Full-width characters: Chinese, Japanese and Korean scripts and their punctuation. */
 const SQUARE = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]/g;
 
 /**
  * @param {string} text
  * @param {number} size The font size, px.
  * @param {boolean} [mono] Whether the font is monospaced.
- * @returns {number} The approximate width, px, which is exact enough to keep labels apart.
+ * @returns {number} The estimated text width, px; accurate enough for collision checks.
  */
 export function textWidth(text, size, mono = false) {
   const square = text.match(SQUARE)?.length ?? 0;

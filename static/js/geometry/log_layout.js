@@ -1,15 +1,15 @@
 /**
- * The layout of the logs: which columns are on the screen, and how high the rows are.
+ * Layout of the log panel: visible columns, column widths and row heights.
  *
  * @module geometry/log_layout
  */
 
 /**
- * @param {number} scroll How far the panel is scrolled, px.
+ * @param {number} scroll The scroll position, px.
  * @param {number} width The visible width, px.
  * @param {number} cell The width of a column, px.
  * @param {number} count The number of columns.
- * @param {number} [spare] How many extra columns to keep ready on each side.
+ * @param {number} [spare] Number of extra columns to render on each side.
  * @returns {{first: number, last: number}} The visible columns as 1-based indices; last < first if there are none.
  */
 export function visibleColumns(scroll, width, cell, count, spare = 2) {
@@ -21,18 +21,18 @@ export function visibleColumns(scroll, width, cell, count, spare = 2) {
 /**
  * @param {number[]} lengths The lengths of all logs.
  * @param {number[]} next The nextIndex of each follower, if there is a leader.
- * @param {number} least The smallest number of columns to show.
- * @param {number} [most] How many places a log has.
- * @returns {number} How many columns the panel has.
+ * @param {number} least Minimum number of columns.
+ * @param {number} [most] Maximum log length.
+ * @returns {number} The number of columns in the log panel.
  */
 export function columnCount(lengths, next, least, most = Infinity) {
   return Math.min(most, Math.max(least, 1, ...lengths.map((each) => each + 1), ...next));
 }
 
 /**
- * Keeps the end of the logs visible, unless a person has scrolled away from it.
+ * Keeps the end of the logs visible unless the user has scrolled away from it.
  * @param {{scroll: number, width: number, before: number, after: number}} at The scroll position, the visible width,
- *   and the width of the content before and now, px.
+ *   and the previous and current content widths, px.
  * @returns {number} The new scroll position.
  */
 export function scrollToTail({ scroll, width, before, after }) {
@@ -41,11 +41,12 @@ export function scrollToTail({ scroll, width, before, after }) {
 }
 
 /**
- * Scrolls no further than needed to show what changed. If not everything fits, it shows as much as possible. If it
- * cannot show more than now, nothing moves.
+ * Returns the nearest scroll position that reveals the given ranges.
+ *
+ * If they do not all fit, reveals as many as possible. Keeps the current position if no other shows more.
  * @param {number} scroll The scroll position, px.
  * @param {number} size The visible width or height, px.
- * @param {Array<[from: number, to: number]>} spots What to show, px. A spot that is listed twice counts twice.
+ * @param {Array<[from: number, to: number]>} spots The ranges to reveal, px. A duplicate counts twice.
  * @returns {number} The new scroll position.
  */
 export function scrollToShow(scroll, size, spots) {
@@ -65,8 +66,7 @@ export function scrollToShow(scroll, size, spots) {
 }
 
 /**
- * The heights of the header and of the space between rows, px at the normal font size: the usual ones, and the ones for
- * little space.
+ * Header height and row gap, px at normal font size: the default, then a compact fallback.
  */
 const SPACING = Object.freeze([
   { head: 18, gap: 3 },
@@ -77,8 +77,8 @@ const SPACING = Object.freeze([
 const ROW = Object.freeze({ least: 15, most: 56 });
 
 /**
- * The leader's row is higher, for the copies below its entries: by this part of a row, and at least by so much, px at
- * the normal font size.
+ * Extra height of the leader's row for the replica indicators: a fraction of the row height, and a minimum in px at
+ * normal font size.
  */
 const COPIES = Object.freeze({ share: 0.3, least: 8 });
 
@@ -88,11 +88,11 @@ const COPIES = Object.freeze({ share: 0.3, least: 8 });
  */
 
 /**
- * Divides the height of the panel among the rows, within limits. The space for the leader's row is reserved even if
- * there is no leader, so that no row changes its height when a leader is elected.
+ * Divides the panel's height among the log rows, within limits. Space for the taller leader's row is always reserved,
+ * so rows do not resize when a leader is elected.
  * @param {number} count
  * @param {number} height The height of the panel, px.
- * @param {number} scale The font size relative to the normal one.
+ * @param {number} scale The font scale factor.
  * @returns {Rows}
  */
 export function rowHeights(count, height, scale) {
@@ -112,12 +112,15 @@ export function rowHeights(count, height, scale) {
   };
 }
 
-/** The font size of entries: the usual one, less in low rows, and more in high ones, px at the normal font size. */
+/**
+ * Entry font size: the default and maximum (px at normal font size), and its ratio to the height of short and tall
+ * rows.
+ */
 const TYPE = Object.freeze({ usual: 11, most: 17, low: 0.66, high: 0.36 });
 
 /**
  * @param {number} row The height of a row, px.
- * @param {number} scale The font size relative to the normal one.
+ * @param {number} scale The font scale factor.
  * @returns {number} The font size of the entries, px.
  */
 export function entryType(row, scale) {
@@ -125,19 +128,20 @@ export function entryType(row, scale) {
 }
 
 /**
- * Columns become wider while there is space, so that entries can be read, and narrower before a part of the logs is out
- * of sight.
+ * Chooses the width of the log columns. Columns widen to show entries in full while there is space, and shrink before
+ * the logs overflow.
  * @param {object} facts All widths in px.
  * @param {number} facts.width The visible width.
- * @param {number} facts.usual The usual width of a column.
- * @param {number} facts.wanted The width in which every entry is written in full.
- * @param {number} facts.least The width in which every entry can still be read.
+ * @param {number} facts.usual The default column width.
+ * @param {number} facts.wanted The width needed to show every entry in full.
+ * @param {number} facts.least The minimum width at which every entry is legible.
  * @param {number} facts.columns How many columns the logs need.
- * @param {boolean} facts.whole Whether columns may become narrower. While entries are added, all of them would move.
+ * @param {boolean} facts.whole Whether columns may shrink. Shrinking while entries are appended would shift every
+ *   entry.
  * @returns {number} The width of a column.
  */
 export function columnWidth({ width, usual, wanted, least, columns, whole }) {
-  // The result is a whole number, so a fraction that an entry needs takes a whole pixel.
+  // The result is an integer, so round the required widths up.
   const fits = Math.max(1, Math.floor(width / usual));
   const full = Math.max(1, Math.min(fits, Math.floor(width / Math.ceil(wanted))));
   const most = whole ? Math.floor(width / Math.ceil(least)) : fits;

@@ -1,6 +1,6 @@
 /**
- * Where a message is on its link. Each direction has its own lane, on the right-hand side, so that a request and its
- * reply do not cover each other, and a cut in one direction is visible.
+ * Positions of messages along links. Each direction has its own right-hand lane, so a request and its reply do not
+ * overlap and a one-way cut is visible.
  *
  * @module geometry/message_path
  */
@@ -9,18 +9,18 @@
 
 /**
  * @typedef {object} Lane
- * @property {number} x1 Where it leaves the sender's circle.
+ * @property {number} x1 Start of the lane, at the sender's circle.
  * @property {number} y1
- * @property {number} x2 Where it reaches the receiver's circle.
+ * @property {number} x2 End of the lane, at the receiver's circle.
  * @property {number} y2
  * @property {number} angle The direction, in radians.
  */
 
 /**
- * @param {Point} from The centre of the sender.
- * @param {Point} to The centre of the receiver.
- * @param {number} gap The free space around each centre (a node's radius and its rings), px.
- * @param {number} offset The distance of the lane from the middle of the link, px.
+ * @param {Point} from The sender's center.
+ * @param {Point} to The receiver's center.
+ * @param {number} gap Clearance around each center (the node's radius plus its rings), px.
+ * @param {number} offset The lane's offset from the link's center line, px.
  * @returns {Lane}
  */
 export function laneBetween(from, to, gap, offset) {
@@ -53,11 +53,13 @@ export function pointOnLane(on, fraction) {
 const BETWEEN = 2;
 
 /**
- * A message that would cover an earlier one on its lane steps aside: as far as necessary, and rather away from the
- * other lane of the link. The closer they come, the further it steps, so it passes without a jump.
- * @param {ReadonlyArray<{at: number, size: number}>} messages Their distance from the beginning of the lane and their
- *   size, px. They have to be in the same order in every frame.
- * @returns {number[]} How far each is beside the middle of the lane, px.
+ * Computes sideways offsets so that messages in one lane do not overlap.
+ *
+ * Each message moves just far enough to clear earlier ones, preferably away from the opposite lane. The offset grows as
+ * messages approach each other, so they pass smoothly.
+ * @param {ReadonlyArray<{at: number, size: number}>} messages Each message's distance along the lane and its size, px.
+ *   The order must be the same in every frame.
+ * @returns {number[]} Each message's offset from the lane's center line, px.
  */
 export function sidesteps(messages) {
   /** @type {number[]} */
@@ -74,27 +76,26 @@ export function sidesteps(messages) {
   return aside;
 }
 
-/** How close a curve may come to the edge of the stage, px. */
+/** Minimum distance from a curve to the edge of the stage, px. */
 const EDGE = 6;
 
-/** How much longer a curve may be to come one px further away from a node that it would touch, px. */
+/** Cost of each px of missing clearance from a node, in px of curve length. */
 const DETOUR = 60;
 
-/** The control points of the curves that are tried: rows and columns of a grid that is larger than the stage. */
+/** Grid of candidate control points. It extends beyond the stage. */
 const GRID = Object.freeze({ steps: 10, outside: 0.4 });
 
-/** The number of points at which a curve is measured. */
+/** Number of samples used to measure a curve. */
 const POINTS = 16;
 
 /**
- * A curve between two points that keeps a distance from everything in between.
+ * Finds a curve between two points that avoids the other points.
  * @param {Point} from
  * @param {Point} to
  * @param {Point[]} others
- * @param {number} clear The distance to keep, px.
+ * @param {number} clear The clearance to keep from the other points, px.
  * @param {{width: number, height: number}} stage The area that the curve may not leave.
- * @returns {Point} The control point of the shortest quadratic curve. If the straight line is free, it is the middle of
- *   that line.
+ * @returns {Point} The control point of the shortest such quadratic curve; the midpoint if the straight line is clear.
  */
 export function bendAround(from, to, others, clear, stage) {
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
@@ -118,7 +119,7 @@ export function bendAround(from, to, others, clear, stage) {
   };
   measure(middle);
   if (least <= Math.hypot(to.x - from.x, to.y - from.y) + 0.01) return middle;
-  // Curves through the gaps between the others.
+  // Try curves through the gaps between the obstacles.
   const ends = [...others, to];
   ends.forEach((a, i) => {
     for (const b of ends.slice(i + 1)) measure({ x: a.x + b.x - middle.x, y: a.y + b.y - middle.y });
@@ -157,7 +158,7 @@ export function curvePoints(from, control, to, steps) {
  * @param {Point} b
  * @param {Point} c
  * @param {Point} d
- * @returns {boolean} Whether the line a–b crosses the line c–d.
+ * @returns {boolean} Whether segment a–b intersects segment c–d.
  */
 export function linesCross(a, b, c, d) {
   const turn = (/** @type {Point} */ p, /** @type {Point} */ q, /** @type {Point} */ r) =>
@@ -166,7 +167,7 @@ export function linesCross(a, b, c, d) {
 }
 
 /**
- * How much of a timer is left.
+ * Returns the fraction of a timer's duration that remains.
  * @param {{set: number, due: number|null}} timer µs.
  * @param {number} time The current time, µs.
  * @returns {number} 1 if the timer was just set (or waits for a command), 0 if it is due.

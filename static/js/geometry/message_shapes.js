@@ -1,6 +1,5 @@
 /**
- * A shape for each kind of message, so that they can be told apart without colour. The stage, the diagram and the
- * legend of a figure all use the same shapes.
+ * Shapes that distinguish message types without relying on color. The stage, the diagram and figure legends share them.
  *
  * @module geometry/message_shapes
  */
@@ -9,11 +8,14 @@ import { purposeOf } from '../lib/protocol.js';
 
 /** @typedef {'dot'|'up'|'diamond'|'down'|'square'} Shape */
 
-/** By what a message is for. @type {Readonly<Partial<Record<import('../lib/protocol.js').Purpose, Shape>>>} */
+/**
+ * The shape for each message purpose.
+ * @type {Readonly<Partial<Record<import('../lib/protocol.js').Purpose, Shape>>>}
+ */
 const SHAPES = Object.freeze({ asks: 'up', 'sounds out': 'diamond', 'hands over': 'down', repairs: 'square' });
 
 /**
- * The corners for a radius of 1. All shapes have about the same area as the circle.
+ * Vertices at radius 1. Every shape has about the same area as the unit circle.
  * @type {Readonly<Record<Exclude<Shape, 'dot'>, ReadonlyArray<readonly [number, number]>>>}
  */
 const CORNERS = Object.freeze({
@@ -49,7 +51,7 @@ export function shapeOf(type) {
 /**
  * @param {Exclude<Shape, 'dot'>} shape
  * @param {number} r
- * @returns {Array<[x: number, y: number]>} Relative to the middle of the shape.
+ * @returns {Array<[x: number, y: number]>} The shape's vertices, relative to its center.
  */
 export function corners(shape, r) {
   return CORNERS[shape].map(([x, y]) => [x * r, y * r]);

@@ -1,5 +1,5 @@
 /**
- * What happens if a person drags a node to another side of a partition, or the wall over a node: which groups result.
+ * Computes the partition that results from dragging a node to another side, or dragging the wall across a node.
  *
  * @module geometry/node_drop
  */
@@ -10,12 +10,12 @@ import { convexHull, distanceFrom, distanceOutside } from './sides.js';
 /** @typedef {Record<string, {cut: boolean}>} Links The links by "from>to". */
 
 /**
- * Where a node was dropped: at its old place, in the middle among all nodes, on a side of its own, or with other nodes.
+ * A drop target: the node's original position, the center (rejoins all nodes), a new side, or an existing group.
  * @typedef {{kind: 'stay'|'all'|'own'} | {kind: 'join', ids: string[]}} Target
  */
 
 /**
- * @typedef {object} Ground What is on the stage below the dragged node.
+ * @typedef {object} Ground The stage geometry needed to resolve a drop.
  * @property {Record<string, Point>} places
  * @property {Point} center
  * @property {number} radius The radius of a node, px.
@@ -68,8 +68,9 @@ export function regroup(id, groups, target) {
 }
 
 /**
- * The wall takes the first node that it passes over to its other side, and with it the others of the same side.
- * @param {Point} from Where the wall was taken.
+ * Finds the nodes that change sides when the partition wall is dragged: the first node it passes over, and any others
+ * it passes over on that node's side.
+ * @param {Point} from The start of the drag.
  * @param {Point} to
  * @param {[string[], string[]]} between The nodes on both sides of the wall.
  * @param {Record<string, Point>} places
@@ -87,7 +88,7 @@ export function sweptNodes(from, to, between, places, radius) {
 
 /**
  * @param {string[][]} groups
- * @returns {Links} The links if only nodes of the same group reach each other.
+ * @returns {Links} Link states in which only nodes in the same group are connected.
  */
 export function linksBetween(groups) {
   const side = new Map(groups.flatMap((ids, i) => ids.map((id) => /** @type {[string, number]} */ ([id, i]))));

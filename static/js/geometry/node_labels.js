@@ -1,6 +1,6 @@
 /**
- * Where a node's term, vote and commit index are written: next to the node and away from the links. They are hidden if
- * they would cover another node.
+ * Positions each node's term, vote and commit index labels next to the node and away from the links. Labels that would
+ * cover another node are hidden.
  *
  * @module geometry/node_labels
  */
@@ -14,10 +14,10 @@ import { placeLabels, textWidth } from './labels.js';
 
 /**
  * @typedef {object} NodeLabels
- * @property {{x: number, y: number, width: number, height: number}} pill The label with the term; x and y are its
- *   middle, relative to the node's centre.
- * @property {{x: number, y: number, anchor: 'start'|'middle'|'end', rows: number}|null} lines The first line of text,
- *   relative to the node's centre, and how many lines fit; null if there is no space for them.
+ * @property {{x: number, y: number, width: number, height: number}} pill The term label; x and y give its center,
+ *   relative to the node's center.
+ * @property {{x: number, y: number, anchor: 'start'|'middle'|'end', rows: number}|null} lines Position of the first
+ *   text line relative to the node's center, and the number of lines that fit; null if none fit.
  * @property {1|-1} out The outward direction: 1 is to the right.
  */
 
@@ -32,20 +32,19 @@ import { placeLabels, textWidth } from './labels.js';
 /** The distance from the edge of a node to its rings and arcs, px. */
 const RIM = 9;
 
-/** The space below a node for the disk sign, px. */
+/** Space below a node for the disk icon, px. */
 const SIGN = 8;
 
-/** The number of lines next to a node: its vote, its commit index, and anything unusual. */
+/** Number of text lines next to a node: its vote, its commit index, and a status note. */
 const ROWS = 3;
 
 /** The size of a client's box, px. */
 const CLIENT = Object.freeze({ width: 88, height: 36 });
 
 /**
- * @param {{x: number, y: number, width?: number}} middle The position of the client, and its width if it has less
- *   space than others, px.
- * @param {number} scale The size of its label relative to the normal one.
- * @returns {Box} The area that it covers.
+ * @param {{x: number, y: number, width?: number}} middle The client's center, with an optional width override, px.
+ * @param {number} scale The label scale factor.
+ * @returns {Box} The client's bounding box.
  */
 export function clientBox({ x, y, width: own }, scale) {
   const width = own ?? CLIENT.width * scale;
@@ -53,7 +52,7 @@ export function clientBox({ x, y, width: own }, scale) {
   return { x: x - width / 2, y: y - height / 2, width, height };
 }
 
-/** The space above a client for the answer that it got, px. */
+/** Space reserved next to a client for its response label, px. */
 const ANSWER = 32;
 
 /** The height of a line, px. */
@@ -61,7 +60,7 @@ const LINE = 17;
 
 /**
  * @param {Pick<Place, 'x'|'side'>} place
- * @param {number} center The middle of the ring.
+ * @param {number} center The x coordinate of the ring's center.
  * @returns {1|-1}
  */
 function outward({ x, side }, center) {
@@ -70,11 +69,11 @@ function outward({ x, side }, center) {
 
 /**
  * @param {Place} place
- * @param {number} edge The distance from the centre to the outside of the ring, px.
+ * @param {number} edge Distance from the node's center to the outside of its rings, px.
  * @param {number} width
  * @param {number} height
- * @param {number} center The middle of the ring.
- * @returns {Box[]} The possible places for the term, the best first.
+ * @param {number} center The x coordinate of the ring's center.
+ * @returns {Box[]} Candidate boxes for the term label, best first.
  */
 function pillPlaces({ x, y, side }, edge, width, height, center) {
   const out = outward({ x, side }, center);
@@ -110,8 +109,9 @@ function pillPlaces({ x, y, side }, edge, width, height, center) {
  * @param {number} edge
  * @param {number} width
  * @param {number} line The height of a line.
- * @param {number} center The middle of the ring.
- * @returns {Array<Box & {anchor: 'start'|'middle'|'end'}>} For one line, with space for more lines below it.
+ * @param {number} center The x coordinate of the ring's center.
+ * @returns {Array<Box & {anchor: 'start'|'middle'|'end'}>} Candidate boxes for the first text line; further lines go
+ *   below it.
  */
 function linePlaces({ x, y, side }, edge, width, line, center) {
   const height = line;
@@ -127,7 +127,7 @@ function linePlaces({ x, y, side }, edge, width, line, center) {
   if (side === 'below') return [below, right, left];
   const lower = (/** @type {typeof left | typeof right} */ box) => ({ ...box, y: y + edge * 0.2 });
   const [out, inward] = side === 'left' ? [left, right] : [right, left];
-  // Keeps the lines away from the links: below a node in the middle, and on the inner side of the others.
+  // Avoid the links: nodes near the center prefer the inner side, the others prefer the space below.
   return [out, lower(out), ...(Math.abs(x - center) < edge ? [inward, below] : [below, inward])];
 }
 
@@ -135,7 +135,7 @@ function linePlaces({ x, y, side }, edge, width, line, center) {
  * @param {Ring} ring
  * @param {number} width The width of the stage, px.
  * @param {number} height
- * @param {number} [scale] The size of the labels relative to the normal one.
+ * @param {number} [scale] The label scale factor.
  * @returns {LabelPlaces}
  */
 export function labelPlaces(ring, width, height, scale = 1) {
@@ -145,7 +145,7 @@ export function labelPlaces(ring, width, height, scale = 1) {
   const within = { x: 2, y: 2, width: width - 4, height: height - 4 };
   const high = 24 * scale;
 
-  // On a small stage the answers of the clients in the upper corners are below them. Terms rather leave that free.
+  // On a small stage, clients in the top corners show responses below them. Term labels avoid that space if possible.
   const answers = ring.corners
     .filter(({ y, width: slender }) => y < ring.center.y && !slender)
     .map((each) => clientBox(each, scale))
@@ -153,8 +153,8 @@ export function labelPlaces(ring, width, height, scale = 1) {
 
   /**
    * @param {boolean} short
-   * @param {number} [answer] The space above the client that stays free.
-   * @param {boolean} [lastFirst] Whether the last node chooses first.
+   * @param {number} [answer] Space to reserve above the client.
+   * @param {boolean} [lastFirst] Whether to place the labels in reverse order.
    */
   const pills = (short, answer = 0, lastFirst = false) => {
     const wide =

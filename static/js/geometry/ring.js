@@ -1,6 +1,5 @@
 /**
- * Where the nodes and the clients are: on a ring that uses the available space and leaves room for labels. The same
- * arguments always give the same numbers.
+ * Deterministic ring layout for nodes and clients. The ring fills the available space while leaving room for labels.
  *
  * @module geometry/ring
  */
@@ -12,11 +11,14 @@ import { linesCross } from './message_path.js';
  * @property {string} id
  * @property {number} x
  * @property {number} y
- * @property {'left'|'right'|'below'} side Where its labels are: away from the middle, so that they do not cover the
- *   links.
+ * @property {'left'|'right'|'below'} side The side for the node's labels: away from the center, so they do not cover
+ *   the links.
  */
 
-/** @typedef {{x: number, y: number, width?: number}} Corner `width` is that of a client that has little space, px. */
+/**
+ * @typedef {{x: number, y: number, width?: number}} Corner A client's position. `width` overrides the default width
+ *   where space is tight, px.
+ */
 
 /**
  * @typedef {object} Ring
@@ -24,68 +26,71 @@ import { linesCross } from './message_path.js';
  * @property {number} radius The radius of a node, px.
  * @property {{x: number, y: number}} center
  * @property {{x: number, y: number}} client The position of the first client.
- * @property {Corner[]} corners Where clients are on a small stage, the first one included. Empty if they are in a row
- *   or a column.
- * @property {boolean} bare There is space for short terms next to the nodes, but for nothing else.
- * @property {boolean} narrow Labels are below the nodes, and clients are at the bottom.
- * @property {boolean} slim There is no space next to the ring: clients are at the bottom, from the left.
+ * @property {Corner[]} corners Client positions on a small stage, including the first client's. Empty if the clients
+ *   form a row or a column.
+ * @property {boolean} bare Whether only short term labels fit next to the nodes.
+ * @property {boolean} narrow Whether labels go below the nodes and clients at the bottom.
+ * @property {boolean} slim Whether clients go at the bottom left because there is no space beside the ring.
  */
 
-/** On a narrower stage the labels are below the nodes, px. */
+/** Stage width below which labels go under the nodes, px. */
 const NARROW = 520;
 
-/** On a narrower stage there is no space for labels below the nodes, either, px. */
+/** Stage width below which labels do not fit under the nodes either, px. */
 const SLENDER_STAGE = 250;
 
-/** On a narrower stage the clients are in the lower left corner instead of next to the ring, px. */
+/** Stage width below which clients move from beside the ring to the bottom left corner, px. */
 const SLIM = 700;
 
 /** The space next to a node for its labels, px. */
 const LABEL = 104;
 
-/** The space next to a node if only a short term is written there, px. */
+/** Space next to a node that has only a short term label, px. */
 const PILL = 52;
 
-/** The size of a short term next to a node, px, and how much of the node's edge it covers. */
+/** Width of a short term label, px, and the fraction by which it overlaps the node. */
 const TERM = Object.freeze({ width: 46, covers: 0.28 });
 
 /** The size of a client in a corner, px. */
 const CLIENT_BOX = Object.freeze({ width: 88, height: 36, margin: 8 });
 
-/** The widths of further clients, where a small stage has no space for the usual one, px. */
+/** Widths to try for additional clients on a small stage, px. */
 const SLENDER = Object.freeze([88, 72, 56]);
 
 /** The space for the lanes of a link, px. */
 const LANE = 10;
 
-/** The height of the answer that a client got, px. */
+/** Height of a client's response label, px. */
 const ANSWER = 30;
 
-/** If the ring takes all the space, a node's radius is at most the height of the stage divided by this number. */
+/** In the compact layout, the maximum node radius is the stage's shorter side divided by this number. */
 const SHARE = 6.8;
 
-/** The shortest distance between two nodes on a small stage, with many nodes, and on the smallest stages, px. */
+/** Minimum gap between nodes on a small stage, with many nodes, and on the smallest stages, px. */
 const LINK = Object.freeze({ usual: 40, crowd: 26, tiny: 10 });
 
-/** With more nodes than this, on a stage that is lower than this (px), only terms are written. */
+/**
+ * Crowding thresholds. With more than `nodes` nodes on a stage shorter than `height` px, only term labels are shown.
+ * With more than `evenly` nodes, a wide stage may space them evenly.
+ */
 const CROWD = Object.freeze({ nodes: 6, height: 400, evenly: 5 });
 
-/** From this ratio of width to height on, a stage is so wide that a crowd stands evenly on it. */
+/** Width-to-height ratio above which a crowded ring is spaced evenly. */
 const LYING = 1.8;
 
-/** Two nodes need so much between their edges for their timers, px. */
+/** Gap that two nodes need for their timer arcs, px. */
 const RIMS = 20;
 
-/** A narrow stage lower than this has no space below its nodes, px; the second number is for wider stages. */
+/** Height below which a narrow or a wide stage has no space under its nodes, px. */
 const FLAT = Object.freeze({ narrow: 340, wide: 250 });
 
-/** A low stage that is wide, or lower than this, has its clients next to the ring, in the corner, px. */
+/** A short stage that is wide, or shorter than this, puts its clients in the corner beside the ring, px. */
 const LOW = 210;
 
-/** A small stage is at least so high if clients are in its corners, px. */
+/** Minimum stage height for the compact layout, which puts clients in the corners, px. */
 const LEAST_COMPACT = 150;
 
-/** From this ratio of height to width on, the labels of a small stage are below the nodes. */
+/** Height-to-width ratio above which a small stage puts labels under the nodes. */
 const UPRIGHT = 0.95;
 
 /** The space for the clients at the left edge, px. */
@@ -112,7 +117,7 @@ export function ringAngles(count) {
  * @param {number} count
  * @param {number} width
  * @param {number} height
- * @param {number} [scale] The size of the labels relative to the normal one.
+ * @param {number} [scale] The label scale factor.
  * @returns {number} The radius of a node, as large as the ring allows.
  */
 function nodeRadius(count, width, height, scale = 1) {
@@ -122,7 +127,7 @@ function nodeRadius(count, width, height, scale = 1) {
 }
 
 /**
- * Stretches a unit ring so that it fills a box, within limits.
+ * Returns the scale and offset that fit a unit ring into a box, with a limited aspect ratio.
  * @param {Array<{x: number, y: number}>} units
  * @param {{left: number, right: number, top: number, bottom: number}} box
  * @param {number} widest The largest allowed ratio of width to height.
@@ -155,7 +160,7 @@ function fit(units, box, widest) {
  * @param {string[]} ids The nodes in ring order.
  * @param {number} width The width of the stage, px.
  * @param {number} height
- * @param {number} [scale] The size of the labels relative to the normal one.
+ * @param {number} [scale] The label scale factor.
  * @returns {Ring}
  */
 export function ringLayout(ids, width, height, scale = 1) {
@@ -189,8 +194,8 @@ export function ringLayout(ids, width, height, scale = 1) {
 }
 
 /**
- * A low stage has little space at the sides of a stretched ring, where its nodes would be close together. So these are
- * equally far apart along the line on which they stand.
+ * Returns a layout with the nodes evenly spaced by arc length, or null if none fits. On a short stage, equal angles
+ * would crowd the nodes at the ends of the ellipse.
  * @param {string[]} ids
  * @param {number} width
  * @param {number} height
@@ -198,7 +203,7 @@ export function ringLayout(ids, width, height, scale = 1) {
  * @returns {Ring|null}
  */
 function evenly(ids, width, height, scale) {
-  /** @param {number} spare The space above the ring, in which terms can be. */
+  /** @param {number} spare Space above the ring for term labels. */
   const made = (spare) =>
     shrunk(
       LEAST,
@@ -213,9 +218,9 @@ function evenly(ids, width, height, scale) {
 
 /**
  * @param {number} most
- * @param {(radius: number) => Ring|null} make Returns null if the nodes are too large.
+ * @param {(radius: number) => Ring|null} make Builds a ring, or returns null if the radius is too large.
  * @param {number} [least]
- * @returns {Ring|null} The ring with the largest nodes.
+ * @returns {Ring|null} The ring with the largest node radius that fits, or null if none does.
  */
 function shrunk(most, make, least = LEAST) {
   for (let radius = most; radius >= least; radius -= 1) {
@@ -232,23 +237,23 @@ const apart = ({ places, radius }) => nearest(Object.values(places)) - radius * 
  * @param {number} width
  * @param {number} height
  * @param {number} scale
- * @returns {boolean} Whether there is space for short terms only, neither next to the nodes nor below them for more.
+ * @returns {boolean} Whether the stage is so small that only short term labels fit.
  */
 const isSmall = (width, height, scale) =>
   width < SLENDER_STAGE * scale || (width < NARROW * scale && height < Math.max(FLAT.narrow * scale, width * UPRIGHT));
 
-/** In how many steps the way around a ring is measured: a multiple of 4, so that both sides are alike. */
+/** Number of segments used to measure the ellipse. A multiple of 4 keeps the result symmetric. */
 const STEPS = 720;
 
-/** The smallest radius, px: below it nodes may touch each other. */
+/** Minimum node radius, px. Nodes may overlap instead of shrinking further. */
 const LEAST = 18;
 
-/** The same where two stages share a phone, px. */
+/** Minimum node radius when two stages share a phone screen, px. */
 const TINY = 14;
 
 /**
  * @param {Place[]} places
- * @returns {number} The smallest distance between two nodes.
+ * @returns {number} The smallest center-to-center distance between two nodes.
  */
 function nearest(places) {
   let least = Infinity;
@@ -291,7 +296,7 @@ function lay(ids, width, height, scale, radius) {
 }
 
 /**
- * Places the nodes in a box.
+ * Places the nodes on a ring that fits in a box.
  * @param {string[]} ids
  * @param {{left: number, right: number, top: number, bottom: number}} box
  * @param {number} widest The largest allowed ratio of width to height.
@@ -300,7 +305,7 @@ function lay(ids, width, height, scale, radius) {
  */
 function stand(ids, { left, right, top, bottom }, widest, narrow) {
   const units = ringAngles(ids.length).map((angle) => ({ x: Math.cos(angle), y: Math.sin(angle) }));
-  // Even on a very small stage no size may become negative.
+  // Keep the box's size nonnegative, even on a tiny stage.
   const place = fit(units, { left, top, right: Math.max(left, right), bottom: Math.max(top, bottom) }, widest);
   /** @type {Record<string, Place>} */
   const places = {};
@@ -313,7 +318,7 @@ function stand(ids, { left, right, top, bottom }, widest, narrow) {
 }
 
 /**
- * Places the nodes on an ellipse that fills a box, equally far apart along its line.
+ * Places the nodes on an ellipse that fills a box, evenly spaced by arc length.
  * @param {string[]} ids
  * @param {{left: number, right: number, top: number, bottom: number}} box
  * @returns {Pick<Ring, 'places'|'center'>}
@@ -341,15 +346,15 @@ function standEvenly(ids, { left, right, top, bottom }) {
 }
 
 /**
- * On a small stage the ring takes all the space, and clients are in the corners that it leaves free.
+ * Lays out a small stage: the ring fills it, and clients go in the free corners.
  * @param {string[]} ids
  * @param {number} width
  * @param {number} height
  * @param {number} scale
  * @param {number} radius
  * @param {number} [spare] The space above and below the ring, px.
- * @param {boolean} [even] Whether neighbours are equally far apart, however wide the stage is.
- * @returns {Ring} On the smallest stages there is no place for clients.
+ * @param {boolean} [even] Whether to space the nodes evenly, regardless of the stage's width.
+ * @returns {Ring} On the smallest stages, `corners` is empty because no client fits.
  */
 function layCompact(ids, width, height, scale, radius, spare = 12, even = false) {
   const reach = radius + 10 * scale;
@@ -395,11 +400,12 @@ function layCompact(ids, width, height, scale, radius, spare = 12, even = false)
     ].filter((each) => free(each, wide, 0) && !onLink(each, wide));
   };
   const all = spots(CLIENT_BOX.width, 0);
-  // Corners with space for an answer are better.
+  // Prefer corners with space for a response label.
   const answered = all.filter((each) => free(each, (CLIENT_BOX.width / 2) * scale, ANSWER * scale));
   /** @type {Corner[]} */
   const corners = [...answered, ...(even ? [] : all.filter((each) => !answered.includes(each)))];
-  // More clients have less space, or are beside the others. Where terms need the space, so is the first.
+  // Additional clients get narrower boxes or sit beside the others. In the even layout, term labels need the space, so
+  // this also applies to the first client.
   for (const client of even ? SLENDER.slice(1) : corners.length > 0 ? SLENDER : []) {
     for (const inward of [0, (CLIENT_BOX.width + CLIENT_BOX.margin) * scale]) {
       for (const { x, y } of spots(client, inward)) {
@@ -410,17 +416,17 @@ function layCompact(ids, width, height, scale, radius, spare = 12, even = false)
     }
   }
   for (const each of corners) [each.x, each.y] = [round(each.x), round(each.y)];
-  // Without a corner the clients are below the stage, and only their lines can be seen.
+  // With no free corner, clients sit below the stage and only their lines are visible.
   const client = corners[0] ?? { x: round(center.x), y: round(height + 2 * high) };
   return { places, radius, center, client, corners, bare: true, narrow: false, slim: true };
 }
 
 /**
- * A ring between two others, for example while the nodes make room for a new one.
+ * Interpolates between two ring layouts, for example while the nodes make room for a new one.
  * @param {Ring} from
- * @param {Ring} to Has a place for every node of `from`.
+ * @param {Ring} to Must contain every node of `from`.
  * @param {number} share 0 gives `from`, 1 gives `to`.
- * @returns {Ring} Has the nodes of `from`.
+ * @returns {Ring} A layout of the nodes in `from`.
  */
 export function ringBetween(from, to, share) {
   const mix = (/** @type {number} */ a, /** @type {number} */ b) => round(a + (b - a) * share);

@@ -1,5 +1,5 @@
 /**
- * The sides of a partition: which nodes reach each other, and the coloured area behind each side.
+ * Computes the sides of a network partition and the shaded area behind each side.
  *
  * @module geometry/sides
  */
@@ -11,7 +11,7 @@ import { linesCross } from './message_path.js';
 
 /**
  * @typedef {object} Side
- * @property {string} key The same for the same set of nodes.
+ * @property {string} key A stable key for this set of nodes.
  * @property {string[]} ids The nodes in ring order.
  * @property {'majority'|'minority'|'none'} kind `none` if no side has a majority.
  * @property {string} name For example "majority side · 2 of 3".
@@ -19,12 +19,13 @@ import { linesCross } from './message_path.js';
  */
 
 /**
- * Two nodes are on the same side if they can reach each other, possibly through other nodes. A cluster without a
- * partition has no sides. Only voting members count. During joint consensus a side needs a majority of both
- * configurations.
+ * Groups the nodes into the sides of a network partition.
+ *
+ * Two nodes are on the same side if they can reach each other, possibly through other nodes. Only voting members count
+ * toward a majority. During joint consensus, a side needs a majority of both configurations.
  * @param {string[]} ids The nodes in ring order.
  * @param {Record<string, {cut: boolean}>} links The links by "from>to" that differ from the default.
- * @param {{members: string[], old: string[]}|null} [voting] The voting members; all nodes if it is left out.
+ * @param {{members: string[], old: string[]}|null} [voting] The voting members; defaults to all nodes.
  * @returns {Side[]} Empty if all nodes reach each other.
  */
 export function partitionSides(ids, links, voting = null) {
@@ -61,7 +62,7 @@ export function partitionSides(ids, links, voting = null) {
 
 /**
  * @param {Point[]} points
- * @returns {Point[]} Their convex hull, in order.
+ * @returns {Point[]} The vertices of the points' convex hull, in order.
  */
 export function convexHull(points) {
   const sorted = [...points].sort((a, b) => a.x - b.x || a.y - b.y);
@@ -94,7 +95,7 @@ function turn(a, b, c) {
  * @param {Point} point
  * @param {Point} a
  * @param {Point} b
- * @returns {number} The distance of a point from the line a–b.
+ * @returns {number} The distance from the point to the segment a–b.
  */
 export function distanceFrom(point, a, b) {
   const dx = b.x - a.x;
@@ -123,11 +124,11 @@ function edges(shape) {
 }
 
 /**
- * The outline of the area behind a side, to be drawn with a thick line and round joins. Usually it is the convex hull.
- * If that would cover a node or the hull of another side, it is a spot behind each node.
+ * Returns the outline of the shaded area behind a partition side, to be stroked with a thick line and round joins. The
+ * outline is the side's convex hull, or one dot per node if the hull would overlap another side's nodes or hull.
  * @param {Point[]} members
  * @param {Point[][]} others The nodes of the other sides.
- * @param {number} margin How far the thick line extends, px.
+ * @param {number} margin Half the stroke width, px.
  * @returns {string} An SVG path.
  */
 export function areaPath(members, others, margin) {

@@ -1,5 +1,5 @@
 /**
- * Converts between time and pixels in the space-time diagram, and decides what is drawn if there is too much.
+ * Converts between time and pixels in the space-time diagram, and thins out arrows and labels that are too dense.
  *
  * @module geometry/time_scale
  */
@@ -27,7 +27,7 @@ export function toP(window, x, width) {
 }
 
 /**
- * The first position in a sorted list whose number is at least `value`.
+ * Returns the index of the first item in a sorted list whose key is at least `value`, using binary search.
  * @template Item
  * @param {Item[]} items
  * @param {number} value
@@ -47,29 +47,28 @@ export function firstAtLeast(items, value, of) {
 
 /**
  * @param {number} held How long a drag has been at an end of the scrub bar, ms.
- * @returns {number} How fast the range moves on: slowly at first, then faster, in lengths of the range per second.
+ * @returns {number} The auto-scroll speed, in visible ranges per second. It increases the longer the drag is held.
  */
 export const paceBeyond = (held) => Math.min(12, 0.3 + (held / 1000) * 1.5);
 
 /**
- * Chooses which arrows to draw if there are too many to tell apart.
+ * Returns the sampling step for arrows that are too dense to distinguish.
  * @param {number} count The number of arrows in the window.
- * @param {number} most The number of arrows to draw.
- * @returns {number} Of the less important arrows, only every n-th is drawn.
+ * @param {number} most The maximum number of arrows to draw.
+ * @returns {number} The step n: only every nth low-priority arrow is drawn.
  */
 export function everyNth(count, most) {
   return Math.max(1, Math.ceil(count / most));
 }
 
 /**
- * Chooses which marks of the scrub bar have a visible name. If names would overlap, the more important mark keeps its
- * name.
+ * Chooses which marks on the scrub bar get a label. Where labels would overlap, the mark with the higher weight wins.
  * @template {{p: number, kind: string}} Item
  * @param {Item[]} marks Sorted by p.
  * @param {(item: Item) => number} x The position of a mark, px.
  * @param {(item: Item) => number} weight
- * @param {(item: Item) => number} width The width of its name, px.
- * @returns {Set<Item>} The marks that have a visible name.
+ * @param {(item: Item) => number} width The width of a mark's label, px.
+ * @returns {Set<Item>} The marks to label.
  */
 export function marksToName(marks, x, weight, width) {
   /** @type {Array<[number, number]>} */

@@ -1,15 +1,16 @@
 /**
- * The positions of the dots below a candidate's name, one for each possible vote. They are in one row, or in two rows
- * if one would be too dense to count. The first of two rows holds exactly a majority, so a full first row means that
- * the candidate has won.
+ * Positions the vote dots under a candidate's name, one per possible vote.
+ *
+ * The dots use two rows if one would be too dense to count. The first of two rows holds exactly a majority, so a full
+ * first row means the candidate has won.
  *
  * @module geometry/vote_dots
  */
 
-/** The largest radius of a dot, and the largest distance between dots, px at the normal font size. */
+/** Maximum and minimum dot radius, and maximum spacing, px at normal font size. */
 const DOT = Object.freeze({ most: 3.2, least: 1.6, apart: 10.5 });
 
-/** If dots are closer than this, a person cannot count them at a glance, px at the normal font size. */
+/** Spacing below which dots are hard to count at a glance, px at normal font size. */
 const DENSE = 8.5;
 
 /** The smallest space between two dots, including their borders, px at the normal font size. */
@@ -19,22 +20,22 @@ const BETWEEN = 2.2;
 const RIM = 1;
 
 /**
- * How far the line extends from the middle of a dot, as a multiple of the radius: with one row, and between two rows.
+ * Half the length of the majority line, in dot radii, for one row and for two rows.
  */
 const LINE = Object.freeze({ alone: 2.2, between: 1.5 });
 
 /**
  * @typedef {object} Votes
  * @property {number} r The radius of a dot, px.
- * @property {Array<{x: number, y: number}>} dots Relative to the middle of the node, px.
- * @property {{x: number, top: number, bottom: number}} majority The position of the line after a majority.
+ * @property {Array<{x: number, y: number}>} dots Dot centers relative to the node's center, px.
+ * @property {{x: number, top: number, bottom: number}} majority The position of the line that marks a majority.
  */
 
 /**
  * @param {number} count The number of possible votes.
  * @param {number} radius The radius of the node, px.
- * @param {number} top The lower end of the text above, relative to the middle of the node, px.
- * @param {number} scale The font size relative to the normal one.
+ * @param {number} top The bottom of the text above the dots, relative to the node's center, px.
+ * @param {number} scale The font scale factor.
  * @returns {Votes}
  */
 export function voteDots(count, radius, top, scale) {
@@ -61,13 +62,14 @@ const majorityOf = (count) => Math.floor(count / 2) + 1;
  * @param {number} radius
  * @param {number} top
  * @param {number} scale
- * @returns {{gap: number, y: number, down: number}} As far apart as the node allows.
+ * @returns {{gap: number, y: number, down: number}} The widest dot spacing that fits in the node, the first row's y
+ *   coordinate, and the row spacing.
  */
 function fit(rows, r, radius, top, scale) {
   const y = top + r;
   const down = 2 * r + BETWEEN * scale;
   const reach = radius - r - RIM * scale;
-  // The line is after the last dot of the first row, half a distance further.
+  // The majority line sits half a gap after the last dot of the first row.
   const gaps = rows.map(
     (many, row) =>
       (2 * Math.sqrt(Math.max(0, reach ** 2 - (y + row * down) ** 2))) / Math.max(1, row === 0 ? many : many - 1),

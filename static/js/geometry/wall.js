@@ -1,9 +1,9 @@
 /**
- * The wall of a partition: where it stands between the sides, which links it cuts, and where messages stop at it.
+ * Geometry of the wall drawn between the sides of a partition: its path, the links it cuts, and where messages stop.
  *
- * Nodes are on a ring, so the wall passes through the gaps between neighbours of different sides. Two sides have one
- * wall from gap to gap. The walls of three or more sides meet inside the ring. If the nodes of a side are not next to
- * each other, only the gaps have a piece of wall: a longer one would also stand on links that work.
+ * The wall passes through the gaps between adjacent nodes of different sides. Two sides get a single wall from gap to
+ * gap. With three or more sides, the walls meet inside the ring. If a side's nodes are not adjacent, only short
+ * segments are drawn in the gaps, because a longer wall would cross working links.
  *
  * @module geometry/wall
  */
@@ -13,53 +13,53 @@
 /** @typedef {Record<string, {cut: boolean}|undefined>} Links The links by "from>to". */
 
 /**
- * @typedef {object} Arm One part of the wall.
- * @property {Point[]} points The line along which it stands.
+ * @typedef {object} Arm One segment of the wall.
+ * @property {Point[]} points The segment's polyline.
  * @property {[string[], string[]]} between The nodes on its two sides.
- * @property {-1|0|1} open Whether messages still pass in one direction: 1 to the right of the line, as seen from its
- *   beginning, -1 to the left, 0 not at all.
+ * @property {-1|0|1} open The direction in which messages can still cross, looking along the line from its start: 1 to
+ *   the right, -1 to the left, 0 neither.
  */
 
 /**
  * @typedef {object} Wall
  * @property {Arm[]} arms
- * @property {boolean} whole Whether it separates the sides completely. Otherwise there are only pieces of it.
- * @property {Map<string, number>} stops The lanes that it cuts, by "from>to", and how far messages come on each: 0 is
- *   the sender, 1 the receiver.
+ * @property {boolean} whole Whether the wall separates the sides completely, as opposed to only marking the gaps.
+ * @property {Map<string, number>} stops Where messages stop on each cut lane, by "from>to": 0 is the sender, 1 the
+ *   receiver.
  */
 
 /**
- * @typedef {object} Ground Where the nodes and their labels are.
+ * @typedef {object} Ground The positions of the nodes and their labels.
  * @property {string[]} ids The nodes in ring order.
  * @property {Record<string, Point>} places
  * @property {Point} center
  * @property {number} radius The radius of a node, px.
- * @property {number} gap The distance from the centre of a node to the beginning of its links, px.
+ * @property {number} gap Distance from a node's center to the start of its links, px.
  * @property {number} scale
  * @property {number} width
  * @property {number} height
- * @property {Box[]} texts What is written next to the nodes.
+ * @property {Box[]} texts The bounding boxes of the node labels.
  */
 
 /** The distance between the wall and the edge of a node, px. */
 const CLEAR = 17;
 
-/** The distance between the wall and a text, px. */
+/** Clearance between the wall and a label, px. */
 const BESIDE = 7;
 
 /** The distance between two points of the wall, px. */
 const STEP = 7;
 
-/** Where a wall may pass through a gap, the best first: 0 and 1 are the nodes. */
+/** Candidate crossing points in a gap, best first; 0 and 1 are the two nodes. */
 const SHARES = [0.5, 0.45, 0.55, 0.4, 0.6];
 
-/** A wall has at least so many points outside of the ring, so that it crosses the links in its gaps. */
+/** Minimum number of wall points outside the ring, so that the wall crosses the links in its gaps. */
 const LEAST = 2;
 
-/** How strongly a wall between two gaps may bow, in shares of their distance. */
+/** Candidate curvatures for a wall between two gaps, as fractions of their distance. */
 const BOWS = [0.25, 0.4, 0.55, 0.1, 0.75, 1, 1.3];
 
-/** The directions in which the end of a wall may leave the ring, radians. */
+/** Candidate angles at which the wall leaves the ring, in radians. */
 const TURNS = [0, 0.3, -0.3, 0.6, -0.6, 0.95, -0.95];
 
 /**
@@ -82,7 +82,7 @@ const ahead = (from, way, far) => ({ x: from.x + way.x * far, y: from.y + way.y 
 const far = (a, b) => Math.hypot(a.x - b.x, a.y - b.y);
 
 /**
- * @param {Point[]} bends The four points of a cubic curve.
+ * @param {Point[]} bends The four control points of a cubic Bézier curve.
  * @returns {Point[]} Points on the curve, without the first.
  */
 function curve([a, b, c, d]) {
@@ -99,7 +99,7 @@ function curve([a, b, c, d]) {
 /**
  * @param {Point} at
  * @param {Ground} ground
- * @returns {number} How much too close the point is to a node, a text or the edge of the stage, px.
+ * @returns {number} How far the point intrudes into the clearance around a node, a label or the stage's edge, px.
  */
 function tightness(at, { ids, places, radius, scale, texts, width, height }) {
   let most = Math.max(0, 5 - at.x, 5 - at.y, at.x + 5 - width, at.y + 5 - height);
@@ -117,7 +117,7 @@ function tightness(at, { ids, places, radius, scale, texts, width, height }) {
 }
 
 /**
- * @typedef {object} Gap A gap between two neighbours of different sides.
+ * @typedef {object} Gap A gap between two adjacent nodes of different sides.
  * @property {Point} at Where the wall passes through it.
  * @property {Point} out The direction out of the ring.
  * @property {string} before The node before it, in ring order.
@@ -146,7 +146,7 @@ function gapBetween(before, after, ground) {
 /**
  * @param {Gap} gap
  * @param {Ground} ground
- * @returns {Point[]} The end of the wall outside of the ring, from the gap outward, as long as there is space for it.
+ * @returns {Point[]} The part of the wall outside the ring, extending outward from the gap as far as space allows.
  */
 function endOf({ at, out }, ground) {
   const reach = ground.radius * 1.3 + 34 * ground.scale;
@@ -169,7 +169,7 @@ function endOf({ at, out }, ground) {
  * @param {Point[]} points
  * @param {Point} a
  * @param {Point} b
- * @returns {number[]} Where the line meets the way from a to b: 0 is at a, 1 at b.
+ * @returns {number[]} Where the polyline crosses the segment a–b, as fractions: 0 is at a, 1 at b.
  */
 export function meetings(points, a, b) {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
@@ -194,8 +194,8 @@ export function meetings(points, a, b) {
  * @param {Gap} to
  * @param {Ground} ground
  * @param {Array<[Point, Point]>} whole The links that still work.
- * @returns {Point[]} The wall inside the ring, from one gap to the other: away from nodes, texts and these links, and
- *   as straight as possible.
+ * @returns {Point[]} The wall's path inside the ring between two gaps, as straight as possible while avoiding nodes,
+ *   labels and working links.
  */
 function inside(from, to, ground, whole) {
   const apart = far(from.at, to.at);
@@ -214,12 +214,12 @@ function inside(from, to, ground, whole) {
   return best;
 }
 
-/** How often the corners of a wall are rounded. */
+/** Number of smoothing passes over a wall's corners. */
 const ROUNDS = 6;
 
 /**
  * @param {Point[]} points
- * @returns {Point[]} The same line with round corners.
+ * @returns {Point[]} The polyline with its corners smoothed.
  */
 function rounded(points) {
   let line = points;
@@ -234,7 +234,7 @@ function rounded(points) {
  * @param {string[]} from
  * @param {string[]} to
  * @param {Links} links
- * @returns {boolean} Whether no message comes from one side to the other.
+ * @returns {boolean} Whether every link from the first side to the second is cut.
  */
 const closed = (from, to, links) => from.every((a) => to.every((b) => links[`${a}>${b}`]?.cut));
 
@@ -242,7 +242,7 @@ const closed = (from, to, links) => from.every((a) => to.every((b) => links[`${a
  * @param {string} lane "from>to".
  * @param {Arm[]} arms
  * @param {Ground} ground
- * @returns {number} How far a message on this lane comes, 0 at the sender, 1 at the receiver.
+ * @returns {number} Where a message on this lane stops at the wall: 0 at the sender, 1 at the receiver.
  */
 function stopOn(lane, arms, { places, gap }) {
   const [a, b] = lane.split('>').map((id) => places[id]);
@@ -257,8 +257,8 @@ function stopOn(lane, arms, { places, gap }) {
  * @param {string[][]} sides The nodes of each side, in ring order.
  * @param {Links} links
  * @param {Ground} ground
- * @returns {Wall|null} Null if there are no sides, or if three or more sides hear each other in one direction only,
- *   which no wall can show.
+ * @returns {Wall|null} The partition wall. Null if there is no partition, or if three or more sides include a one-way
+ *   connection, which a wall cannot show.
  */
 export function wallBetween(sides, links, ground) {
   if (sides.length < 2) return null;
@@ -279,7 +279,7 @@ export function wallBetween(sides, links, ground) {
     return sideOf(id) === sideOf(next) ? [] : [gapBetween(id, next, ground)];
   });
   const whole = gaps.length === sides.length;
-  /** @param {Gap} gap @param {Point[]} points From outside of the ring. @returns {Arm} */
+  /** @param {Gap} gap @param {Point[]} points The points, starting outside the ring. @returns {Arm} */
   const arm = ({ before, after, at, out }, points) => {
     const [a, b] = [sideOf(before), sideOf(after)];
     const right = out.y * (places[before].x - at.x) - out.x * (places[before].y - at.y) > 0 ? 1 : -1;
@@ -311,12 +311,12 @@ export function wallBetween(sides, links, ground) {
   return { arms, whole, stops: new Map(lanes.map((lane) => [lane, stopOn(lane, arms, ground)])) };
 }
 
-/** So many pieces of the wall share a box. */
+/** Number of wall segments per bounding box. */
 const TOGETHER = 3;
 
 /**
  * @param {Arm[]} arms
- * @param {number} half Half of its thickness, px.
+ * @param {number} half Half the wall's thickness, px.
  * @returns {Box[]} The areas that the wall covers.
  */
 export function wallBoxes(arms, half) {
@@ -334,14 +334,14 @@ export function wallBoxes(arms, half) {
   );
 }
 
-/** The pieces of a wall that lets messages through in one direction, and the gaps between them, px. */
+/** Dash and gap lengths of a one-way wall, px. */
 const PIECE = Object.freeze({ solid: 26, gap: 20 });
 
 /**
  * @param {Arm} arm
  * @param {number} scale
- * @returns {{path: string, arrows: Array<Point & {angle: number}>}} The line of the wall as an SVG path. If messages
- *   pass in one direction, it has gaps, and an arrow in each.
+ * @returns {{path: string, arrows: Array<Point & {angle: number}>}} The wall as an SVG path. A one-way wall is dashed,
+ *   with an arrow in each gap.
  */
 export function wallPath({ points, open }, scale) {
   const write = (/** @type {Point} */ { x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`;

@@ -1,5 +1,5 @@
 /**
- * A button to return to the present, for a person who looks at the past while the room continues.
+ * A button that returns to the live position when the user is viewing the past while the room keeps running.
  *
  * @module views/back_to_now
  */
@@ -7,7 +7,7 @@
 import { hide, html, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 
-/** While time runs, the number changes only every so many frames, so that a person can read it. */
+/** Frames between updates of the event count, so that it stays readable. */
 const COUNT_FRAMES = 12;
 
 /**
@@ -22,7 +22,7 @@ export function createBackToNow(root, dispatch) {
     { class: 'behind', type: 'button', hidden: true, onclick: () => dispatch({ type: 'toEnd' }) },
     [count, html('b', { text: t('behind.go') })],
   );
-  // A recording has no present.
+  // A recording has no live position.
   if (!('recorded' in document.body.dataset)) root.append(button);
 
   let shown = 0;
@@ -31,7 +31,7 @@ export function createBackToNow(root, dispatch) {
     update({ behind }) {
       frames += 1;
       const appears = behind > 0 && button.hidden;
-      // After a keyboard user has pressed it, the focus moves to the scrub bar.
+      // The focused button is about to be hidden, so move focus to the scrub bar.
       if (behind === 0 && document.activeElement === button) {
         /** @type {HTMLElement|null} */ (document.querySelector('#scrub [tabindex]'))?.focus();
       }

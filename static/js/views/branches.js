@@ -1,5 +1,5 @@
 /**
- * The branches of the room: a button with the name of the current branch that opens a tree of all branches.
+ * The branch picker: a button with the current branch's name that opens a tree of the room's branches.
  *
  * @module views/branches
  */
@@ -14,15 +14,15 @@ import { icon } from './parts/icons.js';
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../geometry/branch_tree.js').Row} Row */
 
-/** The longest name, in characters, as on the server. */
+/** Maximum branch name length in characters, matching the server. */
 const LONGEST = 60;
 
 /** @type {ReadonlyArray<string>} */
 const KEYS = ['ArrowDown', 'ArrowUp', 'Home', 'End', 'ArrowRight', 'ArrowLeft'];
 
 /**
- * @param {string} name Without spaces around it.
- * @returns {string|null} What is wrong with the name.
+ * @param {string} name The trimmed name.
+ * @returns {string|null} An error message for an invalid branch name; null if it is valid.
  */
 function problem(name) {
   const long = [...name].length;
@@ -33,7 +33,7 @@ function problem(name) {
 /**
  * @param {Branch} branch
  * @param {Model['explain']} explain
- * @returns {string} The first command after the fork.
+ * @returns {string} A description of the branch's first command after the fork.
  */
 function firstDeed({ parent, lesson, at, last, did }, explain) {
   if (parent === null) return t(lesson ? 'tree.lesson' : 'tree.start');
@@ -48,7 +48,7 @@ function firstDeed({ parent, lesson, at, last, did }, explain) {
 
 /**
  * @param {Branch} branch
- * @returns {string} Where the branch forked.
+ * @returns {string} Text for the event and time at which the branch forked; empty for a root.
  */
 function origin({ parent, at, forked }) {
   if (parent === null || at === null) return '';
@@ -112,7 +112,7 @@ export function createBranches(root, dispatch) {
     ],
   );
   root.append(button);
-  document.body.append(box); // In a browser without popovers, a container around it would move it.
+  document.body.append(box); // In browsers without popover support, an enclosing container would displace it.
 
   /** @type {Model|null} */
   let latest = null;
@@ -213,7 +213,7 @@ export function createBranches(root, dispatch) {
     button.focus();
   });
 
-  /** Moves the focus to the row that an arrow key has reached. */
+  /** Focuses the active row of the tree. */
   function look() {
     const row = [...tree.children].find((each) => each.getAttribute('data-branch') === focus);
     if (row instanceof HTMLElement) row.focus();

@@ -1,6 +1,6 @@
 /**
- * A notice on the stage when the cluster makes deliberate mistakes, so that nobody takes its behaviour for correct
- * Raft.
+ * A notice on the stage while bugs are injected, so that users do not take the cluster's behavior for the correct
+ * protocol.
  *
  * @module views/bug_notice
  */
@@ -15,7 +15,8 @@ import { brokenBy, mistakeText, mistakesInForce } from './parts/rules.js';
 
 /**
  * @param {import('../types.js').View} view
- * @returns {Array<{name: string, node?: string}>} The mistakes of all servers, followed by those of single servers.
+ * @returns {Array<{name: string, node?: string}>} The cluster-wide injected bugs, followed by those of individual
+ *   nodes.
  */
 function mistakesOf({ options, nodes }) {
   const common = mistakesInForce(options);
@@ -29,8 +30,10 @@ function mistakesOf({ options, nodes }) {
 
 /**
  * @param {Array<{name: string, node?: string}>} made
- * @param {string[]} corrected Mistakes of earlier versions of the program. A run that they saved repeats all of them.
- * @returns {string} The text for each mistake. Mistakes of an earlier version were not deliberate.
+ * @param {string[]} corrected Bugs that earlier versions of raftviz had. A run saved by such a version replays with all
+ *   of them enabled.
+ * @returns {string} The notice text. Bugs from an earlier version are reported separately, because they were not
+ *   injected on purpose.
  */
 export function mistakeNotices(made, corrected) {
   const common = made.filter(({ node }) => !node).map(({ name }) => name);

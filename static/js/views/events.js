@@ -1,6 +1,6 @@
 /**
- * The event list: one sentence for each event, with its source. Only the visible rows are in the page, so that even
- * 100,000 events scroll smoothly.
+ * The event list: one line of narration per event, with its source. The list is virtualized, so even 100,000 events
+ * scroll smoothly.
  *
  * @module views/events
  */
@@ -116,7 +116,7 @@ export function createEvents(root, dispatch) {
 
   /** @type {Model|null} */
   let drawn = null;
-  /** The numbers of the events that pass the filter, in ascending order. @type {number[]} */
+  /** Sequence numbers of the events that match the filter, ascending. @type {number[]} */
   let found = [];
   let scanned = 0;
   let key = '';
@@ -161,7 +161,7 @@ export function createEvents(root, dispatch) {
     scanned = model.last;
   }
 
-  /** Pointing at a row about a message highlights the message everywhere. @param {number|null} seq */
+  /** Highlights the hovered row's message in all views. @param {number|null} seq */
   function pointFrom(seq) {
     const path = seq === null ? undefined : drawn?.event(seq)?.changes.find(([[place]]) => place === 'messages')?.[0];
     const message = path ? Number(path[1]) : null;

@@ -1,6 +1,6 @@
 /**
- * Trouble for the cluster of a sandbox, one click each: a crashed leader or a duel of proposers, a partition, lost
- * messages, a slow network, and the way back.
+ * One-click faults for a sandbox: crash the leader, start dueling proposers, partition the network, drop or slow
+ * messages, and heal everything.
  *
  * @module views/faults
  */
@@ -13,16 +13,16 @@ import { leaderOf } from './parts/roles.js';
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {Record<string, any>} Command */
 
-/** The share of messages that a network in trouble loses. */
+/** Message loss rate of the lossy network. */
 const LOSS = 0.3;
 
-/** How many times longer the messages of a slow network take. */
+/** Latency multiplier of the slow network. */
 const SLOWER = 5;
 
 /**
- * @param {number} count How many nodes there are.
- * @returns {Array<[here: number, there: number]>} The sides to offer, the leader's first: nearly half of the nodes, and
- *   the leader alone.
+ * @param {number} count The number of nodes.
+ * @returns {Array<[here: number, there: number]>} The partition sizes to offer, with the leader's side first: half the
+ *   nodes (rounded down), and the leader alone.
  */
 export function splits(count) {
   const half = Math.floor(count / 2);
@@ -39,7 +39,7 @@ export function splits(count) {
 /**
  * @param {Model} model
  * @param {(link: import('../types.js').LinkView) => boolean} holds
- * @returns {boolean} Whether it holds for every link.
+ * @returns {boolean} Whether every link has custom settings that satisfy the predicate.
  */
 function everywhere({ view: { links }, nodes }, holds) {
   return nodes.every((from) =>
@@ -49,7 +49,7 @@ function everywhere({ view: { links }, nodes }, holds) {
 
 /**
  * @param {Model} model
- * @returns {Command[]} What makes the links and the nodes as they were.
+ * @returns {Command[]} The commands that heal all links and restart all crashed nodes.
  */
 export function remedies({ view, nodes }) {
   const links = Object.values(view.links);
@@ -64,7 +64,8 @@ export function remedies({ view, nodes }) {
 
 /**
  * @param {Model} model
- * @returns {Command|null} Makes two nodes overtake each other; null if a value is chosen, or if too few nodes run.
+ * @returns {Command|null} The command that starts a duel between two proposers; null if a value is already chosen or
+ *   fewer than two nodes are running.
  */
 export function duelOf({ view, nodes }) {
   const running = nodes.filter((id) => !view.nodes[id]?.crashed && !view.nodes[id]?.paused);
@@ -75,8 +76,8 @@ export function duelOf({ view, nodes }) {
 /**
  * @param {Model} model
  * @param {[here: number, there: number]} sizes
- * @returns {Command} Splits the cluster, with the leader on the first side. If another node leads in the run beside
- *   this one, it is on that side too, so that the sides are the same in both runs.
+ * @returns {Command} The command that partitions the cluster with the leader on the first side. If the compared run has
+ *   a different leader, that node joins the first side too, so that both runs get the same partition.
  */
 export function splitOf(model, sizes) {
   const { nodes } = model;
@@ -92,10 +93,13 @@ export function splitOf(model, sizes) {
 }
 
 /**
- * Who crashes at one click. Between two protocols, what is done to the leader is done to the leader of the other one.
- * In all other comparisons the node of the same name crashes on both sides, and the button names it.
+ * Chooses the node for the one-click crash button.
+ *
+ * When two protocols are compared, each run crashes its own leader. In other comparisons, the same node crashes in both
+ * runs and the button names it.
  * @param {Model} model
- * @returns {{crash: string|null, named: boolean}|null} The node, if there is one; null if there are no leaders at all.
+ * @returns {{crash: string|null, named: boolean}|null} The node to crash, if any, and whether the button names it; null
+ *   if neither protocol has leaders.
  */
 export function crashOf(model) {
   const there = model.along?.at(model);
@@ -173,7 +177,7 @@ export function createTrouble(root, dispatch) {
     );
   }
 
-  // The stage of a phone has no space for it, but the sheet below has.
+  // On phones, the buttons move from the stage to the bottom sheet.
   const narrow = matchMedia('(width <= 760px), (height <= 500px)');
   const home = root.parentElement;
   const settle = () => (narrow.matches ? (document.getElementById('lesson') ?? home) : home)?.append(root);

@@ -1,6 +1,6 @@
 /**
- * The header: the title of the lesson or sandbox, the state of the connection, and buttons for the projector mode, the
- * help and the theme.
+ * The page header: the lesson or sandbox title, the connection status, and buttons for sharing, export, projector mode,
+ * theme and help.
  *
  * @module views/header
  */
@@ -15,7 +15,7 @@ import { icon } from './parts/icons.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
-/** The key under which the projector mode is stored. */
+/** Browser storage key for projector mode. */
 const KEY = 'raftviz:projector';
 
 /**
@@ -118,7 +118,7 @@ export function createHeader(root, dispatch) {
     ]),
   );
 
-  // Messages begin after the title (css/status.css).
+  // Status banners start after the title (css/status.css).
   new ResizeObserver(() => {
     style(document.documentElement, '--title-end', `${title.offsetLeft + title.offsetWidth}px`);
   }).observe(title);

@@ -1,6 +1,6 @@
 /**
- * The table of views: the id of the element in templates/room.html that each view fills, and the function that creates
- * it. Views do not know each other.
+ * The view registry: maps element ids in templates/room.html to the factories that fill them. Views are independent of
+ * each other.
  *
  * @module views/index
  */
@@ -33,7 +33,8 @@ import { createTrouble } from './faults.js';
 /**
  * @param {() => Promise<ViewFactory>} load
  * @param {(model: Model, root: HTMLElement) => boolean} [needed]
- * @returns {ViewFactory} For a view that is hidden at first.
+ * @returns {ViewFactory} A factory that loads an initially hidden view when the browser is idle or the view is first
+ *   needed.
  */
 const hiddenAtFirst =
   (load, needed = (_, root) => !root.hidden) =>

@@ -1,5 +1,5 @@
 /**
- * The key-value store of each node, next to each other: what has been applied, and which node is behind.
+ * A side-by-side table of the nodes' key-value stores, showing the applied values and which nodes lag behind.
  *
  * @module views/key_values
  */
@@ -12,7 +12,7 @@ import { whenVisible } from './parts/when_visible.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
-/** The largest number of rows. */
+/** Maximum number of rows. */
 const MOST = 200;
 
 /**

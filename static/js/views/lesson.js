@@ -1,6 +1,6 @@
 /**
- * The text of a lesson: the current step with Back and Next, its questions, and where the document differs from the
- * paper. Without a lesson it shows the latest important events.
+ * The lesson panel: the current step with Back and Next buttons, its questions, and notes on differences from the
+ * paper. Without a lesson, it lists the latest notable events.
  *
  * @module views/lesson
  */
@@ -111,7 +111,7 @@ export function createLesson(root, dispatch) {
   const recorded = 'recorded' in document.body.dataset;
   const desk = root.closest('.desk');
 
-  /** The layout of the page depends on these attributes. @param {string} name @param {string|boolean} value */
+  /** Sets an attribute that the page layout depends on. @param {string} name @param {string|boolean} value */
   function standing(name, value) {
     if (desk) attr(desk, name, value);
   }
@@ -123,7 +123,7 @@ export function createLesson(root, dispatch) {
   }
   tellKind(document.body.dataset.kind);
 
-  /** @param {boolean} hidden Whether the person cannot continue yet. */
+  /** @param {boolean} hidden Whether to hide the link to the next lesson. */
   function wayOn(hidden) {
     hide(onward, hidden);
     attr(actions, 'data-onward', !hidden);
@@ -142,7 +142,7 @@ export function createLesson(root, dispatch) {
   }
 
   /**
-   * Created when it is first used.
+   * The prediction form, loaded on first use.
    * @type {Promise<ReturnType<typeof import('./parts/prediction.js').createPrediction>>|null}
    */
   let guessing = null;
@@ -166,7 +166,7 @@ export function createLesson(root, dispatch) {
         if (appears) body.scrollTop = 0;
       },
       () => {
-        guessing = null; // It could not be fetched. The next frame tries again.
+        guessing = null; // The import failed. The next frame retries.
       },
     );
   }
@@ -177,12 +177,12 @@ export function createLesson(root, dispatch) {
     told = key;
     if (sources.previousElementSibling !== say) say.after(sources);
     write();
-    if (scrolled) body.scrollTop = 0; // Changing or reading it without need would cause a layout.
+    if (scrolled) body.scrollTop = 0; // Touching scrollTop needlessly would force a layout.
   }
   let scrolled = false;
   body.addEventListener('scroll', () => (scrolled = body.scrollTop > 0), { passive: true });
 
-  /** Shows what playing waits for. @param {Model} model */
+  /** Shows why playback is waiting. @param {Model} model */
   function drawPause(model) {
     const { waiting } = model;
     text(pause, waiting ? t(`lesson.pause.${waiting}`, { button: t(nextButton(model)) }) : '');
@@ -273,15 +273,15 @@ export function createLesson(root, dispatch) {
         extra.querySelector('.question')?.append(createOutcome(model, step.index, step.predict, dispatch));
       }
       if (step.differs) extra.append(createAfterword(step.differs));
-      // What the step speaks of comes before where one can read more.
+      // Put the step's content before its references.
       if (step.differs && !question) extra.after(sources);
       if (recorded && step.beside) {
         extra.append(html('p', { class: 'lesson-facts', text: besideInWords(step.beside) }));
       }
-      // The question and what was answered stay in sight together.
+      // Keep the question and the chosen answer visible together.
       if (answer >= 0) queueMicrotask(() => extra.querySelector('.question')?.scrollIntoView({ block: 'start' }));
       if (step.failures.length) extra.prepend(createFailures(step.failures));
-      // The chosen button no longer exists, so the focus moves to the feedback, which screen readers then read out.
+      // The clicked button is gone, so focus the feedback, which screen readers then announce.
       if (answering) {
         const feedback = /** @type {HTMLElement|null} */ (extra.querySelector('.feedback'));
         (feedback ?? next).focus({ preventScroll: true });
@@ -372,7 +372,10 @@ export function createLesson(root, dispatch) {
     });
   }
 
-  /** What the lesson has not introduced yet is hidden, unless the reader wants to see it. @param {Model} model */
+  /**
+   * Hides features that the lesson has not introduced yet, unless the reader chooses to show everything.
+   * @param {Model} model
+   */
   function drawScreen({ screen }) {
     if (screen === shown) return;
     shown = screen;

@@ -1,7 +1,9 @@
 /**
- * The logs: a row for each node, a column for each index. The colour and a small number show the term, and a solid
- * border means committed. ▲ is nextIndex and ● is matchIndex of the leader. A snapshot is one wide cell over all the
- * indices that it covers. Members are in brackets.
+ * The log panel: one row per node and one column per index.
+ *
+ * Color and a small number show an entry's term, and a solid border means committed. ▲ marks the leader's nextIndex and
+ * ● its matchIndex. A snapshot is one wide cell that spans the indices it covers. Configuration entries list their
+ * members in brackets.
  *
  * @module views/logs
  */
@@ -34,13 +36,13 @@ import { typeScale, whenVisible } from './parts/when_visible.js';
 /** The width of a column at the normal font size, px. */
 const CELL = 84;
 
-/** So many entries of each log are measured, the last ones. Longer logs have the usual columns. */
+/** Number of trailing entries measured per log. Longer logs use the default column width. */
 const FEW = 24;
 
-/** With this many rows, the panel gets more space. */
+/** Row count at which the panel gets more space. */
 const CROWD = 7;
 
-/** With this many rows, it takes some space from the text of the lesson. */
+/** Row count at which the panel takes some space from the lesson text. */
 const SEVERAL = 5;
 
 /** The fields of a node that this panel shows. @type {ReadonlyArray<keyof NodeView>} */
@@ -61,7 +63,8 @@ const SHOWN = [
 /**
  * @param {Model} a
  * @param {Model} b
- * @returns {boolean} Whether this panel looks the same for both models. For example, it does not show timers.
+ * @returns {boolean} Whether the log panel looks the same for both models. It ignores fields that it does not show,
+ *   such as timers.
  */
 function sameLogs(a, b) {
   if (a.view.nodes === b.view.nodes) return true;
@@ -75,17 +78,17 @@ function sameLogs(a, b) {
   );
 }
 
-/** If the scroll position differs by more than this, a person has scrolled, px. The browser's rounding is smaller. */
+/** Scroll difference above which the user is assumed to have scrolled, px. Browser rounding stays below it. */
 const SLIP = 1.5;
 
 /**
  * @param {Model} model
- * @returns {boolean} Whether time passes without a script. Then the panel shows the end of the logs, because each event
- *   changes another place.
+ * @returns {boolean} Whether the simulation is playing outside a lesson. The panel then follows the end of the logs,
+ *   because each event changes a different position.
  */
 const runs = (model) => model.playing && !model.lesson;
 
-/** If the cursor skips at least this many events, the new entries are not highlighted. */
+/** Jump size, in events, at which new entries are no longer highlighted. */
 const LEAP = 200;
 
 /**
@@ -114,21 +117,21 @@ export function createLogs(root, dispatch) {
   let width = 0;
   let height = 0;
   let content = 0;
-  /** The scroll position, px. Asking the page for it while drawing would cause a layout. */
+  /** Cached scroll position, px. Reading it from the DOM while drawing would force a layout. */
   let left = 0;
   let top = 0;
-  /** Whether a person has scrolled away. The panel then keeps its position until the next step. */
+  /** Whether the user has scrolled away. The panel then stays put until the next step. */
   const away = { columns: false, rows: false };
   let cell = CELL;
   /** The font size of the entries, px. */
   let type = 11;
   let cut = WHOLE;
   let range = { first: 1, last: 0 };
-  /** Whether this state directly follows the one that was drawn last. */
+  /** Whether this state closely follows the last one drawn. */
   let near = false;
   /**
-   * By how many columns the view has jumped. After a jump the existing cells are used for other entries, so that none
-   * has to be created or moved.
+   * Total number of columns the view has jumped. It offsets the cell keys, so that after a jump the existing cells are
+   * reused instead of created or moved.
    */
   let leapt = 0;
 
@@ -156,7 +159,7 @@ export function createLogs(root, dispatch) {
 
   let scrolls = false;
   /**
-   * Scrolling causes a layout, so it waits until the frame is complete.
+   * Scrolls the panel after the current frame's updates, because scrolling forces a layout.
    * @param {number} x px
    * @param {number} y px
    */
@@ -169,7 +172,7 @@ export function createLogs(root, dispatch) {
       scrolls = false;
       scroller.scrollLeft = left;
       scroller.scrollTop = top;
-      // The page may have scrolled less than requested. Reading the real position costs nothing here.
+      // The browser may have clamped the position. Reading it back is free here.
       left = scroller.scrollLeft;
       top = scroller.scrollTop;
     });
@@ -187,12 +190,12 @@ export function createLogs(root, dispatch) {
     attr(desk, 'data-crowd', count >= CROWD);
   }
 
-  /** The font size of the dots for copies, as in css/logs.css. */
+  /** Returns the font size of the replica dots. Matches css/logs.css. */
   const dotSize = () => Math.max(8 * typeScale(), Math.min(12 * typeScale(), rowed.row * 0.24));
 
   /** @param {Model} model @param {NodeView[]} nodes @param {number} columns How many columns the logs need. */
   function fitColumns(model, nodes, columns) {
-    // High rows have larger type, and so wider columns.
+    // Taller rows have a larger font, and therefore wider columns.
     const high = CELL * typeScale() * Math.min(1.6, Math.max(1, rowed.row / (30 * typeScale())));
     const last = nodes.flatMap(({ log }) => log.slice(-FEW));
     const widths = last.map((entry) => entryWidth(entry, type));
@@ -209,14 +212,14 @@ export function createLogs(root, dispatch) {
       columns,
       whole: Boolean(model.lesson),
     });
-    // Type that is larger than usual only pays if the entries can be read in full.
+    // A larger font only helps if the entries fit in full.
     if (cell < wanted) type = Math.max(small, (0.9 * type * cell) / wanted);
     cut = cell < wanted ? cutFor(last, type, cell) : WHOLE;
     for (const [name, px] of Object.entries({ cell, type })) style(root, `--${name}`, `${px.toFixed(2)}px`);
   }
 
   /**
-   * The scroll position that shows what has changed, and in any case what the lesson speaks of.
+   * Returns the scroll position that reveals the changed entries, giving priority to those the lesson highlights.
    * @param {Model} model
    * @param {{x: number, y: number}} from
    * @returns {{x: number, y: number}}

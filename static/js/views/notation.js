@@ -1,9 +1,9 @@
 /**
- * The state in the notation of the document, in parts, so that changes can be highlighted:
+ * Formats node state in the one-line notation used by lessons, split into parts so that changes can be highlighted:
  * `node1: {state: leader, term: 1, votedFor: 1, log: [(set, key=value)], commitIndex: 1, stateMachine: {key: value}}`
  *
- * The fields depend on the protocol. commitIndex and stateMachine only appear when something is committed anywhere, and
- * only for nodes with a log that is not empty.
+ * The fields depend on the protocol. commitIndex and stateMachine appear only once some node has committed an entry,
+ * and only for nodes with a nonempty log.
  *
  * @module views/notation
  */
@@ -20,7 +20,7 @@ import { lastIndex } from '../lib/log.js';
 
 /**
  * @param {any} value
- * @returns {string} As the document writes it: plain text, null, true; in quotes if it would be invisible.
+ * @returns {string} The value in state notation: unquoted, unless it is a blank string.
  */
 function valueText(value) {
   if (value === null || value === undefined) return 'null';
@@ -28,7 +28,7 @@ function valueText(value) {
   return typeof value === 'object' ? JSON.stringify(value) : String(value);
 }
 
-/** The texts of entries. Entries never change, and all states share them. @type {WeakMap<Entry, string>} */
+/** Cached entry texts. Entries are immutable and shared between states. @type {WeakMap<Entry, string>} */
 const entryTexts = new WeakMap();
 
 /**
@@ -72,7 +72,7 @@ export function logText({ snapshot, log }) {
 /**
  * @param {import('../lib/protocol.js').LineField} field
  * @param {Record<string, any>} node
- * @returns {string} Its value, as the document writes it.
+ * @returns {string} The field's value in state notation.
  */
 function fieldText({ name, holds }, node) {
   if (holds === 'log') return `[${logText(/** @type {NodeView} */ (node))}]`;
@@ -84,7 +84,7 @@ function fieldText({ name, holds }, node) {
 /**
  * @param {string} id
  * @param {NodeView} node
- * @param {boolean} committed Whether something is committed anywhere in the cluster.
+ * @param {boolean} committed Whether any node has committed an entry.
  * @param {Protocol} protocol
  * @returns {Line}
  */
@@ -113,17 +113,17 @@ const stateText = (line) => `${line.id}: {${line.parts.map((part) => part.text).
 
 /**
  * @param {Line} line
- * @returns {string} With a comment if the node is not running.
+ * @returns {string} The line's text, with a comment if the node is crashed or paused.
  */
 export function lineText(line) {
   return stateText(line) + line.down;
 }
 
 /**
- * The comment at the end of a line: from the lesson, for example " // Still partitioned", or that the node is not
- * running.
+ * Returns the comment at the end of a state line: the lesson's own, such as " // Still partitioned", or a note that the
+ * node is crashed or paused.
  * @param {Line} line
- * @param {string|undefined} authoritative The line that the lesson has at the end of the step.
+ * @param {string|undefined} authoritative The lesson's line for the end of the step.
  * @returns {string|null} Empty if there is no comment; null if the lines differ in more than a comment.
  */
 export function comment(line, authoritative) {

@@ -1,6 +1,6 @@
 /**
- * The banner above a stage that shows the knowledge of one server: which server it is, what it has heard from the
- * others and when, and a button to return to the whole cluster.
+ * The banner shown while the stage displays one node's view of the cluster. It names the node, lists what it has heard
+ * from the others and when, and has a button to return to the full view.
  *
  * @module views/observer
  */

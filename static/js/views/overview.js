@@ -1,6 +1,6 @@
 /**
- * The overview of a session that is longer than the range of the scrub bar: a thin bar with the number of events over
- * time and the roles of the nodes. A window on it marks the range that is shown below. It can be moved and resized.
+ * An overview bar for sessions longer than the scrub bar's time window. It shows event density and node roles over
+ * time, with a movable, resizable frame that marks the visible window.
  *
  * @module views/overview
  */
@@ -16,14 +16,14 @@ import { nodesWithLines } from './parts/reveal_limit.js';
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../types.js').Stretch} Stretch */
 
-/** The smallest width of the window, px, so that it can be dragged. */
+/** Minimum width of the window frame, so that it stays draggable, px. */
 const LEAST_WIDE = 22;
 
 /** How far an arrow key moves the window or one of its ends, as a fraction of its length. */
 const STEP = 0.1;
 
 /**
- * The moments that are drawn here: their colours, and their heights as a share of the bar.
+ * The color and relative height of each kind of mark in the overview.
  * @type {Record<string, readonly [keyof import('./parts/canvas_colors.js').CanvasColours, number]>}
  */
 const MOMENTS = {
@@ -35,10 +35,10 @@ const MOMENTS = {
   write: ['accent', 0.4],
 };
 
-/** Moments that are closer than this are drawn as one, px. */
+/** Marks closer than this are drawn as one, px. */
 const APART = 3;
 
-/** The width of a column that shows the number of events, px. */
+/** Width of a bar in the event histogram, px. */
 const COLUMN = 2;
 
 /**
@@ -93,7 +93,10 @@ export function createOverview(root, dispatch) {
     if (latest?.partial) draw(latest);
   }).observe(plane);
 
-  /** What is being dragged, and where it was at the start. @type {{part: string, x: number, stretch: Stretch}|null} */
+  /**
+   * The part being dragged, and the state at the start of the drag.
+   * @type {{part: string, x: number, stretch: Stretch}|null}
+   */
   let held = null;
 
   /** @param {PointerEvent} event */
@@ -154,7 +157,7 @@ export function createOverview(root, dispatch) {
     dispatch({ type: 'stretch', stretch: changed(part, stretch, by) });
   });
 
-  /** Draws the number of events in each column, and the roles of the nodes. @param {Model} model */
+  /** Draws the event histogram, the nodes' roles and the marks. @param {Model} model */
   function drawWhole(model) {
     const context = canvas.getContext('2d');
     if (!context) return;

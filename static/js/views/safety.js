@@ -1,6 +1,6 @@
 /**
- * The safety properties: one line for each, and the exact event at which it was violated. Violated properties are at
- * the top with an explanation. The others are a short list, and each can be opened to read what it says.
+ * The safety panel: one row per property, with a link to the event that violated it. Violated properties come first,
+ * with an explanation. The others form a compact list and expand to show their definitions.
  *
  * @module views/safety
  */
@@ -22,8 +22,8 @@ import { whenVisible } from './parts/when_visible.js';
 
 /**
  * @param {Model} model
- * @param {WireEvent} event The event of a violation.
- * @returns {string} Its text, in the page's language.
+ * @param {WireEvent} event A violation or a check result.
+ * @returns {string} The event's localized message.
  */
 function message(model, event) {
   const said = model.explain(event);
@@ -52,7 +52,7 @@ export function createSafety(root, dispatch) {
   const lamps = new Map();
   /** The first violation of each property. @type {Map<string, WireEvent>} */
   const broken = new Map();
-  /** Every violation, in order. @type {WireEvent[]} */
+  /** The results of all on-request checks, in order. @type {WireEvent[]} */
   let verdicts = [];
   let scanned = 0;
   let key = '';

@@ -1,6 +1,6 @@
 /**
- * The scrub bar: a slider over the same range of time as the space-time diagram above it. It has a mark for every
- * moment of interest.
+ * The scrub bar: a slider over the same time window as the space-time diagram above it, with a mark for each notable
+ * moment.
  *
  * @module views/scrub
  */
@@ -25,22 +25,25 @@ import { typeScale } from './parts/when_visible.js';
 /** Marks that are closer than this are drawn as one, px. */
 const APART = 9;
 
-/** How far a name may extend beyond the ends of the bar, px. */
+/** How far a label may extend past the ends of the bar, px. */
 const EDGE = 10;
 
-/** A drag this close to an end of the bar moves on into the range beyond, px. */
+/** Distance from either end of the bar within which dragging auto-scrolls, px. */
 const END = 4;
 
-/** How far inside the range the cursor stays meanwhile, as a fraction of it, so that the page does not turn. */
+/**
+ * How far inside the window the cursor stays while auto-scrolling, as a fraction of the window. This prevents a jump to
+ * the next page.
+ */
 const INSIDE = 0.002;
 
-/** A press that moves less than this is not a drag, px. */
+/** Pointer movement below which a press is not a drag, px. */
 const STILL = 5;
 
 /** How far PageUp and PageDown move, as a fraction of the bar. */
 const PAGE = 1 / 12;
 
-/** The importance of each name, if there is not enough space for all. @type {Record<string, number>} */
+/** Label priority for each kind of mark, used when not all labels fit. @type {Record<string, number>} */
 const WEIGHT = {
   violation: 9,
   leader: 6,
@@ -87,9 +90,9 @@ export function createScrub(root, dispatch) {
   /** @type {Model|null} */
   let latest = null;
   let width = 0;
-  /** The pointer that drags the knob, px. @type {{from: number, x: number}|null} */
+  /** The start and current position of the pointer that drags the knob, px. @type {{from: number, x: number}|null} */
   let drag = null;
-  /** Since when the drag is at an end of the bar, and the last frame, ms. @type {{since: number, last: number}|null} */
+  /** When auto-scrolling started, and the time of its last frame, ms. @type {{since: number, last: number}|null} */
   let beyond = null;
 
   new ResizeObserver(([entry]) => {
@@ -97,7 +100,10 @@ export function createScrub(root, dispatch) {
     if (latest) draw(latest, true);
   }).observe(track);
 
-  /** @returns {-1|0|1} The end of the bar at which the drag is, if there is more beyond it. */
+  /**
+   * @returns {-1|0|1} The direction in which to auto-scroll; 0 unless the drag is at an end of the bar with more time
+   *   beyond it.
+   */
   function endReached() {
     if (!drag || !latest || Math.abs(drag.x - drag.from) < STILL) return 0;
     if (drag.x <= END && bar.p0 > latest.span[0]) return -1;
@@ -107,7 +113,7 @@ export function createScrub(root, dispatch) {
   const moveBeyond = createFrameLoop((now) => {
     const direction = endReached();
     if (!direction) {
-      if (beyond) follow(); // The range has moved since the last move of the pointer.
+      if (beyond) follow(); // The window has scrolled since the pointer last moved.
       beyond = null;
       return false;
     }
@@ -190,7 +196,7 @@ export function createScrub(root, dispatch) {
     /** @type {HTMLElement} */ (next.children[0]).focus();
   });
 
-  /** Tab reaches only one of the marks. The arrow keys move to the others. @param {Element|null} mark */
+  /** Makes one mark the tab stop. The arrow keys move to the others. @param {Element|null} mark */
   function stop(mark) {
     if (mark === stopped) return;
     if (stopped) attr(stopped.children[0], 'tabindex', -1);
@@ -202,7 +208,7 @@ export function createScrub(root, dispatch) {
 
   /** @type {Set<Mark>} */
   let names = new Set();
-  /** The range that the bar shows. @type {Stretch} */
+  /** The time window that the bar shows. @type {Stretch} */
   let bar = { p0: 0, p1: 1 };
   const drawMarks = keyed(
     marks,
@@ -234,7 +240,7 @@ export function createScrub(root, dispatch) {
   );
 
   /**
-   * The name of a mark is only created if there is space for it.
+   * Sets a mark's label, creating the element only when it is first needed.
    * @param {Element} element
    * @param {string} said
    * @param {number} x
@@ -288,7 +294,7 @@ export function createScrub(root, dispatch) {
     }
   }
 
-  /** What the positions of the marks depend on. As long as it is the same, no mark moves. */
+  /** Cache key for the marks' positions. */
   let placed = '';
 
   /** @param {Model} model @param {boolean} all */

@@ -1,7 +1,6 @@
 /**
- * The space-time diagram: a line for each node, coloured by role, and an arrow for each message. The canvas is only
- * drawn when its content changes. The cursor and the cover over the
- * future are separate elements that move.
+ * The space-time diagram: a line per node, colored by role, and an arrow per message. The canvas is redrawn only when
+ * its content changes. The cursor and the overlay that hides the future are separate moving elements.
  *
  * @module views/spacetime
  */
@@ -24,17 +23,17 @@ import { typeScale } from './parts/when_visible.js';
 /** @typedef {import('../types.js').Arrow} Arrow */
 /** @typedef {import('../types.js').Model} Model */
 
-/** While time runs, the label changes only every so many frames, so that a person can read it. */
+/** Frames between updates of the time label during playback, so that it stays readable. */
 const CLOCK_FRAMES = 6;
 
 /**
  * @param {number} arrows
- * @returns {number} While time runs, the canvas is drawn every so many frames. Nobody notices this, because new
- *   messages begin at the cursor and continue below the cover over the future.
+ * @returns {number} The number of frames between canvas redraws during playback. The delay is unnoticeable, because new
+ *   messages start at the cursor and extend under the overlay that hides the future.
  */
 const pace = (arrows) => (arrows > 120 ? 12 : 6);
 
-/** How much a button or key zooms, and how far an arrow key moves, as a fraction of the range. */
+/** Zoom factor per button or key press, and pan distance per arrow key as a fraction of the time window. */
 const ZOOM = 1.8;
 const PAN = 0.12;
 
@@ -46,8 +45,8 @@ const PAN = 0.12;
 export function createSpacetime(root, dispatch) {
   const names = html('div', { class: 'spacetime-names' });
   /**
-   * The drawing is created on another canvas and then transferred. Otherwise the browser would copy the visible canvas
-   * on every frame.
+   * Offscreen canvas whose bitmap is transferred to the visible one. Drawing directly would make the browser copy the
+   * visible canvas on every frame.
    */
   const paper = new OffscreenCanvas(1, 1);
   const canvas = html('canvas', { class: 'spacetime-canvas', 'aria-hidden': 'true' });
@@ -96,7 +95,7 @@ export function createSpacetime(root, dispatch) {
     },
     [canvas, veil, pointed, cursor, tip],
   );
-  /** A button mostly for screen readers. It becomes visible when Tab reaches it. */
+  /** A button mainly for screen readers. It becomes visible on focus. */
   const listed = html('button', {
     class: 'spacetime-list',
     type: 'button',
@@ -108,7 +107,7 @@ export function createSpacetime(root, dispatch) {
 
   /** @type {Model|null} */
   let latest = null;
-  /** `height` is the height of the nodes' lines; `whole` includes the clients' lane below them. */
+  /** `height` covers the node lines; `whole` also includes the client lane. */
   let size = { width: 0, height: 0, whole: 0, scale: 1, dense: 1 };
   const clients = createClientLane();
   let drawnKey = '';
@@ -154,7 +153,7 @@ export function createSpacetime(root, dispatch) {
 
   /** @type {ReturnType<typeof import('./parts/message_list.js').createMessageList>|null} */
   let table = null;
-  /** The messages of the range as a table. */
+  /** Shows the messages in the time window as a table. */
   async function list() {
     const { createMessageList } = await import('./parts/message_list.js');
     table ??= createMessageList(pick, says);
@@ -162,7 +161,7 @@ export function createSpacetime(root, dispatch) {
   }
 
   /**
-   * The message that a key has highlighted. It is stored at once, because the next key may come before the next frame.
+   * The highlighted message. It is updated immediately, because the next key press may come before the next frame.
    * @type {number|null}
    */
   let aimed = null;
@@ -175,7 +174,7 @@ export function createSpacetime(root, dispatch) {
     dispatch({ type: 'point', message: id });
   }
 
-  /** Whether the message was highlighted from here; then the diagram also announces it. */
+  /** Whether the diagram itself set the current highlight, and should therefore clear it. */
   let told = false;
 
   /** @param {number} x @param {number} y */
@@ -216,7 +215,10 @@ export function createSpacetime(root, dispatch) {
     },
   });
 
-  /** The keys of the diagram while it has the focus. @type {Record<string, () => boolean>} */
+  /**
+   * Key handlers for the focused diagram. Each returns whether it handled the key.
+   * @type {Record<string, () => boolean>}
+   */
   const keys = {
     ArrowLeft: () => move(-PAN),
     ArrowRight: () => move(PAN),
@@ -227,7 +229,7 @@ export function createSpacetime(root, dispatch) {
       if (arrow) pick(arrow);
       return arrow !== undefined;
     },
-    /** The menu of the selection is closed first, by other code. */
+    /** Clears the highlight, unless a selection menu is open. Another handler closes that first. */
     Escape() {
       if (!latest || latest.selection || aimed === null) return false;
       point(null);
@@ -275,9 +277,10 @@ export function createSpacetime(root, dispatch) {
   );
 
   /**
-   * A text that describes the content of the canvas; if it changes, the canvas is drawn again. While the server plays,
-   * lines are drawn in advance, so only new messages and role changes matter. In a lesson, changes of less than a pixel
-   * do not matter.
+   * Returns a cache key for the canvas content; the canvas is redrawn when it changes.
+   *
+   * During live playback, lines are drawn ahead, so only new messages and role changes count. In a lesson, changes
+   * smaller than a pixel are ignored.
    * @param {Model} model
    * @param {number} seen
    * @param {boolean} playing

@@ -1,6 +1,6 @@
 /**
- * The state panel: one line for each node, in the notation of the document. The textContent of a line is exactly this
- * text, even if another tab covers the panel.
+ * The state panel: one line per node, in the notation of views/notation. Each line's textContent is exactly that text,
+ * even while another tab covers the panel.
  *
  * @module views/state
  */
@@ -17,7 +17,7 @@ import { icon } from './parts/icons.js';
 /** @typedef {import('./notation.js').Line} Line */
 /** @typedef {{line: Line, changed: Set<string>, tail: string, whole: string|null}} Row */
 
-/** Longer logs are not compared in detail while the run plays. */
+/** Total text length at which changed fields are no longer highlighted. */
 const LONG = 4000;
 
 /**
@@ -34,7 +34,7 @@ export function createState(root, dispatch) {
   const head = html('div', { class: 'card-head' }, [html('h2', { class: 'eyebrow', text: t('state.title') }), copy]);
   root.append(head, body);
 
-  /** The panel shows whole lines only. */
+  /** Limits the panel's height to whole lines. */
   new ResizeObserver(([entry]) => {
     const line = parseFloat(getComputedStyle(body).lineHeight);
     const room = entry.contentRect.height - head.offsetHeight;
@@ -43,14 +43,14 @@ export function createState(root, dispatch) {
 
   /** @type {Row[]} */
   let rows = [];
-  /** The content of each line: its fields, and which of them are highlighted. @type {WeakMap<Element, string>} */
+  /** A key for each line's structure: its fields and which of them are highlighted. @type {WeakMap<Element, string>} */
   const made = new WeakMap();
 
   /** @param {HTMLElement} element @param {Row} row */
   function make(element, { line, changed, tail }) {
     const parts = line.parts.flatMap((part, i) => {
       const field = html(changed.has(part.name) ? 'mark' : 'span', { class: 'state-field' }, [
-        // Not a button, because its text could not be broken into lines.
+        // Not a button element, because button text cannot wrap across lines.
         html('span', {
           class: 'ask',
           role: 'button',

@@ -1,6 +1,6 @@
 /**
- * Says what went wrong and what to do: a banner for errors and messages, a banner for a lost connection, and a screen
- * that covers the page while there is no room to show.
+ * Error and connection status: a banner for errors and notices, a banner for a lost connection, and an overlay that
+ * covers the page when the room is unavailable.
  *
  * @module views/status
  */
@@ -12,10 +12,10 @@ import { icon } from './parts/icons.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
-/** How long an error or a message is shown, ms. */
+/** How long an error or notice stays visible, ms. */
 const SAID_TIME = 8000;
 
-/** States in which nothing more can be expected from the server. */
+/** Connection states in which no more updates will come from the server. */
 const OVER = /** @type {const} */ (['gone', 'error', 'busy']);
 
 /**
@@ -26,7 +26,7 @@ const overBy = ({ connection }) => OVER.find((each) => each === connection) ?? n
 
 /**
  * @param {Model} model
- * @returns {string} The text of the button that continues the run elsewhere. A viewer gets a copy.
+ * @returns {string} The label of the button that continues the run in a new room. A viewer gets a copy.
  */
 const carrying = ({ kept }) => t(kept === 'copy' ? 'veil.copy' : 'veil.carry');
 
@@ -116,20 +116,20 @@ export function createStatus(root, dispatch) {
     location.assign(kind === 'lesson' && lesson ? urlOf(`/lesson/${encodeURIComponent(lesson)}${step}`) : elsewhere);
   }
 
-  /** Hides the covering screen, to look at what is there. A banner remains. */
+  /** Hides the overlay so that the user can inspect the page. A banner remains. */
   function lift() {
     putAway(veil);
     if (drawn) drawWait(drawn);
   }
 
-  /** If the focus was there, it moves to the stage. @param {HTMLElement} box */
+  /** Hides an element, moving focus to the stage if it was inside. @param {HTMLElement} box */
   function putAway(box) {
     const focused = box.contains(document.activeElement);
     box.hidden = true;
     if (focused) document.getElementById('stage')?.focus();
   }
 
-  /** An open form shows the error next to its fields. */
+  /** Returns whether the command form is open, in which case it displays errors itself. */
   const saidInForm = () => document.querySelector('.acts:not([hidden])') !== null;
 
   /** @param {Model} model */

@@ -1,11 +1,12 @@
 /**
- * The tabs above the panels. On large screens the state panel has a place of its own in lessons that are about the
- * state. Otherwise it is a tab, and the text of the lesson has the space. The space-time diagram is a tab next to two
- * stages, on phones, and where a small screen is projected; the lesson text is one on phones. All tabs of a phone are
- * in a sheet at the bottom.
+ * The tab bar above the panels, and the responsive rules for which panels become tabs.
  *
- * The panels can have the large place of the cluster. On phones, and where a small screen is projected, the cluster is
- * a tab then, and the lesson text has the rest for itself.
+ * On large screens, the state panel has its own area in lessons about state; otherwise it is a tab, and the lesson text
+ * gets the space. The space-time diagram is a tab when comparing two runs, on phones, and in projector mode on small
+ * screens. On phones, the lesson text is also a tab, and all tabs are in a bottom sheet.
+ *
+ * The panels can swap places with the cluster. On phones, and in projector mode on small screens, the cluster then
+ * becomes a tab and the lesson text gets the remaining space.
  *
  * @module views/tabs
  */
@@ -43,20 +44,23 @@ export function createTabs(root, dispatch) {
   const short = matchMedia('(width <= 1180px), (height <= 800px)');
   const page = document.documentElement;
   const desk = root.closest('.desk');
-  /** Whether the panels are to have the place of the cluster, and what the lesson has not introduced yet. */
+  /** Whether the panels should take the cluster's area, and which panels the lesson has not introduced yet. */
   let wishedLarge = false;
   /** @type {Set<string>} */
   let absent = new Set();
-  /** A sandbox tells what happened where a lesson has its state panel. */
+  /** Whether this is a sandbox, which shows recent events where a lesson shows the state panel. */
   let free = document.body.dataset.kind === 'sandbox';
-  /** Whether the lesson or its step is about the state. Elsewhere, and beside the paper, the text needs the space. */
+  /**
+   * Whether the lesson or step is about node state. Other lessons, and those that compare with the paper, need the
+   * space for text.
+   */
   let ofState = false;
-  /** Two stages, or a slide, keep their place. */
+  /** Returns whether the panels take the cluster's area. They never do in comparison or slide mode. */
   const isLarge = () => wishedLarge && !page.hasAttribute('data-compare') && !page.hasAttribute('data-slides');
-  /** Large writing on a low screen, which has no room for all panels. */
+  /** Returns whether projector mode is on and the screen is too small for all panels. */
   const projected = () => short.matches && page.hasAttribute('data-projector');
 
-  /** Panels that normally have their own place, and become tabs if there is little space. */
+  /** Panels that normally have their own area but become tabs when space is short. */
   const guests = [
     { id: 'lesson', folded: () => narrow.matches && !isLarge() && !page.hasAttribute('data-slides') },
     {
@@ -80,7 +84,7 @@ export function createTabs(root, dispatch) {
   ].map((guest) => {
     const panel = document.getElementById(guest.id);
     const home = panel?.parentElement ?? null;
-    /** What stands after it at home, in order. Some of that may be among the tabs when it returns. */
+    /** The panel's following siblings in its original position. Some may be tabs when it returns. */
     const after = home && panel ? [...home.children].slice([...home.children].indexOf(panel) + 1) : [];
     return { ...guest, panel, home, after };
   });
@@ -119,7 +123,7 @@ export function createTabs(root, dispatch) {
     const shown = buttons.filter((each) => !each.hidden);
     const at = shown.indexOf(/** @type {HTMLButtonElement} */ (document.activeElement));
     const next = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: shown.length - 1 }[event.key];
-    if (next === undefined || at < 0 || event.shiftKey) return; // With Shift these keys belong to the page.
+    if (next === undefined || at < 0 || event.shiftKey) return; // With Shift, these keys are page shortcuts.
     event.preventDefault();
     const button = shown[(next + shown.length) % shown.length];
     button.focus();
@@ -133,7 +137,7 @@ export function createTabs(root, dispatch) {
     reveal(buttons[TABS.findIndex(([each]) => each === id)]);
   }
 
-  /** @param {HTMLElement} button Scrolls only the list of tabs, until the tab is in the middle. */
+  /** @param {HTMLElement} button The tab to center, by scrolling only the tab list. */
   function reveal(button) {
     const its = button.getBoundingClientRect();
     const frame = list.getBoundingClientRect();
@@ -156,7 +160,7 @@ export function createTabs(root, dispatch) {
     });
   }
 
-  /** Whether a guest is in its own place, not among the tabs. @param {string} id */
+  /** Returns whether a movable panel is in its own area instead of among the tabs. @param {string} id */
   const isPlaced = (id) => guests.some((each) => each.id === id && !each.folded());
 
   function arrange() {
@@ -223,7 +227,7 @@ export function createTabs(root, dispatch) {
     const large = isLarge();
     absent = new Set(screen.absent);
     const opens = screen.panel !== null && screen.panel !== before?.panel && !(narrow.matches && !large);
-    // Large panels are there to be read, not the story, which has the sheet for itself then.
+    // In large mode, select a panel tab, because the lesson text has the sheet to itself.
     if (opens && screen.panel) chosen = screen.panel;
     else if (large && ['lesson', 'cluster'].includes(chosen)) chosen = 'panel-logs';
     else if (before?.large && !large && narrow.matches) chosen = 'lesson';
@@ -241,7 +245,7 @@ export function createTabs(root, dispatch) {
       if (model.question !== asked) {
         asked = model.question;
         if (asked) {
-          // Whoever asks gets an answer, also before the lesson has introduced the panel.
+          // Show the answer even if the lesson has not introduced the panel yet.
           if (absent.delete('panel-why')) arrange();
           pick('panel-why');
         }

@@ -1,5 +1,5 @@
 /**
- * The tools above the stage, and a form for the same commands and more.
+ * The toolbar above the stage, and the button that opens the full command form.
  *
  * @module views/toolbar
  */
@@ -18,10 +18,10 @@ import { currentConfiguration } from './parts/roles.js';
 /** @type {ReadonlyArray<Tool>} */
 const TOOLS = ['select', 'cut', 'isolate', 'crash', 'write'];
 
-/** Tools for a class that may act. Each has the name of its command. */
+/** Tools that students get when the class is allowed to act. Each is named after its command. */
 const CLASS_TOOLS = ['cut', 'isolate', 'crash'];
 
-/** While time runs, the clock changes only every so many frames, so that a person can read it. */
+/** Frames between clock updates during playback, so that it stays readable. */
 const CLOCK_FRAMES = 6;
 
 /**
@@ -66,7 +66,7 @@ export function createToolbar(root, dispatch) {
   );
   const tools = html('div', { class: 'tools', role: 'toolbar', 'aria-label': t('tool.title') }, [...buttons, more]);
   let asked = false;
-  // Phones have no space for it next to the branches, where it normally is.
+  // Phones have no space for this button in its usual spot next to the branches.
   const compare = html(
     'button',
     {
@@ -125,7 +125,7 @@ export function createToolbar(root, dispatch) {
 
   /**
    * @param {boolean} [open]
-   * @param {string} [act] What the form offers first.
+   * @param {string} [act] The command to preselect.
    */
   function toggleActs(open = Boolean(sheet.hidden), act) {
     sheet.hidden = !open;
@@ -191,7 +191,7 @@ export function createToolbar(root, dispatch) {
           toggleActs(true, 'write');
         }
       }
-      // The command was successful, so the form closes and the stage is visible.
+      // The command succeeded, so close the form to reveal the stage.
       if (asked && !model.error && was && (was.last !== model.last || was.branch !== model.branch)) toggleActs(false);
       if (!sheet.hidden && (was?.view !== model.view || was?.error !== model.error)) acts?.update(model);
     },

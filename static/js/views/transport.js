@@ -1,5 +1,5 @@
 /**
- * The playback controls: to the start, back, play, forward, the next election or commit, and the speed.
+ * Playback controls: jump to start or end, step back, play, step forward, next election or commit, and speed.
  *
  * @module views/transport
  */
@@ -15,7 +15,7 @@ import { ownInForce, rulesInForce, rulesInWords } from './parts/rules.js';
 /** @typedef {import('../types.js').Action} Action */
 /** @typedef {import('../types.js').Model} Model */
 
-/** The smallest change of the speed, as a step of its decimal logarithm. */
+/** Step size of the speed slider, on a log10 scale. */
 const FINE = 0.05;
 
 /**
@@ -122,10 +122,12 @@ export function createTransport(root, dispatch) {
 
   const narrow = matchMedia('(width <= 760px)');
   const low = matchMedia('(height <= 500px)');
-  /** Whether there are several branches. Their button then takes the space of the speed on a phone. */
+  /** Whether the room has several branches. On phones, the branch button then replaces the speed control. */
   let several = false;
 
-  /** The row of a phone only has space for what people use most. The menu of the moments has the rest. */
+  /**
+   * Arranges the controls for the screen size. Phones show the most used ones and move the rest to the moments menu.
+   */
   function arrange() {
     if (narrow.matches) {
       moments.more.append(start, end, moments.previous);

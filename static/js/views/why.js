@@ -1,6 +1,6 @@
 /**
- * The answer to "why?": a chain of causes from the event in question back to a command. Each one is a sentence with its
- * source and a link to its moment.
+ * The "why?" panel: the chain of causes from an event back to a command. Each cause is a sentence with its source and a
+ * link to its moment.
  *
  * @module views/why
  */
@@ -33,7 +33,10 @@ export function createWhy(root, dispatch) {
   let answered = null;
   let branch = '';
   let loaded = false;
-  /** The event at the cursor, and whether the answer belongs to this moment or to one that the cursor is moving to. */
+  /**
+   * The event at the cursor, and whether the answer refers to that event, to one the cursor is approaching, or to
+   * another.
+   */
   let seq = 0;
   /** @type {'here'|'ahead'|'elsewhere'} */
   let place = 'here';
@@ -46,7 +49,10 @@ export function createWhy(root, dispatch) {
     onclick: () => dispatch({ type: 'ask', about: whyTopic('all') }),
   });
 
-  /** If a button with the focus disappears, the focus stays in the panel. @param {Array<Node|string>} parts */
+  /**
+   * Replaces the panel's content, keeping focus in the panel if the focused button is removed.
+   * @param {Array<Node|string>} parts
+   */
   function fill(...parts) {
     const within = body.contains(document.activeElement);
     body.replaceChildren(...parts);
@@ -57,7 +63,7 @@ export function createWhy(root, dispatch) {
    * @param {Model} model
    * @param {Question} question
    * @param {number} at
-   * @returns {HTMLElement} The moment to which the answer belongs, and a button to ask about the current one.
+   * @returns {HTMLElement} A note with the time that the answer refers to, and a button to ask again at the cursor.
    */
   const moment = (model, question, at) =>
     html('p', { class: 'empty' }, [

@@ -1,6 +1,6 @@
 /**
- * On phones the panels are in a sheet at the bottom of the screen. It has three heights: low, half and high. A person
- * drags it by its handle, or presses the handle to change the height.
+ * The bottom sheet that holds the panels on phones. It has three heights (low, half and high), which the user changes
+ * by dragging or tapping the handle.
  *
  * @module views/parts/bottom_sheet
  */
@@ -8,17 +8,18 @@
 import { attr, html, style } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 
-/** From the lowest to the highest; css/grid.css defines the heights. */
+/** Sheet heights in ascending order, as defined in css/grid.css. */
 const HEIGHTS = /** @type {const} */ (['low', 'half', 'high']);
 
-/** If a finger moves less than this, it is a press and not a drag, px. */
+/** Pointer movement below which a press counts as a tap, px. */
 const STILL = 8;
 
 /** @typedef {typeof HEIGHTS[number]} Height */
 
 /**
- * @param {HTMLElement} root The element of the sheet.
- * @returns {{handle: HTMLElement, rise: () => void}} `rise` opens it at least half, so that its content can be read.
+ * @param {HTMLElement} root The sheet element.
+ * @returns {{handle: HTMLElement, rise: () => void}} `rise` opens the sheet to at least half height, so that its
+ *   content is readable.
  */
 export function createBottomSheet(root) {
   const handle = html('button', { class: 'sheet-handle', type: 'button', 'aria-controls': root.id });
@@ -49,7 +50,7 @@ export function createBottomSheet(root) {
     if (!held) return;
     const by = event.clientY - held.y;
     held.moved ||= Math.abs(by) > STILL;
-    // The sheet follows the finger. The stage gets its new size when the finger is lifted.
+    // The sheet follows the pointer. The stage is resized only on release.
     if (held.moved) style(root, 'transform', `translateY(${Math.round(by)}px)`);
   });
   for (const end of ['pointerup', 'pointercancel']) {

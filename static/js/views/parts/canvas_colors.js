@@ -1,5 +1,5 @@
 /**
- * Reads the colours of the style sheet for drawing on a canvas, once for each theme.
+ * Resolves the style sheet's colors for canvas drawing and caches them per theme.
  *
  * @module views/parts/canvas_colors
  */
@@ -9,7 +9,7 @@ import { askerColour, inkOf, ownerOf, purposeOf } from '../../lib/protocol.js';
 /** @typedef {import('../../lib/protocol.js').Purpose} Purpose */
 /** @typedef {import('../../types.js').RoleSpan} RoleSpan */
 
-/** The colours of the terms, as `termColour` numbers them. */
+/** Term color names, indexed by `termColour`. */
 export const TERM_COLOURS = /** @type {const} */ ([
   'term-0',
   'term-1',
@@ -22,7 +22,10 @@ export const TERM_COLOURS = /** @type {const} */ ([
   'term-8',
 ]);
 
-/** The colours of messages whose terms belong to nodes, and of nodes that ask with them. */
+/**
+ * Per-node color names, for protocols in which each term belongs to one node. They color its messages, and the node
+ * itself while it seeks votes.
+ */
 export const OWNER_COLOURS = /** @type {const} */ ([
   'owner-1',
   'owner-2',
@@ -55,7 +58,7 @@ const NAMES = /** @type {const} */ ([
 
 /** @typedef {Record<(typeof NAMES)[number], string>} CanvasColours */
 
-/** By what a message is for. @type {Readonly<Partial<Record<Purpose, keyof CanvasColours>>>} */
+/** The color for each message purpose. @type {Readonly<Partial<Record<Purpose, keyof CanvasColours>>>} */
 const MESSAGES = Object.freeze({
   asks: 'candidate',
   'sounds out': 'question',
@@ -65,7 +68,7 @@ const MESSAGES = Object.freeze({
 
 /**
  * @param {import('../../types.js').Message} message
- * @returns {keyof CanvasColours} The colour of the node to which its term belongs, or of what it is for.
+ * @returns {keyof CanvasColours} The message's color: that of the node that owns its term, or else that of its purpose.
  */
 export const colourOfMessage = (message) =>
   OWNER_COLOURS[ownerOf(message) - 1] ?? MESSAGES[purposeOf(message.type)] ?? 'accent';
@@ -80,9 +83,9 @@ const ROLES = Object.freeze({
 
 /**
  * @param {Pick<RoleSpan, 'role'|'crashed'>} span
- * @param {number} place The place of the node in the ring, from 1.
+ * @param {number} place The node's 1-based position in the ring.
  * @param {import('../../lib/protocol.js').Protocol} protocol
- * @returns {keyof CanvasColours} The colour of a node's line.
+ * @returns {keyof CanvasColours} The color of a span on a node's line in the diagram.
  */
 export function colourOfSpan({ role, crashed }, place, protocol) {
   if (crashed) return 'dead';
@@ -90,7 +93,7 @@ export function colourOfSpan({ role, crashed }, place, protocol) {
 }
 
 /**
- * In forced-colours mode the colours come from the system. Things with the same colour then differ in shape.
+ * System colors for forced-colors mode, in which shapes distinguish items of the same color.
  * @type {Partial<Record<(typeof NAMES)[number], string>>}
  */
 const FORCED = { card: 'Canvas', 'dead-soft': 'Canvas', line: 'GrayText', dead: 'GrayText' };
@@ -99,7 +102,7 @@ const FORCED = { card: 'Canvas', 'dead-soft': 'Canvas', line: 'GrayText', dead: 
 let known = null;
 
 /**
- * @param {HTMLElement} near An element at the place of the drawing.
+ * @param {HTMLElement} near An element in the same style context as the canvas.
  * @param {string} theme
  * @returns {CanvasColours}
  */
@@ -108,7 +111,7 @@ export function canvasColours(near, theme) {
   const key = `${theme} ${forced} ${matchMedia('(prefers-contrast: more)').matches}`;
   if (known?.key === key) return known.inks;
   const probe = document.createElement('span');
-  // With reduced motion every colour change takes a moment, so it would be read too early.
+  // With reduced motion, every color change has a brief transition, so the value would be read too early.
   probe.style.transition = 'none';
   near.append(probe);
   const found = /** @type {CanvasColours} */ ({});

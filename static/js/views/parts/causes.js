@@ -1,5 +1,5 @@
 /**
- * Finds the cause of a value: the event that it comes from, and the chain of causes from there back to a command.
+ * Traces a value to the event that produced it, and from there along the chain of causes to a command.
  *
  * @module views/parts/causes
  */
@@ -13,10 +13,10 @@ import { t } from '../../lib/i18n.js';
 /** @typedef {import('../../types.js').Question} Question */
 /** @typedef {import('../../types.js').WireEvent} WireEvent */
 
-/** Fields of a node that have a single value. */
+/** Node fields that hold a scalar value. */
 const SCALAR = new Set(['term', 'votedFor', 'vote', 'commitIndex', 'lastApplied', 'leader']);
 
-/** The largest number of causes, which no real chain reaches. */
+/** Maximum length of a causal chain. Real chains are shorter. */
 const LONGEST = 200;
 
 /**
@@ -62,7 +62,7 @@ function stored(event, node, key) {
 /**
  * @param {WireEvent} event
  * @param {Exclude<Question, {kind: 'all'}>} question
- * @returns {boolean} Whether the value in question comes from this event.
+ * @returns {boolean} Whether this event produced the value that the question is about.
  */
 function answers(event, question) {
   if (question.kind === 'event') return event.seq === question.seq;
@@ -77,8 +77,8 @@ function answers(event, question) {
 /**
  * @param {Pick<Model, 'event'|'first'>} model
  * @param {Question} question
- * @returns {WireEvent|null} The latest event, up to the time of the question, that the value comes from; null if it is
- *   no longer stored.
+ * @returns {WireEvent|null} The latest event at or before the question's time that produced the value; null if it is no
+ *   longer stored.
  */
 export function sourceEvent(model, question) {
   if (question.kind === 'all') return null;
@@ -109,7 +109,7 @@ export function causesOf(model, event) {
 /**
  * @param {Pick<Model, 'viewAt'|'event'|'explain'|'protocol'>} model
  * @param {Question} question
- * @returns {string} The question in words.
+ * @returns {string} The localized text of a "why?" question.
  */
 export function questionText(model, question) {
   if (question.kind === 'event') return t('why.event');

@@ -1,6 +1,6 @@
 /**
- * The clients' lane below the space-time diagram. It shows requests, retries, redirects, answers and unknown results,
- * each connected with the line of its node.
+ * The client lane under the space-time diagram. It shows requests, retries, redirects, responses and unknown outcomes,
+ * each connected to its node's line.
  *
  * @module views/parts/client_lane
  */
@@ -14,10 +14,10 @@ import { t } from '../../lib/i18n.js';
 /** @typedef {import('../../types.js').Canvas2D} Canvas2D */
 /** @typedef {import('../../types.js').WireEvent} WireEvent */
 
-/** How much higher the diagram becomes with the lane, at the normal font size, px. */
+/** Height that the lane adds to the diagram, px at normal font size. */
 const HEIGHT = 9;
 
-/** If two signs are closer than this, px, the later one is left out. */
+/** Minimum spacing between icons, px. A later icon is shifted right to keep it. */
 const APART = 8;
 
 /** @typedef {{picture: HTMLCanvasElement, width: number, height: number}} Stamp */
@@ -25,12 +25,12 @@ const APART = 8;
 /** @type {Map<string, Stamp>} */
 const stamps = new Map();
 
-/** How many text images are stored. Each theme and font size has its own. */
+/** Maximum number of cached text sprites. Each theme and font size needs its own. */
 const STAMPS_MOST = 200;
 
 /**
- * Draws text as a small image. Setting the font of a visible canvas makes the browser compute all styles at once, which
- * takes longer than the rest of the frame.
+ * Renders text to a cached image. Setting the font on a visible canvas forces a style recalculation, which takes longer
+ * than the rest of the frame.
  * @param {string} text
  * @param {number} weight
  * @param {number} high The font size, px.
@@ -63,8 +63,8 @@ function stamp(text, weight, high, colour) {
 /**
  * @param {Canvas2D} context
  * @param {Stamp} stamp
- * @param {number} x The middle of the image.
- * @param {number} y The middle of the image.
+ * @param {number} x The image's center.
+ * @param {number} y The image's center.
  */
 function press(context, { picture, width, height }, x, y) {
   context.drawImage(picture, x - width / 2, y - height / 2, width, height);
@@ -72,7 +72,7 @@ function press(context, { picture, width, height }, x, y) {
 
 /**
  * @param {WireEvent} event
- * @returns {ClientSign|null} Null if the event is not between a client and the cluster.
+ * @returns {ClientSign|null} The icon for a client request, response or timeout; null for other events.
  */
 export function clientSign({ kind, data }) {
   if (kind === 'client_request') return data.attempt > 1 ? 'retry' : 'request';
@@ -92,7 +92,7 @@ export function clientSign({ kind, data }) {
 
 /** @typedef {ReturnType<typeof createClientLane>} ClientLane */
 
-/** @returns The lane of one diagram. It processes each event once. */
+/** @returns The client lane for one diagram. It scans each event only once. */
 export function createClientLane() {
   /** @type {readonly WireEvent[]|null} */
   let held = null;
@@ -100,7 +100,7 @@ export function createClientLane() {
   /** @type {Meeting[]} */
   let meetings = [];
 
-  /** @param {Model} model @returns {Meeting[]} Sorted by p. */
+  /** @param {Model} model @returns {Meeting[]} All client events, sorted by presentation time. */
   function all(model) {
     if (held !== model.events || scanned > model.last) {
       held = model.events;
@@ -122,7 +122,7 @@ export function createClientLane() {
     /**
      * @param {Model} model
      * @param {number} scale
-     * @returns {number} The height of the lane, px; 0 if no client does anything.
+     * @returns {number} The lane's height, px; 0 if there are no client events.
      */
     room: (model, scale) => (all(model).length > 0 ? Math.round(HEIGHT * scale) : 0),
     /**
@@ -131,7 +131,7 @@ export function createClientLane() {
      * @param {import('../../geometry/time_scale.js').Window} window
      * @param {{width: number, height: number, scale: number}} size The size of the diagram above the lane.
      * @param {import('./canvas_colors.js').CanvasColours} colours
-     * @param {number} seen Later events are not drawn.
+     * @param {number} seen The last event to draw.
      * @param {(id: string) => number|null} rowOf The position of a node's line, px from the top.
      */
     draw(context, model, window, size, colours, seen, rowOf) {

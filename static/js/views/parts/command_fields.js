@@ -1,5 +1,5 @@
 /**
- * The fields for each command of the form, and the command that results from them.
+ * Form fields for each cluster command, and the code that builds the command from them.
  *
  * @module views/parts/command_fields
  */
@@ -19,14 +19,14 @@ import { bugs, rules } from './rule_forms.js';
 /** @typedef {HTMLElement|null} Piece */
 
 /**
- * @typedef {object} Bench What the fields of a command can use.
+ * @typedef {object} Bench The context passed to a command's field builder.
  * @property {Model} model
  * @property {string[]} nodes The current nodes.
  * @property {string[]} members The voting members; all nodes if membership never changes.
- * @property {(make: () => Record<string, any>|string, label: string) => Piece[]} submit Creates a button. `make`
- *   returns a command, or a text that says what is wrong.
+ * @property {(make: () => Record<string, any>|string, label: string) => Piece[]} submit Creates the submit button.
+ *   `make` returns a command or an error message.
  * @property {import('../../types.js').Dispatch} dispatch
- * @property {() => Piece} complaint The element for error messages.
+ * @property {() => Piece} complaint Creates the element for error messages.
  */
 
 const SIDES = ['A', 'B', 'C'];
@@ -44,7 +44,7 @@ export function partitionGroups(sideOf, nodes) {
  * @typedef {(
  *   | 'isolate' | 'crash' | 'restart' | 'pause' | 'resume' | 'stall' | 'unstall' | 'backup' | 'restore'
  *   | 'timeout' | 'heartbeat' | 'snapshot'
- * )} OneNode Commands that only need a node.
+ * )} OneNode Commands whose only argument is a node.
  */
 
 /** @type {(act: OneNode, command: (node: string) => Record<string, any>) => (bench: Bench) => Piece[]} */
@@ -218,7 +218,7 @@ function force({ model, nodes, submit }) {
  * @param {string} text
  * @param {number} low
  * @param {number} high
- * @returns {number|null} A whole number within limits.
+ * @returns {number|null} The parsed integer, or null if the text is not an integer within the limits.
  */
 function wholeNumber(text, low, high) {
   const number = Number(text);
@@ -264,7 +264,7 @@ function healAll({ submit }) {
 }
 
 /**
- * A new sandbox under another protocol, with as many nodes and the same seed.
+ * Returns the fields for opening a new sandbox with another protocol, the same node count and the same seed.
  * @param {Bench} bench
  */
 function protocol({ model, nodes }) {
@@ -280,7 +280,7 @@ function protocol({ model, nodes }) {
   return [html('p', { class: 'act-hint', text: t('act.protocol.about') }), field(t('home.protocol'), wanted), go];
 }
 
-/** Every command of the form, by its name in the text catalogue, with its group and its fields. */
+/** The form's commands: catalog name, group and field builder. */
 export const COMMANDS = /** @type {const} */ ([
   ['partition', 'network', partition],
   ['cut', 'network', link('cut')],
@@ -311,13 +311,13 @@ export const COMMANDS = /** @type {const} */ ([
   ['protocol', 'rules', protocol],
 ]);
 
-/** The commands behind the names in the form, if they are others. @type {Record<string, string>} */
+/** Cluster command names, for the form entries whose names differ. @type {Record<string, string>} */
 const SENDS = { add: 'add_node', remove: 'remove_node', force: 'force_new_cluster' };
 
 /**
  * @param {Protocol} protocol
- * @param {string} act A name in the form.
- * @returns {boolean} Whether there is something to choose under this protocol.
+ * @param {string} act The name of a form entry.
+ * @returns {boolean} Whether the form entry is available for this protocol.
  */
 export function isKnown(protocol, act) {
   if (act === 'bugs') return Object.keys(protocol.mistakes).length > 0;
@@ -328,7 +328,7 @@ export function isKnown(protocol, act) {
 
 /**
  * @param {Model} model
- * @returns {string[]} The voting members according to the leader, or else according to the node that knows most.
+ * @returns {string[]} The voting members according to the leader, or else the node with the most up-to-date log.
  */
 export function membersOf(model) {
   const configuration = currentConfiguration(model) ?? configurationOf(model.view.nodes[model.nodes[0]]);

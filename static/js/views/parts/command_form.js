@@ -1,6 +1,5 @@
 /**
- * A form for all commands to the cluster: a person chooses what to do, and to which node. It shows mistakes at once,
- * and also refusals from the server.
+ * A form for sending any command to the cluster. It shows validation errors and server rejections inline.
  *
  * @module views/parts/command_form
  */
@@ -17,7 +16,7 @@ import { field } from './forms.js';
 
 /**
  * @param {Protocol} protocol
- * @returns {HTMLElement[]} The commands that it knows, by group.
+ * @returns {HTMLElement[]} Option groups for the commands that the protocol supports.
  */
 function choices(protocol) {
   const known = COMMANDS.filter(([act]) => isKnown(protocol, act));
@@ -44,7 +43,7 @@ export function createCommandForm(dispatch) {
   const what = html('select');
   /** @type {Protocol|null} */
   let protocol = null;
-  /** What was chosen last, perhaps before there was anything to choose from. */
+  /** The last selected command, which may be set before the options exist. */
   let wanted = '';
   const fields = html('div', { class: 'act-fields' });
   const root = html('div', { class: 'act-form' }, [field(t('act.what'), what), fields]);
@@ -65,7 +64,7 @@ export function createCommandForm(dispatch) {
   }
 
   /**
-   * @param {() => Record<string, any>|string} make Returns a command, or a text that says what is wrong.
+   * @param {() => Record<string, any>|string} make Returns a command or an error message.
    * @param {string} label
    */
   function submit(make, label) {
@@ -83,7 +82,7 @@ export function createCommandForm(dispatch) {
     return [button, said];
   }
 
-  /** The choices in the fields. The fields are created again when these change. @param {Model} model */
+  /** Returns a cache key for the fields' choices. The fields are rebuilt when it changes. @param {Model} model */
   const offered = (model) =>
     JSON.stringify([
       model.nodes,

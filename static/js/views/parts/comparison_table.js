@@ -1,6 +1,6 @@
 /**
- * Parts of "why?" answers: tables that compare a request with the state of the node, and dots that count towards a
- * majority.
+ * Building blocks of "why?" explanations: tables that compare a request with a node's state, and dots that show
+ * progress toward a majority.
  *
  * @module views/parts/comparison_table
  */
@@ -9,23 +9,24 @@ import { html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 
 /**
- * For a copy: counted by the leader (matchIndex); present, but not reported to the leader; missing. For a vote:
- * granted; refused; no answer yet.
+ * A member's status. For a replica: counted by the leader (matchIndex), stored but not yet reported, or missing. For a
+ * vote: granted, denied, or no reply yet.
  * @typedef {'counted'|'there'|'none'|'granted'|'refused'|'open'} Dot
  */
 
 /**
- * @typedef {object} Count The members of one configuration, the counted ones first, and the size of a majority.
+ * @typedef {object} Count A quorum tally for one configuration: its members, counted ones first, and the majority size.
  * @property {Array<{id: string, dot: Dot, seq: number|null}>} dots `seq` is the event that reported it, if there is
  *   one.
  * @property {number} needed
- * @property {number} have How many count.
- * @property {'all'|'new'|'old'} half Which members these are. During joint consensus both groups need a majority.
+ * @property {number} have Number of members counted so far.
+ * @property {'all'|'new'|'old'} half The configuration that is tallied. Joint consensus needs a majority of both the
+ *   old and the new one.
  */
 
 /** @typedef {import('./rejections.js').Comparison} Comparison */
 
-/** Each kind has its own shape. @type {Record<Dot, string>} */
+/** The symbol for each status. @type {Record<Dot, string>} */
 const DOTS = { counted: '●', there: '◐', none: '○', granted: '●', refused: '×', open: '○' };
 
 /** @param {string[]} sources */
@@ -44,7 +45,7 @@ function verdict(holds) {
 
 /**
  * @param {Comparison} compared
- * @returns {HTMLElement} A table with a result in each line.
+ * @returns {HTMLElement} A table with one condition and its result per row.
  */
 export function comparisonTable({ title, heads, facts, moral, sources }) {
   return html('div', { class: 'compared' }, [
@@ -73,7 +74,7 @@ export function comparisonTable({ title, heads, facts, moral, sources }) {
 /**
  * @param {Count} count
  * @param {'copies'|'votes'|'promises'} what
- * @param {(seq: number) => void} ask Asks why the event with this number happened.
+ * @param {(seq: number) => void} ask Opens the explanation of the event with this sequence number.
  * @returns {HTMLElement} A dot and a name for each member, and a line at the majority.
  */
 export function countedDots({ dots, needed, have, half }, what, ask) {

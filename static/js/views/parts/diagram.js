@@ -1,5 +1,5 @@
 /**
- * Draws the space-time diagram on a canvas: roles, steps and messages in a range of time.
+ * Draws the space-time diagram on a canvas: the roles, lesson steps and messages in a time window.
  *
  * @module views/parts/diagram
  */
@@ -19,34 +19,34 @@ import { nodesWithLines, revealLimit } from './reveal_limit.js';
 /** @typedef {{x0: number, y0: number, x1: number, y1: number}} Place The position of an arrow, px. */
 /** @typedef {import('./canvas_colors.js').CanvasColours} CanvasColours */
 
-/** The largest number of quiet arrows, and of the others. If there are more, only some are drawn. */
+/** Maximum number of quiet arrows, and of other arrows, to draw. Beyond this, arrows are sampled. */
 const MOST = 1400;
 
 /**
- * While the server plays, the roles are drawn beyond the last event, hidden by the cover over the future, until the
- * next event arrives, µs.
+ * How far role lines extend past the last event during live playback, µs. The overlay after the cursor hides the excess
+ * until the next event arrives.
  */
 const AHEAD = 12_000;
 
-/** The opacity of the part of its way that a message in flight has not covered yet. */
+/** Opacity of the remaining path of an in-flight message. */
 const FAINT = 0.35;
 
-/** The opacity of the cross of a lost message, at least. */
+/** Minimum opacity of a lost message's cross. */
 const LOST = 0.5;
 
 /** Smaller dots are not drawn, px. */
 const LEAST_DOT = 0.8;
 
-/** How close the pointer has to be to an arrow, px. */
+/** Maximum pointer distance for hitting an arrow, px. */
 const REACH = 8;
 
-/** How much closer a quiet arrow has to be to the pointer than any other, px. */
+/** Distance penalty for quiet arrows in hit testing, px. */
 const MODEST = 2.5;
 
-/** How dense quiet arrows are is measured over at least this share of the diagram. */
+/** Minimum fraction of the diagram over which the density of quiet arrows is measured. */
 const LEAST_FILLED = 0.25;
 
-/** The line style of a lost message, and of any other. */
+/** Dash patterns for lost messages and for all others. */
 const DASHES = [4, 3];
 /** @type {number[]} */
 const SOLID = [];
@@ -68,16 +68,16 @@ export function rowY(index, count, size) {
 /**
  * @param {Arrow} arrow
  * @param {number} seen The last event that is shown.
- * @returns {boolean} Whether its end is shown.
+ * @returns {boolean} Whether the message's delivery or loss has been revealed.
  */
 export const ended = ({ endSeq }, seen) => endSeq !== null && endSeq <= seen;
 
 /**
- * A message in flight is drawn as a straight line to its receiver, even if it will be lost later. The diagram must not
- * reveal that.
+ * Returns the time at which a message's arrow ends. An in-flight message points at its receiver even if it will be
+ * lost, so that the diagram does not reveal the outcome.
  * @param {Arrow} arrow
  * @param {number} seen The last event that is shown.
- * @returns {number} Its actual or expected end, presentation µs.
+ * @returns {number} The actual or expected end, presentation µs.
  */
 export function endOf(arrow, seen) {
   const { message, p0, p1, reach } = arrow;
@@ -95,7 +95,7 @@ const isLost = (arrow, seen) => arrow.end === 'dropped' && ended(arrow, seen);
  * @param {Model} model
  * @param {Window} window
  * @param {number} seen Later events are not shown.
- * @returns {Generator<Arrow>} The arrows that touch the range, in order.
+ * @returns {Generator<Arrow>} The arrows that overlap the time window, in order.
  */
 function* within(model, window, seen) {
   const { arrows } = model;
@@ -111,7 +111,7 @@ function* within(model, window, seen) {
  * @param {Window} window
  * @param {Size} size
  * @param {number} seen Later events are not shown.
- * @returns {(arrow: Arrow) => Place|null} Returns the position of an arrow.
+ * @returns {(arrow: Arrow) => Place|null} A function that computes an arrow's endpoints.
  */
 function placing(model, window, size, seen) {
   const nodes = nodesWithLines(model, seen);
@@ -132,8 +132,8 @@ function placing(model, window, size, seen) {
  * @param {Size} size
  * @param {CanvasColours} colours
  * @param {number} seen Later events are not drawn.
- * @param {number|null} [known] Only for pictures, in which nothing covers the future: up to here the fate of messages
- *   is known, presentation µs. After this moment they are faint and have an open end.
+ * @param {number|null} [known] For exported images, which have no overlay after the cursor: the time up to which
+ *   message outcomes are known, presentation µs. Past it, arrows are faint and open-ended.
  * @returns {number} The number of arrows.
  */
 export function drawDiagram(context, model, window, size, colours, seen, known = null) {
@@ -234,9 +234,10 @@ function drawRoles(context, model, window, size, colours, seen) {
         const high = role === 'follower' ? thick * 0.6 : thick;
         context.fillRect(x0, y - high / 2, x1 - x0, high);
         context.fillStyle = colours.card;
-        // A leader has a line in the colour of its term. As on the stage, a candidate is dashed.
+        // A leader gets a stripe in its term's color. A candidate is dashed, as on the stage.
         if (role === 'leader') {
-          const term = model.protocol.owned ? i + 1 : span.term; // It may know of a later one, which is not its own.
+          // The node may know of a later term that is not its own.
+          const term = model.protocol.owned ? i + 1 : span.term;
           context.fillStyle = colours[TERM_COLOURS[termColour(term, model.protocol)]];
           context.fillRect(x0, y - thick * 0.2, x1 - x0, thick * 0.4);
         } else if (role === 'candidate') {
@@ -248,8 +249,8 @@ function drawRoles(context, model, window, size, colours, seen) {
 }
 
 /**
- * Draws heartbeats and their replies as one shape. So where they are dense they become an even, faint surface, and not
- * a dark mesh.
+ * Draws heartbeats and their replies as a single path, so that dense regions form an even, faint area instead of a dark
+ * mesh.
  * @param {Canvas2D} context
  * @param {Array<Place & {arrow: Arrow}>} places
  * @param {CanvasColours} colours
@@ -357,7 +358,7 @@ function cross(context, x, y, r, colour) {
  * @param {Window} window
  * @param {Size} size
  * @param {number} id The id of a message.
- * @returns {Place & {arrow: Arrow}|null} The position of its arrow; null if it is not drawn.
+ * @returns {Place & {arrow: Arrow}|null} The endpoints of the message's arrow; null if it is not drawn.
  */
 export function arrowPlace(model, window, size, id) {
   const seen = revealLimit(model);
@@ -370,17 +371,17 @@ export function arrowPlace(model, window, size, id) {
 /**
  * @param {Model} model
  * @param {Window} window
- * @returns {Arrow[]} The messages in a range, in the order in which they were sent.
+ * @returns {Arrow[]} The message arrows in the time window, in the order sent.
  */
 export const arrowsIn = (model, window) => [...within(model, window, revealLimit(model))];
 
 /**
  * @param {Model} model
  * @param {Window} window
- * @param {number|null} id The message that is highlighted now.
+ * @param {number|null} id The currently highlighted message.
  * @param {1|-1} direction
- * @returns {Arrow|null} The next or previous arrow in the range. If none is highlighted, it is the one nearest to the
- *   cursor.
+ * @returns {Arrow|null} The next or previous arrow in the time window, or the one nearest the cursor if none is
+ *   highlighted.
  */
 export function nextArrow(model, window, id, direction) {
   const list = arrowsIn(model, window);

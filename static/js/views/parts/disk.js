@@ -1,5 +1,5 @@
 /**
- * What a node has written to its disk, and what it has not.
+ * Describes which parts of a node's state have been persisted to disk.
  *
  * @module views/parts/disk
  */
@@ -11,7 +11,7 @@ import { t } from '../../lib/i18n.js';
 
 /**
  * @param {string|null} id
- * @returns {number|string|null} As votedFor shows it: the number of a node that is named like "node1".
+ * @returns {number|string|null} The node's id as votedFor shows it: 1 for "node1", and other names unchanged.
  */
 export function nodeNumber(id) {
   const found = /^node([1-9]\d?)$/.exec(id ?? '');
@@ -20,7 +20,7 @@ export function nodeNumber(id) {
 
 /**
  * @param {NodeView} node
- * @returns {string[]} What the node would lose in a crash, in the paper's words.
+ * @returns {string[]} The unpersisted state that the node would lose in a crash, named as in the paper.
  */
 export function unwrittenFields(node) {
   const { disk } = node;
@@ -46,7 +46,7 @@ export function unwrittenFields(node) {
 
 /**
  * @param {NodeView} node
- * @returns {DiskState|null} Null if nothing is known about its disk.
+ * @returns {DiskState|null} Whether the node's disk is up to date, behind or stalled; null if unknown.
  */
 export function diskState(node) {
   if (!node.disk) return null;
@@ -56,8 +56,8 @@ export function diskState(node) {
 
 /**
  * @param {NodeView} node
- * @returns {string} For example "all on disk" or "disk stalled, not written: term, votedFor"; empty if nothing is
- *   known.
+ * @returns {string} A description of the node's disk, such as "all on disk" or "disk stalled, not written: term,
+ *   votedFor"; empty if unknown.
  */
 export function diskText(node) {
   const state = diskState(node);

@@ -1,6 +1,6 @@
 /**
- * Moves and zooms a drawing of time. Dragging and the wheel move it, pinching and the wheel with Ctrl zoom it, and a
- * press without movement is a click.
+ * Pan and zoom gestures for a timeline. Dragging and the wheel pan, pinching and Ctrl+wheel zoom, and a press without
+ * movement is a click.
  *
  * @module views/parts/drag_zoom
  */
@@ -10,23 +10,23 @@ import { toP } from '../../geometry/time_scale.js';
 /** @typedef {import('../../types.js').Stretch} Stretch */
 /** @typedef {{x: number, y: number}} Place */
 
-/** A press that moves less than this is a click, px. */
+/** Pointer movement below which a press counts as a click, px. */
 const STILL = 5;
 
-/** How much the wheel zooms: e to the power of this for each px. */
+/** Wheel zoom rate: each px of scrolling zooms by e to this power. */
 const WHEEL = 0.0022;
 
-/** The px in a line of the wheel, for browsers that count in lines. */
+/** Pixels per wheel line, for browsers that report deltas in lines. */
 const LINE = 16;
 
 /**
  * @typedef {object} Hooks
- * @property {() => Stretch|null} stretch The current range.
- * @property {() => boolean} partial Whether the whole is longer than the current range, so that it can be moved.
+ * @property {() => Stretch|null} stretch Returns the visible time window.
+ * @property {() => boolean} partial Returns whether the timeline is longer than the visible window and can be panned.
  * @property {(stretch: Stretch) => void} show
  * @property {(factor: number, p: number) => void} zoom
  * @property {(at: Place) => void} click
- * @property {(at: Place|null) => void} hover Null means that the pointer has left or is doing something else.
+ * @property {(at: Place|null) => void} hover Called with null when the pointer leaves or starts dragging.
  */
 
 /**
@@ -34,10 +34,10 @@ const LINE = 16;
  * @param {Hooks} hooks
  */
 export function listenToDragAndZoom(plane, hooks) {
-  /** The position of each finger. @type {Map<number, Place>} */
+  /** The position of each active pointer. @type {Map<number, Place>} */
   const fingers = new Map();
   /**
-   * The range and the positions when the fingers touched the screen.
+   * The time window and pointer positions at the start of the gesture.
    * @type {{stretch: Stretch, xs: number[], moved: boolean}|null}
    */
   let hold = null;

@@ -1,6 +1,6 @@
 /**
- * The consequences of forcing a new cluster from one server after a majority is lost for good. They are shown before it
- * is done.
+ * Computes the consequences of forcing a new cluster from one node after a majority is permanently lost. They are shown
+ * before the user confirms.
  *
  * @module views/parts/forced_cluster
  */
@@ -17,9 +17,10 @@ import { configurationOf } from './roles.js';
 
 /**
  * @typedef {object} Cost
- * @property {Span|null} unsure Entries that the server does not know to be committed, and that will count as committed.
- * @property {Span|null} lost Committed entries that are missing in its log.
- * @property {NodeId|null} ahead The other running server with the most complete log, if that log is more complete.
+ * @property {Span|null} unsure Entries that the node does not know to be committed but that will be treated as
+ *   committed.
+ * @property {Span|null} lost Committed entries that are missing from the node's log.
+ * @property {NodeId|null} ahead The running node with the most up-to-date log, if it is not this node.
  * @property {boolean} needless Whether a majority is running, so that a new cluster is not necessary.
  */
 
@@ -39,8 +40,8 @@ function isAhead(a, b) {
 
 /**
  * @param {Model} model
- * @returns {{index: number, node: NodeId|null}} The last entry that any server knew to be committed, and which server
- *   that was.
+ * @returns {{index: number, node: NodeId|null}} The highest index that any node has known to be committed, and that
+ *   node.
  */
 function lastCommitted(model) {
   let found = { index: 0, node: /** @type {NodeId|null} */ (null) };
@@ -101,7 +102,7 @@ const spoken = ([first, last]) => ({
 /**
  * @param {Model} model
  * @param {NodeId} id
- * @returns {string[]} What a person should know before forcing a new cluster.
+ * @returns {string[]} The warnings to show before forcing a new cluster from this node.
  */
 export function costWords(model, id) {
   const { unsure, lost, ahead, needless } = costOf(model, id);
@@ -117,7 +118,7 @@ export function costWords(model, id) {
 /**
  * @param {Model} model
  * @param {NodeId} id
- * @returns {HTMLElement} The same as a list.
+ * @returns {HTMLElement} A list element with the warnings about forcing a new cluster.
  */
 export function costList(model, id) {
   return html(

@@ -1,6 +1,6 @@
 /**
- * Parts of forms: labelled fields, a choice of nodes, and the form for a client's request. Each field shows what is
- * wrong with it.
+ * Form building blocks: labeled fields, a node selector, and forms for client requests, leadership transfer and clock
+ * rate, with inline validation.
  *
  * @module views/parts/forms
  */
@@ -10,10 +10,10 @@ import { t } from '../../lib/i18n.js';
 
 /** @typedef {import('../../types.js').Dispatch} Dispatch */
 
-/** The longest key and value, in characters, as on the server. */
+/** Maximum key and value lengths in characters, matching the server. */
 const LONGEST = { key: 200, value: 1000 };
 
-/** The slowest and fastest clock, as on the server. */
+/** Minimum and maximum clock rates, matching the server. */
 const RATES = { least: 0.1, most: 10 };
 
 let fields = 0;
@@ -21,7 +21,7 @@ let fields = 0;
 /**
  * @param {string} label
  * @param {HTMLElement} control
- * @param {boolean} [bare] Only screen readers get the label.
+ * @param {boolean} [bare] Whether the label is for screen readers only.
  * @returns {HTMLLabelElement}
  */
 export function field(label, control, bare = false) {
@@ -61,7 +61,7 @@ export function nodeChoice(nodes, chosen) {
 /**
  * @param {'key'|'value'} name
  * @param {string} text
- * @returns {string|null} What is wrong with the name, and what would be right.
+ * @returns {string|null} An error message for an invalid key or value; null if it is valid.
  */
 export function problem(name, text) {
   if (name === 'key' && text.trim() === '') return t('form.key.needed');
@@ -74,7 +74,7 @@ export function problem(name, text) {
 /**
  * Creates the command for a client's request.
  * @param {{op: string, key: string, value: string, to: string, mode?: string, client?: string}} request An empty `to`
- *   is the leader, an empty `mode` follows the rules, and an empty `client` is the usual one.
+ *   means the leader, an empty `mode` the configured read mode, and an empty `client` the default client.
  * @returns {Record<string, any>}
  */
 export function requestCommand({ op, key, value, to, mode = '', client = '' }) {
@@ -109,7 +109,7 @@ export function transferForm(heirs, dispatch, done) {
 
 /**
  * @param {string} text
- * @returns {number|string} The speed of a clock, or a text that says what is wrong.
+ * @returns {number|string} The parsed clock rate, or an error message.
  */
 export function rateOf(text) {
   const rate = text.trim() === '' ? NaN : Number(text);
@@ -117,8 +117,7 @@ export function rateOf(text) {
 }
 
 /**
- * The speed of a clock, as a number or on a slider. The slider has 1 in its middle, and double and half speed are at
- * the same distance from it.
+ * Creates a number input and a linked slider for a clock rate. The slider is logarithmic, with 1 at its center.
  * @param {number} now
  * @returns {{fields: HTMLElement[], rate: () => number|string}}
  */
@@ -149,7 +148,7 @@ export function clockFields(now) {
 
 /**
  * @param {string} node
- * @param {number} now The current speed of its clock.
+ * @param {number} now The node's current clock rate.
  * @param {Dispatch} dispatch
  * @param {() => void} done
  * @returns {HTMLFormElement}
@@ -180,8 +179,8 @@ export function clockForm(node, now, dispatch, done) {
  * @param {string[]} nodes
  * @param {Dispatch} dispatch
  * @param {{to?: string, clients?: string[], op?: 'write'|'read'|'delete', done?: () => void}} [options] `to` is the
- *   node that receives the request; empty means the leader. `clients` are the clients so far; if it is left out, the
- *   usual client sends the request.
+ *   node that receives the request; empty means the leader. `clients` lists the known clients; if it is omitted, the
+ *   default client sends the request.
  * @returns {HTMLFormElement}
  */
 export function writeForm(nodes, dispatch, { to = '', clients, op: wanted = 'write', done = () => {} } = {}) {

@@ -1,5 +1,5 @@
 /**
- * Describes what an observer has heard from another node.
+ * Describes what the observing node knows about another node.
  *
  * @module views/parts/heard_text
  */
@@ -10,12 +10,13 @@ import { t } from '../../lib/i18n.js';
 
 /** @typedef {import('../../types.js').NodeView} NodeView */
 
-/** Stands for an unknown value. */
+/** Placeholder for an unknown value. */
 const UNKNOWN = '?';
 
 /**
  * @param {NodeView} node
- * @returns {string} Unknown values are question marks, because a person can ask about them.
+ * @returns {string} The node's term as the observer knows it. An unknown value is a question mark, which the user can
+ *   ask about.
  */
 export function heardTerm({ heard, term }) {
   return heard === undefined ? String(term) : String(heard?.term ?? UNKNOWN);
@@ -32,7 +33,8 @@ export function heardCommit({ heard, commitIndex }) {
 /**
  * @param {NodeView} node
  * @param {number} now µs.
- * @returns {string} How old the news from it is, for example "24 ms ago"; empty for the observer itself.
+ * @returns {string} The time since the observer last heard from the node, such as "24 ms ago"; empty for the observer
+ *   itself.
  */
 export function age({ heard }, now) {
   if (heard === undefined) return '';
@@ -44,7 +46,7 @@ export function age({ heard }, now) {
  * @param {NodeView} node
  * @param {number} now µs.
  * @param {import('../../lib/protocol.js').Protocol} protocol
- * @returns {string} Everything that is known about it, in one line.
+ * @returns {string} A one-line summary of what the observer knows about the node.
  */
 export function heardSays(id, node, now, protocol) {
   const { heard } = node;

@@ -1,5 +1,5 @@
 /**
- * The icons of buttons, on a grid of 16 by 16. The lines have the colour of the text.
+ * Button icons on a 16×16 grid, drawn in the current text color.
  *
  * @module views/parts/icons
  */
@@ -51,7 +51,8 @@ const PATHS = {
 
 /**
  * @param {string} name One of PATHS.
- * @returns {SVGSVGElement} Hidden from screen readers, because the button has a name.
+ * @returns {SVGSVGElement} The icon as an SVG element. It is hidden from screen readers because the button has its own
+ *   name.
  */
 export function icon(name) {
   const paths = (PATHS[name] ?? []).map((each) =>
@@ -62,7 +63,7 @@ export function icon(name) {
 
 /**
  * @param {string} name
- * @returns {string} The path of an icon with a single line, for use in another drawing.
+ * @returns {string} The icon's combined path data, for use in another drawing.
  */
 export function iconPath(name) {
   return (PATHS[name] ?? []).map((each) => each.replace('!', '')).join('');

@@ -1,6 +1,6 @@
 /**
- * The beginning and the end of a lesson. The beginning says what it is for and how long it takes. The end has a
- * summary, the results of the questions, experiments to try, and the next lessons.
+ * A lesson's introduction and summary. The introduction gives the goal and duration. The summary has a recap, the quiz
+ * score, experiments to try, and the next lessons.
  *
  * @module views/parts/lesson_ends
  */
@@ -20,7 +20,7 @@ import { richText } from './rich_text.js';
  * @param {LessonInfo} lesson
  * @param {((action: {type: 'slides'}|{type: 'notes'}) => void)|null} present Starts the presentation; null for viewers.
  * @param {boolean} linked Whether the page can link to other lessons.
- * @returns {HTMLElement} What a person can do after the lesson, who it is for, and how long it takes.
+ * @returns {HTMLElement} The lesson's introduction: its learning goal, level, duration and prerequisites.
  */
 export function createGoal(lesson, present, linked) {
   const facts = [
@@ -83,7 +83,7 @@ function rich(markup) {
 
 /**
  * @param {LessonInfo} lesson
- * @returns {HTMLElement|null} The experiments that the author suggests.
+ * @returns {HTMLElement|null} A section with the author's suggested experiments; null if there are none.
  */
 export function createTries(lesson) {
   return lesson.try ? section(t('lesson.tries'), [rich(lesson.try)]) : null;
@@ -92,7 +92,7 @@ export function createTries(lesson) {
 /**
  * @param {LessonInfo} lesson
  * @param {Model['answers']} answers
- * @returns {HTMLElement|null} The results of the questions.
+ * @returns {HTMLElement|null} A section with the quiz score; null if the lesson has no questions.
  */
 function createScore(lesson, answers) {
   const { right, asked, questions } = scoreOf(lesson, answers);
@@ -111,7 +111,7 @@ function createScore(lesson, answers) {
  * @param {LessonInfo} lesson
  * @param {Model['seen']} seen
  * @param {(index: number) => void} go
- * @returns {HTMLElement|null} The steps that were never shown, as long as the lesson is not done.
+ * @returns {HTMLElement|null} A section that links to the steps the user has not seen; null if there are none.
  */
 function createUnseen(lesson, seen, go) {
   const missed = unseenSteps(lesson, seen);
@@ -138,9 +138,9 @@ function createUnseen(lesson, seen, go) {
 /**
  * @param {Model} model
  * @param {LessonInfo} lesson
- * @param {{tryOut: () => void, go: (index: number) => void, recorded: boolean}} page The functions to go to the sandbox
- *   and to a step, and whether the page is an exported one without links.
- * @returns {HTMLElement[]} The parts of the end of a lesson.
+ * @param {{tryOut: () => void, go: (index: number) => void, recorded: boolean}} page Callbacks that open the sandbox
+ *   and go to a step, and whether this is an exported page without links.
+ * @returns {HTMLElement[]} The sections of the lesson summary.
  */
 export function createSummary(model, lesson, { tryOut, go: toStep, recorded }) {
   const tries = createTries(lesson);

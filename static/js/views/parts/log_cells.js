@@ -1,5 +1,5 @@
 /**
- * The cells of the logs: what each of them contains, and how it is drawn.
+ * Computes and renders the cells of the log panel.
  *
  * @module views/parts/log_cells
  */
@@ -20,13 +20,13 @@ import { leaderOf } from './roles.js';
 /** @typedef {import('../../types.js').Entry} Entry */
 /** @typedef {import('../../types.js').Model} Model */
 
-/** What else is in a cell, as a part of the font size: its term, its edges, and the sign for its state. */
+/** Widths of a cell's term, padding and stage icon, in ems. */
 const BESIDE = Object.freeze({ term: 1.65, edge: 0.35, stage: 0.95 });
 
-/** The width of a term without its letter, as a part of the font size. */
+/** Width of a term number without its letter prefix, in ems. */
 const NUMBER = 1.3;
 
-/** The width of a dot for a copy, as a part of its font size. */
+/** Width of a replica dot, in ems. */
 const DOT = 0.74;
 
 /** Labels are bold and have many digits, so they are a little wider than other text. */
@@ -38,11 +38,11 @@ const labelWidth = (label, type) => textWidth(label, type) * WIDER;
 /** @param {number} type The font size, px. @returns {number} The width of a cell without its label, px. */
 const besideLabel = (type) => (BESIDE.term + BESIDE.edge + BESIDE.stage) * type + GAP;
 
-/** A value of so many letters can be recognised, even if it goes on. */
+/** Number of characters needed to recognize a truncated value. */
 const VALUE = 5;
 
 /**
- * The widths of labels as parts of the font size. Entries never change.
+ * Cached label widths, in ems. Entries are immutable.
  * @type {WeakMap<Entry, {full: number, known: number}>}
  */
 const labelWidths = new WeakMap();
@@ -62,8 +62,8 @@ function labelWidthsOf(entry) {
 /**
  * @param {Entry} entry
  * @param {number} type The font size, px.
- * @returns {{full: number, least: number, known: number}} The width of a cell that shows the entry in full, of one in
- *   which it can still be read, and of one in which it can be recognised, px. An entry without a command is its term.
+ * @returns {{full: number, least: number, known: number}} The cell widths at which the entry is shown in full, is
+ *   legible, and is recognizable, px. A no-op entry needs only its term.
  */
 export function entryWidth(entry, type) {
   const { full, known } = labelWidthsOf(entry);
@@ -80,7 +80,8 @@ export function entryWidth(entry, type) {
  * @param {Entry[]} entries
  * @param {number} type The font size, px.
  * @param {number} width The width of a column, px.
- * @returns {import('../../lib/format.js').Cut} How the labels of all of them have to be shortened.
+ * @returns {import('../../lib/format.js').Cut} The truncation settings that make all the entries' labels fit the
+ *   column.
  */
 export function cutFor(entries, type, width) {
   const room = width - besideLabel(type);
@@ -99,24 +100,24 @@ export function cutFor(entries, type, width) {
 
 /**
  * @typedef {object} Cell
- * @property {number} index SNAPSHOT for the wide cell.
+ * @property {number} index The log index, or SNAPSHOT for the snapshot cell.
  * @property {number} upTo The last index that a snapshot covers; otherwise the index itself.
- * @property {number} term For a snapshot it is the term of the last entry that it covers.
+ * @property {number} term The entry's term; for a snapshot, the term of its last included entry.
  * @property {Entry|null} entry
- * @property {boolean} covered A snapshot covers this index, so the cell only has marks.
+ * @property {boolean} covered Whether a snapshot covers this index, in which case the cell shows only markers.
  * @property {boolean} committed
- * @property {import('../../lib/log_icons.js').Stage|null} stage How far the entry has come.
- * @property {boolean} unwritten The entry is not yet on the disk of the node.
- * @property {ReturnType<typeof copiesOf>|null} copies The copies that the leader counts, for its own entries only.
+ * @property {import('../../lib/log_icons.js').Stage|null} stage The entry's stage: committed, applied or answered.
+ * @property {boolean} unwritten Whether the entry is not yet on the node's disk.
+ * @property {ReturnType<typeof copiesOf>|null} copies The leader's replica count; only set in the leader's own log.
  * @property {boolean} next
  * @property {boolean} match
- * @property {boolean} marked Whether the step of the lesson speaks of this entry.
+ * @property {boolean} marked Whether the current lesson step highlights this entry.
  */
 
 /** The space between two cells, and their borders, px. */
 const GAP = 8;
 
-/** Stands for the wide cell of a snapshot instead of an index. */
+/** Sentinel index for the snapshot cell. */
 export const SNAPSHOT = 0;
 
 /**
@@ -124,14 +125,14 @@ export const SNAPSHOT = 0;
  * @property {Model} model
  * @property {number} width The width of a column, px.
  * @property {number} type The font size, px.
- * @property {number} dot The font size of the dots for copies, px.
- * @property {import('../../lib/format.js').Cut} cut How the labels are shortened.
+ * @property {number} dot The font size of the replica dots, px.
+ * @property {import('../../lib/format.js').Cut} cut How labels are truncated.
  * @property {boolean} highlight Whether new entries are highlighted.
  */
 
 /**
  * @param {import('../../types.js').Configuration} configuration
- * @returns {string} The voting members, in words.
+ * @returns {string} A localized list of the voting members.
  */
 function membersText({ members, old }) {
   const now = members.join(t('comma.list'));
@@ -143,9 +144,9 @@ function membersText({ members, old }) {
 /**
  * @param {Cell} cell
  * @param {Entry} entry
- * @param {string} label A short text for what the entry does.
+ * @param {string} label A short label for the entry's command.
  * @param {Model['protocol']} protocol
- * @returns {string} The meaning of all its marks, in words.
+ * @returns {string} Tooltip text that describes the entry and all its markers.
  */
 function cellTitle({ index, committed, stage, unwritten, copies }, entry, label, protocol) {
   if (entry.unknown) return t(protocol.owned ? 'known.slot' : 'known.entry', { index });
@@ -242,8 +243,8 @@ function createSnapshotCell(node) {
 /**
  * @param {Model} model
  * @param {string} node
- * @returns {string} The topic is the event that created the snapshot. A snapshot that existed from the start belongs
- *   to the log.
+ * @returns {string} The "why?" topic for a node's snapshot: the event that created it, or the node's log if it existed
+ *   from the start.
  */
 function askSnapshot({ marks, seq }, node) {
   const made = marks.findLast((mark) => mark.kind === 'snapshot' && mark.node === node && mark.seq <= seq);

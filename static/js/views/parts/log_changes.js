@@ -1,6 +1,6 @@
 /**
- * Finds the places in the logs that have changed since the previous state: new and removed entries, newly committed
- * entries, and the moved marks of the leader. The panel scrolls to them.
+ * Finds the log positions that changed since the previous state, so that the panel can scroll to them: added, removed
+ * and newly committed entries, and moved nextIndex and matchIndex markers.
  *
  * @module views/parts/log_changes
  */
@@ -13,14 +13,14 @@ import { leaderOf } from './roles.js';
 
 /** @typedef {{node: string, index: number}} Place A node and an index in its log. */
 
-/** The largest number of places per log, which is more than any screen shows. */
+/** Maximum number of positions per log, which is more than any screen shows. */
 const MOST = 100;
 
 /**
  * @param {NodeView} was
  * @param {NodeView} now
- * @returns {number[]} The indices with different entries. According to the Log Matching Property, all entries before
- *   two equal ones are equal.
+ * @returns {number[]} The indices at which the two logs differ. The scan stops at the last matching entry, because by
+ *   the Log Matching Property all earlier entries match too.
  */
 function rewritten(was, now) {
   const found = [];
@@ -46,7 +46,7 @@ function committed(was, now) {
 
 /**
  * @param {Pick<Model, 'nodes'|'view'|'previous'>} model
- * @returns {Place[]} Index 0 does not exist and is left out.
+ * @returns {Place[]} The log positions that changed since the previous state, excluding index 0.
  */
 export function changedPlaces(model) {
   const {
@@ -80,8 +80,8 @@ export function changedPlaces(model) {
 
 /**
  * @param {Pick<Model, 'screen'|'view'>} model
- * @returns {Array<{node: string, index: number}>} The entries that the step of the lesson speaks of. If it speaks of a
- *   whole log, it is the last entry.
+ * @returns {Array<{node: string, index: number}>} The log entries that the lesson step highlights. A whole log is
+ *   represented by its last entry.
  */
 export function spokenPlaces({ screen, view }) {
   return screen.marked.flatMap((each) => {

@@ -1,12 +1,12 @@
 /**
- * The keyboard in the logs: Tab moves the focus to one cell, and the arrow keys move it to the others.
+ * Keyboard navigation in the log panel: Tab focuses one cell, and the arrow keys move between cells.
  *
  * @module views/parts/log_keyboard
  */
 
 import { attr } from '../../lib/dom.js';
 
-/** The directions of the arrow keys: rows down, columns to the right. @type {Record<string, [number, number]>} */
+/** Row and column offsets for each arrow key. @type {Record<string, [number, number]>} */
 const TURNS = { ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] };
 
 /** @param {Element} cell @returns {number} */
@@ -14,7 +14,7 @@ const columnOf = (cell) => Number(cell.getAttribute('data-index'));
 
 /**
  * @param {Element} row
- * @returns {Element[]} Its cells with content, by index.
+ * @returns {Element[]} The row's nonempty cells, sorted by log index.
  */
 function cellsOf(row) {
   return [...row.querySelectorAll('[data-ask]')].sort((a, b) => columnOf(a) - columnOf(b));
@@ -22,7 +22,7 @@ function cellsOf(row) {
 
 /**
  * @param {HTMLElement} rows The element with the rows of all logs.
- * @returns {{settle: () => void}} `settle` makes sure that Tab reaches exactly one cell.
+ * @returns {{settle: () => void}} `settle` ensures that exactly one cell is in the tab order.
  */
 export function createLogKeyboard(rows) {
   /** @type {Element|null} */

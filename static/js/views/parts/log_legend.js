@@ -1,5 +1,5 @@
 /**
- * The legend below the logs: the marks that are currently visible, and a button that explains all of them.
+ * The legend under the logs: the markers in use, and a button that explains all markers.
  *
  * @module views/parts/log_legend
  */
@@ -36,7 +36,7 @@ export function createLogLegend(dispatch) {
     text: t('log.signs'),
     onclick: () => dispatch({ type: 'help' }),
   });
-  // There may be no space for the last ones. Members are rare, and their cells say less than the others.
+  // The last items may not fit. Membership entries go first because they are rare and the least self-explanatory.
   const sorted = [...keys].sort(([a], [b]) => Number(b === 'members') - Number(a === 'members'));
   const element = html('div', { class: 'log-foot' }, [
     html(
@@ -62,7 +62,7 @@ export function createLogLegend(dispatch) {
  * @param {boolean} led Whether there is a leader.
  * @param {Protocol} protocol
  * @param {{first: number, last: number}} range The indices on the screen.
- * @returns {Map<LogMark, LogMark|'confirmed'>} The marks that are visible, each with the name of its explanation.
+ * @returns {Map<LogMark, LogMark|'confirmed'>} The markers in use, each with the name of its legend text.
  */
 export function marksIn(nodes, led, protocol, { first, last }) {
   /** @type {Partial<Record<LogMark, boolean>>} */
@@ -89,7 +89,7 @@ export function marksIn(nodes, led, protocol, { first, last }) {
 
 /**
  * @param {NodeView} node
- * @returns {number} The first index that is not on its disk; 0 if everything is.
+ * @returns {number} The first log index that is not on the node's disk; 0 if all are.
  */
 export function unwrittenFrom({ disk, crashed, log }) {
   const last = log.length > 0 ? log[log.length - 1].index : 0;

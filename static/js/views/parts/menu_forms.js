@@ -1,6 +1,6 @@
 /**
- * The small forms in the menus of the stage: the quality of a link, the delay of a message, the side of a node, the
- * retry of a client, and the consequences of forcing a new cluster.
+ * Small forms for the stage menus: link quality, message delay, partition side, client retries, per-node rules, and
+ * forcing a new cluster.
  *
  * @module views/parts/menu_forms
  */
@@ -17,13 +17,13 @@ import { rulePart } from './rule_forms.js';
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {Array<Record<string, any>>} Commands */
 
-/** The longest delay of a message and of a link, ms, as on the server. */
+/** Maximum message delay and link latency, ms, matching the server. */
 const LONGEST = 3_600_000;
 
 /**
  * @param {HTMLElement[]} fields
  * @param {string} label The text of the button.
- * @param {() => Commands|string} read Returns the commands, or a text that says what is wrong.
+ * @param {() => Commands|string} read Returns the commands or an error message.
  * @param {Dispatch} dispatch
  * @param {() => void} done
  * @returns {HTMLFormElement}
@@ -54,7 +54,7 @@ const number = (value, most) => html('input', { type: 'number', min: 0, max: mos
 
 /**
  * @param {HTMLInputElement} input
- * @returns {number|null} The number, if it is within its limits; otherwise null.
+ * @returns {number|null} The input's numeric value, or null if it is empty or out of range.
  */
 function read(input) {
   const value = input.value.trim() === '' ? NaN : Number(input.value);
@@ -62,7 +62,7 @@ function read(input) {
 }
 
 /**
- * Changes the delay and the losses of a link, in one direction or both.
+ * Creates a form that sets a link's latency, loss and duplication, in one or both directions.
  * @param {Model} model
  * @param {string} a
  * @param {string} b
@@ -127,7 +127,7 @@ export function delayForm(id, dispatch, done) {
 }
 
 /**
- * Moves a node to another side of the network, as dragging it does.
+ * Creates a form that moves a node to another side of the partition, as dragging it would.
  * @param {Model} model
  * @param {string} id
  * @param {Dispatch} dispatch
@@ -205,7 +205,7 @@ export function selfForm(client, dispatch, done) {
 }
 
 /**
- * Explains the consequences before a new cluster is forced.
+ * Creates a form that lists the consequences of forcing a new cluster and asks for confirmation.
  * @param {Model} model
  * @param {string} id
  * @param {Dispatch} dispatch
@@ -217,7 +217,7 @@ export function forceForm(model, id, dispatch, done) {
 }
 
 /**
- * Gives one server its own rules.
+ * Creates a form that overrides the protocol rules for one node.
  * @param {Model} model
  * @param {string} id
  * @param {Dispatch} dispatch

@@ -1,5 +1,5 @@
 /**
- * The messages of the space-time diagram as a table, for people who cannot see the arrows or prefer to read.
+ * The space-time diagram's messages as a table, for users who cannot see the arrows or prefer text.
  *
  * @module views/parts/message_list
  */
@@ -11,14 +11,14 @@ import { t } from '../../lib/i18n.js';
 /** @typedef {import('../../types.js').Arrow} Arrow */
 /** @typedef {import('../../types.js').Model} Model */
 
-/** The largest number of rows. If there are more messages, the latest ones are shown. */
+/** Maximum number of rows. Only the latest messages are listed. */
 const MOST = 300;
 
 /**
  * @param {Model} model
  * @param {Arrow} arrow
- * @param {number} seen Later events are not mentioned.
- * @returns {string} What happened to a message.
+ * @param {number} seen The last revealed event.
+ * @returns {string} Text stating whether the message arrived, was lost, or is still in flight.
  */
 function fateOf(model, arrow, seen) {
   const end = arrow.endSeq !== null && arrow.endSeq <= seen ? model.event(arrow.endSeq) : null;
@@ -27,7 +27,7 @@ function fateOf(model, arrow, seen) {
 }
 
 /**
- * @param {(arrow: Arrow) => void} pick Goes to a message.
+ * @param {(arrow: Arrow) => void} pick Called when the user selects a message.
  * @param {(arrow: Arrow) => string} says
  * @returns {{show: (model: Model, arrows: Arrow[], seen: number) => void}}
  */

@@ -1,6 +1,6 @@
 /**
- * Buttons for the next and the previous moment of interest, and a menu that chooses which kinds are of interest. On a
- * phone this menu also has the buttons that have no space elsewhere.
+ * Buttons that jump to the next or previous notable moment, and a menu that filters the kinds of moment. On phones, the
+ * menu also holds overflow buttons.
  *
  * @module views/parts/moment_buttons
  */
@@ -21,7 +21,8 @@ import { icon } from './icons.js';
  *   more: HTMLElement,
  *   update: (chosen: readonly Moment[], offered: readonly Moment[]) => void,
  * }}
- *   `summary` opens the menu, and `more` is the part of it for other buttons. The protocol has those `offered`.
+ *   `summary` opens the menu, and `more` holds the overflow buttons. `offered` lists the kinds that the protocol
+ *   supports.
  */
 export function createMomentButtons(dispatch) {
   /**
@@ -64,7 +65,7 @@ export function createMomentButtons(dispatch) {
   ]);
   more.addEventListener('click', (event) => {
     if (!(event.target instanceof Element && event.target.closest('button'))) return;
-    chooser.open = false; // The menu covers what the button changes.
+    chooser.open = false; // The open menu would hide the button's effect.
     summary.focus();
   });
   chooser.addEventListener('focusout', (event) => {

@@ -1,6 +1,6 @@
 /**
- * Parts of the lesson text: questions with feedback, a comparison of the document and the paper, and a list of
- * important events.
+ * Parts of the lesson panel: questions with feedback, notes on where a lesson's source differs from the paper, and the
+ * list of notable recent events.
  *
  * @module views/parts/narration
  */
@@ -18,7 +18,8 @@ import { richText } from './rich_text.js';
 /** @typedef {import('../../types.js').WireEvent} WireEvent */
 /** @typedef {import('../../lib/protocol.js').Protocol} Protocol */
 /**
- * @typedef {Pick<Model, 'branch'|'first'|'seq'|'marks'|'event'>} HeadlineSource What important events are searched in.
+ * @typedef {Pick<Model, 'branch'|'first'|'seq'|'marks'|'event'>} HeadlineSource The model fields needed to find notable
+ *   events.
  */
 
 const HEADLINES = new Set([
@@ -44,31 +45,34 @@ const HEADLINES = new Set([
   'checked',
 ]);
 
-/** Why a commit index rises where a majority was counted. */
+/** Reasons for a commit index advance that involve counting a majority. */
 const DECIDES = new Set(['majority', 'chosen']);
 
-/** Commands that only let time pass. The events that follow say enough. */
+/** Commands that only advance time. They are omitted because the resulting events are listed. */
 const SILENT = new Set(['start', 'step', 'advance', 'run_until']);
 
-/** The number of recent events that are all examined. Further back only the marks of the time line are used. */
+/** Number of recent events scanned one by one. Before those, only timeline marks are used. */
 const MEMORY = 600;
 
-/** How many events are shown. */
+/** Maximum number of events shown. */
 const RECENT = 11;
 
-/** How many events are collected. Some are left out if a newer one says the same. */
+/** Maximum number of events collected. Some are dropped later because a newer event covers them. */
 const HELD = 2 * RECENT;
 
-/** How many events of a marked moment are examined, counted from its end. */
+/** Number of events scanned backward from a timeline mark. */
 const MOMENT = 60;
 
-/** How close a new role must be before a new term of the same candidate, so that only the role is shown. */
+/**
+ * Maximum distance in events between a candidate's role change and its term change for only the role change to be
+ * shown.
+ */
 const NEAR = 4;
 
 /**
  * @param {WireEvent} event
- * @param {Model['event']} [at] Returns an event by its number, to find the cause.
- * @returns {boolean} Whether the event is important enough to show it.
+ * @param {Model['event']} [at] Looks up an event by sequence number, to find causes.
+ * @returns {boolean} Whether the event is notable enough for the list of recent events.
  */
 export function isHeadline(event, at = () => undefined) {
   const { kind, data } = event;
@@ -88,7 +92,7 @@ export function isHeadline(event, at = () => undefined) {
 /**
  * @param {WireEvent} event
  * @param {Model['event']} at
- * @returns {boolean} Whether the node only follows its leader.
+ * @returns {boolean} Whether the event was caused by the delivery of an AppendEntries request.
  */
 function follows({ cause }, at) {
   const sent = cause === null ? undefined : at(cause);
@@ -98,7 +102,7 @@ function follows({ cause }, at) {
 /**
  * @param {Pick<Model, 'event'>} model
  * @param {WireEvent} event
- * @returns {WireEvent} The event that describes best what happened. For the new term of a candidate, it is the event
+ * @returns {WireEvent} The event that best describes what happened. For a candidate's new term, this is the role change
  *   that made the node a candidate.
  */
 function bestTold({ event: at }, event) {
@@ -115,7 +119,7 @@ function bestTold({ event: at }, event) {
 /**
  * @param {Pick<Model, 'event'>} model
  * @param {number} end The last event of a marked moment.
- * @returns {WireEvent|null} The event that gave the mark.
+ * @returns {WireEvent|null} The notable event behind a timeline mark, if any.
  */
 function markedBy(model, end) {
   for (let seq = end; seq > end - MOMENT; seq -= 1) {
@@ -127,8 +131,8 @@ function markedBy(model, end) {
 
 /**
  * @param {HeadlineSource} model
- * @param {number} after The search ends at this event.
- * @returns {WireEvent[]} The newest first.
+ * @param {number} after Only events after this sequence number are considered.
+ * @returns {WireEvent[]} The notable events up to the cursor, newest first.
  */
 function lookBack(model, after) {
   /** @type {Map<number, WireEvent>} */
@@ -150,7 +154,8 @@ function lookBack(model, after) {
 }
 
 /**
- * The latest important events at the cursor. When the cursor moves forward, only the new events are examined.
+ * Creates a function that lists the latest notable events at the cursor. When the cursor moves forward, it scans only
+ * the new events.
  * @returns {(model: HeadlineSource) => WireEvent[]} The newest first.
  */
 export function createHeadlines() {
@@ -169,16 +174,21 @@ export function createHeadlines() {
   };
 }
 
-/** @param {string} choice @returns {string} Its classes. The terms of a log stand further apart than words. */
+/**
+ * @param {string} choice
+ * @returns {string} The CSS classes for an answer choice. Lists of log terms get wider spacing than words.
+ */
 const choiceClass = (choice) => (/^[\d_ ]+$/.test(choice) ? 'choice digits' : 'choice');
 
 /**
- * A question with its choices. Once it is answered, the answer that was taken comes first and the right one next, each
- * with its reason, so that both are in sight. Other choices follow, and tell theirs when they are pressed.
+ * Renders a multiple-choice question.
+ *
+ * Once it is answered, the chosen answer comes first and the correct one next, each with its explanation, so that both
+ * are visible. The other choices follow and reveal their explanations when clicked.
  * @param {Ask|Predict} question
  * @param {string} heading
- * @param {number} given The place of the chosen answer in the lesson; -1 if there is none yet.
- * @param {number[]} order The places of the choices, in the order in which they are shown.
+ * @param {number} given The index of the chosen answer in the lesson; -1 if unanswered.
+ * @param {number[]} order The indices of the choices, in display order.
  * @param {(choice: number) => void} answer
  * @returns {HTMLElement}
  */
@@ -240,7 +250,7 @@ export function createQuestion(question, heading, given, order, answer) {
 
 /**
  * @param {import('../../types.js').Failure[]} failures
- * @returns {HTMLElement} The expectations of the author that did not hold in this step, and where they are written.
+ * @returns {HTMLElement} A list of the lesson's expectations that failed in this step, with their file and line.
  */
 export function createFailures(failures) {
   return html('section', { class: 'lesson-failure', 'aria-label': t('failure.title') }, [
@@ -264,7 +274,7 @@ function rich(markup) {
 
 /**
  * @param {{document: string, paper: string}} differs
- * @returns {HTMLElement} What the document says, next to what the paper says.
+ * @returns {HTMLElement} A side-by-side comparison of a claim in the lesson's source and what the paper says.
  */
 export function createAfterword(differs) {
   return html('dl', { class: 'differs' }, [
@@ -275,7 +285,7 @@ export function createAfterword(differs) {
 
 /**
  * @param {string} protocol
- * @returns {string} What a step shows beside its run, for a page that has no server to carry out the commands.
+ * @returns {string} Fallback text for a step's side-by-side comparison, for pages with no server to run it.
  */
 export const besideInWords = (protocol) =>
   t('lesson.beside', { protocol: t(`protocol.${/** @type {Protocol['name']} */ (protocol)}`) });

@@ -15,7 +15,7 @@ import { t } from '../../lib/i18n.js';
 /**
  * @param {WireEvent} event
  * @param {string} field node.field, node.field.part, or leader.
- * @returns {boolean} Whether the event changed it.
+ * @returns {boolean} Whether the event changed the field.
  */
 function touches(event, field) {
   if (field === 'leader') return event.kind === 'role_changed' && [event.data.from, event.data.to].includes('leader');
@@ -29,7 +29,7 @@ function touches(event, field) {
  * @param {Pick<Model, 'event'>} model
  * @param {WireEvent} event
  * @param {number} from
- * @returns {WireEvent|null} The event, or the nearest one of its causes after `from` that has a sentence.
+ * @returns {WireEvent|null} The event or its nearest cause after `from` that has narration; null if none does.
  */
 function toldOf(model, event, from) {
   for (
@@ -64,7 +64,8 @@ export function reasonOf(model, { from, end }, field) {
 /**
  * @param {Model} model
  * @param {Predict} predict
- * @returns {string} For example "node2.votedFor becomes 1: node2 votes for node1 …".
+ * @returns {string} A sentence that describes a prediction's outcome, such as "node2.votedFor becomes 1: node2 votes
+ *   for node1 …".
  */
 export function tellOutcome(model, predict) {
   if (!model.aside || !predict.field) return '';
@@ -83,8 +84,8 @@ export function tellOutcome(model, predict) {
  * @param {number} step The step with the question that was answered.
  * @param {Predict} predict
  * @param {import('../../types.js').Dispatch} dispatch
- * @returns {HTMLElement} A button that shows what happens. While it is being shown, the text explains it and leads
- *   back.
+ * @returns {HTMLElement} A button that plays the prediction's outcome. While the outcome is shown, the element also has
+ *   an explanation and a back button.
  */
 export function createOutcome(model, step, predict, dispatch) {
   const shown = model.aside?.step === step;

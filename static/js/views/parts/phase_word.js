@@ -1,18 +1,19 @@
 /**
- * How far a node has come that has the votes to lead, or follows one that has them, but does not do so yet.
+ * Labels for the phases a node goes through between an election and normal operation.
  *
  * @module views/parts/phase_word
  */
 
 import { t } from '../../lib/i18n.js';
 
-/** The phases between an election and its end. In all others the role says enough. */
+/** Phases between an election and normal operation. In other phases, the role alone is enough. */
 const BETWEEN = /** @type {const} */ (['discovery', 'synchronization']);
 
 /**
  * @param {import('../../types.js').NodeView} node
- * @param {boolean} [short] For small spaces.
- * @returns {string} For example "phase 1, discovery", or in short "phase 1"; empty if the role says enough.
+ * @param {boolean} [short] Whether to use the short form.
+ * @returns {string} The label for the node's phase, such as "phase 1, discovery" or "phase 1"; empty outside the
+ *   transition phases.
  */
 export function phaseWord({ phase, crashed }, short = false) {
   const now = crashed ? undefined : BETWEEN.find((each) => each === phase);

@@ -1,5 +1,5 @@
 /**
- * The form for free prediction: a guess about the next change, and whether the last guess was right.
+ * The free prediction form: the user guesses the next state change and sees whether the last guess was correct.
  *
  * @module views/parts/prediction
  */
@@ -31,7 +31,8 @@ function chooser(name, change) {
 
 /**
  * @param {HTMLSelectElement} select
- * @param {Array<[value: string, shown: string]>} choices Keeps the current choice if it is still possible.
+ * @param {Array<[value: string, shown: string]>} choices The new options. The current selection is kept if it is among
+ *   them.
  */
 function offer(select, choices) {
   const was = select.value;

@@ -1,5 +1,5 @@
 /**
- * The safety properties that are checked: those that the server lists, and one that is only checked on request.
+ * The checked safety properties: those listed by the server, plus linearizability, which is checked on request.
  *
  * @module views/parts/properties
  */
@@ -8,7 +8,7 @@
 /** @typedef {import('../../types.js').Session} Session */
 
 /**
- * The five properties of Figure 3, which the text catalogue has. They are used if a server lists none.
+ * The five properties of Raft's Figure 3, used if the server lists none. Their descriptions are in the catalog.
  * @type {Property[]}
  */
 const FIGURE_3 = [
@@ -19,7 +19,7 @@ const FIGURE_3 = [
   { name: 'State Machine Safety', text: '', source: '§5.4.3' },
 ];
 
-/** This property needs the whole history of the clients, so it is only checked on request. */
+/** The property that is checked only on request, because it needs the full client history. */
 export const ON_REQUEST = 'Linearizability';
 
 /** @type {Property} */

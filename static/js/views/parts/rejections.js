@@ -1,6 +1,6 @@
 /**
- * Explains why a vote or an append was refused. It compares the request with the state of the receiver, in the order of
- * the rules, up to the decisive difference.
+ * Explains why a vote was denied or an append rejected. It compares the request with the receiver's state, rule by
+ * rule, up to the first failed condition.
  *
  * @module views/parts/rejections
  */
@@ -14,23 +14,23 @@ import { nodeNumber } from './disk.js';
 /** @typedef {import('../../types.js').WireEvent} WireEvent */
 
 /**
- * One comparison. `holds` is whether the condition was met; null if it was not examined any more.
+ * One checked condition. `holds` is whether it was met, or null if it was never evaluated.
  * @typedef {{name: string, asked: string, own: string, holds: boolean|null}} Fact
  */
 
 /**
  * @typedef {object} Comparison
  * @property {string} title
- * @property {[string, string]} heads The headings above the values of the request and of the receiver.
- * @property {Fact[]} facts The last condition that was not met decided the result.
+ * @property {[string, string]} heads Column headings for the request's values and the receiver's.
+ * @property {Fact[]} facts The conditions. The last failed one decided the result.
  * @property {string} moral The conclusion.
  * @property {string[]} sources
  */
 
-/** How many causes are searched for a refusal, because its effects follow soon. */
+/** Number of causes to search for a rejection. Its effects follow closely. */
 const NEAR = 7;
 
-/** Stands for a missing value. */
+/** Placeholder for a missing value. */
 const NONE = '–';
 
 /**
@@ -49,7 +49,7 @@ export function termAt(node, index) {
  * @param {Pick<Model, 'event'>} model
  * @param {WireEvent} event
  * @param {string} type
- * @returns {WireEvent|null} The event at which the request arrived.
+ * @returns {WireEvent|null} The delivery of the request that caused this event, if any.
  */
 function requestOf(model, event, type) {
   /** @type {WireEvent|undefined} */
@@ -63,8 +63,8 @@ function requestOf(model, event, type) {
 
 /**
  * @param {Fact[]} facts
- * @returns {Fact[]} The conditions up to the first one that was not met. If all were met, a deliberate mistake decided
- *   by the last one.
+ * @returns {Fact[]} The conditions up to the first failed one. If all were met, an injected bug caused the rejection,
+ *   and the last is marked as failed.
  */
 function decided(facts) {
   const at = facts.findIndex((fact) => fact.holds === false);
@@ -74,7 +74,7 @@ function decided(facts) {
 
 /**
  * @param {Pick<Model, 'event'|'viewAt'>} model
- * @param {WireEvent} event A refused vote or pre-vote.
+ * @param {WireEvent} event A denied vote or pre-vote.
  * @returns {Comparison|null}
  */
 function ofVote(model, event) {
@@ -123,7 +123,7 @@ function ofVote(model, event) {
   ];
   const shown = decided(facts);
   const decides = shown[shown.length - 1];
-  // People expect that the longer log wins. If the last terms differ, the length does not matter.
+  // Readers expect the longer log to win, so show that length is ignored when the last terms differ.
   if (decides === ends) shown.push({ ...length, holds: null });
   const moral =
     why === 'refused_log_behind'
@@ -152,7 +152,7 @@ function ofVote(model, event) {
 
 /**
  * @param {Pick<Model, 'event'|'viewAt'>} model
- * @param {WireEvent} event The event that sent the negative answer to AppendEntries.
+ * @param {WireEvent} event The event that sent the AppendEntries rejection.
  * @returns {Comparison|null}
  */
 function ofAppend(model, event) {
@@ -200,7 +200,7 @@ function ofAppend(model, event) {
 /**
  * @param {Pick<Model, 'event'|'viewAt'>} model
  * @param {WireEvent[]} chain The event in question and its causes.
- * @returns {Comparison|null} The comparison that explains it, if it comes from a refusal.
+ * @returns {Comparison|null} The comparison that explains a rejection in the causal chain; null if there is none.
  */
 export function refusalIn(model, chain) {
   for (const event of chain.slice(0, NEAR)) {

@@ -1,5 +1,5 @@
 /**
- * How far an entry has been replicated: its state at a node, and how many copies the leader counts.
+ * Replication progress of a log entry: its stage on a node, and the number of replicas the leader has counted.
  *
  * @module views/parts/replication
  */
@@ -11,15 +11,16 @@ import { configurationOf } from './roles.js';
 /** @typedef {import('../../lib/log_icons.js').Stage} Stage */
 
 /**
- * The entries whose result a client has received, by node and index. The answer to a client is caused by an applied
- * entry.
- * @returns {(model: Model) => (node: string, index: number) => boolean} Up to the cursor. Each event is examined once.
+ * Creates a lookup for whether a client has received the result of the entry at a given node and index. It matches each
+ * client response to the applied entry that caused it.
+ * @returns {(model: Model) => (node: string, index: number) => boolean} Considers responses up to the cursor, and scans
+ *   each event only once.
  */
 export function createAnsweredEntries() {
   /** @type {readonly any[]|null} */
   let held = null;
   let scanned = 0;
-  /** The event of the answer. @type {Map<string, number>} */
+  /** The sequence number of each entry's response. @type {Map<string, number>} */
   let answers = new Map();
   return (model) => {
     if (held !== model.events || scanned > model.last) {
@@ -39,9 +40,10 @@ export function createAnsweredEntries() {
 
 /**
  * @param {NodeView} node
- * @param {number} index The index of an entry in its log.
+ * @param {number} index The index of an entry in the node's log.
  * @param {boolean} answered
- * @returns {Stage|null} The furthest stage. Each stage includes the earlier ones.
+ * @returns {Stage|null} The latest stage the entry has reached; null if it is uncommitted. Each stage implies the
+ *   earlier ones.
  */
 export function stageOf(node, index, answered) {
   if (index > node.commitIndex) return null;
@@ -52,7 +54,8 @@ export function stageOf(node, index, answered) {
 /**
  * @param {NodeView} leader
  * @param {number} index
- * @returns {boolean} Whether the leader counts who has the entry. In Paxos it stops once the entry is chosen.
+ * @returns {boolean} Whether the leader is tracking the entry's replicas. A Paxos leader stops once the entry is
+ *   chosen.
  */
 export const isCounted = ({ matchIndex, acceptances }, index) => Boolean(matchIndex ?? acceptances?.[index]);
 
@@ -61,8 +64,8 @@ export const isCounted = ({ matchIndex, acceptances }, index) => Boolean(matchIn
  * @param {NodeView} leader
  * @param {number} index
  * @param {string[]} all The voting members if membership never changes.
- * @returns {Array<{have: number, of: number, needed: number}>} How many copies the leader counts (Fig. 2, Leaders 4),
- *   for both configurations during joint consensus.
+ * @returns {Array<{have: number, of: number, needed: number}>} The leader's replica count for the entry (Fig. 2,
+ *   Leaders 4); one per configuration during joint consensus.
  */
 export function copiesOf(id, leader, index, all) {
   const { members, old } = configurationOf(leader) ?? { members: all, old: [] };
@@ -80,9 +83,9 @@ export function copiesOf(id, leader, index, all) {
 
 /**
  * @param {ReturnType<typeof copiesOf>} copies
- * @param {number} [room] How many characters fit.
- * @returns {string} A full dot for each counted copy, a hollow one for each missing copy, and a line after a majority.
- *   If there is too little space, it is their number, for example "4/7".
+ * @param {number} [room] The maximum number of characters.
+ * @returns {string} A filled dot per counted replica, a hollow dot per missing one, and a bar at the majority. Falls
+ *   back to a count such as "4/7" if the dots do not fit.
  */
 export function dotsOf(copies, room = Infinity) {
   if (copies.reduce((sum, { of }) => sum + of + 1, 0) > room) {

@@ -1,5 +1,5 @@
 /**
- * Limits what the time line shows, so that it does not reveal the rest of a lesson.
+ * Limits the timeline so that it does not reveal the rest of a lesson.
  *
  * @module views/parts/reveal_limit
  */
@@ -7,17 +7,17 @@
 /** @typedef {import('../../types.js').Model} Model */
 
 /**
- * While the server plays, lines are drawn beyond the last event by less than this, hidden by the cover after the
- * cursor, µs.
+ * During live playback, lines extend past the last event by up to this much, hidden by the overlay after the cursor,
+ * µs.
  */
 const AHEAD = 10_000;
 
-/** The furthest event that was shown in each lesson, by its list of events. @type {WeakMap<object, number>} */
+/** The furthest event shown in each lesson, keyed by its event list. @type {WeakMap<object, number>} */
 const furthest = new WeakMap();
 
 /**
  * @param {Model} model
- * @returns {number} The last event that the time line may show.
+ * @returns {number} The last event that the timeline may show.
  */
 export function revealLimit(model) {
   if (model.live) return model.last;
@@ -29,9 +29,9 @@ export function revealLimit(model) {
 
 /**
  * @param {Model} model
- * @param {number} seen The last event that the time line may show.
- * @returns {string[]} The nodes that have a line. The diagram shows a range of time, so these include nodes that are
- *   added after the cursor.
+ * @param {number} seen The last event that the timeline may show.
+ * @returns {string[]} The nodes that have a line in the diagram. It covers a time range, so this includes nodes added
+ *   after the cursor.
  */
 export function nodesWithLines(model, seen) {
   const ids = Object.keys(model.roles).filter((id) => model.roles[id][0].seq <= seen);
@@ -40,9 +40,9 @@ export function nodesWithLines(model, seen) {
 
 /**
  * @param {Model} model
- * @param {number} seen The last event that the time line may show.
+ * @param {number} seen The last event that the timeline may show.
  * @param {boolean} playing Whether the lines extend to the next event.
- * @returns {number} Up to when the current lines are sufficient, presentation µs.
+ * @returns {number} The time until which the drawn node lines need no redraw, presentation µs.
  */
 export function linesTo(model, seen, playing) {
   if (seen < model.last) return model.pOf(playing ? seen + 1 : seen);

@@ -1,6 +1,6 @@
 /**
- * Shows the text of a lesson. The server creates it from Markdown without raw HTML. This module copies only plain
- * formatting, so that a lesson can never run code.
+ * Renders lesson text, which the server generates from Markdown without raw HTML. Only allowlisted formatting tags are
+ * copied, so a lesson cannot run code.
  *
  * @module views/parts/rich_text
  */
@@ -9,7 +9,7 @@ import { urlOf } from '../../lib/urls.js';
 
 const KEPT = new Set(['P', 'EM', 'STRONG', 'CODE', 'UL', 'OL', 'LI', 'BR', 'BLOCKQUOTE', 'PRE', 'H3', 'H4', 'A']);
 
-/** Links in an exported page would lead nowhere, so only their text remains. */
+/** Whether this is an exported page. Internal links would not work there, so only their text is kept. */
 const nowhere = 'document' in globalThis && 'recorded' in document.body.dataset;
 
 /**

@@ -1,5 +1,6 @@
 /**
- * Colours a node and its name by its role. Where terms belong to nodes, one that asks has the colour of its own term.
+ * Colors a node and its name by role. In protocols where each term belongs to one node, a node seeking votes gets its
+ * own term's color.
  *
  * @module views/parts/role_color
  */
@@ -9,7 +10,7 @@ import { askerColour, inkOf } from '../../lib/protocol.js';
 
 /**
  * @param {Element} element
- * @param {string} role A role, or what else is known about the node.
+ * @param {string} role A role, or a status such as `crashed`.
  * @param {string} id
  * @param {import('../../types.js').Model} model
  */

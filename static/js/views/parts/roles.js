@@ -1,5 +1,5 @@
 /**
- * Which node is the leader, and which nodes belong to the cluster.
+ * Queries for the current leader and the cluster's membership.
  *
  * @module views/parts/roles
  */
@@ -13,15 +13,15 @@ import { t } from '../../lib/i18n.js';
 /** @typedef {import('../../types.js').NodeView} NodeView */
 
 /**
- * The relation of a server to the configuration: it votes; it votes only in the old or only in the new one; it is being
- * brought up to date (§4.2.1); or it is not a member.
+ * A node's membership status: a voter, a voter in only the new or only the old configuration, a learner that is
+ * catching up (§4.2.1), or not a member.
  * @typedef {'member'|'joining'|'leaving'|'learner'|'outside'} Membership
  */
 
 /**
  * @param {Membership} standing
- * @param {boolean} [short] For small spaces.
- * @returns {string} A word for a server that is not a normal member; empty for a normal one.
+ * @param {boolean} [short] Whether to use the short form.
+ * @returns {string} The label for a membership status; empty for a regular member.
  */
 export function membershipWord(standing, short = false) {
   if (standing === 'member') return '';
@@ -30,7 +30,7 @@ export function membershipWord(standing, short = false) {
 }
 
 /**
- * The leader. If there are several, it is the one with the highest term, as on the server.
+ * Returns the current leader, or null. Like the server, it picks the highest term if there are several.
  * @param {Pick<Model, 'nodes'|'view'>} model
  * @returns {NodeId|null}
  */
@@ -43,7 +43,7 @@ export function leaderOf({ nodes: ids, view: { nodes } }) {
 /**
  * @param {Pick<Model, 'view'> & Partial<Pick<Model, 'roles'|'seq'>>} model
  * @param {NodeId} id
- * @returns {boolean} Whether it still leads in its own view, although a later term has had another leader.
+ * @returns {boolean} Whether the node still considers itself leader although a later term has had another leader.
  */
 export function isReplaced({ view: { nodes }, roles = {}, seq = 0 }, id) {
   const node = nodes[id];
@@ -68,8 +68,8 @@ export function configurationOf(node) {
 
 /**
  * @param {Pick<Model, 'nodes'|'view'>} model
- * @returns {Configuration|null} The voting members according to the leader. Without a leader, the node with the most
- *   up-to-date log decides (Raft §5.4.1).
+ * @returns {Configuration|null} The voting members according to the leader, or else the node with the most up-to-date
+ *   log (Raft §5.4.1).
  */
 export function currentConfiguration(model) {
   const leader = leaderOf(model);
@@ -90,7 +90,8 @@ export function voters({ members, old }) {
 /**
  * @param {Pick<Model, 'nodes'|'view'>} model
  * @param {NodeId} id
- * @returns {Membership} According to the leader's configuration; without a leader, according to the node's own.
+ * @returns {Membership} The node's membership status in the leader's configuration, or in its own if there is no
+ *   leader.
  */
 export function membershipOf(model, id) {
   const leads = leaderOf(model);

@@ -1,5 +1,5 @@
 /**
- * The form fields for the rules of a cluster and for its deliberate mistakes.
+ * Form fields for a cluster's protocol rules and injected bugs.
  *
  * @module views/parts/rule_fields
  */
@@ -16,8 +16,8 @@ import { mistakeText } from './rules.js';
  * @property {Rule} rule
  * @property {HTMLInputElement|HTMLSelectElement} control
  * @property {HTMLElement} label Contains the control.
- * @property {() => any} value The chosen value: true or false, a word, a number or null; NaN if it is not a whole
- *   number within its limits.
+ * @property {() => any} value Returns the selected value: a boolean, a string, a number or null; NaN for an invalid or
+ *   out-of-range integer.
  */
 
 /**
@@ -80,7 +80,11 @@ function whole(input, most) {
   return Number.isInteger(number) && number >= 1 && number <= most && !input.validity.badInput ? number : NaN;
 }
 
-/** A lease needs two other rules, so choosing it also turns these on. @param {RuleField[]} fields */
+/**
+ * Links lease reads to the two rules they require, CheckQuorum and leader stickiness. Selecting leases enables both,
+ * and disabling either deselects leases.
+ * @param {RuleField[]} fields
+ */
 export function coupleLease(fields) {
   const find = (/** @type {string} */ name) => fields.find(({ rule }) => rule.name === name)?.control;
   const reads = find('read_mode');
@@ -101,7 +105,7 @@ export function coupleLease(fields) {
 
 /**
  * @param {import('../../lib/protocol.js').Protocol} protocol
- * @param {string[]} [made] The mistakes that are already on.
+ * @param {string[]} [made] The bugs that are already enabled.
  * @returns {{root: HTMLElement, chosen: () => string[]}}
  */
 export function mistakeFields(protocol, made = []) {

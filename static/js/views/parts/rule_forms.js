@@ -1,5 +1,5 @@
 /**
- * The forms that change the rules and the deliberate mistakes, of the whole cluster or of one server.
+ * Forms that change the protocol rules and injected bugs, for the whole cluster or for one node.
  *
  * @module views/parts/rule_forms
  */
@@ -13,14 +13,14 @@ import { RULES, mistakesInForce } from './rules.js';
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('./command_fields.js').Bench} Bench */
 /**
- * @typedef {{root: HTMLElement, changed: () => Record<string, any>|string}} Part `changed` returns the new values of
- *   the options, or a text that says what is wrong.
+ * @typedef {{root: HTMLElement, changed: () => Record<string, any>|string}} Part `changed` returns the modified options
+ *   or an error message.
  */
 
 /**
  * @param {Record<string, any>} before The current options.
  * @param {Record<string, any>} chosen
- * @returns {Record<string, any>} The options that differ.
+ * @returns {Record<string, any>} The chosen options that differ from the current ones.
  */
 export function differing(before, chosen) {
   return Object.fromEntries(Object.entries(chosen).filter(([name, value]) => (before[name] ?? null) !== value));
@@ -28,14 +28,14 @@ export function differing(before, chosen) {
 
 /**
  * @param {Model} model
- * @param {string} id A server, or an empty text for the cluster.
- * @returns {Record<string, any>} Its current options.
+ * @param {string} id A node id, or an empty string for the cluster.
+ * @returns {Record<string, any>} The options in effect for the node or cluster.
  */
 const optionsOf = (model, id) => ({ ...model.view.options, ...model.view.nodes[id]?.options });
 
 /**
  * @param {Model} model
- * @param {string} id A server, or an empty text for the cluster.
+ * @param {string} id A node id, or an empty string for the cluster.
  * @returns {Part}
  */
 export function rulePart(model, id) {

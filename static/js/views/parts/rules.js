@@ -1,6 +1,6 @@
 /**
- * The names and texts of the rules beyond Figure 2 and of the deliberate mistakes. What each of them does is decided on
- * the server.
+ * Names and descriptions of the optional rules beyond Figure 2 and of the injected bugs. The server implements their
+ * behavior.
  *
  * @module views/parts/rules
  */
@@ -18,16 +18,16 @@ import { isWord, t } from '../../lib/i18n.js';
  */
 
 /**
- * @typedef {object} Rule Its texts are in the catalogue: the name under rule.NAME, the explanation under
+ * @typedef {object} Rule An optional protocol rule. The catalog has its name under rule.NAME and its explanation under
  *   rule.NAME.hint.
  * @property {RuleName} name The name of the option.
- * @property {Array<[value: string, label: import('../../lib/i18n.js').Word]>} [choices] The possible values; the first
- *   is the usual one.
- * @property {number} [most] The largest value, for a whole number from 1 on or nothing.
- * @property {boolean} [shared] All servers share this rule, so no server can have its own.
+ * @property {Array<[value: string, label: import('../../lib/i18n.js').Word]>} [choices] The allowed values; the first
+ *   is the default.
+ * @property {number} [most] The maximum, for a rule whose value is an optional positive integer.
+ * @property {boolean} [shared] Whether the rule is cluster-wide and cannot be overridden per node.
  */
 
-/** A rule without choices and numbers is on or off. @type {ReadonlyArray<Rule>} */
+/** The optional rules. A rule with neither choices nor a maximum is a boolean. @type {ReadonlyArray<Rule>} */
 export const RULES = Object.freeze([
   { name: 'pre_vote' },
   { name: 'check_quorum' },
@@ -58,9 +58,9 @@ export const RULES = Object.freeze([
 ]);
 
 /**
- * @param {string} name The name of a mistake.
- * @param {Pick<Protocol, 'name'>} protocol Under some, there is more to say about it.
- * @returns {string} What goes wrong.
+ * @param {string} name The name of an injected bug.
+ * @param {Pick<Protocol, 'name'>} protocol Some protocols have a more specific description.
+ * @returns {string} A localized description of the bug.
  */
 export function mistakeText(name, protocol) {
   const key = [`mistake.${name}.${protocol.name}`, `mistake.${name}`].find(isWord);
@@ -69,8 +69,8 @@ export function mistakeText(name, protocol) {
 
 /**
  * @param {Protocol} protocol
- * @param {string} name The name of a mistake.
- * @returns {string} The property that it breaks, by the name that events use.
+ * @param {string} name The name of an injected bug.
+ * @returns {string} The safety property that the bug violates, as named in events.
  */
 export function brokenBy({ mistakes }, name) {
   return mistakes[name] ?? t('mistake.unknown.breaks');
@@ -78,7 +78,7 @@ export function brokenBy({ mistakes }, name) {
 
 /**
  * @param {Record<string, any>} options The current options.
- * @returns {string[]} The differences from Figure 2, without mistakes.
+ * @returns {string[]} Labels for the rules that differ from Figure 2, excluding injected bugs.
  */
 export function rulesInForce(options) {
   return RULES.flatMap((rule) => {
@@ -92,8 +92,8 @@ export function rulesInForce(options) {
 /**
  * @param {Protocol} protocol
  * @param {Record<string, any>} options The current options.
- * @param {string[]} [more] What else to tell.
- * @returns {string} The rules in one line.
+ * @param {string[]} [more] Additional items to list.
+ * @returns {string} A one-line summary of the protocol and its active rules.
  */
 export function rulesInWords({ name }, options, more = []) {
   const rules = [...rulesInForce(options), ...more].join(t('comma.list'));
@@ -101,8 +101,8 @@ export function rulesInWords({ name }, options, more = []) {
 }
 
 /**
- * @param {Record<string, any>} options The options of one server that differ from those of the cluster.
- * @returns {string[]} Each rule with its value, without mistakes.
+ * @param {Record<string, any>} options One node's options that differ from the cluster's.
+ * @returns {string[]} A label with the value of each overridden rule, excluding injected bugs.
  */
 export function ownRules(options) {
   return RULES.filter(({ name }) => name in options).map(({ name }) => {
@@ -115,7 +115,7 @@ export function ownRules(options) {
 
 /**
  * @param {import('../../types.js').View} view
- * @returns {string[]} The servers with their own rules, and these rules.
+ * @returns {string[]} For each node that overrides rules, a text that lists its overrides.
  */
 export function ownInForce({ nodes }) {
   return Object.entries(nodes).flatMap(([node, { options = {} }]) => {
@@ -126,7 +126,7 @@ export function ownInForce({ nodes }) {
 
 /**
  * @param {Record<string, any>} options
- * @returns {string[]} The names of the deliberate mistakes.
+ * @returns {string[]} The names of the enabled injected bugs.
  */
 export function mistakesInForce(options) {
   return Array.isArray(options.bugs) ? options.bugs : [];

@@ -1,5 +1,5 @@
 /**
- * Explains what waits: the reason, who has been counted, and what would end it.
+ * Explains a pending operation: why it is waiting, which nodes have been counted, and what would unblock it.
  *
  * @module views/parts/waiting
  */
@@ -13,7 +13,7 @@ import { comparisonTable, countedDots, sourcesOf } from './comparison_table.js';
 /** @typedef {import('../../store/waits.js').Wait} Wait */
 /** @typedef {import('./comparison_table.js').Count} Count */
 
-/** Dots that stand for copies of an entry. */
+/** Dot statuses that refer to replicas of an entry. */
 const COPIES = new Set(['counted', 'there', 'none']);
 
 /** The order of the dots. @type {Record<string, number>} */
@@ -22,7 +22,7 @@ const ORDER = { counted: 0, there: 1, none: 2, granted: 0, refused: 1, open: 2 }
 /**
  * @param {Model} model
  * @param {Wait} wait
- * @param {number} at The event at which it waited.
+ * @param {number} at The event at which the wait was diagnosed.
  * @returns {Count[]}
  */
 function countsOf(model, { about, counts = [] }, at) {
@@ -42,7 +42,7 @@ function countsOf(model, { about, counts = [] }, at) {
   });
 }
 
-/** What a node notes when it counts somebody who agrees. */
+/** Kinds of event in which a node counts a vote or a promise. */
 const COUNTS = new Set(['vote_counted', 'promise_counted']);
 
 /**
@@ -65,7 +65,8 @@ function counting(model, node, from, at) {
 /**
  * @param {Count[]} counts
  * @param {[number, number]} terms The terms of the entry and of the leader.
- * @returns {HTMLElement} Both conditions under which a leader commits.
+ * @returns {HTMLElement} A table of the two conditions a leader needs to commit an entry: a majority of replicas, and
+ *   the current term.
  */
 function rule(counts, [term, now]) {
   return comparisonTable({
@@ -88,7 +89,8 @@ function rule(counts, [term, now]) {
 /**
  * @param {Model} model
  * @param {Wait} wait
- * @param {number} at The event at which it waited. The commands that end it are only offered at this moment.
+ * @param {number} at The event at which the wait was diagnosed. The unblocking commands are offered only while the
+ *   cursor is there.
  * @param {import('../../types.js').Dispatch} dispatch
  * @returns {HTMLElement}
  */

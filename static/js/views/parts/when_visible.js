@@ -1,5 +1,6 @@
 /**
- * Hidden views are not updated. When a view becomes visible again, it is updated at once.
+ * Skips updates for hidden views and refreshes them when they reappear. Also has helpers for reduced motion and font
+ * scaling.
  *
  * @module views/parts/when_visible
  */
@@ -8,12 +9,12 @@ import { style } from '../../lib/dom.js';
 
 /** @typedef {import('../../types.js').Model} Model */
 
-/** The DOM event that says that a panel is visible again. */
+/** The DOM event fired when a panel becomes visible again. */
 export const SHOWN = 'raftviz:shown';
 
 /**
  * @param {HTMLElement} root The panel. It is not updated while it has the attribute `hidden`.
- * @param {(model: Model) => void} draw It must compare with what it drew last, not with the last frame.
+ * @param {(model: Model) => void} draw Must diff against its own last render, not the previous frame.
  * @returns {import('../../types.js').ViewPart}
  */
 export function whenVisible(root, draw) {
@@ -33,60 +34,60 @@ export function whenVisible(root, draw) {
 /** @type {MediaQueryList|null} */
 let still = null;
 
-/** @returns {boolean} Whether the person wants less motion. */
+/** @returns {boolean} Whether the user prefers reduced motion. */
 export function prefersLessMotion() {
   still ??= matchMedia('(prefers-reduced-motion: reduce)');
   return still.matches;
 }
 
 /**
- * The font size of the projector mode relative to the normal one, and the same on small screens, as in css/tokens.css.
+ * Font scale in projector mode, on regular and small screens. Matches css/tokens.css.
  */
 const PROJECTOR = Object.freeze({ usual: 1.5, small: 1.25 });
 
 /** @type {MediaQueryList|null} */
 let small = null;
 
-/** @returns {number} The font size of the page relative to the person's own setting. */
+/** @returns {number} The font scale of projector mode; 1 if it is off. */
 function projected() {
   if (!document.documentElement.hasAttribute('data-projector')) return 1;
   small ??= matchMedia('(width <= 1400px), (height <= 800px)');
   return small.matches ? PROJECTOR.small : PROJECTOR.usual;
 }
 
-/** The person's own font size. It is measured once, because measuring causes a layout. @type {number|null} */
+/** The user's font scale. It is measured only once, because measuring forces a layout. @type {number|null} */
 let own = null;
 
-/** @returns {number} The font size relative to the normal one. */
+/** @returns {number} The page's font size relative to the 16 px default. */
 export function typeScale() {
   const factor = projected();
   own ??= (parseFloat(getComputedStyle(document.documentElement).fontSize) || 16) / 16 / factor;
   return own * factor;
 }
 
-/** If two stages share the space, each has the normal font size from this size on, px. */
+/** Minimum size at which each of two side-by-side stages keeps the normal font size, px. */
 const AMPLE = Object.freeze({ width: 530, height: 330 });
 
-/** The smallest font size relative to the normal one. */
+/** Minimum font scale. */
 const LEAST = 0.8;
 
-/** The ratio of width to height from which a stage is wide. */
+/** Width-to-height ratio above which a stage counts as wide. */
 const WIDE = 1.4;
 
-/** The smallest text on a stage at the normal font size, px, and on a node if the node is small. */
+/** Minimum font sizes at normal scale, px: on the stage, and inside a small node. */
 const TYPE = Object.freeze({ least: 12, node: 9 });
 
-/** The smallest text on a projected stage as a share of the window's height, so that the last row can read it. */
+/** Minimum text size in projector mode as a fraction of the window height, so that it is legible from the back row. */
 const LAST_ROW = 0.025;
 
 /**
- * The size of a stage and of its text. If two stages share the space, the text is as large as the roles and labels
- * allow. The style sheet also receives its scale.
+ * Computes a stage's size and font scale, and exposes the scale to CSS as `--k`. When two stages share the space, text
+ * shrinks as needed to fit roles and labels.
  * @param {HTMLElement} stage
  * @param {number} width px.
  * @param {number} height px.
- * @returns {{width: number, height: number, scale: number, least: number}} `scale` is the font size relative to the
- *   normal one, `least` the smallest font size, px.
+ * @returns {{width: number, height: number, scale: number, least: number}} `scale` is the font scale factor, and
+ *   `least` the minimum font size in px.
  */
 export function stageSize(stage, width, height) {
   const page = document.documentElement;

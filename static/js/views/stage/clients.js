@@ -1,5 +1,5 @@
 /**
- * The clients: the last request of each, which node received it, and the answer.
+ * Draws the clients, each with its last request, the node that received it, and the response.
  *
  * @module views/stage/clients
  */
@@ -24,7 +24,7 @@ function short(text, most) {
 
 /**
  * @param {ClientView} client
- * @returns {string} The request in one line.
+ * @returns {string} A one-line summary of the client's request.
  */
 function requestText(client) {
   const { op, key, value } = client.request;
@@ -36,8 +36,8 @@ function requestText(client) {
 
 /**
  * @param {ClientView} client
- * @param {boolean} [brief] Whether there is no space for what it asked.
- * @returns {string} The last message between the client and the cluster.
+ * @param {boolean} [brief] Whether to omit the request to save space.
+ * @returns {string} A label for the client's latest request or response.
  */
 export function lastMessageText(client, brief = false) {
   const question = brief ? '' : short(requestText(client), 15);
@@ -58,7 +58,7 @@ export function lastMessageText(client, brief = false) {
     : t('client.refused', { asked: question });
 }
 
-/** @param {ClientView} client @returns {string} The same without what the client asked for, if that is told. */
+/** @param {ClientView} client @returns {string} The client's label without the request. */
 const briefText = (client) => lastMessageText(client, true).replace(/^\s+|[\s:：]+$/g, '');
 
 /**
@@ -81,7 +81,7 @@ export function createClients(lines, boxes, pick) {
   /** @type {import('../../geometry/labels.js').Box[]} */
   let taken = [];
 
-  /** The labels of the clients, as far as they have a place. @type {import('../../geometry/labels.js').Box[]} */
+  /** Bounding boxes of the visible client labels. @type {import('../../geometry/labels.js').Box[]} */
   let spoken = [];
 
   /** @typedef {(typeof list)[number]} Item */
@@ -180,7 +180,7 @@ export function createClients(lines, boxes, pick) {
   );
 
   /**
-   * After each message, a dot moves between the client and the node.
+   * Animates a dot between a client and a node to show a request or a response.
    * @param {Item} item
    * @param {boolean} outward
    * @param {Layout} layout

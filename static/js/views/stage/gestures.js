@@ -1,7 +1,6 @@
 /**
- * The gestures on the stage: a line across links cuts them, a node can be dragged to another side, and the wall of a
- * partition over a node. Each gesture shows its effect before it is complete, counts as one action, and can be
- * cancelled with Escape.
+ * Drag gestures on the stage: draw a line across links to cut them, drag a node to another side, or drag the partition
+ * wall across a node. Each gesture shows a preview, counts as one action, and can be canceled with Escape.
  *
  * @module views/stage/gestures
  */
@@ -21,7 +20,7 @@ import { createSides, sideLayers } from './sides.js';
 /** @typedef {import('./sides.js').Partition} Partition */
 /** @typedef {{kind: 'cut'|'mend'|'none', pairs: Array<[string, string]>, commands: Array<Record<string, any>>}} Plan */
 
-/** A press that moves less than this is a click, px. */
+/** Pointer movement below which a press counts as a click, px. */
 const SLACK = 8;
 
 /** @type {Plan} */
@@ -40,10 +39,9 @@ function groupsOf(model, layout) {
 /**
  * @param {SVGSVGElement} picture
  * @param {SVGGElement} links The layer of the links, each with `data-link`.
- * @param {HTMLElement} root The element of the stage.
+ * @param {HTMLElement} root The stage element.
  * @param {Dispatch} dispatch
- * @param {() => {model: Model, layout: Layout, partition: Partition}|null} look Returns the current content of the
- *   stage.
+ * @param {() => {model: Model, layout: Layout, partition: Partition}|null} look Returns the stage's current state.
  */
 export function createGestures(picture, links, root, dispatch, look) {
   const layers = sideLayers();
@@ -64,7 +62,7 @@ export function createGestures(picture, links, root, dispatch, look) {
 
   /** @type {{pointer: number, from: Point, node: string|null, arm: Arm|null, on: boolean, plan: Plan}|null} */
   let held = null;
-  /** The click at the end of a gesture has no effect. */
+  /** Whether to suppress the click that ends a gesture. */
   let swallow = false;
 
   /** @param {PointerEvent} event @returns {Point} */
@@ -81,7 +79,7 @@ export function createGestures(picture, links, root, dispatch, look) {
     attr(root, 'data-says', Boolean(words));
   }
 
-  /** @param {Plan} plan Highlights the links that will change. */
+  /** @param {Plan} plan The plan whose links to highlight. */
   function light({ kind, pairs }) {
     const lit = new Set(pairs.map((pair) => pair.join('>')));
     for (const each of links.children) {
@@ -91,14 +89,14 @@ export function createGestures(picture, links, root, dispatch, look) {
     }
   }
 
-  /** The links that the preview shows. */
+  /** Cache key of the links in the current preview. */
   let foreseen = '';
 
   /**
-   * Shows the sides that would result.
+   * Previews the partition that the given link states would produce.
    * @param {Model} model
    * @param {Layout} layout
-   * @param {Record<string, any>} shown The links.
+   * @param {Record<string, any>} shown The link states.
    */
   function foresee(model, layout, shown) {
     const key = Object.keys(shown)
@@ -127,9 +125,9 @@ export function createGestures(picture, links, root, dispatch, look) {
   }
 
   /**
-   * Shows the effect of a command that changes the sides.
+   * Previews a partition command and returns its plan.
    * @param {Record<string, any>|null} wanted The command; null if nothing changes.
-   * @param {string[][]} result The groups after it.
+   * @param {string[][]} result The resulting groups.
    * @param {Model} model
    * @param {Layout} layout
    * @returns {Plan}

@@ -14,7 +14,7 @@ import { linkState } from './link_state.js';
 /** @typedef {import('../../types.js').Selection} Selection */
 /** @typedef {import('./layout.js').Layout} Layout */
 
-/** How long a long press takes, ms, and how far the finger may move, px. */
+/** Long-press duration, ms, and movement tolerance, px. */
 const PRESS = Object.freeze({ after: 550, slack: 9 });
 
 /** @type {ReadonlyArray<'node'|'link'|'message'|'client'>} */
@@ -22,7 +22,8 @@ const KINDS = ['node', 'link', 'message', 'client'];
 
 /**
  * @param {EventTarget|null} target
- * @returns {{selection: Selection, element: Element}|null} The element of the stage at this place.
+ * @returns {{selection: Selection, element: Element}|null} The node, link, message or client that contains the event
+ *   target, if any.
  */
 function found(target) {
   for (const kind of KINDS) {
@@ -34,7 +35,7 @@ function found(target) {
 }
 
 /**
- * @param {HTMLElement} root The element of the stage.
+ * @param {HTMLElement} root The stage element.
  * @param {SVGSVGElement} picture
  * @param {SVGGElement} clients
  * @param {HTMLElement} air The layer of the messages.
@@ -52,7 +53,10 @@ export function createStageKeyboard(root, picture, clients, air, open) {
   /** @type {Element|null} */
   let held = null;
 
-  /** @param {Element} parent @param {Element} [wanted] The element that Tab should reach; otherwise one is chosen. */
+  /**
+   * @param {Element} parent
+   * @param {Element} [wanted] The child to make the tab stop; defaults to the current one, or the first.
+   */
   function rove(parent, wanted) {
     const all = [...parent.children];
     const now = wanted ?? all.find((each) => each.getAttribute('tabindex') === '0') ?? all[0];
@@ -108,7 +112,7 @@ export function createStageKeyboard(root, picture, clients, air, open) {
     if (Math.hypot(event.clientX - from.x, event.clientY - from.y) > PRESS.slack) clearTimeout(resting);
   });
   for (const end of ['pointerup', 'pointercancel']) root.addEventListener(end, () => clearTimeout(resting));
-  // The click at the end of a long press has no effect.
+  // Suppress the click that ends a long press.
   root.addEventListener(
     'click',
     (event) => {
@@ -155,7 +159,7 @@ export function createStageKeyboard(root, picture, clients, air, open) {
       rove(clients);
       if (!held || held.isConnected) return;
       held = null;
-      // The message with the focus has arrived. The focus moves to another message, or to the nodes.
+      // The focused message has left the stage. Move focus to another message, or to the nodes.
       const next =
         document.activeElement === document.body
           ? (air.firstElementChild ?? picture.querySelector('[data-node][tabindex="0"]'))

@@ -1,5 +1,5 @@
 /**
- * Computes where everything on the stage is, for a size and a list of nodes.
+ * Computes the stage layout for a given size and list of nodes.
  *
  * @module views/stage/layout
  */
@@ -11,30 +11,31 @@ import { ARRIVAL_GAP } from '../../lib/presentation_gaps.js';
 /** @typedef {import('../../geometry/ring.js').Ring} Ring */
 /** @typedef {import('../../types.js').Model} Model */
 /**
- * @typedef {{width: number, height: number, scale: number, least?: number}} Size px; `scale` is the size of type and
- *   lines, and `least` the smallest font size.
+ * @typedef {{width: number, height: number, scale: number, least?: number}} Size Stage size, px. `scale` is the scale
+ *   factor for text and lines, and `least` is the minimum font size.
  */
 
 /**
- * @typedef {object} Layout A new object whenever the size or the nodes change. It is never modified.
+ * @typedef {object} Layout An immutable stage layout, replaced whenever the size or the nodes change.
  * @property {number} width px.
  * @property {number} height px.
- * @property {number} scale The size of type and lines; 1.5 in projector mode on a laptop.
+ * @property {number} scale Scale factor for text and lines; 1.5 in projector mode on a laptop.
  * @property {number} least The smallest font size, px.
  * @property {string[]} ids
  * @property {Ring} ring
  * @property {number} radius The radius of a node.
- * @property {number} gap The distance from the centre of a node to the beginning of its links.
- * @property {number} lane The distance of a lane from the middle of its link.
+ * @property {number} gap Distance from a node's center to the start of its links.
+ * @property {number} lane A lane's offset from its link's center line.
  * @property {import('../../geometry/node_labels.js').LabelPlaces} labels
  * @property {import('../../geometry/labels.js').Box[]} obstacles The nodes and their labels.
- * @property {import('../../geometry/labels.js').Box[]} outlines The same, but with round nodes: each is three boxes.
+ * @property {import('../../geometry/labels.js').Box[]} outlines Like `obstacles`, but with each node's circle
+ *   approximated by three boxes.
  */
 
 /**
  * @param {{x: number, y: number}} at
  * @param {number} radius
- * @returns {import('../../geometry/labels.js').Box[]} Boxes that together are almost a circle.
+ * @returns {import('../../geometry/labels.js').Box[]} Three boxes that approximate a circle.
  */
 const disc = ({ x, y }, radius) =>
   [
@@ -75,10 +76,10 @@ function furnish(ids, placed, { width, height, scale, least = 9 * scale }) {
 }
 
 /**
- * The node that will be added next, while the others make room for it. It depends only on the position of the cursor,
- * so scrubbing moves the nodes back and forth.
+ * Returns the node that is about to join the cluster, while the others make room for it. The result depends only on the
+ * cursor position, so scrubbing moves the nodes back and forth.
  * @param {Pick<Model, 'p'|'roles'|'view'>} model
- * @returns {{id: string, share: number}|null} `share` is how much room they have made, from 0 to 1.
+ * @returns {{id: string, share: number}|null} `share` is the animation's progress, from 0 to 1.
  */
 export function joiningNode({ p, roles, view }) {
   for (const [id, [first]] of Object.entries(roles)) {
@@ -91,12 +92,15 @@ export function joiningNode({ p, roles, view }) {
   return null;
 }
 
-/** @returns {(model: Model, size: Size) => Layout} Returns the same layout as long as nothing moves. */
+/** @returns {(model: Model, size: Size) => Layout} A memoized function that computes the stage layout. */
 export function createLayouts() {
   /** @type {Layout|null} */
   let held = null;
   let key = '';
-  /** The last two rings: while nodes make room for another one, each frame needs both. @type {Map<string, Ring>} */
+  /**
+   * The two most recent rings. Each frame needs both while the nodes make room for a new one.
+   * @type {Map<string, Ring>}
+   */
   const rings = new Map();
   /** @param {string[]} ids @param {Size} size */
   const ringOf = (ids, { width, height, scale }) => {

@@ -1,5 +1,5 @@
 /**
- * The menu items for a link, a message in flight and a client. An item that is not possible at the moment says why.
+ * Menu items for links, in-flight messages and clients. Disabled items include the reason.
  *
  * @module views/stage/link_menu_items
  */
@@ -79,7 +79,7 @@ export function clientMenuItems(model, id) {
   const group = /** @type {const} */ ('client');
   const asked = model.view.clients[id];
   const why = asked ? null : t('not.asked');
-  // Without a leader, the client asks the same node as before.
+  // Without a leader, the client retries with the same node.
   const again = asked && leaderOf(model) === null ? { client: id, to: asked.to } : { client: id };
   return [
     { group, label: t('verb.write'), form: 'write' },

@@ -1,5 +1,5 @@
 /**
- * Says in words whether a link is cut.
+ * Describes a link's state as text.
  *
  * @module views/stage/link_state
  */
@@ -12,7 +12,7 @@ import { t } from '../../lib/i18n.js';
  * @param {Model} model
  * @param {string} a
  * @param {string} b
- * @returns {string} Whether a link is cut, and in which direction.
+ * @returns {string} Localized text stating whether the link is cut, and in which direction.
  */
 export function linkState(model, a, b) {
   const there = model.view.links[`${a}>${b}`]?.cut;

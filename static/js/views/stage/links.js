@@ -1,6 +1,6 @@
 /**
- * The links. Each has two lanes, one for each direction. A cut lane is dashed and has a cross. If a wall cuts it, it
- * has none and is faint. A slow or lossy lane is dotted and has a label.
+ * Draws the links, with one lane per direction. A cut lane is dashed and marked with a cross, or faint and unmarked if
+ * a wall cuts it. A slow or lossy lane is dotted and labeled.
  *
  * @module views/stage/links
  */
@@ -17,7 +17,7 @@ import { t } from '../../lib/i18n.js';
 /** @typedef {import('../../geometry/labels.js').Box} Box */
 /** @typedef {import('../../geometry/wall.js').Wall} Wall */
 
-/** With this many nodes, an uncut link is drawn as one line. */
+/** Node count at which an uncut link is drawn as a single line. */
 const CROWD = 6;
 
 const ENDS = /** @type {const} */ (['x1', 'y1', 'x2', 'y2']);
@@ -28,7 +28,7 @@ const ENDS = /** @type {const} */ (['x1', 'y1', 'x2', 'y2']);
  * @property {SVGLineElement} line
  * @property {SVGGElement} cross
  * @property {SVGTextElement} note
- * @property {string} said What is unusual about it.
+ * @property {string} said A description of the lane's latency, loss and duplication.
  */
 
 /**
@@ -52,7 +52,7 @@ function makeLane(id) {
 /**
  * @param {string} id "from>to".
  * @param {Layout} layout
- * @param {boolean} whole Whether it is cut in both directions.
+ * @param {boolean} whole Whether the link is cut in both directions.
  * @returns {import('../../geometry/labels.js').Box} The area around the cross of a cut lane.
  */
 function crossBox(id, layout, whole) {
@@ -64,7 +64,7 @@ function crossBox(id, layout, whole) {
 
 /**
  * @param {LinkView|undefined} link
- * @returns {string} A text for a link that works, but with unusual delays or losses.
+ * @returns {string} A description of a working link's custom loss, latency and duplication; empty if it has none.
  */
 function unusual(link) {
   if (!link || link.cut) return '';
@@ -117,8 +117,8 @@ export function createLinks(layer, marks, pick) {
   }
 
   /**
-   * A link that is cut in both directions is one dashed line with one cross. With many nodes, an uncut link is also one
-   * line. Otherwise each direction has its own lane.
+   * Positions a link's lanes. They merge into one line if the link is cut in both directions, or if it is uncut and
+   * there are many nodes.
    * @param {(typeof pairs)[number]} pair
    * @param {Layout} layout
    * @param {boolean} whole
@@ -143,7 +143,7 @@ export function createLinks(layer, marks, pick) {
     const lanes = pairs.flatMap((pair) => pair.lanes);
     const whole = lanes.filter(({ id }) => !links?.[id]?.cut);
     const [first] = whole;
-    // One note is enough if it holds for the whole network.
+    // Show a single label if all lanes have the same settings.
     const alike = whole.length > 2 && whole.every(({ said }) => said !== '' && said === first.said);
     for (const each of lanes) {
       text(each.note, alike && each === first ? t('link.all', { note: each.said }) : alike ? '' : each.said);

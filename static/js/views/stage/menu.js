@@ -1,5 +1,5 @@
 /**
- * The menu for a selected object on the stage: what can be done with it, and why it is in its state.
+ * Context menu for the selected stage object, with its actions and the causes of its current state.
  *
  * @module views/stage/menu
  */
@@ -19,7 +19,7 @@ import { causeSentences, menuFor } from './menu_items.js';
 
 /**
  * @param {Model} model
- * @returns {number|null} The event that explains best what was clicked.
+ * @returns {number|null} The sequence number of the event that best explains the selected object's state, if any.
  */
 function reasonFor(model) {
   const { selection } = model;
@@ -59,7 +59,7 @@ function reasonFor(model) {
   return null;
 }
 
-/** Forms whose first field is a choice. @type {ReadonlyArray<string>} */
+/** Forms whose first field is a select element. @type {ReadonlyArray<string>} */
 const CHOSEN = ['transfer', 'side', 'link', 'retry'];
 
 /** @param {Model} model @param {string} id @returns {HTMLElement} A "why?" button for each value of the node. */
@@ -80,7 +80,7 @@ function asks({ protocol }, id) {
 }
 
 /**
- * @param {HTMLElement} root The element of the stage.
+ * @param {HTMLElement} root The stage element.
  * @param {Dispatch} dispatch
  * @returns {{update: (model: Model, layout: Layout, anchor: Anchor|null) => void}}
  */
@@ -243,7 +243,7 @@ export function createMenu(root, dispatch) {
     if (at && !box.hidden) place(at.layout, at.anchor);
   }
 
-  /** An error message makes the menu higher. The menu only moves if it would leave the stage. */
+  /** Repositions the menu only if it overflows the stage, which a validation message can cause. */
   function complained() {
     const [own, stage] = [box, root].map((each) => each.getBoundingClientRect());
     if (own.bottom > stage.bottom - 4 || own.right > stage.right - 4) settle();
@@ -264,7 +264,7 @@ export function createMenu(root, dispatch) {
 
   return {
     update(model, layout, anchor) {
-      // What the teacher has clicked is marked, and leaves the stage in sight.
+      // For a viewer who follows the teacher, highlight the selection without covering the stage with a menu.
       const shows = model.role === 'viewer' && model.classroom.following;
       const found = anchor && !shows ? menuFor(model, model.selection) : null;
       if (!found || !anchor) {

@@ -1,5 +1,5 @@
 /**
- * Describes the selected object and what can be done with it, for the menu of the stage.
+ * Builds the stage menu's content: a description of the selected object and its available actions.
  *
  * @module views/stage/menu_items
  */
@@ -33,12 +33,12 @@ import { nodeMenuItems } from './node_menu_items.js';
  * @property {FormKind} [form] Opens a small form instead.
  * @property {import('../../types.js').Action} [action] An action that does not change the cluster.
  * @property {boolean} [danger]
- * @property {string|null} [why] Why the item is not possible at the moment.
+ * @property {string|null} [why] The reason the item is disabled, if it is.
  */
 
 /**
  * @typedef {object} Menu
- * @property {string} title What was selected.
+ * @property {string} title The name of the selected object.
  * @property {string} fact A description in one line.
  * @property {MenuItem[]} items
  */
@@ -61,7 +61,7 @@ function ofNode(model, id) {
 /**
  * @param {Model} model
  * @param {string} id
- * @returns {string[]} Additional facts about the node: its log, its disk, its clock, and its membership.
+ * @returns {string[]} Descriptions of the node's membership, snapshot, lease, clock, disk, rule overrides and backup.
  */
 function remarks(model, id) {
   const node = model.view.nodes[id];
@@ -124,7 +124,7 @@ function fieldText(name, value) {
   return Array.isArray(value) ? `[${value.length}]` : String(value);
 }
 
-/** The fields of messages, in the papers' words. */
+/** Message fields shown in the menu, named as in the papers. */
 const FIELDS = new Set([
   'lastLogIndex',
   'lastLogTerm',
@@ -150,7 +150,7 @@ const FIELDS = new Set([
   'lacks',
 ]);
 
-/** Those about where logs agree, which belong to nextIndex. */
+/** Log-matching fields, which are hidden whenever nextIndex is. */
 const PLACES = ['prevLogIndex', 'prevLogTerm', 'matchIndex', 'conflictIndex', 'conflictTerm'];
 
 /** The command that each form sends. @type {Record<FormKind, string>} */
@@ -172,7 +172,7 @@ const SENT_BY = {
 /**
  * @param {Model} model
  * @param {MenuItem} item
- * @returns {boolean} Whether the protocol has it, and this person may do it.
+ * @returns {boolean} Whether the protocol supports the menu item and the user is allowed to use it.
  */
 function isOffered(model, { action, commands = [], form }) {
   if (action) return true;
@@ -185,7 +185,7 @@ function isOffered(model, { action, commands = [], form }) {
 /**
  * @param {Model} model
  * @param {Selection|null} selection
- * @returns {Menu|null} Null if the object does not exist (any more).
+ * @returns {Menu|null} The menu for the selection; null if the selected object does not exist.
  */
 export function menuFor(model, selection) {
   const found = selection && ofSelection(model, selection);
@@ -230,12 +230,12 @@ function ofClient(model, id) {
 }
 
 /**
- * The chain of causes from an event back to a command, each in words.
+ * Returns the narration for an event and its chain of causes, back to the originating command.
  * @param {Model} model
  * @param {number} seq
  * @param {number} [most]
- * @returns {Array<{seq: number, text: string, sources: string[]}>} The event itself is first. Events without a sentence
- *   are left out.
+ * @returns {Array<{seq: number, text: string, sources: string[]}>} The event itself comes first. Events without
+ *   narration are omitted.
  */
 export function causeSentences(model, seq, most = 6) {
   const out = [];

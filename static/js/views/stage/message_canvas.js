@@ -1,6 +1,6 @@
 /**
- * Draws very many messages as small shapes on one canvas, because a separate element for each would take too long. The
- * elements still exist, so that a person can point at them, but they are only updated a few times a second.
+ * Draws large numbers of messages on one canvas, because animating an element for each would be too slow. The elements
+ * remain as pointer targets but are updated only a few times per second.
  *
  * @module views/stage/message_canvas
  */
@@ -16,21 +16,21 @@ import { messagePlaces } from './message_positions.js';
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {import('../parts/canvas_colors.js').CanvasColours} CanvasColours */
 
-/** With the first number of messages the canvas is used, until there are fewer than the second number. */
+/** The canvas is used above `from` messages, until their number drops to `until`. */
 const CROWD = Object.freeze({ from: 80, until: 60 });
 
 /**
- * While time runs, the elements are updated every so many frames, or more often if the pointer moves over the stage.
+ * Frames between element updates during playback: by default, and while the pointer moves over the stage.
  */
 const EVERY = Object.freeze({ usual: 40, pointed: 6 });
 
-/** The size and the opacity of a heartbeat, as shares of those of other messages. */
+/** Size and opacity of a heartbeat, relative to other messages. */
 const QUIET = Object.freeze({ size: 0.65, opacity: 0.75 });
 
 /** @typedef {import('../../geometry/message_shapes.js').Shape|'cross'} Shape */
 
 /**
- * @param {import('../../types.js').Canvas2D} context Its origin is the middle of the shape.
+ * @param {import('../../types.js').Canvas2D} context A context whose origin is the shape's center.
  * @param {Shape} shape
  * @param {string} colour
  * @param {string} inside
@@ -60,7 +60,7 @@ function paintDot(context, shape, colour, inside) {
 let kept = null;
 
 /**
- * Each shape is painted once and then copied.
+ * Returns a function that renders each message shape once and caches the bitmap.
  * @param {CanvasColours} colours
  * @param {number} scale
  * @returns {(colour: keyof CanvasColours, shape: Shape, hollow?: boolean) => ImageBitmap}
@@ -144,8 +144,8 @@ export function createMessageCanvas(layer) {
     /**
      * @param {Model} model
      * @param {Layout} layout
-     * @returns {'alone'|'follow'|'wait'} Whether the messages are drawn by their elements alone, or on the canvas. In
-     *   the second case it also says whether the elements are updated in this frame.
+     * @returns {'alone'|'follow'|'wait'} `alone` if only the elements draw the messages. Otherwise the canvas does, and
+     *   the elements are either updated in this frame (`follow`) or not (`wait`).
      */
     draw(model, layout) {
       crowded = model.flights.length > (crowded ? CROWD.until : CROWD.from);

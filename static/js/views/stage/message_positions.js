@@ -1,5 +1,5 @@
 /**
- * Finds out where on the stage the messages in flight are.
+ * Computes the positions of in-flight messages on the stage.
  *
  * @module views/stage/message_positions
  */
@@ -11,26 +11,26 @@ import { isQuiet } from '../../geometry/message_weight.js';
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {import('../../geometry/message_path.js').Lane} Lane */
 
-/** The size of a message, px. Those that matter are larger than heartbeats. */
+/** Message sizes, px. Heartbeats are smaller than other messages. */
 const SIZE = Object.freeze({ usual: 14, quiet: 9 });
 
 /**
  * @typedef {object} MessagePlace
  * @property {Lane} on
- * @property {number} fraction How far it is on its lane, from 0 to 1.
- * @property {{x: number, y: number}} aside How far it is beside its lane, px.
+ * @property {number} fraction Progress along the lane, from 0 to 1.
+ * @property {{x: number, y: number}} aside Sideways offset from the lane, px.
  * @property {number} x
  * @property {number} y
  */
 
-/** The lanes of the last layout, by sender and receiver. */
+/** Cached lanes of the most recent layout, by sender and receiver. */
 let known = { layout: /** @type {Layout|null} */ (null), lanes: /** @type {Map<string, Lane|null>} */ (new Map()) };
 
 /**
  * @param {Layout} layout
  * @param {string} from
  * @param {string} to
- * @returns {Lane|null} Null if one of the nodes is not on the stage.
+ * @returns {Lane|null} The lane between two nodes; null if either is not on the stage.
  */
 function laneOf(layout, from, to) {
   if (known.layout !== layout) known = { layout, lanes: new Map() };
@@ -49,7 +49,7 @@ const NOWHERE = Object.freeze({ x: 0, y: 0 });
 /**
  * @param {readonly Flight[]} flights
  * @param {Layout} layout
- * @returns {Map<number, MessagePlace>} By the id of the message.
+ * @returns {Map<number, MessagePlace>} The position of each in-flight message, by message id.
  */
 export function messagePlaces(flights, layout) {
   /** @type {Map<number, MessagePlace>} */

@@ -1,7 +1,8 @@
 /**
- * The messages in flight. Requests are filled, and replies are hollow. Heartbeats are small. Labels are hidden if they
- * would overlap. A lost message becomes a cross. Messages are separate elements above the picture, so that a frame only
- * moves them and the browser paints nothing again.
+ * Draws in-flight messages. Requests are filled, replies are hollow, heartbeats are small, and a lost message turns
+ * into a cross. Labels are hidden if they would overlap.
+ *
+ * Messages are separate elements above the SVG, so a frame only moves them and the browser does not repaint.
  *
  * @module views/stage/messages
  */
@@ -21,7 +22,7 @@ import { messagePlaces } from './message_positions.js';
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {import('../../geometry/labels.js').Box} Box */
 
-/** @param {Flight} flight @returns {string} How it was lost. */
+/** @param {Flight} flight @returns {string} Localized text for the reason the message was lost. */
 function lost({ why }) {
   const key = `lost.${why}`;
   return isWord(key) ? t(key) : t('lost.other');
@@ -29,8 +30,7 @@ function lost({ why }) {
 
 /**
  * @param {Flight} flight
- * @returns {number} The importance of a label if there is not enough space: votes and entries are more important than
- *   heartbeats.
+ * @returns {number} The label's priority when space is short. Votes and entries rank above heartbeats.
  */
 function labelWeight(flight) {
   const { message } = flight;
@@ -48,15 +48,15 @@ const shift = ({ x, y }) => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`;
 /**
  * @param {Flight} flight
  * @param {string} detail
- * @returns {string} The type of the message, its sender and its receiver.
+ * @returns {string} Tooltip text with the message's type, details, sender and receiver.
  */
 function says({ label, message }, detail) {
   return t('message.says', { label, detail, from: message.from, to: message.to });
 }
 
 /**
- * The elements of a message. Most messages never get a label and are never lost, so their label and their cross are
- * created when they are first needed.
+ * A message's elements and layout state. The label and the cross are created lazily, because most messages need
+ * neither.
  * @typedef {{
  *   group: HTMLElement,
  *   label: HTMLElement|null,
@@ -76,7 +76,7 @@ function says({ label, message }, detail) {
 /**
  * @param {Parts} part
  * @param {Flight} flight
- * @returns {HTMLElement} The label next to the message.
+ * @returns {HTMLElement} The message's label element, created on first use.
  */
 function labelOf(part, flight) {
   if (!part.label) {
@@ -104,8 +104,8 @@ function cross(part) {
  * @param {HTMLElement} layer
  * @param {(id: string) => void} pick Called when a message was clicked.
  * @param {(id: number|null) => void} point Called when the pointer is over a message.
- * @param {import('./message_canvas.js').MessageCanvas|null} [crowd] Draws the messages if there are very many. Pictures
- *   do not use it.
+ * @param {import('./message_canvas.js').MessageCanvas|null} [crowd] Draws the messages when there are very many.
+ *   Exported images do not use it.
  * @returns {{
  *   update: (model: Model, layout: Layout, taken: Box[]) => void,
  *   at: (id: string) => {x: number, y: number}|null,
@@ -124,7 +124,7 @@ export function createMessages(layer, pick, point, crowd = null) {
   let shown = null;
   /** Whether the canvas draws the messages. */
   let crowded = false;
-  /** The areas of the other labels on the stage, from the last frame. */
+  /** Cache key of the other labels' positions in the previous frame. */
   let around = '';
 
   /** @param {Flight} flight */
@@ -180,7 +180,7 @@ export function createMessages(layer, pick, point, crowd = null) {
       part.angle = on.angle;
       if (crowded) moveTo(group, shift(pointOnLane(on, fraction)));
       else moveAlong(group, shift(pointOnLane(on, 0)), shift(pointOnLane(on, 1)), fraction);
-      // Whole pixels change less often, and a change costs more than a smoother way aside is worth.
+      // Round to whole pixels, which change less often. Style changes cost more than the smoother motion is worth.
       const beside = [aside.x, aside.y].map(Math.round);
       style(group, 'translate', beside.some(Boolean) ? beside.map((each) => `${each}px`).join(' ') : null);
       const dead = flight.fade > 0;
@@ -205,7 +205,7 @@ export function createMessages(layer, pick, point, crowd = null) {
    * @param {Part} part
    * @param {number} scale
    * @param {boolean} brief Whether the label has only the type of the message.
-   * @returns {Beside[]} Places next to the message, on the outer side of the lane first.
+   * @returns {Beside[]} Candidate label boxes next to the message, starting on the lane's outer side.
    */
   function options(part, scale, brief) {
     const width = brief ? part.named : part.width;
@@ -232,7 +232,7 @@ export function createMessages(layer, pick, point, crowd = null) {
   }
 
   /** @typedef {Parts} Part */
-  /** @typedef {Box & {dx: number, dy: number, brief: boolean}} Beside `dx` and `dy` are from the message. */
+  /** @typedef {Box & {dx: number, dy: number, brief: boolean}} Beside `dx` and `dy` are offsets from the message. */
 
   /**
    * @param {Flight[]} flights
@@ -242,7 +242,7 @@ export function createMessages(layer, pick, point, crowd = null) {
    */
   function placeMessageLabels(flights, isNamed, layout, taken) {
     const dot = 9 * layout.scale;
-    // A small stage has more space for labels of one line.
+    // A small stage falls back to one-line labels, which fit more easily.
     const small = layout.ring.corners.length > 0 ? [false, true] : [false];
     const all = [...taken];
     const wanted = [];
@@ -285,7 +285,7 @@ export function createMessages(layer, pick, point, crowd = null) {
   }
 
   /**
-   * Highlights the way of a message under the pointer that is not in flight.
+   * Highlights the lane of the hovered message if that message is not in flight.
    * @param {Model} model
    * @param {Layout} layout
    */
@@ -330,7 +330,7 @@ export function createMessages(layer, pick, point, crowd = null) {
         }
       }
       const chosen = model.selection?.kind === 'message' ? model.selection.id : null;
-      // While time runs by itself, heartbeats come and go too fast to be read.
+      // During playback with automatic timers, heartbeats pass too quickly to read.
       const calm = model.playing && model.session.timers === 'auto';
       const isMeant = (/** @type {Flight} */ { id }) => String(id) === chosen || id === model.pointed;
       const isNamed = (/** @type {Flight} */ flight) =>

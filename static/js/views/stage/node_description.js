@@ -1,5 +1,5 @@
 /**
- * Describes a node in words: its role, its votes, and everything else that the stage shows about it.
+ * Text descriptions of a node: its role, its votes, and everything else the stage shows about it.
  *
  * @module views/stage/node_description
  */
@@ -18,7 +18,8 @@ import { clockInWords, signsInWords } from './node_icons.js';
 
 /**
  * @param {NodeView} node
- * @returns {import('../../types.js').Role|'crashed'|'unknown'} The current role of the node, or that it is not running.
+ * @returns {import('../../types.js').Role|'crashed'|'unknown'} The node's role, `crashed` if it is down, or `unknown`
+ *   if its role has not been observed.
  */
 export function condition(node) {
   if (node.heard === null || (node.heard && node.heard.role === null)) return 'unknown';
@@ -50,19 +51,22 @@ export function describeNode(id, model) {
   return t('node.says', { id, facts: joinFacts(...facts, ...signsInWords(node)) });
 }
 
-/** @param {...string} facts @returns {string} The texts that are not empty, joined with commas. */
+/** @param {...string} facts @returns {string} The nonempty texts, joined with commas. */
 export const joinFacts = (...facts) => facts.filter(Boolean).join(t('comma.clause'));
 
 /**
  * @param {string} now
  * @param {NodeView} node
- * @returns {string} The number of votes or answers that it has counted; empty if it counts nothing.
+ * @returns {string} Text for the number of votes or replies the node has collected; empty if it is not collecting any.
  */
 export function tally(now, node) {
   return isAsking(now) ? t(`node.counts.${/** @type {Asking} */ (now)}`, { count: agreed(node).length }) : '';
 }
 
-/** @param {NodeView} node @returns {string} The node that takes over its leadership, after an arrow. */
+/**
+ * @param {NodeView} node
+ * @returns {string} An arrow and the target of the node's leadership transfer; empty if there is none.
+ */
 function handing(node) {
   return node.transferTo && !node.crashed ? ` → ${node.transferTo}` : '';
 }
@@ -71,7 +75,7 @@ function handing(node) {
  * @param {ReturnType<typeof condition>|'replaced'} now
  * @param {import('../parts/roles.js').Membership} member
  * @param {NodeView} node
- * @returns {string[]} The text below the name, the most important word first, with a shorter version for small nodes.
+ * @returns {string[]} Candidate labels for the line under the node's name, with shorter fallbacks for small nodes.
  */
 export function roleWords(now, member, node) {
   const role = t(`role.${now}`);

@@ -1,6 +1,6 @@
 /**
- * Draws a single node. The colour and the shape show the role, the text shows term, votedFor and commitIndex, and dots
- * show the votes of a candidate.
+ * Draws a single node. Color and shape show its role, labels show its term, votedFor and commitIndex, and dots show a
+ * candidate's votes.
  *
  * @module views/stage/node_drawing
  */
@@ -21,7 +21,7 @@ import { condition, joinFacts, roleWords, tally } from './node_description.js';
 /** @typedef {import('../../types.js').NodeView} NodeView */
 /** @typedef {import('./layout.js').Layout} Layout */
 
-/** The largest number of votes that are drawn. */
+/** Maximum number of vote dots drawn. */
 const MOST = 18;
 
 /** Creates the elements of a node. @param {string} id */
@@ -79,7 +79,7 @@ export function createNode(id) {
 /** The font sizes of the name and the role, px at the normal font size. */
 const TYPE = Object.freeze({ name: 16, role: 12 });
 
-/** How wide a name and a role may be, in shares of the radius. A name is wider before it is cut off. */
+/** Maximum text widths, as multiples of the radius. A name may grow to `most` before it is truncated. */
 const WIDE = Object.freeze({ name: 1.56, most: 1.95, role: 1.72 });
 
 /** @typedef {ReturnType<typeof createNode>} Parts */
@@ -87,8 +87,8 @@ const WIDE = Object.freeze({ name: 1.56, most: 1.95, role: 1.72 });
 /**
  * @param {string} id
  * @param {Pick<Layout, 'radius'|'scale'|'least'>} layout
- * @returns {{said: string, size: number}} The name as it fits into the node. Before it becomes too small, only its
- *   first letter and its number stay, or it is cut off.
+ * @returns {{said: string, size: number}} The node's name and a font size that fit inside the node. A name that would
+ *   be too small is abbreviated to its first letter and number, or truncated.
  */
 export function nameOn(id, { radius, scale, least }) {
   const sizeOf = (/** @type {string} */ said) =>
@@ -103,7 +103,7 @@ export function nameOn(id, { radius, scale, least }) {
 }
 
 /**
- * @param {string[]} words The role, with the longest text first.
+ * @param {string[]} words Candidate role labels, longest first.
  * @param {Layout} layout
  * @returns {{said: string, size: number}} The first text that fits into the node; empty if none does.
  */
@@ -118,8 +118,8 @@ function roleOn(words, { radius, scale, least }) {
 /**
  * @param {Layout} layout
  * @param {boolean} voting
- * @returns {{name: number, role: number, votes: number}} The lines of the name and the role, and where the free space
- *   below them begins. On a small node they are closer to each other, and higher if there are votes below them.
+ * @returns {{name: number, role: number, votes: number}} The baselines of the name and the role, and the top of the
+ *   space for vote dots. On a small node the lines are closer together, and move up when votes are shown.
  */
 function baselines({ radius, scale, least }, voting) {
   const lift = radius < 44 * scale ? 4 * scale : 0;
@@ -167,7 +167,7 @@ export function placeNode(parts, id, layout, protocol) {
 
 /**
  * @param {NonNullable<ReturnType<typeof voteOf>>} vote
- * @returns {string} Raft's votedFor keeps the name that it has in the paper.
+ * @returns {string} The label for a node's vote. Raft's votedFor keeps its name from the paper.
  */
 function voteText({ name, whom }) {
   const shown = whom ?? '–';

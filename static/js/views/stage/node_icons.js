@@ -1,6 +1,6 @@
 /**
- * The small signs at a node: manual timers, a paused process, the disk, a lease, and a wrong clock. Each has its own
- * shape and a text for screen readers.
+ * Status icons around a node: manual timers, paused, disk state, lease, and clock drift. Each has a distinct shape and
+ * a text for screen readers.
  *
  * @module views/stage/node_icons
  */
@@ -18,7 +18,7 @@ import { iconPath } from '../parts/icons.js';
 
 /**
  * @param {NodeView} node
- * @returns {'stalled'|'unwritten'|'lease'|null} A text about the node that has no place on its circle.
+ * @returns {'stalled'|'unwritten'|'lease'|null} The disk or lease status to show as a note next to the node, if any.
  */
 export function unusualState(node) {
   const disk = diskState(node);
@@ -28,7 +28,7 @@ export function unusualState(node) {
 
 /**
  * @param {NodeView} node
- * @returns {string[]} The meaning of the signs that have no text of their own.
+ * @returns {string[]} Screen-reader descriptions of the node's pause, lease and disk icons.
  */
 export function signsInWords(node) {
   const words = [
@@ -41,13 +41,13 @@ export function signsInWords(node) {
 
 /**
  * @param {NodeView} node
- * @returns {string} The speed of its clock, as the sign shows it; empty if it is correct.
+ * @returns {string} Text for the node's clock rate; empty if the clock runs at normal speed.
  */
 export function clockInWords({ clock = 1 }) {
   return clock === 1 ? '' : t('node.clock', { pace: clockRate(clock) });
 }
 
-/** @returns The signs of one node. */
+/** @returns The SVG elements for one node's status icons. */
 export function makeSigns() {
   const titles = { disk: svg('title') };
   const diskGround = svg('rect', { class: 'disk-ground', x: -9, y: -9, height: 18, rx: 9 });
@@ -88,13 +88,13 @@ export function makeSigns() {
 
 /** @typedef {ReturnType<typeof makeSigns>} NodeSigns */
 
-/** The font size of the clock's speed before its sign is scaled, px. */
+/** Font size of the clock rate before the icon is scaled, px. */
 const TYPE = 12;
 
 /**
  * @param {number} radius
  * @param {number} scale
- * @returns {number} The size of the signs.
+ * @returns {number} The scale factor for a node's status icons.
  */
 const signSize = (radius, scale) => scale * Math.max(0.72, Math.min(1, radius / (36 * scale)));
 
@@ -115,20 +115,20 @@ export function placeSigns(signs, id, layout) {
   attr(signs.lease, 'transform', at((layout.ring.narrow ? out : -out) * edge * 0.72, -edge * 0.72));
 }
 
-/** How far the disk sign moves along the edge if a link begins at its place, radians. */
+/** Angle by which the disk icon shifts along the node's edge to avoid a link, radians. */
 const ASIDE = 0.56;
 
-/** A link that is closer than this to the usual place of the disk sign would cover it, radians. */
+/** A link within this angle of the disk icon's default position would cover the icon, radians. */
 const AT_IT = 0.26;
 
-/** A link that is closer than this to the other place would cover the sign there, radians. */
+/** A link within this angle of the shifted position would cover the icon there, radians. */
 const NEAR = 0.44;
 
 /**
  * @param {string} id
  * @param {Pick<Layout, 'ids'|'ring'|'labels'>} layout
- * @returns {number} The position of the disk sign on the edge of the node, in radians from the bottom to the left. It
- *   moves outward if messages would cover it.
+ * @returns {number} The disk icon's position on the node's edge, in radians clockwise from the bottom. The icon shifts
+ *   outward if messages would cover it.
  */
 export function diskAside(id, { ids, ring, labels }) {
   const { x, y } = ring.places[id];
@@ -142,8 +142,8 @@ export function diskAside(id, { ids, ring, labels }) {
 }
 
 /**
- * The disk sign is small while everything is written. Otherwise it is larger, with dots if something is still to be
- * written, or bars if the disk is stalled.
+ * Positions and sizes the disk icon. It is small when all state is on disk, and grows to show dots for pending writes
+ * or bars for a stalled disk.
  * @param {NodeSigns} signs
  * @param {NodeView} node
  * @param {string} id
@@ -183,7 +183,7 @@ export function writeSigns(signs, node, id, layout) {
   const { out } = layout.labels.of[id];
   const { x } = ring.places[id];
   const edge = radius + 7 * scale;
-  // Next to the disk sign on the inner side, or higher if there is text below the node; never outside of the stage.
+  // On the inner side of the disk icon, or higher if there is text under the node. Always within the stage.
   const away = (width * size) / 2;
   const wanted = x + (ring.narrow ? out * (edge * 0.6 + away) : -out * ((disk === 'written' ? 12 : 26) * size + away));
   const middle = Math.max(away + 3, Math.min(layout.width - away - 3, wanted)) - x;

@@ -1,5 +1,5 @@
 /**
- * The menu items for a node: every command for a node, in order. An item that is not possible at the moment says why.
+ * Menu items for every command that applies to a node. Disabled items include the reason.
  *
  * @module views/stage/node_menu_items
  */
@@ -11,13 +11,13 @@ import { configurationOf, currentConfiguration, leaderOf, membershipOf } from '.
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('./menu_items.js').MenuItem} MenuItem */
 
-/** Timers with their own menu item. */
+/** Timers that have a dedicated menu item. */
 const OWN = new Set(['election', 'heartbeat']);
 
-/** Timers with their own text. */
+/** Timers that have a specific label in the catalog. */
 const TOLD = /** @type {const} */ (['catch_up', 'check_quorum', 'leader_contact', 'lease_a', 'lease_b', 'transfer']);
 
-/** @param {string} name @returns {string} The text for letting this timer fire. */
+/** @param {string} name @returns {string} The label of the menu item that fires this timer. */
 function runsOut(name) {
   const told = TOLD.find((each) => each === name);
   return told ? t(`verb.timer.${told}`) : t('verb.timer', { name });
@@ -67,7 +67,7 @@ function ofRaft(model, id, down) {
       why: down ?? (leads ? t('not.follower', { node: id }) : null),
     },
     ...(model.protocol.oneDecision && !node.timers?.heartbeat
-      ? [] // Only who knows what is chosen has something to repeat.
+      ? [] // Only a node that knows the chosen value can resend it.
       : [
           {
             group,

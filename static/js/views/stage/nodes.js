@@ -1,6 +1,5 @@
 /**
- * All nodes on the stage: which of them exist, how the keyboard moves between them, and the election timers, which are
- * an arc around each node.
+ * Manages the node elements on the stage, keyboard navigation between them, and the election timer arc around each.
  *
  * @module views/stage/nodes
  */
@@ -16,12 +15,12 @@ import { createNode, placeNode, writeNode } from './node_drawing.js';
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {import('./node_drawing.js').Parts} Parts */
 
-/** While time runs, the timers are only updated every so many frames, which looks smooth enough. */
+/** Frames between timer updates during playback, which still looks smooth. */
 const DIAL_FRAMES = 3;
 
 /**
  * @param {Event} event
- * @returns {boolean} Whether the click was on a value next to the node, which asks why it is so.
+ * @returns {boolean} Whether the click was on a value next to a node, which opens a "why?" explanation.
  */
 function asks({ target }) {
   return target instanceof Element && target.matches('[data-tool="select"] .ask');
@@ -29,9 +28,9 @@ function asks({ target }) {
 
 /**
  * @param {SVGGElement} layer
- * @param {SVGElement} dials The layer behind the picture for the timers, so that only this layer is painted again while
- *   they run.
- * @param {(id: string) => void} pick Called when a node was clicked, or chosen with Enter.
+ * @param {SVGElement} dials A separate layer for the timers, behind the main SVG, so that running timers repaint only
+ *   this layer.
+ * @param {(id: string) => void} pick Called when a node is clicked or activated with the keyboard.
  * @returns {{update: (model: Model, layout: Layout) => void, pulse: (id: string, kind: string) => void}}
  */
 export function createNodes(layer, dials, pick) {
@@ -45,7 +44,7 @@ export function createNodes(layer, dials, pick) {
   let selected = null;
   let time = -1;
   let skipped = 0;
-  /** The leaders and the voting members in the last frame. */
+  /** Cache key of the leaders and voting members in the previous frame. */
   let counted = '';
 
   /** @param {Model} model */
@@ -56,7 +55,7 @@ export function createNodes(layer, dials, pick) {
     return `${leader} ${replaced} ${node?.members} ${node?.oldMembers} ${node?.learners}`;
   }
 
-  /** Nodes that remain keep their elements and the focus. @param {string[]} ids */
+  /** Adds and removes node elements. Remaining nodes keep their elements and focus. @param {string[]} ids */
   function build(ids) {
     for (const [id, parts] of nodes) {
       if (ids.includes(id)) continue;
@@ -115,7 +114,7 @@ export function createNodes(layer, dials, pick) {
     toggle(parts.dial, 'nearly', !waits && left < 22);
   }
 
-  /** What the step of a lesson speaks of. @type {string[]} */
+  /** The items that the current lesson step highlights. @type {string[]} */
   let spoken = [];
   return {
     update(model, layout) {

@@ -1,6 +1,6 @@
 /**
- * The sides of a partition: a wall between them, and a name next to each. If a wall cannot separate them, there is a
- * coloured area behind each side.
+ * Draws a partition: a wall between the sides and a name for each. If a wall cannot separate the sides, each gets a
+ * shaded area.
  *
  * @module views/stage/sides
  */
@@ -25,7 +25,7 @@ const HIGH = 20;
 
 /** @typedef {import('../../geometry/wall.js').Wall} Wall */
 
-/** @returns The layers of the sides, from the lowest to the highest. Links belong between the first and the second. */
+/** @returns The SVG layers for a partition, from bottom to top. The links go between the first two. */
 export const sideLayers = () => ({
   areas: svg('g', { class: 'layer-areas' }),
   walls: svg('g', { class: 'layer-walls' }),
@@ -37,16 +37,16 @@ export const sideLayers = () => ({
  * @typedef {object} Partition
  * @property {Side[]} sides Empty if all nodes reach each other.
  * @property {Wall|null} wall
- * @property {Box|null} button The place for the button that mends the partition.
- * @property {Box[]} boxes The areas of the names.
+ * @property {Box|null} button The position of the button that heals the partition.
+ * @property {Box[]} boxes The bounding boxes of the names.
  * @property {Box[]} standing The areas that the wall covers.
  */
 
 /**
  * @param {ReturnType<typeof sideLayers>} layers
- * @returns {(model: Model, layout: Layout, taken?: Box[], mend?: boolean) => Partition} `taken` are the areas that no
- *   name may cover; with `mend` there is space for a button next to the name of the wall. Returns the same object as
- *   long as nothing changes.
+ * @returns {(model: Model, layout: Layout, taken?: Box[], mend?: boolean) => Partition} A function that draws the
+ *   partition. `taken` lists areas that names must avoid, and `mend` reserves space for the heal button next to the
+ *   wall's name. It returns the same object until something changes.
  */
 export function createSides({ areas, walls, names, signs }) {
   /** @type {Record<string, any>|null} */
@@ -85,10 +85,10 @@ export function createSides({ areas, walls, names, signs }) {
   );
 
   /**
-   * Places each name next to its side, where it covers no node, no wall and no other text.
+   * Places each side's name where it covers no node, wall or other text.
    * @param {Layout} layout
    * @param {Box[]} taken
-   * @returns {Box[]} The areas of the names.
+   * @returns {Box[]} The bounding boxes of the placed names.
    */
   function placeNames(layout, taken) {
     const high = HIGH * layout.scale;
@@ -111,7 +111,7 @@ export function createSides({ areas, walls, names, signs }) {
     labels.forEach((label, i) => {
       const at = free.get(label.id);
       const element = names.children[i];
-      // Without a free place the name is hidden.
+      // Hide the name if no position is free.
       attr(element, 'visibility', at === undefined ? 'hidden' : null);
       if (at === undefined) return;
       const place = label.places[at];
@@ -125,7 +125,7 @@ export function createSides({ areas, walls, names, signs }) {
 
   let voted = '';
   let mendable = false;
-  /** The other labels when the names were placed. @type {Box[]} */
+  /** The other labels' boxes at the last placement. @type {Box[]} */
   let others = [];
 
   return (model, layout, taken = NOTHING, mend = false) => {
@@ -159,7 +159,7 @@ export function createSides({ areas, walls, names, signs }) {
  * @param {Side} side
  * @param {string} said
  * @param {Layout} layout
- * @returns {Box[]} The places for the name of a side, the best first: above it, below it, and next to each of its
+ * @returns {Box[]} Candidate boxes for a side's name, best first: above the side, below it, then next to each of its
  *   nodes.
  */
 function placesFor(side, said, layout) {
@@ -173,7 +173,7 @@ function placesFor(side, said, layout) {
   const middle = places.reduce((sum, each) => sum + each.x, 0) / places.length;
   const highest = places.reduce((best, each) => (each.y < best.y ? each : best));
   const lowest = places.reduce((best, each) => (each.y > best.y ? each : best));
-  // On a large stage the hint is at the lower edge.
+  // A large stage shows a hint along its bottom edge.
   const lower = layout.ring.corners.length > 0 ? 4 : 26 * scale;
   const box = (/** @type {number} */ x, /** @type {number} */ y) => ({
     x: Math.max(4, Math.min(layout.width - width - 4, x - width / 2)),
@@ -204,7 +204,7 @@ function placesFor(side, said, layout) {
 /**
  * @param {Box} box
  * @param {Layout} layout
- * @returns {string} The node that is closest to the middle of the box.
+ * @returns {string} The node closest to the box's center.
  */
 function nearestNode({ x, y, width, height }, { ids, ring: { places } }) {
   const far = (/** @type {string} */ id) => Math.hypot(places[id].x - x - width / 2, places[id].y - y - height / 2);

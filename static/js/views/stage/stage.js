@@ -1,6 +1,6 @@
 /**
- * The stage: a picture of the cluster. It combines nodes, links, messages, clients and sides, turns clicks into
- * selections and commands, and adapts the layout to the available space.
+ * The stage: the main view of the cluster. It combines nodes, links, messages, clients and partitions, turns clicks
+ * into selections and commands, and adapts the layout to the available space.
  *
  * @module views/stage/stage
  */
@@ -28,7 +28,7 @@ import { createStops } from './wall.js';
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {import('./menu.js').Anchor} Anchor */
 
-/** The pattern of nodes that are not running. */
+/** Returns the SVG definition of the hatch pattern for nodes that are down. */
 function definitions() {
   return svg('defs', {}, [
     svg(
@@ -169,7 +169,11 @@ export function createStage(root, dispatch) {
     return a && b ? { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2, clear: 22 } : null;
   }
 
-  /** Rings that spread from a node when its role or commitIndex changes. @param {Model} now @param {Model|null} was */
+  /**
+   * Animates a ripple around each node whose role or commitIndex changed.
+   * @param {Model} now
+   * @param {Model|null} was
+   */
   function pulses(now, was) {
     if (!was || now.branch !== was.branch || now.seq <= was.seq || now.seq - was.seq > 400 || prefersLessMotion()) {
       return;
@@ -198,7 +202,7 @@ export function createStage(root, dispatch) {
   let drawn = null;
   const layouts = createLayouts();
   const stops = createStops();
-  /** Where the hint is. @type {import('../../geometry/labels.js').Box[]} */
+  /** The hint's bounding box, if it is displayed. @type {import('../../geometry/labels.js').Box[]} */
   let hinted = [];
   /** @param {Model} model */
   function draw(model) {

@@ -1,6 +1,5 @@
 /**
- * Draws the wall of a partition with its name. A wall that lets messages through in one direction has gaps, and an
- * arrow in each.
+ * Draws the partition wall and its label. A one-way wall is dashed, with an arrow in each gap.
  *
  * @module views/stage/wall
  */
@@ -19,7 +18,7 @@ import { t } from '../../lib/i18n.js';
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('./layout.js').Layout} Layout */
 
-/** The height of the sign with the name, px. */
+/** Height of the wall's label, px. */
 const HIGH = 26;
 
 /** The font size of the name, px. */
@@ -61,9 +60,9 @@ function crosses({ x, y, width, height }, [a, b]) {
  * @param {{width: number, height: number}} size
  * @param {Layout} layout
  * @param {Box[]} taken
- * @param {Array<[Point, Point]>} lanes The lanes on which messages pass.
- * @returns {{box: Box, covered: number, cost: number}} The place on the wall, or next to it, where the sign covers
- *   least. Near the end of the wall it is in nobody's way.
+ * @param {Array<[Point, Point]>} lanes The lanes that still carry messages.
+ * @returns {{box: Box, covered: number, cost: number}} The position on or next to the wall where its label covers the
+ *   least. Positions near the wall's ends are preferred.
  */
 function placeSign(arms, { width, height }, layout, taken, lanes) {
   const { center } = layout.ring;
@@ -82,7 +81,7 @@ function placeSign(arms, { width, height }, layout, taken, lanes) {
         const box = { x: at.x + dx - width / 2, y: at.y + dy - height / 2, width, height };
         if (!onStage(box, layout)) continue;
         const area = taken.reduce((sum, each) => sum + (overlap(each, box) ? sharedArea(each, box) : 0), 0);
-        // The last point of several parts is where they meet.
+        // With several segments, the last point is where they meet.
         const inward = (arms.length > 1 ? i : Math.min(i, points.length - 1 - i)) / points.length;
         if (area >= least) continue;
         const crossed = lanes.filter((each) => crosses(box, each)).length;
@@ -96,10 +95,10 @@ function placeSign(arms, { width, height }, layout, taken, lanes) {
 
 /**
  * @param {SVGGElement} layer The layer of the wall itself.
- * @param {SVGGElement} signs The layer of its name.
- * @returns {(wall: Wall|null, layout: Layout, taken: Box[], mend: boolean) => {sign: Box|null, button: Box|null}} Draws
- *   a wall, or none. `taken` are the areas that its name should not cover; with `mend` there is space for a button next
- *   to the name. Returns the places of both.
+ * @param {SVGGElement} signs The layer for the wall's label.
+ * @returns {(wall: Wall|null, layout: Layout, taken: Box[], mend: boolean) => {sign: Box|null, button: Box|null}} A
+ *   function that draws the wall, or clears it if null, and returns the boxes of the label and the heal button. `taken`
+ *   lists areas for the label to avoid, and `mend` reserves space for the button.
  */
 export function createWall(layer, signs) {
   const plate = svg('rect', { class: 'wall-sign' });
@@ -160,7 +159,7 @@ export function createWall(layer, signs) {
     );
     const firm = wall.whole ? taken : [...taken, ...wallBoxes(arms, 8 * scale)];
     let { box, covered, cost } = placeSign(arms, { width: written + pressed, height }, layout, firm, lanes);
-    // Without space for both, only the button remains: screen readers read the name with it.
+    // If both do not fit, show only the button. Its accessible name includes the wall's name.
     const brief = covered > 0 || ((layout.ring.narrow || layout.ring.bare) && mend && cost > 20);
     if (brief) ({ box, covered, cost } = placeSign(arms, { width: pressed || written, height }, layout, firm, lanes));
     const named = !brief || (!mend && covered === 0);
@@ -177,8 +176,8 @@ export function createWall(layer, signs) {
 }
 
 /**
- * @returns {(model: Model, wall: Wall|null) => Model} Returns the model with messages that stop at the wall, and not in
- *   the middle of their link.
+ * @returns {(model: Model, wall: Wall|null) => Model} A function that returns the model with blocked messages stopping
+ *   at the wall instead of at the middle of their link.
  */
 export function createStops() {
   /** @type {{from: Flight[], wall: Wall|null, to: Flight[]}|null} */
