@@ -1,10 +1,11 @@
-"""The world that a protocol runs in: virtual time, a network, disks, clients, chance.
+"""The discrete-event simulator that runs a protocol: virtual time, network, disks and clients.
 
-The laws of this room:
+The engine maintains three invariants:
 
-1. Same seed and commands, same events, byte for byte: integer time, one agenda ordered by
-   (time, sequence), one seeded stream of chance for each purpose, no sets, no `hash()`.
-2. Every visible change is an event with a cause; events applied forwards give the next state,
-   backwards the previous one.
-3. A protocol is driven through `raftviz.protocols` alone.
+- Determinism. The same seed and commands produce identical events. This relies on integer time, one
+  scheduler ordered by (time, sequence), one seeded RNG stream per purpose, and avoiding sets and
+  `hash()`.
+- Every visible change is an event with a cause. Applying an event's changes gives the next state,
+  and reversing them gives the previous one.
+- Protocols are accessed only through the interfaces in `raftviz.protocols`.
 """

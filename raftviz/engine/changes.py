@@ -1,9 +1,8 @@
-"""Changes applied to a visible state, forwards and backwards.
+"""Applying and undoing event changes on a view, the visible state of a cluster.
 
-The visible state is nested dicts, and lists for logs. A path of length 3 that begins with "nodes"
-names a field of a node, whose value is set as it is (None too), but for those fields that only some
-nodes have (RARE). Every other path names a member of a collection, which None removes; a log loses
-and gains only its last entry.
+A view consists of nested dicts, with lists for logs. A path ("nodes", name, field) addresses a node
+field, for which None is an ordinary value unless the field is in `RARE`. For any other path, None
+removes the item. Logs grow and shrink only at the end.
 """
 
 from __future__ import annotations
@@ -18,12 +17,11 @@ from raftviz.protocols.base import Change
 View = dict[str, Any]
 
 RARE = tuple(row.name for row in node_fields.FIELDS if row.rare)
-"""Fields that a node has only while there is something to say: so runs that know nothing of them
-look as they always did, and None removes them."""
+"""Optional node fields. None removes them, so they do not appear in runs that never use them."""
 
 
 def empty_view() -> View:
-    """The visible state before everything."""
+    """Return the view before the first event."""
     return {
         "time": 0,
         "seq": 0,
@@ -36,7 +34,7 @@ def empty_view() -> View:
 
 
 def put(view: View, path: tuple[str | int, ...], value: Any) -> None:
-    """Set what stands at `path`, or remove it."""
+    """Set the value at `path` in a view, or remove it if `value` is None and the item is optional."""
     place: Any = view
     for step in path[:-1]:
         place = place[step]
@@ -56,26 +54,26 @@ def put(view: View, path: tuple[str | int, ...], value: Any) -> None:
 
 
 def apply(view: View, changes: Iterable[Change]) -> None:
-    """Make the changes, in place."""
+    """Apply changes to a view in place."""
     for path, _, new in changes:
         put(view, path, new)
 
 
 def undo(view: View, changes: tuple[Change, ...]) -> None:
-    """Take the changes back, in place, the last one first."""
+    """Revert changes to a view in place, in reverse order."""
     for path, old, _ in reversed(changes):
         put(view, path, copy_view(old))
 
 
 def advance(view: View, event: Event) -> None:
-    """The state after `event`, from the one before it, in place."""
+    """Update a view in place to the state after `event`."""
     apply(view, event.changes)
     view["time"] = event.time
     view["seq"] = event.seq
 
 
 def copy_view(value: Any) -> Any:
-    """A copy that shares nothing that changes."""
+    """Return a deep copy of nested dicts and lists."""
     if isinstance(value, dict):
         return {key: copy_view(member) for key, member in value.items()}
     if isinstance(value, list):

@@ -1,11 +1,11 @@
-"""What waits, and what would end it. The reasons are the protocol's; what helps is tried on a copy of the
-cluster, so that nothing is promised that does not come true.
+"""Diagnosis of what a cluster is waiting for, and of which commands would unblock it.
 
-A cluster as an observer sees it all at once, for whoever asks what waits.
+The protocol inspects a `Situation`, a global snapshot of the cluster, and proposes reasons and
+fixes. Each fix is tried on a copy of the cluster, so only fixes that work are suggested.
 
-An occurrence is atomic, and its node has its last state before the first event is written. So to stand
-at an event inside it means: what is visible is as after that event, what is not visible as at the end.
-A node that waits for its disk stands inside an occurrence, too.
+Steps are atomic, and a node reaches its final state before the step's first event is emitted. For
+an event inside a step, the snapshot therefore combines the visible state after that event with the
+internal state at the end of the step. A node that is blocked on its disk is also inside a step.
 """
 
 from __future__ import annotations
@@ -34,21 +34,23 @@ from raftviz.protocols.waits import (
 
 
 class KnownOnce(Protocol):
-    """What was ever committed: up to `last`, by index the entry's term, the first who did it, and in which term."""
+    """A lookup, by log index, of every entry that has ever been committed."""
 
     @property
     def last(self) -> int:
-        """The highest index among it."""
+        """The highest index that has been committed."""
         ...
 
     def __call__(self, index: int) -> tuple[int, NodeId, int] | None:
-        """The entry's term, the node, and that node's term; None for none."""
+        """Return (entry term, first node to commit it, that node's term), or None if uncommitted."""
         ...
 
 
 def situation(cluster: Cluster, known: KnownOnce, then: Cluster | None = None) -> Situation:
-    """The situation of a cluster that stands between two occurrences; or, inside the last one, as it
-    was when `then` was copied.
+    """Build a global snapshot of a cluster that is between steps.
+
+    If `then` is given, it is a copy taken during the last step, and the snapshot describes that
+    moment.
     """
     seen = cluster if then is None else then
 
@@ -81,12 +83,12 @@ def situation(cluster: Cluster, known: KnownOnce, then: Cluster | None = None) -
 
 
 def _passes(link: Link) -> bool:
-    """Whether anything gets through."""
+    """Return whether a link can deliver any messages."""
     return not link.cut and link.loss < 1
 
 
 def _still(cluster: Cluster) -> dict[NodeId, list[str]]:
-    """Who does not go on, and why."""
+    """Map each impaired node to its reasons: "down", "paused" or "disk"."""
     reasons = (("down", cluster.crashed), ("paused", cluster.paused), ("disk", cluster.stalled))
     found = {
         node_id: [why for why, table in reasons if table[node_id]] for node_id in cluster.node_ids
@@ -108,22 +110,22 @@ def _asking(cluster: Cluster, name: str) -> Asking:
 
 
 EVENTS_MAX = 5_000
-"""One try may write so many events."""
+"""Maximum number of events in one trial."""
 
 SHORTENED_MAX = 8
-"""In a way of so many commands each is left out once, to see whether it takes it."""
+"""Maximum length of a fix that is minimized by trying it without each command."""
 
 BY_ITSELF = ("heartbeat", "timeout", "timer", "advance")
-"""What time brings about, where timers run out by themselves."""
+"""Commands whose effect also occurs on its own when timers are automatic."""
 
 
 @dataclass(frozen=True, slots=True)
 class WaitAnswer:
-    """Something that waits, why, and what ends it.
+    """A diagnosis of one thing that is blocked: the topic, the reason and the fix.
 
-    It `passes` where nobody has to do anything. Else `helps` are commands that end it, in this order, each
-    given once what the one before has sent has arrived; none where nothing is known that would. It is
-    `main` where it answers, too, why nothing goes on at all.
+    `passes` means that it resolves without intervention. Otherwise, `helps` lists commands that
+    resolve it when run in order, letting messages settle after each; it is empty if no fix is
+    known. `main` means that it also explains why the cluster as a whole makes no progress.
     """
 
     about: Topic
@@ -136,7 +138,7 @@ class WaitAnswer:
 def answers(
     cluster: Cluster, known: KnownOnce, then: Cluster | None = None
 ) -> Iterator[WaitAnswer]:
-    """All that waits in a cluster; inside its last occurrence, as it was when `then` was copied."""
+    """Yield a diagnosis for everything that is blocked in a cluster. See `situation` for `then`."""
     yield from _answers(cluster, situation(cluster, known, then), _Trials(cluster, known))
 
 
@@ -157,7 +159,7 @@ def _comes_by_itself(way: Way) -> bool:
 
 
 def _standing_still(now: Situation, stem: str) -> Iterator[WaitAnswer]:
-    """Nodes and links that wait for a person, under any protocol; `stem` is what its phrases begin with."""
+    """Yield diagnoses for impaired nodes and cut links. `stem` is the protocol's catalog prefix."""
     for node, reasons in now.still.items():
         told = tuple(said(f"{stem}.{why}", node=node) for why in reasons)
         ends: dict[str, WrittenCommand] = {"down": {"restart": node}, "paused": {"resume": node}}
@@ -170,19 +172,21 @@ def _standing_still(now: Situation, stem: str) -> Iterator[WaitAnswer]:
 
 
 _NOTHING = repr(())
-"""The way that is no command at all."""
+"""The cache key of the empty command sequence."""
 
 
 class _Trials:
-    """Copies of a cluster on which ways are tried. Ways that begin alike are tried once up to where they
-    part; `before` are those of another moment, which may have been the same.
+    """Trial runs of candidate fixes on copies of a cluster.
+
+    Results are cached by command prefix. The cache of `before`, the trials for an earlier moment,
+    is reused if both clusters settle to the same state.
     """
 
     def __init__(self, cluster: Cluster, known: KnownOnce, before: _Trials | None = None) -> None:
         self._known = known
         self._tried: dict[str, tuple[Cluster, Situation] | None] = {}
         first = _to_try(cluster)
-        # Whether a message is lost by chance is nothing to build a promise on.
+        # Ignore random loss, because a fix must not depend on luck.
         first.network.links = {
             key: link if link.cut or link.loss >= 1 else PERFECT
             for key, link in first.network.links.items()
@@ -192,9 +196,7 @@ class _Trials:
             self._tried = before._tried
 
     def _comes_to_the_same(self, other: _Trials) -> bool:
-        """Whether both clusters stand alike once all that is under way has arrived, as they do where one
-        has only let some of it arrive.
-        """
+        """Return whether both clusters reach the same state once all in-flight messages have arrived."""
         ends = [each._tried[_NOTHING] for each in (self, other)]
         if None in ends:
             return False
@@ -207,8 +209,9 @@ class _Trials:
         )
 
     def way_out(self, wait: Wait) -> Way | None:
-        """The first way that ends the wait, without what it does not take; an empty one where it ends with
-        what is under way already; None where no way does.
+        """Return the first candidate fix that resolves `wait`, minimized, or None if none does.
+
+        The fix is empty if delivering the in-flight messages is enough.
         """
         for way in ((), *wait.reason.ways):
             for length in range(len(way) + 1):
@@ -220,7 +223,7 @@ class _Trials:
         return None
 
     def _shortened(self, wait: Wait, way: Way) -> Way:
-        """The way without what is refused on it; a short one without each command that makes no difference."""
+        """Remove rejected commands from a fix and, if it is short, any that are unnecessary."""
         way = self._accepted(way)
         if len(way) > SHORTENED_MAX:
             return way
@@ -232,7 +235,7 @@ class _Trials:
         return self._accepted(way)
 
     def _accepted(self, way: Way) -> Way:
-        """The way without what is refused on it."""
+        """Return the commands of a fix that the cluster does not reject."""
         return tuple(
             command
             for place, command in enumerate(way)
@@ -240,8 +243,10 @@ class _Trials:
         )
 
     def _after(self, way: Way) -> tuple[Cluster, Situation] | None:
-        """How things stand once these commands were carried out; the same as before one that is refused, as
-        it may not be needed any more. None where that has no end.
+        """Return the settled cluster and its snapshot after running the commands in `way`.
+
+        Rejected commands are skipped, because they may no longer be needed. Return None if the
+        event limit is exceeded.
         """
         key = repr(way)
         if key not in self._tried:
@@ -271,14 +276,14 @@ class _Trials:
 
 
 def _to_try(cluster: Cluster) -> Cluster:
-    """A copy on which something is tried, within bounds."""
+    """Return a copy of the cluster with an event limit, for a trial run."""
     copy = cluster.copy()
     copy.limit_at = copy.last_seq + EVENTS_MAX
     return copy
 
 
 class Course:
-    """What waits at one moment of a run after the other. What has not changed is not worked out anew."""
+    """Incremental diagnosis of consecutive moments in a run, reusing unchanged results."""
 
     def __init__(self) -> None:
         self._trials: _Trials | None = None
@@ -289,7 +294,7 @@ class Course:
     def at(
         self, cluster: Cluster, known: KnownOnce, then: Cluster | None = None
     ) -> tuple[WaitAnswer, ...]:
-        """The answers at the next moment; the same object where they are the same."""
+        """Return the diagnoses for the next moment. If they are unchanged, return the same object."""
         stood = (cluster, cluster.last_seq)
         moved = self._trials is None or stood != self._stood
         if moved:
@@ -305,7 +310,8 @@ class Course:
 
 
 def _is_same(now: Situation, before: Situation) -> bool:
-    """Whether two situations differ in nothing but what was known to be committed, which is told by the
-    nodes' states, too.
+    """Return whether two snapshots are equal, ignoring the `confirmed` lookup.
+
+    Any change to that lookup also shows in the node states.
     """
     return replace(now, confirmed=before.confirmed) == before

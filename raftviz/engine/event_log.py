@@ -1,4 +1,4 @@
-"""All events of a run as one sequence: earlier ones stand with the keyframes, the latest with the cluster."""
+"""A sequence view of all events in a run, spanning the journal's keyframes and the live cluster."""
 
 from __future__ import annotations
 
@@ -12,10 +12,10 @@ from raftviz.engine.journal import Journal
 
 
 class EventLog(Sequence[Event]):
-    """The events of a run. It grows with the run.
+    """A read-only sequence of a run's events that grows with the run.
 
-    `withheld` is how many of the last ones are left out: those by which the cluster has ended an occurrence
-    within which the run stands.
+    `withheld` is the number of trailing events to hide. It is nonzero after a fork in the middle of
+    a step, which the cluster has already completed.
     """
 
     __slots__ = ("_near", "cluster", "journal", "withheld")
@@ -64,25 +64,25 @@ class EventLog(Sequence[Event]):
         return [*other, *self]
 
     def __reduce__(self) -> tuple[type[list[Event]], tuple[list[Event]]]:
-        """Pickled or copied are the events as they stand, without the run."""
+        """Pickle or copy as a plain list of events, without the run."""
         return list, (self.copy(),)
 
     def copy(self) -> list[Event]:
-        """The events so far, as a list that does not grow."""
+        """Return the current events as a plain list."""
         return list(self)
 
     def __repr__(self) -> str:
         return repr(list(self))
 
     def _parts(self, first: int, end: int) -> Iterator[Sequence[Event]]:
-        """The events at the places from `first` up to `end`, as they stand together."""
+        """Yield the events at indices `first` to `end` (exclusive), one storage block at a time."""
         while first < end:
             block, before = self._block_with(first)
             yield block[first - before : end - before]
             first = before + len(block)
 
     def _block_with(self, at: int) -> tuple[Sequence[Event], int]:
-        """The events that stand together with the one at a place, and how many there are before them."""
+        """Return the storage block that contains index `at`, and the index of its first event."""
         before = self.cluster.last_seq - len(self.cluster.events)
         if at >= before:
             return self.cluster.events, before
@@ -91,8 +91,9 @@ class EventLog(Sequence[Event]):
         return self.journal.events_before(number), before
 
     def _keyframe_after(self, at: int) -> int:
-        """The number of the first keyframe that has the event at a place before it. Whoever looks back asks for
-        one event after the other, so it is mostly the same as the last time.
+        """Return the position of the first keyframe after the event at index `at`.
+
+        The last result is cached because access is usually sequential.
         """
         keyframes, near = self.journal.keyframes, self._near
         if (

@@ -1,7 +1,7 @@
-"""The command log, which is the truth, and the keyframes that make any moment cheap to reach.
+"""The command log, which is the source of truth, and keyframes for fast seeking.
 
-A keyframe is a copy of the cluster between two occurrences. To stand at event n again: take the
-keyframe before it and carry out what the command log says since.
+A keyframe is a copy of the cluster between two steps. To restore the state at an event, copy the
+preceding keyframe and replay the command log from there.
 """
 
 from __future__ import annotations
@@ -18,25 +18,30 @@ from raftviz.engine.core.events import Event
 from raftviz.engine.core.loop import run_next, run_next_message
 
 KEYFRAME_EVENTS = 1000
-"""A keyframe is kept about this often. Sessions of format 1 count on its place (session_formats)."""
+"""Approximate number of events between regular keyframes.
+
+Format 1 sessions depend on their exact positions (see `raftviz.session.migrations`).
+"""
 
 BETWEEN_EVENTS = 400
-"""As often another one is kept in between, so that a fork has little to carry out again."""
+"""Approximate number of events between extra keyframes, which keep forks fast."""
 
 FAR = ((100_000, 16), (1_000_000, 128))
-"""So many events back, only one keyframe of so many is kept whole. The others are made anew when they are needed."""
+"""Thinning rules (age in events, n): beyond that age, only every nth keyframe retains its cluster.
+
+The others are rebuilt on demand.
+"""
 
 REMADE_BLOCKS = 64
-"""Between how many keyframes events that were made anew are kept at hand."""
+"""Maximum number of recomputed event blocks to cache."""
 
 
 @dataclass(frozen=True, slots=True)
 class Order:
-    """An entry of the command log: a command, or time that passed until `run_to_us`.
+    """A command log entry: either a command or an advance of time to `run_to_us`.
 
-    It was done when `end_seq` events stood, `end_occurrences` had happened by themselves, and the
-    clock showed `end_us`. One that was cut short, because a fork was taken in its middle or a
-    property fell, carries the event `stop` after which it ended.
+    The `end_` fields hold the event count, time and step count at its completion. If it was cut
+    short by a fork or a property violation, `stop` is the event after which it ended.
     """
 
     command: Command | None
@@ -47,7 +52,7 @@ class Order:
     stop: int | None = None
 
     def to_json(self) -> dict[str, Any]:
-        """{"command": {…}} or {"run_to": µs}, with "stop" when cut short."""
+        """Serialize as {"command": {…}} or {"run_to": µs}, plus "stop" if the entry was cut short."""
         body: dict[str, Any] = (
             {"command": self.command.to_json()} if self.command else {"run_to": self.run_to_us}
         )
@@ -56,12 +61,12 @@ class Order:
 
 @dataclass(slots=True)
 class Keyframe:
-    """The cluster after event `seq`, with `orders` of the command log done.
+    """A checkpoint of the cluster after event `seq`, with `orders` log entries completed.
 
-    `under_way` tells that the next order had begun. `beside` is what whoever keeps the journal wants to have
-    from the same moment. `regular` is where the last keyframe stands, up to this one, that is not there for speed
-    alone. `events` are those since the keyframe before; None once they are forgotten. So is `cluster` of most that
-    are long ago.
+    `under_way` means that the next entry had started. `beside` is extra state that the journal's
+    owner saved at the same moment. `regular` is the event number of the latest regular keyframe,
+    possibly this one. `events` are those since the previous keyframe, or None once evicted.
+    `cluster` is None for most old keyframes.
     """
 
     seq: int
@@ -74,9 +79,10 @@ class Keyframe:
 
 
 class Journal:
-    """Command log, keyframes and earlier events of one branch.
+    """The command log, keyframes and past events of one branch.
 
-    `verdicts` are the events by which the checks said something, by their numbers: a replay repeats them.
+    `verdicts` holds the events emitted by property checks, by event number, so that a replay can
+    repeat them.
     """
 
     __slots__ = ("_forgotten", "_remade", "_thinned", "beside", "keyframes", "orders", "verdicts")
@@ -91,7 +97,7 @@ class Journal:
         self._remade: dict[int, Sequence[Event]] = {}
 
     def keep(self, cluster: Cluster, under_way: bool) -> None:
-        """Keep a keyframe of the cluster as it stands, if the last one is long ago."""
+        """Save a keyframe of the cluster if enough events have passed since the last one."""
         seq, keyframes = cluster.last_seq, self.keyframes
         regular = seq
         if keyframes:
@@ -110,8 +116,9 @@ class Journal:
         )
 
     def forget(self, keeping: int) -> None:
-        """Let go of all events but the last `keeping` and those of the start. They are made anew when somebody
-        asks for them.
+        """Evict all but the startup events and roughly the last `keeping`, and thin out old keyframes.
+
+        Evicted data is recomputed on demand.
         """
         keyframes = self.keyframes
         last = keyframes[-1].seq - keeping
@@ -128,8 +135,10 @@ class Journal:
             self._thinned[place] = number
 
     def stand(self, number: int) -> tuple[Cluster, Any]:
-        """A cluster that stands as it did at a keyframe, by its place among them, and what was kept beside an earlier
-        one. Its events are those since that one.
+        """Restore the cluster at keyframe `number`, replaying from an earlier one if it was thinned out.
+
+        Return the cluster, which holds any replayed events, and the extra state saved with the
+        keyframe it was copied from.
         """
         keyframe = self.keyframes[number]
         base = next(kept for kept in reversed(self.keyframes[: number + 1]) if kept.cluster)
@@ -155,7 +164,7 @@ class Journal:
         return cluster, base.beside
 
     def events_before(self, number: int) -> Sequence[Event]:
-        """The events between a keyframe, by its place among them, and the one before it."""
+        """Return the events between keyframe `number` and the previous one, recomputing evicted ones."""
         keyframe = self.keyframes[number]
         if keyframe.events is not None:
             return keyframe.events
@@ -166,12 +175,12 @@ class Journal:
             cluster, _ = self.stand(number - 1)
             del cluster.events[:]
             self.replay(before, cluster, keyframe.seq)
-            cluster.observe = cluster.judge = None  # They hold it, so it would stay in memory.
+            cluster.observe = cluster.judge = None  # Break the reference cycle.
             self._remade[number] = cluster.events
         return self._remade[number]
 
     def repeat_verdicts(self, cluster: Cluster) -> None:
-        """Let a replay write what the checks found the first time, where they found it."""
+        """Install callbacks that make a replay re-emit the original check results at the same points."""
 
         def repeat(cause: int) -> None:
             found = self.verdicts.get(cluster.last_seq + 1)
@@ -189,8 +198,9 @@ class Journal:
         cluster.judge = lambda _, cause: repeat(cause)
 
     def continues(self, order: Order) -> Order | None:
-        """Take off the last order if `order` only lets more time pass after it, so that passing
-        time is one entry of the log however often it is asked for.
+        """Pop and return the last log entry if `order` only extends its advance of time, else None.
+
+        This merges consecutive `run_to` calls into a single entry.
         """
         last = self.orders[-1] if self.orders else None
         if order.command is None and last and last.command is None and last.stop is None:
@@ -198,7 +208,10 @@ class Journal:
         return None
 
     def add(self, done: Order, cluster: Cluster) -> None:
-        """An order has been carried out. One that lets time pass may yet go on."""
+        """Append an executed entry to the command log, and save a keyframe if one is due.
+
+        An advance of time counts as still in progress, because it may be extended.
+        """
         if done.command is None:
             self.keep(cluster, under_way=True)
         self.orders.append(done)
@@ -206,15 +219,19 @@ class Journal:
             self.keep(cluster, under_way=False)
 
     def until(self, seq: int) -> list[Keyframe]:
-        """The keyframes that stand at or before event `seq`; the first also where `seq` is among the
-        events with which the run starts, as these are one occurrence.
+        """Return the keyframes at or before event `seq`.
+
+        The first keyframe is always included, because the startup events form a single step.
         """
         return self.keyframes[
             : max(1, bisect_right(self.keyframes, seq, key=lambda kept: kept.seq))
         ]
 
     def carry_out(self, cluster: Cluster, order: Order, keeping: bool) -> Order:
-        """Do what an order says; the order with its end. Raises what the command raises."""
+        """Execute a log entry on `cluster`, and return the entry with its end position filled in.
+
+        Keyframes are saved along the way if `keeping` is set. Errors from the command propagate.
+        """
         if keeping:
             cluster.keep = self._keeper(cluster, order)
         cluster.stop_at = NEVER if order.stop is None else order.stop
@@ -233,8 +250,10 @@ class Journal:
         return _ended(order, cluster, order.stop if reached else None)
 
     def _keeper(self, cluster: Cluster, order: Order) -> Callable[[], None] | None:
-        """Keyframes inside an order are kept where it only lets time pass, so that its rest is
-        known without it.
+        """Return a callback that saves keyframes during an entry, or None if that is not possible.
+
+        It is possible only for entries that just run scheduled items, which can be resumed from a
+        keyframe alone.
         """
         name = order.command.name if order.command else None
         if name is None or name in RUNS_ALL or name in RUNS_MESSAGES_ONLY:
@@ -242,8 +261,9 @@ class Journal:
         return None
 
     def replay(self, keyframe: Keyframe, cluster: Cluster, at: int) -> list[Order]:
-        """Bring a copy of the keyframe's cluster to the first boundary at or after event `at`;
-        the orders that it has then carried out.
+        """Replay the log on a copy of a keyframe's cluster until the step with event `at` is complete.
+
+        Return the command log up to that point.
         """
         orders = self.orders[: keyframe.orders]
         for place in range(keyframe.orders, len(self.orders)):
@@ -264,15 +284,15 @@ class Journal:
 
 
 def _next_at(last: int, regular: int) -> int:
-    """After which event a keyframe is due, when the last one and the last regular one stand where they do."""
+    """Return the event at which the next keyframe is due, given the latest and latest regular ones."""
     return min(last + BETWEEN_EVENTS, regular + KEYFRAME_EVENTS)
 
 
 def _finish(cluster: Cluster, order: Order, at: int, regular: int | None) -> Order:
-    """The rest of an order that was under way: occurrences until its end, or until `at`.
+    """Resume an entry that was in progress at a keyframe, until it ends or reaches event `at`.
 
-    Where a `regular` keyframe stands in the order, its time passes to the end as soon as nothing more
-    occurs in it. Sessions of format 1 count on that.
+    If a `regular` keyframe lies inside the entry, time jumps to the entry's end as soon as no steps
+    remain. Format 1 sessions depend on this.
     """
     whole = regular is None and order.end_seq <= at
     _go_on(cluster, order, NEVER if whole else at)
@@ -285,7 +305,7 @@ def _finish(cluster: Cluster, order: Order, at: int, regular: int | None) -> Ord
 
 
 def _go_on(cluster: Cluster, order: Order, until: int) -> None:
-    """Let occurrences of an order that is under way follow, to its end or until event `until`."""
+    """Run the remaining steps of an entry in progress, stopping early at event `until`."""
     name = order.command.name if order.command else None
     run = run_next_message if name in RUNS_MESSAGES_ONLY else run_next
     while cluster.occurrences < order.end_occurrences and cluster.last_seq < until:
@@ -293,7 +313,7 @@ def _go_on(cluster: Cluster, order: Order, until: int) -> None:
 
 
 def _ended(order: Order, cluster: Cluster, stop: int | None) -> Order:
-    """The order, ended as the cluster stands."""
+    """Return a copy of a log entry that ends at the cluster's current position."""
     return Order(
         order.command, order.run_to_us, cluster.last_seq, cluster.now_us, cluster.occurrences, stop
     )

@@ -1,4 +1,4 @@
-"""The cluster as it stood at any moment of a run."""
+"""Reconstruction of the cluster at any past event of a run."""
 
 from __future__ import annotations
 
@@ -10,8 +10,9 @@ from raftviz.engine.journal import Journal
 
 
 def stand_at(journal: Journal, seq: int) -> tuple[Cluster, Cluster | None]:
-    """The cluster at the first boundary from event `seq` on, and a copy as it was right after that event;
-    None where that is a boundary itself, as after a command that has yet to do something.
+    """Return the cluster at the end of the step with event `seq`, and a copy from right after the event.
+
+    The copy is None if the event is itself at a step boundary, as a command's own event is.
     """
     keyframes = journal.until(seq)
     keyframe = keyframes[-1]
@@ -33,23 +34,23 @@ def stand_at(journal: Journal, seq: int) -> tuple[Cluster, Cluster | None]:
     event, then = seen[0]
     if event.kind == "command":
         return then, None
-    cluster.now_us = event.time  # though more time may have passed before the next one
+    cluster.now_us = event.time  # The replay may have advanced the clock further.
     return cluster, None if cluster.last_seq == seq else then
 
 
 Visit = Callable[[int, Cluster, Cluster | None], None]
-"""What is done at each event: its number, and what `stand_at` would return."""
+"""Callback that receives an event number and the two values that `stand_at` returns for it."""
 
 
 def walk(journal: Journal, last: int, visit: Visit) -> None:
-    """Stand at each event of a run once, from the first one up to `last`."""
+    """Replay a run once, calling `visit` for each event from 1 to `last`."""
     keyframe = journal.until(1)[-1]
     cluster, _ = journal.stand(0)
     repeat = cluster.observe
     seen: list[tuple[Event, Cluster]] = []
 
     def stand() -> None:
-        """Between two occurrences: visit the events of the last one."""
+        """Visit the events of the step that just ended."""
         inside, seen[:] = seen.copy(), []
         for event, then in inside:
             if event.seq > last:

@@ -1,4 +1,4 @@
-"""The reference of the commands, in Markdown: each with its argument and an example, from their table."""
+"""Generator of the Markdown command reference from the command table."""
 
 from __future__ import annotations
 
@@ -26,7 +26,10 @@ Everything that a cluster can be told to do. A lesson writes a command as `do: {
 
 
 def reference(name: str | None = None) -> str:
-    """Return what there is to know about all commands, or about one. Raises UnknownCommandError."""
+    """Return the Markdown reference for all commands, or only for `name`.
+
+    Raise UnknownCommandError if there is no such command.
+    """
     if name is None:
         index = "\n".join(
             f"| [`{each}`](#{each}) | {spec.help} |" for each, spec in COMMANDS.items()
@@ -52,7 +55,7 @@ def _section(name: str, spec: Spec) -> str:
 
 
 def _fields(shape: Schema) -> dict[str, Schema]:
-    """The fields that an argument may have, those that may be left out in brackets."""
+    """Return the fields of an argument schema, with the names of optional ones in brackets."""
     if "anyOf" in shape:
         return {name: each for one in shape["anyOf"] for name, each in _fields(one).items()}
     needed = shape.get("required", ())
@@ -63,7 +66,7 @@ def _fields(shape: Schema) -> dict[str, Schema]:
 
 
 def _said(shape: Schema) -> str:
-    """What a shape takes, in words."""
+    """Describe the values that a schema accepts, in English."""
     if "anyOf" in shape:
         return ", or ".join(_said(each) for each in shape["anyOf"])
     if "enum" in shape:
@@ -77,7 +80,7 @@ def _said(shape: Schema) -> str:
 
 
 def _yaml(value: Any) -> str:
-    """A value as a lesson writes it, on one line."""
+    """Format a value as single-line YAML."""
     if isinstance(value, Mapping):
         return f"{{{', '.join(f'{name}: {_yaml(item)}' for name, item in value.items())}}}"
     if isinstance(value, list):

@@ -1,10 +1,10 @@
-"""State in the notation of the document that the product brings to life.
+"""A compact text notation for node state, one line per node.
 
     node1: {state: leader, term: 1, votedFor: 1, log: [(set, key=value)], commitIndex: 1, …}
 
-A node that does not run has a comment, `// crashed` or `// paused`: its state is what it would
-start with. commitIndex and stateMachine are printed once something is committed anywhere, and only for nodes
-whose log is not empty.
+A node that is not running has the comment `// crashed` or `// paused`, and shows the state it would
+resume with. commitIndex and stateMachine appear only after some node has committed an entry, and
+only for nodes with a non-empty log.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from raftviz.protocols.fields import Field, Holds
 
 
 def value_text(value: Any) -> str:
-    """A value as the document writes it: null, true, bare text; in quotes where there is nothing to see."""
+    """Format a value as null, true, false or bare text. Blank strings are quoted."""
     if value is None:
         return "null"
     if isinstance(value, bool):
@@ -26,7 +26,7 @@ def value_text(value: Any) -> str:
 
 
 def entry_text(entry: Mapping[str, Any]) -> str:
-    """A log entry: "(set, key=value)", "(delete, key)", "(cas, key=old→new)", "(no-op)"; "–" for a gap."""
+    """Format a log entry, as in "(set, key=value)", "(cas, key=old→new)" or "–" for a gap."""
     if "set" in entry:
         ((key, value),) = entry["set"].items()
         return f"(set, {key}={value_text(value)})"
@@ -47,14 +47,14 @@ def entry_text(entry: Mapping[str, Any]) -> str:
 
 
 def log_text(node: Mapping[str, Any]) -> str:
-    """A log: "(snapshot 1–3), (set, x=1)"."""
+    """Format a node's snapshot and log, as in "(snapshot 1–3), (set, x=1)"."""
     snapshot = node.get("snapshot")
     first = [f"(snapshot 1–{snapshot['index']})"] if snapshot else []
     return ", ".join([*first, *(entry_text(entry) for entry in node["log"])])
 
 
 def field_text(field: Field, node: Mapping[str, Any]) -> str:
-    """A field as it stands in the node's line: "term: 1", "log: [(set, key=value)]"."""
+    """Format one field of a node, as in "term: 1" or "log: [(set, key=value)]"."""
     if field.holds is Holds.LOG:
         return f"{field.shown_as}: [{log_text(node)}]"
     value = node[field.name]
@@ -65,7 +65,7 @@ def field_text(field: Field, node: Mapping[str, Any]) -> str:
 
 
 def node_line(name: str, node: Mapping[str, Any], fields: Iterable[Field], committed: bool) -> str:
-    """One node's line. `committed`: something is committed somewhere in the cluster."""
+    """Format a node's state as one line. `committed` is whether any node has committed an entry."""
     holds_entries = bool(node["log"] or node.get("snapshot"))
     parts = [
         field_text(field, node)
@@ -76,15 +76,16 @@ def node_line(name: str, node: Mapping[str, Any], fields: Iterable[Field], commi
 
 
 def comment(node: Mapping[str, Any]) -> str | None:
-    """What is to be said behind the line of a node that does not run."""
+    """Return "crashed" or "paused" for a node that is not running, else None."""
     return "crashed" if node["crashed"] else "paused" if node["paused"] else None
 
 
 def document_lines(
     view: Mapping[str, Any], fields: Iterable[Field], comments: Mapping[str, str] | None = None
 ) -> list[str]:
-    """One line for each node, in ring order, with those of the protocol's `fields` that belong there;
-    `comments` by node stand behind its line.
+    """Format a view as one line per node, in ring order, using the protocol's `fields`.
+
+    `comments` maps node names to trailing comments.
     """
     nodes = view["nodes"]
     committed = any(node["commitIndex"] >= 1 for node in nodes.values())

@@ -1,7 +1,7 @@
-"""What a run comes to in numbers: messages, round trips, elections, and what a new leader had to repair.
+"""Statistics of a run: messages, round trips, elections and log repairs.
 
-What a role does and what a message is for is asked of the protocol's description, so that runs of different
-protocols can be set side by side.
+Roles and messages are classified through the protocol's description, so that different protocols
+can be compared.
 """
 
 from __future__ import annotations
@@ -15,26 +15,27 @@ from raftviz.protocols.base import NodeId
 from raftviz.protocols.description import Description, Purpose, RoleKind
 
 WRITES = ("log_appended", "log_truncated", "accepted", "learned")
-"""Events by which a node's log gets or loses entries."""
+"""Event kinds that add or remove log entries."""
 TAKEN_OVER = ("reported", "gap")
-"""Why a leader proposes something that is no new command."""
+"""Reasons for a leader to propose something other than a new command."""
 
 Entry = Mapping[str, Any]
 Answer = tuple[int, float]
-"""What it took: messages, and round trips."""
+"""The cost of a request: (messages, round trips)."""
 
 
 @dataclass(frozen=True, slots=True)
 class Counts:
-    """What there was up to some event; None where there is nothing to count.
+    """Statistics of a run up to some event. A field is None if it does not apply.
 
-    `until_answer` and `round_trips` are those of the request that was carried out last, from the moment when it was
-    made: all messages sent meanwhile, and the way that led to the answer. They are None from a new request until
-    the next answer. Where nobody waits and nothing was carried out since, `failure` says how the last request ended:
-    "failed" or "unknown". An election is a term, a ballot or a round of votes in which somebody began to seek a
-    leader, also alone or in vain.
-    `repaired` is how many places of the log the newest leader has had to fill, to write over or to send once more,
-    in its own log and in those of others.
+    `until_answer` and `round_trips` describe the most recently completed request: the number of
+    messages sent while it was pending, and the round trips on the causal path to its reply. A new
+    request resets both to None. If no client is waiting and no request has completed since,
+    `failure` is the last request's outcome: "failed" or "unknown".
+
+    `elections` counts the terms, ballots or voting rounds in which an election started, whether or
+    not it was contested or won. `repaired` counts the log positions that the latest leader had to
+    fill, overwrite or resend, in any node's log.
     """
 
     messages: int = 0
@@ -47,7 +48,7 @@ class Counts:
 
 
 def count(events: Iterable[Event], protocol: Description) -> Counts:
-    """What there was after the last of these events."""
+    """Compute the statistics of a run from its events."""
     counter = Counter(protocol)
     for event in events:
         counter.observe(event)
@@ -56,46 +57,49 @@ def count(events: Iterable[Event], protocol: Description) -> Counts:
 
 @dataclass(slots=True)
 class _Request:
-    """The last request of a client: its event, what it wants, and how many messages had been sent before."""
+    """A client's latest request: its event, its operation and the message count when it was sent."""
 
     seq: int
     wish: Mapping[str, Any]
     messages: int
     before: Answer | None = None
-    """What its answer took when the client asked for the same before."""
+    """The cost of the previous request, if it had the same operation."""
     answer: Answer | None = None
 
 
 @dataclass(slots=True)
 class Counter:
-    """Counts a run as it goes: `observe` takes its events from the start on, one after the other."""
+    """An accumulator of run statistics. Pass every event to `observe`, in order from the start."""
 
     protocol: Description
     messages: int = 0
     requests: dict[str, _Request] = field(default_factory=dict)
-    """The last one of each client."""
+    """Each client's latest request."""
     answer: Answer | None = None
     waiting: set[str] = field(default_factory=set)
-    """Clients that wait for an answer."""
+    """Clients that are waiting for a reply."""
     failure: str | None = None
     elections: set[int] = field(default_factory=set)
-    """Their terms. Rounds begin with 1 again after a crash, so there it is the event with which each began."""
+    """The term of each election. Voting rounds restart at 1 after a crash, so they are identified
+    by their first event instead.
+    """
     looking: dict[NodeId, int] = field(default_factory=dict)
-    """Who looks for a leader at the moment, and in which round."""
+    """Nodes that are currently looking for a leader, and their voting rounds."""
     won: int = 0
     repaired: set[int] = field(default_factory=set)
     old_until: int = 0
-    """Up to here the log is older than the newest leader's leadership."""
+    """The last log index that predates the latest leader's election."""
     gathered: dict[NodeId, dict[int, bool]] = field(default_factory=dict)
-    """Places of its own log that a node has written while it asks for the leadership, and whether something else
-    was there."""
+    """Log indices that each node wrote while it was a candidate, and whether each replaced an
+    entry.
+    """
     last: dict[NodeId, int] = field(default_factory=dict)
-    """The last place of each log."""
+    """The last index of each node's log."""
     causes: dict[int, tuple[int | None, bool]] = field(default_factory=dict)
-    """The cause of each event, and whether it is a message that was sent."""
+    """Each event's cause, and whether the event is a sent message."""
 
     def counts(self) -> Counts:
-        """What there was so far."""
+        """Return the statistics for the events observed so far."""
         until_answer, round_trips = self.answer or (None, None)
         if not self.protocol.has_leader:
             return Counts(self.messages, until_answer, round_trips, failure=self.failure)
@@ -112,7 +116,7 @@ class Counter:
         )
 
     def observe(self, event: Event) -> None:
-        """Take the next event."""
+        """Update the statistics with the next event."""
         kind, sent = event.kind, event.kind == "message_sent"
         self.causes[event.seq] = event.cause, sent
         if kind in ("role_changed", "crashed") and event.node is not None:
@@ -133,13 +137,13 @@ class Counter:
             self._see_logs(event)
 
     def _see_asking(self, message: Mapping[str, Any]) -> None:
-        """An election begins when a node is the first to ask in a term."""
+        """Count an election when the first request for votes in a term is sent."""
         asks = self.protocol.messages[message["type"]] is Purpose.ASKS and not message["reply"]
         if asks and not self.protocol.shared_rounds:
             self.elections.add(message["term"])
 
     def _see_vote(self, event: Event) -> None:
-        """Whoever begins to look votes for itself. Several may begin with the same round before they hear of it."""
+        """Count an election when a node votes for itself in a round that no other node is in."""
         assert event.node is not None
         round_ = event.data["round"]
         self.looking.pop(event.node, None)
@@ -148,7 +152,7 @@ class Counter:
         self.looking[event.node] = round_
 
     def _see_request(self, event: Event) -> None:
-        """Whoever asks again before there is an answer has been waiting since the first time."""
+        """Record a client request. A retry before any reply is measured from the first attempt."""
         client, wish = event.data["client"], event.data["request"]
         earlier = self.requests.get(client)
         before = earlier.answer if earlier and earlier.wish == wish else None
@@ -158,7 +162,7 @@ class Counter:
         self.waiting.add(client)
 
     def _see_end(self, event: Event) -> None:
-        """A client that acts by itself goes on after a refusal; all others wait no longer."""
+        """Record that a client has stopped waiting, unless it is autonomous and will retry."""
         for path, _, client in event.changes:
             if path[0] == "clients":
                 self.waiting.discard(client["id"])
@@ -177,7 +181,7 @@ class Counter:
             ways += sent
         if ways or request.before is None:
             request.answer = self.messages - request.messages, ways / 2
-        else:  # it is known from the first time
+        else:  # The reply was cached, so reuse the original cost.
             request.answer = request.before
         self.answer = request.answer
         self.failure = None
@@ -189,16 +193,16 @@ class Counter:
             self.gathered[node] = {}
         elif kind is RoleKind.LEADING:
             if not self.protocol.shared_rounds:
-                self.elections.add(change["term"])  # who is alone asks nobody
+                self.elections.add(change["term"])  # A single node sends no vote requests.
             self.won += 1
             self.repaired = set(gathered)
             self.old_until = self.last.get(node, 0)
-        else:  # a new leader may have brought it up to date before it was its follower
+        else:  # A new leader may have updated this log before the node became its follower.
             old = (place for place, other in gathered.items() if other or place <= self.old_until)
             self.repaired.update(old)
 
     def _see_logs(self, event: Event) -> None:
-        """Keep where logs end, and see which of their places are repaired."""
+        """Track the end of each log, and record which indices are repaired."""
         node = event.node
         if node is None:
             return
@@ -216,7 +220,7 @@ class Counter:
             self.last[node] = 0
 
     def _see_place(self, node: NodeId, old: Entry | None, new: Entry | None) -> None:
-        """An entry takes the place of another one, or of nothing; a gap is nothing."""
+        """Track a change to one log index, and record whether it is a repair. Gaps count as empty."""
         place = (new or old or {})["index"]
         self.last[node] = place if new else place - 1
         if new and "gap" in new:
@@ -234,5 +238,5 @@ class Counter:
 
 
 def _command(entry: Entry) -> Entry:
-    """An entry without its term, which may change while the command stays."""
+    """Return an entry without its term, which can change while the command stays the same."""
     return {name: value for name, value in entry.items() if name != "term"}

@@ -1,7 +1,7 @@
-"""What each command does to a cluster. Every action first finds what could forbid it, then acts.
+"""Command handlers, called actions. Each one validates before it modifies the cluster.
 
-An action gets the cluster, its argument in normal form, and the number of the command's event,
-which is the cause of all that it does itself.
+An action receives the cluster, the command's normalized argument, and the number of the command's
+event, which is the cause of the events that the action emits.
 """
 
 from __future__ import annotations
@@ -24,17 +24,17 @@ Action = Callable[[Cluster, Any, int], None]
 DEFAULT_WITHIN_MS = 60_000
 
 
-# Time.
+# Advancing time.
 
 
 def settle(cluster: Cluster, _: bool, cause: int) -> None:
-    """Deliver what is in flight and what that sends; no timer fires."""
+    """Deliver in-flight messages, and any that they trigger, without firing active timers."""
     while loop.run_next_message(cluster):
         pass
 
 
 def step(cluster: Cluster, count: int, cause: int) -> None:
-    """The next occurrences in virtual time."""
+    """Run the next `count` scheduled items. Raise ScriptError if there are too few."""
     for done in range(count):
         if not loop.run_next(cluster):
             raise ScriptError(
@@ -46,26 +46,29 @@ def step(cluster: Cluster, count: int, cause: int) -> None:
 
 
 def _nothing_pending(cluster: Cluster) -> str:
-    """Why nothing happens by itself: timers wait for commands ("manual"), or there is nothing at all."""
+    """Return why nothing is scheduled: "manual" if timers await a command, otherwise "quiet"."""
     by_hand = [key for key, timer in cluster.timers.items() if timer.due_us is None]
     armed = any(isinstance(key, tuple) and not cluster.stands_still(key[0]) for key in by_hand)
     return "manual" if armed else "quiet"
 
 
 def run_to(cluster: Cluster, time_us: int) -> None:
-    """Let virtual time pass until `time_us`."""
+    """Advance virtual time to `time_us`, running everything that is due by then."""
     while loop.run_next(cluster, time_us):
         pass
     cluster.now_us = max(cluster.now_us, time_us)
 
 
 def advance(cluster: Cluster, ms: float, cause: int) -> None:
-    """Let virtual time pass."""
+    """Advance virtual time by `ms` milliseconds."""
     run_to(cluster, cluster.now_us + from_ms(ms))
 
 
 def run_until(cluster: Cluster, wanted: dict[str, Any], cause: int) -> None:
-    """Let virtual time pass until all that is wanted holds together."""
+    """Advance virtual time until all conditions in `wanted` hold.
+
+    Raise ScriptError if the time limit is reached or nothing is left to run.
+    """
     _check_wanted(cluster, wanted)
     within_ms = wanted.get("within", DEFAULT_WITHIN_MS)
     end = cluster.now_us + from_ms(within_ms)
@@ -119,7 +122,7 @@ def _phrases(wanted: dict[str, Any]) -> list[Part]:
 
 
 def _leading(cluster: Cluster) -> dict[NodeId, int]:
-    """Who leads, each with its term. After a partition there can be several."""
+    """Return the running leaders and their terms. A partitioned cluster can have several."""
     rules, nodes = cluster.rules, cluster.nodes
     return {
         node: rules.term(nodes[node].state)
@@ -129,7 +132,7 @@ def _leading(cluster: Cluster) -> dict[NodeId, int]:
 
 
 def _holds(cluster: Cluster, wanted: dict[str, Any], led: dict[NodeId, int]) -> bool:
-    """Tell whether all that is wanted is so, where those of `led` were leading before."""
+    """Return whether all `run_until` conditions hold. `led` has the leaders from before the command."""
     rules, nodes = cluster.rules, cluster.nodes
     up = [node for node in cluster.node_ids if not cluster.crashed[node]]
     leaders = _leading(cluster)
@@ -148,7 +151,7 @@ def _holds(cluster: Cluster, wanted: dict[str, Any], led: dict[NodeId, int]) -> 
 
 
 def check(cluster: Cluster, name: str, cause: int) -> None:
-    """Judge what can only be judged of a whole run, such as the clients' history."""
+    """Run a check that needs the whole run, such as linearizability of the client history."""
     assert cluster.judge is not None
     cluster.judge(name, cause)
     cluster.boundary()

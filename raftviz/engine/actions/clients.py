@@ -1,4 +1,4 @@
-"""Commands that clients send: writes, reads, and the same again."""
+"""Actions for client requests: writes, reads and retries."""
 
 from __future__ import annotations
 
@@ -15,16 +15,17 @@ from raftviz.errors import CommandError, LimitError, meant, shown
 from raftviz.protocols.base import ClientRequest, NodeId
 
 OF_CLIENTS = ("write", "delete", "cas", "read", "retry")
-"""Commands that may name the node that they ask."""
+"""Client request commands, which can name their target node with `to`."""
 
 DEFAULT_PATIENCE_MS = 500
 DEFAULT_TRIES = 10
 
 
 def asked_node(cluster: Cluster, argument: dict[str, Any], where: str) -> NodeId:
-    """The node that a client asks: `to`, or else one that serves it. An order is for the leader.
+    """Return the target node of a command, or raise CommandError if there is none.
 
-    Raises CommandError where there is none.
+    The target is `to` if given. Otherwise it is a node that serves clients for a client request,
+    and the leader for an administrative command.
     """
     if "to" in argument:
         return known(cluster, argument["to"], f"{where}.to")
@@ -40,7 +41,7 @@ def asked_node(cluster: Cluster, argument: dict[str, Any], where: str) -> NodeId
 
 
 def _client(cluster: Cluster, argument: dict[str, Any], where: str) -> str:
-    """The client's name. Raises LimitError where it would be one client too many."""
+    """Return the name of the command's client. Raise LimitError if there would be too many clients."""
     name: str = argument.get("client", DEFAULT_CLIENT)
     others = dict.fromkeys((*cluster.clients, *cluster.actors))
     if name not in others and len(others) >= CLIENTS_MAX:
@@ -53,7 +54,7 @@ def _client(cluster: Cluster, argument: dict[str, Any], where: str) -> str:
 
 
 def _server(cluster: Cluster, client_id: str, argument: dict[str, Any], where: str) -> NodeId:
-    """Whom a client asks; an actor need not know who leads."""
+    """Return the node to send a client's request to. An autonomous client guesses the leader."""
     actor = cluster.actors.get(client_id)
     if actor is None or "to" in argument:
         return asked_node(cluster, argument, where)
@@ -89,7 +90,7 @@ def _operation(op: str) -> Callable[[Cluster, dict[str, Any], int], None]:
 
 
 def retry(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
-    """A client sends its last request again, with the same serial number."""
+    """Resend a client's last request with the same serial number."""
     client_id = argument.get("client", DEFAULT_CLIENT)
     client = cluster.clients.get(client_id)
     if client is None:
@@ -106,8 +107,10 @@ def retry(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
 
 
 def client(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
-    """A client acts by itself from its next request on: it goes where it is sent, and asks
-    elsewhere when its patience is over (dissertation §6.2). With patience 0 it no longer does.
+    """Make a client autonomous, starting with its next request (dissertation §6.2).
+
+    An autonomous client follows redirects, and tries another node after `patience` ms without a
+    reply. A `patience` of 0 turns this off.
     """
     name = _client(cluster, argument, "client")
     patience_us = from_ms(argument.get("patience", DEFAULT_PATIENCE_MS))

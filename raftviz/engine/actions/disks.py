@@ -1,4 +1,4 @@
-"""Commands that befall disks: they are copied, and set back to the copy."""
+"""Actions that back up and restore a node's disk."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from raftviz.protocols.base import NodeId
 
 
 def backup(cluster: Cluster, node_id: NodeId, cause: int) -> None:
-    """Keep a copy of what a disk holds, as a backup or a virtual machine's snapshot does."""
+    """Save a copy of a node's disk, like a backup or a virtual machine snapshot."""
     known(cluster, node_id, "backup")
     before = None
     if node_id in cluster.backups:
@@ -26,8 +26,10 @@ def backup(cluster: Cluster, node_id: NodeId, cause: int) -> None:
 
 
 def restore(cluster: Cluster, node_id: NodeId, cause: int) -> None:
-    """A disk is set back to its copy: what was written since is forgotten, votes and acknowledged
-    entries too, though others count on them (Raft Fig. 2, State). The node starts with it.
+    """Restore a node's disk from its backup and restart the node.
+
+    Everything written since the backup is lost, including votes and acknowledged entries that other
+    nodes rely on (Raft Fig. 2, State).
     """
     known(cluster, node_id, "restore")
     if node_id not in cluster.backups:

@@ -1,7 +1,6 @@
-"""Two nodes that overtake each other in turn: every step is right, and nothing comes of it.
+"""The `duel` action: two nodes repeatedly preempt each other ("Paxos Made Simple" §2.4).
 
-Nothing happens here that could not happen by itself: clients ask, timers run out, and some messages are slow
-("Paxos Made Simple" §2.4).
+The livelock is staged using only ordinary client requests, timeouts and message delays.
 """
 
 from __future__ import annotations
@@ -22,12 +21,14 @@ from raftviz.protocols.server import ELECTION
 
 TURNS = 4
 CLIENTS = ("ann", "bob")
-"""Where a node has nothing to propose, one of them asks it to write down the winner: the client itself."""
+"""Clients that give a node a value to propose. Each writes its own name to the key "winner"."""
 
 
 def duel(cluster: Cluster, nodes: list[NodeId], cause: int) -> None:
-    """Each in turn tries to get through, and does so before anybody hears what the other one has told last. At
-    the end nobody is in the way of the last one any more.
+    """Make two nodes take turns preempting each other's proposals.
+
+    Each node completes its first phase before the other's proposal arrives. The last node to try is
+    left unopposed.
     """
     for node in nodes:
         running(cluster, node, "duel")
@@ -55,7 +56,7 @@ def _leads(cluster: Cluster, node: NodeId) -> bool:
 
 
 def _sent(cluster: Cluster, node: NodeId, purpose: Purpose, since: int) -> list[Flight]:
-    """A node's requests of this purpose that are under way, from the message `since` on."""
+    """Return a node's in-flight requests with the given purpose and an id of at least `since`."""
     return [
         flight
         for flight in cluster.flights.values()
@@ -67,7 +68,7 @@ def _sent(cluster: Cluster, node: NodeId, purpose: Purpose, since: int) -> list[
 
 
 def _slow_down(cluster: Cluster, flights: list[Flight], cause: int) -> None:
-    """They arrive only after a whole round trip of others."""
+    """Delay the given messages by the longest possible round-trip time."""
     for flight in flights:
         later = {"messages": {"id": flight.id}, "by": cluster.network.slowest_us() * 2 / 1000}
         messages.delay(cluster, later, cause)

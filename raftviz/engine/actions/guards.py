@@ -1,4 +1,4 @@
-"""What commands ask before they act: is there such a node, is it up, does its protocol know such a thing?"""
+"""Precondition checks shared by the actions."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from raftviz.protocols.base import NodeId
 
 
 def known(cluster: Cluster, node_id: NodeId, where: str) -> NodeId:
-    """The node, if there is one of that name. Raises CommandError."""
+    """Return `node_id` if the node exists. Raise CommandError otherwise."""
     if node_id not in cluster.nodes:
         raise CommandError(
             kind="node",
@@ -22,7 +22,10 @@ def known(cluster: Cluster, node_id: NodeId, where: str) -> NodeId:
 
 
 def running(cluster: Cluster, node_id: NodeId, where: str) -> NodeId:
-    """The node, if it is neither crashed nor paused. Raises CommandError."""
+    """Return `node_id` if the node is running.
+
+    Raise CommandError if it is unknown, crashed, paused or blocked on its disk.
+    """
     known(cluster, node_id, where)
     if cluster.crashed[node_id]:
         raise CommandError(
@@ -46,7 +49,7 @@ def running(cluster: Cluster, node_id: NodeId, where: str) -> NodeId:
 
 
 def has(cluster: Cluster, name: str, known: Sequence[str], where: str) -> str:
-    """The name, if it is among those that the cluster's protocol knows. Raises CommandError."""
+    """Return `name` if it is in `known`. Otherwise raise CommandError: the protocol lacks it."""
     if name not in known:
         raise CommandError(
             kind="protocol.lacks",
@@ -59,5 +62,5 @@ def has(cluster: Cluster, name: str, known: Sequence[str], where: str) -> str:
 
 
 def obeys(cluster: Cluster, order: str) -> None:
-    """Make sure that the cluster's protocol knows an order. No other one would do in its place. Raises CommandError."""
+    """Raise CommandError unless the protocol supports the administrative command `order`."""
     has(cluster, order, [order] if order in cluster.protocol.orders else [], order)

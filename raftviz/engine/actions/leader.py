@@ -1,4 +1,4 @@
-"""Commands that depend on who leads: they are carried out, and kept, with the names of nodes."""
+"""Resolution of leader-relative commands to concrete node names, before they are run and logged."""
 
 from __future__ import annotations
 
@@ -13,17 +13,17 @@ from raftviz.protocols.base import NodeId
 from raftviz.validation import Schema, fitting
 
 LEADER = "leader"
-"""What a command may call the node that leads."""
+"""The alias that a command can use for the current leader."""
 
 
 def leading(cluster: Cluster) -> NodeId | None:
-    """The node that leads and is up, that of the highest term where several believe it."""
+    """Return the non-crashed leader with the highest term, or None."""
     rules = cluster.rules
     return _highest(cluster, lambda state: rules.role(state) == description.LEADER)
 
 
 def serving(cluster: Cluster) -> NodeId | None:
-    """The node that a client asks who names nobody; of several that of the highest term."""
+    """Return the default target for client requests: the serving node with the highest term."""
     return _highest(cluster, cluster.rules.serves)
 
 
@@ -38,7 +38,7 @@ def _highest(cluster: Cluster, wanted: Callable[[Any], bool]) -> NodeId | None:
 
 
 def sides(cluster: Cluster, sizes: list[int]) -> list[list[NodeId]]:
-    """Two sides of these sizes, the leader first; without a leader, in the order of the nodes."""
+    """Split the nodes into two groups of the given sizes, with the leader, if any, in the first."""
     here, there = sizes
     nodes = list(cluster.node_ids)
     if here + there != len(nodes):
@@ -49,10 +49,10 @@ def sides(cluster: Cluster, sizes: list[int]) -> list[list[NodeId]]:
 
 
 def by_name(cluster: Cluster, command: Command) -> Command:
-    """The command with names alone, so that a log of it means the same for ever: where a node is called
-    `leader`, the one that leads now; where sides have sizes, the nodes on them.
+    """Return the command with concrete node names, so that its log entry is unambiguous.
 
-    Raises CommandError where nobody leads. A node that has that name, or is to get it, is meant by it.
+    The alias `leader` becomes the current leader, unless a node has or is being given that name. A
+    `split` becomes a `partition`. Raise CommandError if the alias is used and there is no leader.
     """
     if command.name == "split":
         return Command("partition", sides(cluster, command.argument))
@@ -75,7 +75,7 @@ def by_name(cluster: Cluster, command: Command) -> Command:
 
 
 def _named(shape: Schema, value: Any, where: str, named: Callable[[NodeId, str], NodeId]) -> Any:
-    """An argument of this shape, with each name of a node in it as `named` has it."""
+    """Return a command argument with `named` applied to every node name that its schema identifies."""
     if "anyOf" in shape:
         return _named(fitting(value, shape), value, where, named)
     if shape is NODE:

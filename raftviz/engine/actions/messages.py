@@ -1,4 +1,4 @@
-"""Commands that take messages in flight in hand, or make one."""
+"""Actions that manipulate in-flight messages or inject new ones."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ FLIGHTS_MAX = 1000
 
 
 def chosen(cluster: Cluster, selector: str | dict[str, Any], where: str) -> list[Flight]:
-    """The messages in flight that a selector means, in the order in which they are due.
+    """Return the in-flight messages that match a selector, earliest due first.
 
-    Raises CommandError where there is none.
+    Raise CommandError if none match.
     """
     wanted = {} if isinstance(selector, str) else selector
     for end in ("from", "to"):
@@ -67,7 +67,7 @@ def _matches(flight: Flight, wanted: dict[str, Any]) -> bool:
 
 
 def deliver(cluster: Cluster, selector: Any, cause: int) -> None:
-    """They arrive now; on a cut link they die."""
+    """Deliver the selected messages immediately. Those already marked as lost are dropped."""
     found = chosen(cluster, selector, "deliver")
     for flight in found:
         if flight.lost is None and cluster.stands_still(flight.target):
@@ -79,7 +79,7 @@ def deliver(cluster: Cluster, selector: Any, cause: int) -> None:
 
 
 def drop(cluster: Cluster, selector: Any, cause: int) -> None:
-    """They vanish."""
+    """Drop the selected in-flight messages."""
     for flight in chosen(cluster, selector, "drop"):
         cluster.held[flight.target] = tuple(
             key for key in cluster.held[flight.target] if key != flight.id
@@ -89,7 +89,7 @@ def drop(cluster: Cluster, selector: Any, cause: int) -> None:
 
 
 def duplicate(cluster: Cluster, selector: Any, cause: int) -> None:
-    """A second copy of each sets out."""
+    """Send a second copy of each selected in-flight message."""
     found = chosen(cluster, selector, "duplicate")
     if len(cluster.flights) + len(found) > FLIGHTS_MAX:
         raise LimitError(
@@ -104,7 +104,7 @@ def duplicate(cluster: Cluster, selector: Any, cause: int) -> None:
 
 
 def delay(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
-    """They arrive later."""
+    """Postpone the arrival of the selected in-flight messages."""
     by_us = from_ms(argument["by"])
     for flight in chosen(cluster, argument["messages"], "delay"):
         change = messages.redirect(cluster, flight, arrives_us=flight.arrives_us + by_us)
@@ -114,7 +114,7 @@ def delay(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
 
 
 def inject(cluster: Cluster, message: dict[str, Any], cause: int) -> None:
-    """Hand a message to its addressee as if received."""
+    """Deliver a handcrafted message to its recipient immediately."""
     for end in ("from", "to"):
         if not isinstance(message.get(end), str):
             raise CommandError(

@@ -1,4 +1,4 @@
-"""Commands that change links."""
+"""Actions that partition, heal or degrade network links."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from raftviz.protocols.base import Change, NodeId
 
 
 def change_link(cluster: Cluster, key: LinkKey, cause: int, **settings: Any) -> bool:
-    """Change a link, and the fate of what is on it; False where nothing changes."""
+    """Update a link and the messages in flight on it. Return whether anything changed."""
     changed = cluster.network.set(key, **settings)
     if changed is None:
         return False
@@ -45,13 +45,13 @@ def change_link(cluster: Cluster, key: LinkKey, cause: int, **settings: Any) -> 
 
 
 def set_cuts(cluster: Cluster, cuts: Mapping[LinkKey, bool], cause: int) -> bool:
-    """Cut and mend links; False where nothing changes."""
+    """Cut or heal each link in `cuts`. Return whether anything changed."""
     changed = [change_link(cluster, key, cause, cut=cut) for key, cut in cuts.items()]
     return any(changed)
 
 
 def links_of(cluster: Cluster, argument: Any, where: str) -> list[LinkKey]:
-    """The links that an argument means: all, a node's, both ways of a pair, or one way."""
+    """Return the links that a command argument selects: all, one node's, a pair, or one direction."""
     if argument is True:
         return list(cluster.network.pairs())
     if isinstance(argument, str):
@@ -74,7 +74,7 @@ def links_of(cluster: Cluster, argument: Any, where: str) -> list[LinkKey]:
 
 
 def partition(cluster: Cluster, groups: list[list[NodeId]], cause: int) -> None:
-    """Only nodes of one group reach each other; a node in no group is alone."""
+    """Partition the network into the given groups. Unlisted nodes are isolated."""
     named = [node_id for group in groups for node_id in group]
     for node_id in named:
         known(cluster, node_id, "partition")
@@ -89,41 +89,41 @@ def partition(cluster: Cluster, groups: list[list[NodeId]], cause: int) -> None:
 
 
 def split(cluster: Cluster, sizes: list[int], cause: int) -> None:
-    """Cut the cluster into two sides of these sizes."""
+    """Partition the network into two groups of the given sizes."""
     partition(cluster, sides(cluster, sizes), cause)
 
 
 def isolate(cluster: Cluster, node_id: NodeId, cause: int) -> None:
-    """Cut all links of a node, both ways."""
+    """Cut all links to and from a node."""
     set_cuts(cluster, dict.fromkeys(links_of(cluster, node_id, "isolate"), True), cause)
 
 
 def cut(cluster: Cluster, argument: Any, cause: int) -> None:
-    """Cut a link, both ways or one way."""
+    """Cut the link between two nodes, in one or both directions."""
     set_cuts(cluster, dict.fromkeys(links_of(cluster, argument, "cut"), True), cause)
 
 
 def heal(cluster: Cluster, argument: Any, cause: int) -> None:
-    """Mend all links, a node's, or one."""
+    """Restore all cut links, those of one node, or a single link."""
     set_cuts(cluster, dict.fromkeys(links_of(cluster, argument, "heal"), False), cause)
 
 
 def link(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
-    """Make a link slow or lossy, one way."""
+    """Set the latency, loss rate or duplication rate of a link in one direction."""
     ends = {"from": argument["from"], "to": argument["to"]}
     (key,) = links_of(cluster, ends, "link")
     change_link(cluster, key, cause, **_qualities(argument, "link"))
 
 
 def network(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
-    """Make all links slow or lossy, or give them the usual latency again."""
+    """Set the latency, loss rate or duplication rate of all links."""
     qualities = _qualities(argument, "network")
     for key in cluster.network.pairs():
         change_link(cluster, key, cause, **qualities)
 
 
 def _qualities(argument: dict[str, Any], where: str) -> dict[str, Any]:
-    """What an argument says about a link, as `Link` has it."""
+    """Convert a command's latency, loss and duplication settings to `Link` fields."""
     settings: dict[str, Any] = {
         name: argument[name] for name in ("loss", "duplicate") if name in argument
     }

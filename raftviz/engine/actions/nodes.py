@@ -1,4 +1,4 @@
-"""Commands that befall nodes: crashes, pauses, other members."""
+"""Actions on nodes: crashes, pauses, clock skew and membership changes."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from raftviz.protocols.base import Change, NodeId
 
 
 def crash(cluster: Cluster, node_id: NodeId, cause: int) -> None:
-    """Volatile state is lost, persistent state survives (Fig. 2, State)."""
+    """Crash a node. It loses its volatile state but keeps its disk (Raft Fig. 2, State)."""
     known(cluster, node_id, "crash")
     if cluster.crashed[node_id]:
         raise CommandError(kind="crashed", where="crash", node=node_id)
@@ -27,14 +27,14 @@ def crash(cluster: Cluster, node_id: NodeId, cause: int) -> None:
 
 
 def wipe(cluster: Cluster, node_id: NodeId, cause: int) -> None:
-    """A node loses its disk too: nothing of it survives (a thing Raft does not tolerate)."""
+    """Crash a node and erase its disk, a fault that Raft does not tolerate."""
     known(cluster, node_id, "wipe")
     go_down(cluster, node_id, cause, wiped=True)
     cluster.boundary()
 
 
 def go_down(cluster: Cluster, node_id: NodeId, cause: int, wiped: bool = False) -> None:
-    """A node loses its volatile state, and perhaps its disk, and does not run any more."""
+    """Stop a node and discard its volatile state. If `wiped` is set, erase its disk too."""
     changes: list[Change] = []
     if wiped:
         cluster.disks.pop(node_id, None)
@@ -68,7 +68,7 @@ def go_down(cluster: Cluster, node_id: NodeId, cause: int, wiped: bool = False) 
 
 
 def restart(cluster: Cluster, node_id: NodeId, cause: int) -> None:
-    """A crashed node starts as a follower with what its disk holds."""
+    """Restart a crashed node from the state on its disk."""
     known(cluster, node_id, "restart")
     if not cluster.crashed[node_id]:
         raise CommandError(
@@ -81,7 +81,7 @@ def restart(cluster: Cluster, node_id: NodeId, cause: int) -> None:
 
 
 def start(cluster: Cluster, node_id: NodeId, cause: int) -> None:
-    """A node that is down runs again."""
+    """Mark a crashed node as running and execute its startup effects."""
     cluster.crashed[node_id] = False
     change = (("nodes", node_id, "crashed"), True, False)
     seq = cluster.emit("restarted", node_id, cause, {}, (change,))
@@ -89,8 +89,10 @@ def start(cluster: Cluster, node_id: NodeId, cause: int) -> None:
 
 
 def pause(cluster: Cluster, argument: NodeId | dict[str, NodeId], cause: int) -> None:
-    """It stands still, as in a long garbage collection; what reaches it waits. Or its disk alone
-    does: the node goes on until it has to write.
+    """Pause a node, or stall its disk.
+
+    A paused node queues its input, as in a long garbage collection pause. A node with a stalled
+    disk runs until its next write.
     """
     if isinstance(argument, dict):
         _stall(cluster, argument["disk"], cause)
@@ -117,7 +119,7 @@ def _stall(cluster: Cluster, node_id: NodeId, cause: int) -> None:
 
 
 def resume(cluster: Cluster, argument: NodeId | dict[str, NodeId], cause: int) -> None:
-    """It goes on, with all that waited for it, in the order in which it came."""
+    """Resume a paused node or a stalled disk, and schedule the queued input in arrival order."""
     if isinstance(argument, dict):
         _go_on_writing(cluster, argument["disk"], cause)
         return
@@ -148,9 +150,10 @@ def _go_on_writing(cluster: Cluster, node_id: NodeId, cause: int) -> None:
 
 
 def _let_in(cluster: Cluster, node_id: NodeId) -> None:
-    """What waited at the node's door comes in, unless it still stands still: first that time has
-    passed, then the rest in the order in which it came. A timer that the node has disarmed or armed
-    anew since it ran out, as it went on after a write, no longer waits.
+    """Schedule a node's queued input, unless the node is still paused or blocked.
+
+    Passive timers go first, then the rest in arrival order. A queued timer is discarded if the node
+    canceled or reset it while finishing a blocked write.
     """
     if cluster.stands_still(node_id):
         return
@@ -168,7 +171,7 @@ def _is_outdated_timer(cluster: Cluster, key: Key) -> bool:
 
 
 def clock(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
-    """A node's clock runs fast (a rate above 1) or slow, from the next timer that it sets on."""
+    """Set a node's clock rate (above 1 is fast). Timers that are already set are not affected."""
     node_id = known(cluster, argument["node"], "clock.node")
     old, rate = cluster.clocks.get(node_id, 1), argument["rate"]
     if old == rate:
@@ -186,7 +189,10 @@ def clock(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
 
 
 def order(cluster: Cluster, name: str, argument: Any, cause: int) -> None:
-    """An order to the leader. Raises CommandError where there is none, or it cannot be obeyed."""
+    """Send an administrative command to the leader.
+
+    Raise CommandError if there is no leader or it rejects the command.
+    """
     obeys(cluster, name)
     leader = running(cluster, clients.asked_node(cluster, {}, name), name)
     effects = cluster.nodes[leader].order(name, argument)
@@ -195,30 +201,30 @@ def order(cluster: Cluster, name: str, argument: Any, cause: int) -> None:
 
 
 def transfer(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
-    """The leader hands over (dissertation §3.10)."""
+    """Make the leader transfer leadership to another node (dissertation §3.10)."""
     order(cluster, "transfer", known(cluster, argument["to"], "transfer.to"), cause)
 
 
 def snapshot(cluster: Cluster, node_id: NodeId, cause: int) -> None:
-    """A node compacts its log (dissertation §5.1)."""
+    """Make a node take a snapshot and compact its log (dissertation §5.1)."""
     obeys(cluster, "snapshot")
     effects = cluster.nodes[running(cluster, node_id, "snapshot")].order("snapshot", None)
     perform(cluster, node_id, effects, cause)
     cluster.boundary()
 
 
-# Members (dissertation §4).
+# Membership changes (dissertation §4).
 
 
 def add_node(cluster: Cluster, node_id: NodeId, cause: int) -> None:
-    """One more member: a server that is there, or a new one."""
+    """Add a member to the cluster, creating the node if it does not exist."""
     _order_with_newcomers(cluster, "add_node", node_id, [node_id], cause)
 
 
 def _order_with_newcomers(
     cluster: Cluster, name: str, argument: Any, members: list[NodeId], cause: int
 ) -> None:
-    """An order to the leader that may name servers which are not there yet: they are then started."""
+    """Send a membership change to the leader, and start any of `members` that do not exist yet."""
     obeys(cluster, name)
     leader = running(cluster, clients.asked_node(cluster, {}, name), name)
     newcomers = [node_id for node_id in members if node_id not in cluster.nodes]
@@ -253,7 +259,7 @@ def _check_newcomer(
 
 
 def _start_newcomer(cluster: Cluster, node_id: NodeId, cause: int) -> None:
-    """A server that belongs to nothing yet and waits to be spoken to."""
+    """Create and start a node that is not yet a member and waits to be contacted."""
     cluster.add(node_id)
     view = visible.node_view(cluster, node_id)
     seq = cluster.emit("node_added", node_id, cause, {}, ((("nodes", node_id), None, view),))
@@ -261,12 +267,12 @@ def _start_newcomer(cluster: Cluster, node_id: NodeId, cause: int) -> None:
 
 
 def remove_node(cluster: Cluster, node_id: NodeId, cause: int) -> None:
-    """One member less; its server runs on and may not know."""
+    """Remove a member from the cluster. The node keeps running and may not learn of its removal."""
     order(cluster, "remove_node", node_id, cause)
 
 
 def reconfigure(cluster: Cluster, members: list[NodeId], cause: int) -> None:
-    """These members and no others; servers that are not there yet are started."""
+    """Replace the cluster's membership, starting any nodes that do not exist yet."""
     for position, node_id in enumerate(members):
         if node_id in members[:position]:
             raise CommandError(
@@ -278,8 +284,10 @@ def reconfigure(cluster: Cluster, members: list[NodeId], cause: int) -> None:
 
 
 def force_new_cluster(cluster: Cluster, node_id: NodeId, cause: int) -> None:
-    """A server goes on alone, as an administrator says. Its event tells which entries it did not
-    know to be committed, and who of the others that run has a more complete log.
+    """Force a node to continue as a single-node cluster, as in disaster recovery.
+
+    The event reports the entries that the node did not know to be committed, and a running node
+    with a more up-to-date log, if there is one.
     """
     obeys(cluster, "force_new_cluster")
     node = cluster.nodes[running(cluster, node_id, "force_new_cluster")]

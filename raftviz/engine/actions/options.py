@@ -1,7 +1,7 @@
-"""The command `option`: protocol options change for all nodes, or for one alone.
+"""The `option` action, which changes protocol options for the cluster or for one node.
 
-What a node has of its own differs from the cluster's options. Once all nodes have the same, as at the end
-of a rolling upgrade, it is the cluster's.
+A node can override the cluster's options. Once every node has the same override, as at the end of a
+rolling upgrade, it becomes the cluster's value.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from raftviz.protocols.rules import Rules
 
 
 def option(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
-    """Change protocol options. Raises OptionError."""
+    """Change protocol options for all nodes or for one. Raise OptionError if a value is invalid."""
     options = {name: value for name, value in argument.items() if name != "node"}
     if "node" not in argument:
         _of_all(cluster, options, cause)
@@ -34,7 +34,7 @@ def option(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
 
 
 def _of_all(cluster: Cluster, options: Mapping[str, Any], cause: int) -> None:
-    """All nodes have these options from now on, also those that had others of their own."""
+    """Set options for the whole cluster, clearing any per-node overrides of them."""
     before = cluster.rules.options()
     states = [node.state for node in cluster.nodes.values()]
     rules = cluster.rules.with_options(options, states)
@@ -55,7 +55,7 @@ def _of_all(cluster: Cluster, options: Mapping[str, Any], cause: int) -> None:
 
 
 def _of_one(cluster: Cluster, node_id: NodeId, options: Mapping[str, Any], cause: int) -> None:
-    """One node has these options, whatever the others have."""
+    """Override options for a single node."""
     shown = cluster.own_options(node_id)
     changed = cluster.rules.with_own({**shown, **options})
     _install(cluster, cluster.rules, {**cluster.own, node_id: changed})
@@ -80,7 +80,7 @@ def _of_one(cluster: Cluster, node_id: NodeId, options: Mapping[str, Any], cause
 
 
 def _install(cluster: Cluster, rules: Rules, own: Mapping[NodeId, Rules]) -> None:
-    """Let the nodes go on by these rules, some by their own."""
+    """Switch the nodes to `rules`, or to their entry in `own`, preserving their state."""
     cluster.rules = rules
     cluster.own = {
         node_id: theirs for node_id, theirs in own.items() if theirs.options() != rules.options()
@@ -96,7 +96,7 @@ def _without(options: Mapping[str, Any], names: Any) -> dict[str, Any]:
 
 
 def _changes(node_id: NodeId, old: Mapping[str, Any], new: Mapping[str, Any]) -> list[Change]:
-    """What differs visibly; a node without options of its own shows none."""
+    """Return the view change for a node's option overrides. An empty mapping is shown as None."""
     path = ("nodes", node_id, "options")
     return [(path, dict(old) or None, dict(new) or None)] if old != new else []
 

@@ -1,4 +1,4 @@
-"""Commands that let timers fire."""
+"""Actions that fire timers manually."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from raftviz.protocols.base import NodeId
 
 
 def fire_timer(cluster: Cluster, node_id: NodeId, name: str, cause: int, where: str) -> None:
-    """Fire a timer that the node has armed."""
+    """Fire a node's timer immediately. Raise CommandError if the timer is not set."""
     running(cluster, node_id, where)
     armed = [key[1] for key in cluster.timers if isinstance(key, tuple) and key[0] == node_id]
     if name not in armed:
@@ -31,17 +31,17 @@ def fire_timer(cluster: Cluster, node_id: NodeId, name: str, cause: int, where: 
 
 
 def timeout(cluster: Cluster, node_id: NodeId, cause: int) -> None:
-    """Its election timer fires now (Raft §5.2)."""
+    """Fire a node's election timer immediately (Raft §5.2)."""
     fire_timer(cluster, node_id, "election", cause, "timeout")
 
 
 def heartbeat(cluster: Cluster, node_id: NodeId, cause: int) -> None:
-    """A leader's heartbeat timer fires now (Raft §5.2)."""
+    """Fire a leader's heartbeat timer immediately (Raft §5.2)."""
     fire_timer(cluster, node_id, "heartbeat", cause, "heartbeat")
 
 
 def timer(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
-    """A named timer of a node fires now."""
+    """Fire the named timer of a node immediately."""
     fire_timer(cluster, argument["node"], argument["name"], cause, "timer")
 
 

@@ -1,9 +1,8 @@
-"""Clients as the cluster sees them: the last request of each, and what became of it.
+"""Client state: each client's latest request and its outcome.
 
-A request waits until its server answers; a client that asks again stops waiting for the old
-request, whose outcome it will never know. An *actor* is a client that does not take a refusal or
-silence for an answer: it goes where it is sent, and asks elsewhere when it has waited long enough
-(dissertation §6.2).
+A request is pending until a node replies. A client that sends a new request abandons the old one
+and never learns its outcome. An *actor* is an autonomous client, which follows redirects and tries
+another node after a timeout (dissertation §6.2).
 """
 
 from __future__ import annotations
@@ -18,33 +17,33 @@ from raftviz.utils.immutable import immutable
 
 DEFAULT_CLIENT = "client"
 CLIENTS_MAX = 50
-"""Sessions do not expire, so there must not be too many of them."""
+"""Maximum number of clients. A limit is needed because client sessions never expire."""
 
 _REQUEST, _AGAIN, _PATIENCE = "client:", "again:", "patience:"
 
 
 def client_of(key: Key) -> str:
-    """The client whose key this is."""
+    """Return the name of the client that a scheduler key belongs to."""
     assert isinstance(key, tuple)
     return key[0].partition(":")[2]
 
 
 def is_request(key: Key) -> bool:
-    """Whether a client's request reaches a node that stood still when it was made."""
+    """Return whether a scheduler key is a client request queued at a paused or blocked node."""
     return isinstance(key, tuple) and key[0].startswith(_REQUEST)
 
 
 def is_patience(key: Key) -> bool:
-    """Whether a client's patience runs out."""
+    """Return whether a scheduler key is a client's timeout."""
     return isinstance(key, tuple) and key[0].startswith(_PATIENCE)
 
 
 @immutable
 class Actor:
-    """How a client that acts by itself behaves.
+    """The retry policy of an autonomous client.
 
-    It waits `patience_us` for an answer and asks at most `tries` times; `leader` is the node that
-    it believes to lead.
+    The client waits `patience_us` for each reply and makes at most `tries` attempts. `leader` is
+    its current guess at the leader.
     """
 
     patience_us: int
@@ -54,12 +53,12 @@ class Actor:
 
 @immutable
 class Client:
-    """A client's last request. `outcome` is "waiting", "ok", "failed" or "unknown".
+    """A client's latest request. `outcome` is "waiting", "ok", "failed" or "unknown".
 
-    `attempt` counts how often it was sent; it is `uncertain` when one of the attempts may have had
-    an effect though none was answered with ok. `next_to` is whom an actor asks next; it is
-    `redirected` when it asks at once where a node has sent it. `seq` is the event of its last
-    request or answer.
+    `attempt` counts how often the request was sent. `uncertain` means that an earlier attempt may
+    have taken effect. `next_to` is the node that an actor will try next, and `redirected` means
+    that it is following a redirect without backing off. `seq` is the event of the latest request or
+    reply.
     """
 
     id: str
@@ -78,7 +77,7 @@ class Client:
     seq: int = 0
 
     def view(self) -> dict[str, Any]:
-        """The client in wire names."""
+        """Serialize the client for the cluster view."""
         return {
             "id": self.id,
             "serial": self.request.serial,
@@ -95,35 +94,35 @@ class Client:
 
     @property
     def reads(self) -> bool:
-        """Whether it only asks for a value, so that nothing can have come of an attempt."""
+        """Whether the request is a read, and so has no side effects."""
         return bool(self.request.operation["op"] == "read")
 
     @property
     def waits(self) -> bool:
-        """Whether it waits for an answer."""
+        """Whether the client is waiting for a reply."""
         return self.outcome == "waiting"
 
     @property
     def arrival(self) -> Key:
-        """Its request reaches the node that it asks."""
+        """The scheduler key for the request's arrival at its target node."""
         return (f"{_REQUEST}{self.id}", self.to)
 
     @property
     def next_attempt(self) -> Key:
-        """It asks again."""
+        """The scheduler key for the client's next retry."""
         return (f"{_AGAIN}{self.id}", "")
 
     @property
     def patience(self) -> Key:
-        """It has waited long enough."""
+        """The scheduler key for the client's timeout."""
         return (f"{_PATIENCE}{self.id}", "")
 
     def answered(self, reply: Reply, now_us: int) -> Client:
-        """The client with its answer."""
+        """Return a copy of the client with the outcome of `reply` recorded."""
         outcome = reply.outcome
         doubtful = self.uncertain and not self.reads
         if outcome == "failed" and doubtful and reply.why != "cas_mismatch":
-            outcome = "unknown"  # this attempt failed; an earlier one may not have
+            outcome = "unknown"  # An earlier attempt may have succeeded.
         return replace(
             self,
             outcome=outcome,
@@ -135,7 +134,7 @@ class Client:
 
 
 def request_data(client: Client) -> Mapping[str, Any]:
-    """The data of a client_request event."""
+    """Return the payload of a `client_request` event."""
     return {
         "client": client.id,
         "serial": client.request.serial,

@@ -1,11 +1,11 @@
-"""Virtual time: integer microseconds inside, milliseconds where people write and read."""
+"""Virtual time units: integer microseconds internally, milliseconds for users."""
 
 from __future__ import annotations
 
 MS = 1000
-"""Microseconds in a millisecond."""
+"""Microseconds per millisecond."""
 
 
 def from_ms(ms: float) -> int:
-    """Milliseconds as whole microseconds."""
+    """Convert milliseconds to integer microseconds."""
     return round(ms * MS)

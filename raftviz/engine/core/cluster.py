@@ -1,13 +1,15 @@
-"""The cluster: nodes, network, disks, clients and agenda, as they stand, and the events that led here.
+"""The mutable state of a simulated cluster: nodes, network, disks, clients and scheduler.
 
-How causes and effects work: an *occurrence* comes up in the agenda, or a command makes one (`occurrences`). It is the
-input of one node, or befalls a client. The node answers with *effects*: write this, send that, set a timer. They are
-carried out strictly in order (`effects`), and each writes an *event* with the changes that it makes to what can be
-seen. An event names the one that caused it: what a node notes is caused by its input, what it applies by the
-commitment, and a message, a timer or an answer by what was noted last before it. So from any event a chain of causes
-leads back to a command, and "why?" has an answer.
+The simulation advances in *steps* (see `loop`). A step delivers one input, from the scheduler or a
+command, to a node or a client. A node responds with *effects*, such as persisting state, sending a
+message or setting a timer. Effects run strictly in order (see `effects`), and each emits an *event*
+that records its changes to the visible state.
 
-An occurrence is atomic. Between two of them stands a `boundary`, where a run may stop, be copied or be refused more.
+Every event names its cause. A state change is caused by the node's input, applying an entry by its
+commit, and a message, timer or reply by the preceding state change. Following causes from any event
+leads back to a command.
+
+Steps are atomic. A run can be stopped, copied or limited only at the `boundary` between two steps.
 """
 
 from __future__ import annotations
@@ -32,14 +34,12 @@ NEVER = sys.maxsize
 
 
 class Reached(Exception):
-    """The event at which a replay was to stop has been written; the cluster stands between two
-    occurrences.
-    """
+    """Raised at a step boundary once the event at which the run should stop has been emitted."""
 
 
 @dataclass(frozen=True, slots=True)
 class Blocked:
-    """The effects that a node has yet to see done, the first being a write to a disk that stalls."""
+    """A node's pending effects, starting with a write that is blocked on a stalled disk."""
 
     effects: tuple[Effect, ...]
     cause: int
@@ -48,7 +48,7 @@ class Blocked:
 
 
 class Cluster:
-    """All that a run depends on, but its journal's past."""
+    """All the state that determines how a run continues. Its history is in the journal."""
 
     __slots__ = (
         "actors",
@@ -106,14 +106,14 @@ class Cluster:
         self.timeouts = timeouts
         self.manual = manual
         self.mistaken = do_harm(rules.options().get(OPTION, ()))
-        """Whether servers may have broken rules on purpose by now."""
+        """Whether a harmful injected bug has been enabled at any point so far."""
         self.now_us = 0
         self.occurrences = 0
         self.agenda = Agenda()
         self.events: list[Event] = []
-        """Those since the last keyframe; the journal has the earlier ones."""
+        """The events since the last keyframe. Earlier ones are in the journal."""
         self.last_seq = 0
-        """How many events there are in all: the number of the last one."""
+        """The number of the latest event, which is also the total event count."""
         self.nodes: dict[NodeId, Node] = {node: rules.node(node) for node in node_ids}
         self.shown: dict[NodeId, Any] = {node: self.nodes[node].state for node in node_ids}
         self.disks: dict[NodeId, Any] = {}
@@ -141,7 +141,7 @@ class Cluster:
         self.limit_at = NEVER
 
     def copy(self) -> Cluster:
-        """An independent cluster that stands as this one does."""
+        """Return an independent copy of the cluster, without its events and callbacks."""
         other = Cluster.__new__(Cluster)
         other.node_ids = self.node_ids
         other.protocol = self.protocol
@@ -185,18 +185,18 @@ class Cluster:
         return other
 
     def rules_of(self, node_id: NodeId) -> Rules:
-        """The rules that a node follows: the cluster's, but for options of its own."""
+        """Return a node's protocol rules, including any per-node option overrides."""
         return self.own.get(node_id, self.rules)
 
     def own_options(self, node_id: NodeId) -> dict[str, Any]:
-        """The options in which a node differs from the cluster."""
+        """Return the options in which a node differs from the cluster."""
         if node_id not in self.own:
             return {}
         shared, theirs = self.rules.options(), self.own[node_id].options()
         return {name: value for name, value in theirs.items() if value != shared[name]}
 
     def add(self, node_id: NodeId) -> None:
-        """One more server, which is a member of nothing yet."""
+        """Create a node that is not yet a member of any configuration."""
         durable = self.rules.newcomer()
         self.node_ids = (*self.node_ids, node_id)
         self.network.node_ids = self.node_ids
@@ -207,8 +207,6 @@ class Cluster:
         self.crashed[node_id] = self.paused[node_id] = self.stalled[node_id] = False
         self.held[node_id] = ()
 
-    # Events.
-
     def emit(
         self,
         kind: str,
@@ -217,7 +215,7 @@ class Cluster:
         payload: Payload,
         changes: Changes = (),
     ) -> int:
-        """Write an event; its number."""
+        """Record an event, notify the observer, and return the event's number."""
         self.last_seq = seq = self.last_seq + 1
         event = Event(seq, self.now_us, kind, node, cause, payload, changes, self.mistaken)
         self.events.append(event)
@@ -226,7 +224,7 @@ class Cluster:
         return seq
 
     def boundary(self) -> None:
-        """Between two occurrences: the place to stop, to refuse to go on, or to keep a copy."""
+        """Mark the end of a step: stop if requested, enforce the event limit, and save a due keyframe."""
         if self.last_seq >= self.stop_at:
             raise Reached
         if self.last_seq > self.limit_at:
@@ -237,10 +235,10 @@ class Cluster:
             self.keep()
 
     def is_passive(self, key: Key) -> bool:
-        """Whether a timer only marks that time has passed."""
+        """Return whether `key` is a passive timer, one that only marks the passage of time."""
         timer = self.timers.get(key)
         return timer is not None and timer.name not in self.protocol.timers
 
     def stands_still(self, node_id: NodeId) -> bool:
-        """Whether a node takes nothing in: it is paused, or waits for its disk."""
+        """Return whether a node cannot process input because it is paused or blocked on its disk."""
         return self.paused[node_id] or node_id in self.blocked

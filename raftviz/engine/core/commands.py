@@ -1,7 +1,7 @@
-"""The vocabulary of commands: one schema, and one table of who may send which.
+"""The table of cluster commands, with their argument schemas, help text and permissions.
 
-A command is a mapping of one key, its name, to its argument: {"partition": [["node1"], …]}. Here
-only its shape is checked; whether a node of that name exists, the simulation knows.
+A command is a single-key mapping from its name to its argument, such as {"crash": "node1"}. This
+module validates only the structure. Actions check the rest, such as whether a node exists.
 """
 
 from __future__ import annotations
@@ -62,7 +62,7 @@ ONE_WAY = fields({"from": NODE, "to": NODE})
 
 @dataclass(frozen=True, slots=True)
 class Spec:
-    """A command's argument, what it does in a line, an example of the argument, and who may send it."""
+    """A command's argument schema, one-line help, example argument and required role."""
 
     argument: Schema
     help: str
@@ -239,18 +239,21 @@ COMMANDS: dict[str, Spec] = {
 
 @dataclass(frozen=True, slots=True)
 class Command:
-    """A command of a right shape."""
+    """A command that has passed schema validation."""
 
     name: str
     argument: Any
 
     def to_json(self) -> dict[str, Any]:
-        """The one-key mapping."""
+        """Serialize the command as `{name: argument}`."""
         return {self.name: self.argument}
 
 
 def validate(command: Any) -> Command:
-    """The command in normal form. Raises CommandError, or UnknownCommandError for its name."""
+    """Validate and normalize a command.
+
+    Raise UnknownCommandError if its name is unknown, and CommandError if it is malformed.
+    """
     if not isinstance(command, Mapping) or len(command) != 1:
         raise CommandError(
             kind="command.shape",
@@ -268,7 +271,7 @@ def validate(command: Any) -> Command:
 
 
 def json_schema() -> Schema:
-    """The JSON Schema of one command."""
+    """Return the JSON Schema that matches any one command."""
     return {
         "oneOf": [
             {

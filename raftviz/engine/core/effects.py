@@ -1,4 +1,4 @@
-"""The effects that a node asks for, carried out strictly in order, each with the event that it makes."""
+"""Execution of the effects that a node returns, strictly in order."""
 
 from __future__ import annotations
 
@@ -13,14 +13,16 @@ from raftviz.protocols.base import Effect, NodeId, Note, Persist, Reply, Send, S
 
 
 def perform(cluster: Cluster, node_id: NodeId, effects: Sequence[Effect], cause: int) -> None:
-    """What a node asks for, in order. A note is caused by the input; what is applied, by the
-    commitment; a message, timer or answer, by the last thing noted.
+    """Execute a node's effects in order, emitting an event for each.
+
+    A state change is attributed to the input `cause`, an applied entry to its commit, and a
+    message, timer or reply to the preceding state change.
     """
     _go_on(cluster, node_id, effects, cause, cause, cause)
 
 
 def unblock(cluster: Cluster, node_id: NodeId) -> None:
-    """The disk goes on, and with it what waited for it."""
+    """Execute the effects that were blocked on a node's stalled disk, if any."""
     waiting = cluster.blocked.pop(node_id, None)
     if waiting is not None:
         _go_on(cluster, node_id, waiting.effects, waiting.cause, waiting.noted, waiting.committed)

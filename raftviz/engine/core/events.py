@@ -1,7 +1,7 @@
-"""Events: what happened. Numbered, immutable, each with its cause and the changes that it made.
+"""Events: numbered, immutable records of what happened, each with its cause and state changes.
 
-Events of messages and timers are most of a journal, so they hold the message or timer itself and
-put it into wire names only when somebody looks.
+Most events concern messages and timers. For speed, these hold the message or timer object and
+serialize it only on demand.
 """
 
 from __future__ import annotations
@@ -72,16 +72,16 @@ KINDS = (
 
 
 Lost = Literal["cut", "loss"]
-"""What a message dies of on its way."""
+"""The reason a message is lost in transit."""
 WhyDropped = Literal["cut", "loss", "crash", "user"]
 
 
 @immutable
 class Flight:
-    """A message on its way from `source` to `target`.
+    """A message in flight from `source` to `target`.
 
-    It left at `sent_us` and is due at `arrives_us`; one that is `lost` ("cut" or "loss") dies
-    half-way. `cause` is the event that sent it.
+    It was sent at `sent_us` and is due at `arrives_us`. If `lost` is set ("cut" or "loss"), it is
+    dropped halfway. `cause` is the event that sent it.
     """
 
     id: int
@@ -94,13 +94,13 @@ class Flight:
     cause: int
 
     def ends_us(self) -> int:
-        """When it arrives or dies."""
+        """Return the time at which the message arrives or is dropped."""
         if self.lost is None:
             return self.arrives_us
         return self.sent_us + (self.arrives_us - self.sent_us) // 2
 
     def data(self) -> dict[str, Any]:
-        """The message in wire names, as events tell it."""
+        """Serialize the message as event data."""
         message = self.message
         return {
             "message": self.id,
@@ -113,7 +113,7 @@ class Flight:
         }
 
     def view(self) -> dict[str, Any]:
-        """The message as visible state."""
+        """Serialize the message for the cluster view, including its timing."""
         message = self.message
         return {
             "id": self.id,
@@ -131,19 +131,22 @@ class Flight:
 
 @immutable
 class Dropped:
-    """A message that did not arrive, and why."""
+    """Event payload for a dropped message."""
 
     flight: Flight
     why: WhyDropped
 
     def data(self) -> dict[str, Any]:
-        """The message, and why."""
+        """Serialize the message and the reason it was dropped."""
         return {**self.flight.data(), "why": self.why}
 
 
 @immutable
 class Timer:
-    """An armed timer: set at `set_us`, due at `due_us` (None: it waits for a command), its range."""
+    """A running timer, with the range that its duration was drawn from.
+
+    `due_us` is None if the timer fires only by command.
+    """
 
     name: str
     set_us: int
@@ -152,10 +155,10 @@ class Timer:
     high_us: int
     cause: int
     awaited: bool = False
-    """Whether a cluster has not settled before it runs out (SetTimer)."""
+    """Whether the cluster counts as busy until this timer expires (see `SetTimer`)."""
 
     def view(self) -> dict[str, Any]:
-        """The timer as visible state; times in microseconds."""
+        """Serialize the timer for the cluster view. Times are in microseconds."""
         return {
             "set": self.set_us,
             "due": self.due_us,
@@ -166,28 +169,28 @@ class Timer:
 
 @immutable
 class TimerSet:
-    """A timer was armed, replacing `old`."""
+    """Event payload for a timer that was set, replacing `old`."""
 
     new: Timer
     old: Timer | None
 
     def data(self) -> dict[str, Any]:
-        """Its name and when it is due."""
+        """Serialize the timer's name and due time."""
         return {"name": self.new.name, "due": self.new.due_us}
 
 
 @immutable
 class Judged:
-    """What the checks say of a run, in wire names; its `message` is a sentence of the catalogue.
+    """Event payload for the result of a property check.
 
-    The event tells the message in English. Whoever tells it in another language finds the sentence
-    here, and so does a replay, which repeats the event with it.
+    The `message` is stored as a `Sentence` so that it can be translated, including after a replay.
+    The event's data has it in English.
     """
 
     told: Mapping[str, Any]
 
     def data(self) -> dict[str, Any]:
-        """The same with the message in English."""
+        """Serialize the result, rendering its message in English."""
         return {
             name: text(value) if isinstance(value, Sentence) else value
             for name, value in self.told.items()
@@ -233,15 +236,16 @@ _DERIVED: dict[str, Callable[[Event], tuple[Change, ...]]] = {
 
 
 Changes = tuple[Change, ...] | Callable[[], tuple[Change, ...]]
-"""Changes of visible state, or how to find them: nobody may ever ask."""
+"""Changes to the visible state, or a function that computes them on demand."""
 
 
 class Event:
-    """Something that happened.
+    """A record of one thing that happened in a simulation.
 
-    `seq` counts from 1 without gaps, `time` is virtual microseconds, `kind` one of KINDS, `node`
-    whom it concerns, `cause` the `seq` that led to it (None for a command: the root). `mistaken` says that
-    servers may have broken rules on purpose by then, so that what follows from the rules may be false.
+    `seq` is the event number, consecutive from 1. `time` is virtual time in microseconds. `kind` is
+    one of `KINDS`, and `node` is the node involved, if any. `cause` is the `seq` of the event that
+    led to this one, or None for a command. `mistaken` means that an injected bug was enabled by
+    this point, so the protocol's guarantees may not hold.
     """
 
     __slots__ = ("_changes", "cause", "kind", "mistaken", "node", "payload", "seq", "time")
@@ -268,7 +272,7 @@ class Event:
 
     @property
     def data(self) -> dict[str, Any]:
-        """What is particular to its kind, in wire names."""
+        """The fields specific to this kind of event, as a JSON-compatible dict."""
         payload = self.payload
         if isinstance(payload, Timer):
             return {"name": payload.name}
@@ -278,7 +282,7 @@ class Event:
 
     @property
     def changes(self) -> tuple[Change, ...]:
-        """What it changed in the visible state: (path, old, new) each."""
+        """The event's changes to the visible state, as (path, old, new) tuples."""
         derive = _DERIVED.get(self.kind)
         if derive:
             return derive(self)
@@ -288,7 +292,7 @@ class Event:
         return changes
 
     def to_json(self) -> dict[str, Any]:
-        """The event as JSON can hold it, with the old values."""
+        """Serialize the event to a JSON-compatible dict, including its changes."""
         return {
             "seq": self.seq,
             "time": self.time,
@@ -300,7 +304,7 @@ class Event:
         }
 
     def row(self) -> dict[str, Any]:
-        """The event as one flat row; what it changed is left out."""
+        """Return the event as a flat dict, without its changes."""
         return {
             "seq": self.seq,
             "time": self.time,
@@ -311,7 +315,7 @@ class Event:
         }
 
     def __eq__(self, other: object) -> bool:
-        """Whether the same happened: an event that was made anew equals the first one."""
+        """Compare by value, so that a replayed event equals the original."""
         if not isinstance(other, Event):
             return NotImplemented
         return self is other or (self.seq == other.seq and self.to_json() == other.to_json())

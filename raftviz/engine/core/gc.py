@@ -1,4 +1,4 @@
-"""When Python looks for garbage."""
+"""Tuning of Python's cyclic garbage collector."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from contextlib import contextmanager
 
 @contextmanager
 def later() -> Iterator[None]:
-    """Let the search for unreachable cycles wait until the work inside is done.
+    """Disable the cyclic garbage collector for the duration of the `with` block.
 
-    A run keeps nearly all that it makes and makes no cycles, so every search within it would go through a
-    journal that grows, and find nothing.
+    A run retains almost everything it allocates and creates no cycles, so collections would scan a
+    growing journal and free nothing.
     """
     if not gc.isenabled():
         yield
@@ -25,9 +25,9 @@ def later() -> Iterator[None]:
 
 
 def seldom() -> None:
-    """Leave alone what there is now, and hardly ever look through all that is new.
+    """Freeze all existing objects and make full garbage collections very rare.
 
-    For a process that looks by itself when runs have ended, as the server does.
+    Intended for processes that trigger collection themselves when runs end, such as the server.
     """
     gc.collect()
     gc.freeze()

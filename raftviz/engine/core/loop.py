@@ -1,5 +1,6 @@
-"""Occurrences: what happens next in virtual time. Each is atomic: it feeds a node or a client, carries out what
-comes of it, and ends at a boundary.
+"""The event loop, which runs scheduled items in order of virtual time.
+
+Each item is one atomic step: it delivers an input to a node or client and executes the effects.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from raftviz.engine.core.scheduler import Key
 
 
 def run_next(cluster: Cluster, latest_us: int = NEVER) -> bool:
-    """Let the next occurrence happen; False where none is due by `latest_us`."""
+    """Run the next scheduled item. Return False if none is due by `latest_us`."""
     found = cluster.agenda.pop(latest_us)
     if found is None:
         return False
@@ -27,8 +28,9 @@ def run_next(cluster: Cluster, latest_us: int = NEVER) -> bool:
 
 
 def run_next_message(cluster: Cluster) -> bool:
-    """Let the next message or request end its way, and what time alone does before; no timer
-    fires. False where nothing is on its way.
+    """Run the next scheduled message, client request or passive timer, skipping other timers.
+
+    Return False if nothing is in transit.
     """
     if not on_its_way(cluster):
         return False
@@ -42,8 +44,9 @@ def run_next_message(cluster: Cluster) -> bool:
 
 
 def on_its_way(cluster: Cluster) -> bool:
-    """Whether any message or request will end its way by itself (at a paused node it waits), or a node waits for
-    time alone before it goes on.
+    """Return whether a message, client request or awaited timer is still scheduled.
+
+    Input that is queued at a paused node does not count.
     """
     return (
         any(flight in cluster.agenda for flight in cluster.flights)
@@ -56,14 +59,14 @@ def on_its_way(cluster: Cluster) -> bool:
 
 
 def _is_no_timer(cluster: Cluster, key: Key) -> bool:
-    """Whether an occurrence is a message or request, or only marks that time has passed."""
+    """Return whether a scheduled item is a message, a client request or a passive timer."""
     if key in cluster.timers:
         return cluster.is_passive(key)
     return isinstance(key, int) or not is_patience(key)
 
 
 def _occur(cluster: Cluster, key: Key) -> None:
-    # Counted, as one at a paused node writes no event.
+    # Steps are counted separately because a step at a paused node emits no event.
     cluster.occurrences += 1
     if isinstance(key, int):
         arrive(cluster, cluster.flights[key])
@@ -74,7 +77,7 @@ def _occur(cluster: Cluster, key: Key) -> None:
 
 
 def arrive(cluster: Cluster, flight: Flight) -> None:
-    """A message ends its way: it dies at the cut, or reaches its target."""
+    """Deliver a message, queue it at a paused node, or drop it if it is lost or its target is down."""
     target = flight.target
     if flight.lost is not None:
         cut = cluster.cut_by.get((flight.source, target)) if flight.lost == "cut" else None
@@ -90,11 +93,11 @@ def arrive(cluster: Cluster, flight: Flight) -> None:
 
 
 def fire(cluster: Cluster, key: Key, cause: int | None) -> None:
-    """A timer fires: by itself, or because a command (`cause`) says so."""
+    """Fire a timer. `cause` is the event of the command that fired it, or None if it expired."""
     assert isinstance(key, tuple)
     node_id, name = key
     timer = cluster.timers[key]
-    # That time has passed is so for a process that stands still, too.
+    # Time also passes for a paused process.
     marks_time = cluster.is_passive(key) and not timer.awaited
     if cluster.stands_still(node_id) and not (marks_time and node_id not in cluster.blocked):
         cluster.held[node_id] += (key,)

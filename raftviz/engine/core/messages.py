@@ -1,4 +1,4 @@
-"""Messages in flight: how each sets out, is lost or doubled, and gets another end of its way."""
+"""Sending, dropping, duplicating and rescheduling in-flight messages."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from raftviz.protocols.base import Change, Message, NodeId
 
 
 def send(cluster: Cluster, source: NodeId, target: NodeId, message: Message, cause: int) -> None:
-    """A message sets out. The network decides at once when it arrives, or that it does not."""
+    """Send a message. Its latency, loss and duplication are decided immediately."""
     now = cluster.now_us
     latency, lost, twice = cluster.network.fate((source, target))
     number = cluster.next_message
@@ -26,14 +26,14 @@ def send(cluster: Cluster, source: NodeId, target: NodeId, message: Message, cau
 
 
 def drop(cluster: Cluster, flight: Flight, why: WhyDropped, cause: int) -> None:
-    """A message is lost."""
+    """Remove an in-flight message and emit a `message_dropped` event."""
     del cluster.flights[flight.id]
     cluster.agenda.cancel(flight.id)
     cluster.emit("message_dropped", flight.target, cause, Dropped(flight, why))
 
 
 def duplicate(cluster: Cluster, flight: Flight, cause: int) -> None:
-    """A second copy of a message sets out now."""
+    """Send a second copy of an in-flight message, with its own latency."""
     latency, _, _ = cluster.network.fate((flight.source, flight.target))
     now = cluster.now_us
     copy = replace(
@@ -56,7 +56,7 @@ def duplicate(cluster: Cluster, flight: Flight, cause: int) -> None:
 
 
 def redirect(cluster: Cluster, flight: Flight, **settings: Any) -> Change:
-    """Change where or when a message in flight ends; the change that shows it."""
+    """Update an in-flight message's arrival time or loss status, and return the view change."""
     new = replace(flight, **settings)
     cluster.flights[flight.id] = new
     if flight.id in cluster.agenda:

@@ -1,7 +1,7 @@
-"""Directed links: latency, loss, duplication, and cuts of one way or both.
+"""The network model: directed links with latency, loss, duplication and cuts.
 
-A cut is in the middle of a link. A message that has not passed the middle when it is cut is lost
-there; one that has, arrives. Loss by chance strikes at the same place.
+A link is cut at its midpoint. Messages that have already passed the midpoint still arrive, and the
+rest are dropped there. Random loss also occurs at the midpoint.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ LinkKey = tuple[NodeId, NodeId]
 
 @dataclass(frozen=True, slots=True)
 class Link:
-    """One direction between two nodes. `latency_us` None means the cluster's."""
+    """A one-way link between two nodes. If `latency_us` is None, the cluster default applies."""
 
     cut: bool = False
     latency_us: tuple[int, int] | None = None
@@ -27,7 +27,7 @@ class Link:
     duplicate: float = 0.0
 
     def view(self) -> dict[str, Any]:
-        """The link in wire names; latency in microseconds."""
+        """Serialize the link for the cluster view. Latency is in microseconds."""
         latency = list(self.latency_us) if self.latency_us else None
         return {
             "cut": self.cut,
@@ -41,12 +41,12 @@ PERFECT = Link()
 
 
 def link_name(key: LinkKey) -> str:
-    """The link's name in the visible state."""
+    """Return a link's key in the cluster view, such as "node1>node2"."""
     return f"{key[0]}>{key[1]}"
 
 
 class Network:
-    """The links that differ from the default, and the chance that acts on messages."""
+    """The non-default links, and the RNG streams for latency, loss and duplication."""
 
     __slots__ = ("_chances", "_latency", "_latency_us", "links", "node_ids")
 
@@ -64,18 +64,18 @@ class Network:
         self.links: dict[LinkKey, Link] = {}
 
     def link(self, key: LinkKey) -> Link:
-        """The link as it stands."""
+        """Return the current settings of a link."""
         return self.links.get(key, PERFECT)
 
     def pairs(self) -> Iterator[LinkKey]:
-        """All links, in declared order."""
+        """Yield the (source, target) pair of every link, in node order."""
         for source in self.node_ids:
             for target in self.node_ids:
                 if source != target:
                     yield source, target
 
     def fate(self, key: LinkKey) -> tuple[int, Lost | None, bool]:
-        """What will become of a message sent now: (latency in µs, lost by what, sent twice)."""
+        """Draw the outcome for a message sent on a link: (latency in µs, loss reason, is duplicated)."""
         link = self.links.get(key)
         if link is None:
             low, high = self._latency_us
@@ -87,12 +87,12 @@ class Network:
         return latency, "cut" if link.cut else "loss" if lost else None, twice
 
     def slowest_us(self) -> int:
-        """No message takes longer now."""
+        """Return the maximum latency of any link, in microseconds."""
         ranges = [link.latency_us or self._latency_us for link in self.links.values()]
         return max(high for _, high in (self._latency_us, *ranges))
 
     def set(self, key: LinkKey, **settings: Any) -> tuple[Link, Link] | None:
-        """Change a link; (old, new), or None where nothing changes."""
+        """Update a link's settings. Return (old, new), or None if nothing changed."""
         old = self.link(key)
         new = replace(old, **settings)
         if new == old:
@@ -104,12 +104,12 @@ class Network:
         return old, new
 
     def partition(self, groups: Sequence[Sequence[NodeId]]) -> Mapping[LinkKey, bool]:
-        """For each link, whether it is cut when only nodes of one group reach each other."""
+        """Return, for each link, whether partitioning the nodes into `groups` cuts it."""
         side = {node: number for number, group in enumerate(groups) for node in group}
         return {(a, b): side[a] != side[b] for a, b in self.pairs()}
 
     def copy(self) -> Network:
-        """An independent copy that will draw the same."""
+        """Return an independent copy with the same RNG state."""
         other = Network(self.node_ids, self._latency_us, self._latency.copy(), self._chances.copy())
         other.links = self.links.copy()
         return other

@@ -1,4 +1,4 @@
-"""What is visible of every server whatever its protocol: whether it runs, its clock, its disk, its timers."""
+"""The visible node fields that all protocols share: run status, clock, disk and timers."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from raftviz.protocols.fields import Field, Holds
 
 @dataclass(frozen=True, slots=True)
 class Row(Field):
-    """A field, and how it is read; a rare one that a node does not have is None."""
+    """A node field and its getter. The getter returns None if an optional field is absent."""
 
     read: Callable[[Cluster, NodeId], Any]
 
@@ -49,7 +49,7 @@ FIELDS = (
 
 
 def read(cluster: Cluster, node_id: NodeId) -> dict[str, Any]:
-    """What is visible of a server, beside what its protocol tells."""
+    """Return a node's protocol-independent fields, omitting absent optional ones."""
     found = {row.name: row.read(cluster, node_id) for row in FIELDS}
     return {
         row.name: found[row.name] for row in FIELDS if not row.rare or found[row.name] is not None

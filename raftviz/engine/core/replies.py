@@ -1,4 +1,4 @@
-"""Answers that come back to clients, and what an actor makes of silence and refusals."""
+"""Replies to clients, and retries by autonomous clients after a timeout or rejection."""
 
 from __future__ import annotations
 
@@ -9,12 +9,14 @@ from raftviz.engine.core.cluster import Cluster
 from raftviz.protocols.base import Change, NodeId, Reply
 
 BACKOFF_US = 50_000
-"""How long an actor waits before it asks again, unless it has just been told whom."""
+"""Delay before an autonomous client retries, unless it was just redirected."""
 
 
 def answer(cluster: Cluster, node_id: NodeId, reply: Reply, cause: int) -> None:
-    """A client gets its answer. One to a request that it no longer waits for changes nothing; a
-    refusal makes an actor ask elsewhere.
+    """Deliver a node's reply to a client.
+
+    A reply to an abandoned request is recorded but ignored. A rejection makes an autonomous client
+    retry.
     """
     client = cluster.clients[reply.client]
     changes: tuple[Change, ...] = ()
@@ -46,18 +48,18 @@ def answer(cluster: Cluster, node_id: NodeId, reply: Reply, cause: int) -> None:
 
 
 def lose_patience(cluster: Cluster, client: Client) -> None:
-    """No answer in time: what was asked for may have happened or not."""
+    """Time out a client's request, mark its outcome as uncertain, and retry or give up."""
     data = {"client": client.id, "serial": client.request.serial, "attempt": client.attempt}
     seq = cluster.emit("client_timed_out", client.to, client.seq, data)
     _go_on(cluster, replace(client, uncertain=True), None, seq)
 
 
 def _go_on(cluster: Cluster, client: Client, hint: NodeId | None, cause: int) -> None:
-    """Ask again, where a hint leads or else the next node, or give up: with "unknown" if any
-    attempt may have had an effect, with "failed" if none can have.
+    """Schedule a retry at the hinted or next node, or give up if no attempts are left.
 
-    One hint is followed at once. Two nodes that send a client to each other, as they may while
-    leadership is handed over, must not use its tries up in no time.
+    A client gives up with "unknown" if any attempt may have taken effect, and with "failed"
+    otherwise. It does not follow two redirects in a row without backing off, because nodes that
+    point to each other during a leadership transfer would exhaust its attempts instantly.
     """
     actor = cluster.actors[client.id]
     cluster.agenda.cancel(client.patience)
@@ -84,7 +86,7 @@ def _go_on(cluster: Cluster, client: Client, hint: NodeId | None, cause: int) ->
 
 
 def lose_contact(cluster: Cluster, node_id: NodeId, cause: int) -> None:
-    """A node went down: who waits for its answer will not know the outcome."""
+    """Send the outcome "unknown" to every client that is waiting on a crashed node."""
     for client in list(cluster.clients.values()):
         if client.waits and client.to == node_id and client.next_attempt not in cluster.agenda:
             reply = Reply(client.id, client.request.serial, "unknown", why="crashed")

@@ -1,4 +1,4 @@
-"""Requests of clients: sent to a node, for the first time or again, and taken in by it."""
+"""Sending client requests and delivering them to nodes."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from raftviz.protocols.base import ClientRequest, NodeId, Reply
 
 
 def ask(cluster: Cluster, client_id: str, request: ClientRequest, to: NodeId, cause: int) -> None:
-    """A client sends a request to a node, for the first time or again."""
+    """Send or resend a client's request to the node `to`."""
     old = cluster.clients.get(client_id)
     again = old is not None and old.request.serial == request.serial
     new = Client(
@@ -57,7 +57,7 @@ def ask(cluster: Cluster, client_id: str, request: ClientRequest, to: NodeId, ca
 
 
 def occur(cluster: Cluster, key: Key) -> None:
-    """Something befalls a client: its request arrives, it asks again, or its patience runs out."""
+    """Run a client's scheduled item: the arrival of its request, a retry or a timeout."""
     client = cluster.clients[client_of(key)]
     if not client.waits:
         return

@@ -1,8 +1,8 @@
-"""Chance: one seed, a stream of its own for each purpose.
+"""Seeded random numbers, with an independent stream for each purpose.
 
-SplitMix64 (Steele, Lea, Flood 2014): its whole state is one integer, so a fork or keyframe copies
-it for nothing, and it is the same on every platform and Python version, which the standard
-library promises only for parts of `random`.
+We use SplitMix64 (Steele, Lea, Flood 2014) instead of `random`. Its state is a single integer, so
+forks and keyframes copy it cheaply. Its output is also identical on every platform and Python
+version, which the standard library guarantees only for parts of `random`.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ _GOLDEN = 0x9E3779B97F4A7C15
 
 
 class Stream:
-    """A sequence of draws, determined by the seed and the purpose's name."""
+    """A deterministic stream of pseudorandom numbers."""
 
     __slots__ = ("_state",)
 
@@ -20,31 +20,31 @@ class Stream:
         self._state = state & _MASK
 
     def next(self) -> int:
-        """The next 64 bits."""
+        """Return the next random 64-bit integer."""
         self._state = state = (self._state + _GOLDEN) & _MASK
         state = ((state ^ (state >> 30)) * 0xBF58476D1CE4E5B9) & _MASK
         state = ((state ^ (state >> 27)) * 0x94D049BB133111EB) & _MASK
         return state ^ (state >> 31)
 
     def between(self, low: int, high: int) -> int:
-        """A whole number from low to high, both included."""
-        # `next`, written out: this is drawn for every message and timer.
+        """Return a random integer from `low` to `high`, inclusive."""
+        # `next` is inlined because this runs for every message and timer.
         self._state = state = (self._state + _GOLDEN) & _MASK
         state = ((state ^ (state >> 30)) * 0xBF58476D1CE4E5B9) & _MASK
         state = ((state ^ (state >> 27)) * 0x94D049BB133111EB) & _MASK
         return low + ((state ^ (state >> 31)) * (high - low + 1) >> 64)
 
     def chance(self, probability: float) -> bool:
-        """True with this probability."""
+        """Return True with the given probability."""
         return self.next() < probability * 18446744073709551616.0
 
     def copy(self) -> Stream:
-        """A stream that will draw the same."""
+        """Return an independent stream with the same state."""
         return Stream(self._state)
 
 
 def stream(seed: int, purpose: str) -> Stream:
-    """The stream for a purpose. A draw in one never shifts another."""
+    """Derive the RNG stream for `purpose` from `seed`. Drawing from one never affects another."""
     state = seed & _MASK
     for byte in purpose.encode():
         state = Stream(state ^ byte).next()

@@ -1,7 +1,7 @@
-"""What will happen: a queue ordered by (time, sequence), integers only.
+"""The scheduler: a priority queue ordered by integer (time, sequence).
 
-An occurrence is known by its key: a timer's (node, name) or a message's id. Scheduling a key anew
-replaces it. Stale entries stay in the heap and are skipped when their time comes.
+Each item is identified by a key, such as a timer's (node, name) or a message id. Scheduling a key
+again replaces its entry. Stale entries stay in the heap and are skipped when they reach the top.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ Key = tuple[str, str] | int
 
 
 class Agenda:
-    """Occurrences to come."""
+    """A priority queue of scheduled items that supports cancellation."""
 
     __slots__ = ("_heap", "_live", "_sequence")
 
@@ -29,17 +29,17 @@ class Agenda:
         return key in self._live
 
     def schedule(self, time_us: int, key: Key) -> None:
-        """`key` is to happen at `time_us`, and no longer at any other time."""
+        """Schedule `key` for `time_us`, replacing any earlier entry for it."""
         self._sequence = sequence = self._sequence + 1
         self._live[key] = sequence
         heappush(self._heap, (time_us, sequence, key))
 
     def cancel(self, key: Key) -> None:
-        """`key` is not to happen."""
+        """Remove `key` from the schedule, if present."""
         self._live.pop(key, None)
 
     def next_time(self) -> int | None:
-        """When the next occurrence is due, or None."""
+        """Return the due time of the next item, or None if nothing is scheduled."""
         heap, live = self._heap, self._live
         while heap:
             time_us, sequence, key = heap[0]
@@ -49,7 +49,7 @@ class Agenda:
         return None
 
     def pop(self, latest_us: int) -> tuple[int, Key] | None:
-        """Take the next occurrence off; None where none is due by `latest_us`."""
+        """Remove and return the next (time, key), or None if nothing is due by `latest_us`."""
         due = self.next_time()
         if due is None or due > latest_us:
             return None
@@ -58,7 +58,7 @@ class Agenda:
         return due, key
 
     def pop_first(self, wanted: Callable[[Key], bool]) -> tuple[int, Key] | None:
-        """Take off the first occurrence that is wanted, before its turn if need be."""
+        """Remove and return the earliest (time, key) whose key satisfies `wanted`, or None."""
         passed_over = []
         found = None
         while self.next_time() is not None:
@@ -73,7 +73,7 @@ class Agenda:
         return found
 
     def copy(self) -> Agenda:
-        """An independent copy, without the stale entries."""
+        """Return an independent copy without the stale entries."""
         other = Agenda.__new__(Agenda)
         live = self._live
         other._heap = [item for item in self._heap if live.get(item[2]) == item[1]]

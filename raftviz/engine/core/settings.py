@@ -1,4 +1,4 @@
-"""What a cluster is made of, checked: names or number of nodes, seed, timing."""
+"""Validation of a cluster's configuration: nodes, seed, timer mode and timing."""
 
 from __future__ import annotations
 
@@ -21,11 +21,11 @@ DEFAULT_TIMING: Mapping[str, Any] = {
 
 
 ORDINALS: Mapping[NodeId, int | str] = {f"node{number}": number for number in range(1, 100)}
-"""The numbers by which votedFor shows nodes named nodeN; others show by their name."""
+"""The number that `votedFor` displays for each node named nodeN. Other nodes are shown by name."""
 
 
 def node_ids(nodes: int | Sequence[str]) -> tuple[NodeId, ...]:
-    """The nodes' names, in ring order. Raises ClusterError."""
+    """Return the node names for a count or a list of names. Raise ClusterError if it is invalid."""
     if type(nodes) is int:
         if not 1 <= nodes <= NODES_MAX:
             raise ClusterError(
@@ -66,7 +66,7 @@ def node_ids(nodes: int | Sequence[str]) -> tuple[NodeId, ...]:
 
 
 def seed(seed: int) -> int:
-    """The seed. Raises ClusterError."""
+    """Return `seed` if it is an integer from 0 to 2**53. Raise ClusterError otherwise."""
     if type(seed) is not int or not 0 <= seed <= 2**53:
         raise ClusterError(
             kind="seed",
@@ -77,7 +77,7 @@ def seed(seed: int) -> int:
 
 
 def timers(timers: str) -> str:
-    """Who fires the timers. Raises ClusterError."""
+    """Return the timer mode if it is "manual" or "auto". Raise ClusterError otherwise."""
     if timers not in ("manual", "auto"):
         raise ClusterError(
             kind="timers",
@@ -88,7 +88,7 @@ def timers(timers: str) -> str:
 
 
 def timing(timing: Mapping[str, Any]) -> dict[str, Any]:
-    """All timing in milliseconds, defaults filled in. Raises ClusterError."""
+    """Return the timing settings in ms with defaults filled in. Raise ClusterError if any is invalid."""
     if not isinstance(timing, Mapping):
         raise ClusterError(
             kind="shape.timing",
@@ -126,5 +126,5 @@ def timing(timing: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def range_us(pair: Sequence[float]) -> tuple[int, int]:
-    """[lowest, highest] in milliseconds as microseconds."""
+    """Convert a [low, high] range from milliseconds to microseconds."""
     return from_ms(pair[0]), from_ms(pair[1])

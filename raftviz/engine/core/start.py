@@ -1,4 +1,4 @@
-"""The first event of a run: what its cluster was made of, and the nodes as they start."""
+"""Cluster startup and the first event of a run."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ from raftviz.engine.core.effects import perform
 def begin(
     cluster: Cluster, start: Mapping[str, Any], given: Mapping[str, Mapping[str, Any]]
 ) -> None:
-    """Let a new cluster begin: `start` is what the first event tells of its making, `given` is
-    where nodes stand that do not begin with nothing.
+    """Emit a run's first event, which records the configuration `start`, and start all nodes.
 
-    Raises ClusterError where the protocol cannot start a node so; nothing has been written then.
+    `given` maps nodes to their initial state. Raise ClusterError, before emitting anything, if the
+    protocol rejects that state.
     """
     effects = cluster.rules.given(given)
     told = dict(start)

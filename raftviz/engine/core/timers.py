@@ -1,7 +1,7 @@
-"""A node's timers: armed for a time drawn from a range, and disarmed.
+"""Setting and canceling node timers, whose durations are drawn from a range.
 
-With manual timers, a timer waits for a command instead. A *passive* timer only marks that time has passed, for example
-since a leader was last heard. It runs out by virtual time even where timers are manual.
+In manual mode, a timer fires only by command. A *passive* timer only marks the passage of time,
+such as the time since the leader was last heard from, and expires on its own even in manual mode.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from raftviz.protocols.base import NodeId, SetTimer
 
 
 def arm(cluster: Cluster, node_id: NodeId, effect: SetTimer, cause: int) -> None:
-    """Set a timer, or set it anew. With manual timers it waits for a command, unless it is passive."""
+    """Set or reset a node's timer. In manual mode, only passive timers are scheduled."""
     key = (node_id, effect.name)
     due = None
     if effect.passive or not cluster.manual:
@@ -31,7 +31,7 @@ def arm(cluster: Cluster, node_id: NodeId, effect: SetTimer, cause: int) -> None
 
 
 def disarm(cluster: Cluster, node_id: NodeId, name: str, cause: int) -> None:
-    """Cancel a timer, if it is armed."""
+    """Cancel a node's timer if it is set."""
     key = (node_id, name)
     timer = cluster.timers.pop(key, None)
     if timer is not None:

@@ -1,4 +1,4 @@
-"""A cluster's visible state in wire names, made anew. The journal's changes add up to the same."""
+"""Serialization of a cluster's visible state. The result equals the sum of all event changes."""
 
 from __future__ import annotations
 
@@ -11,17 +11,17 @@ from raftviz.protocols.base import NodeId
 
 
 def options(cluster: Cluster) -> dict[str, Any]:
-    """The protocol options in force; one that is None is not shown."""
+    """Return the current protocol options, omitting those that are None."""
     return {k: v for k, v in cluster.rules.options().items() if v is not None}
 
 
 def node_view(cluster: Cluster, node_id: NodeId) -> dict[str, Any]:
-    """One node in wire names."""
+    """Serialize the visible state of one node."""
     return {**cluster.rules.view(cluster.shown[node_id]), **node_fields.read(cluster, node_id)}
 
 
 def view(cluster: Cluster) -> dict[str, Any]:
-    """Everything visible, as it stands."""
+    """Serialize the visible state of the whole cluster."""
     return {
         "time": cluster.now_us,
         "seq": cluster.last_seq,
