@@ -1,8 +1,8 @@
-"""What must hold of every run, checked after every event. It reads events and nothing else.
+"""Correctness checks for a run, based only on its events.
 
-Promises that hold always are judged by a `Monitor` as a run goes on; it also notes which goals the
-run comes to. What holds once all is mended is looked for by `eventually`. Whether what clients saw is
-linearizable is looked for by `judge`, which takes longer.
+A `Monitor` checks safety properties after every event and records which coverage goals are reached.
+`eventually` checks liveness once all faults are healed. `judge` runs the slower linearizability
+check on the client history.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from raftviz.checks.raft.suite import PROPERTIES, RAFT
 from raftviz.checks.zab.suite import ZAB
 
 RULE_BOOKS: Mapping[str, RuleBook] = {"raft": RAFT, "paxos": PAXOS, "zab": ZAB}
-"""What judges the runs of a protocol, by the name that its description has for it."""
+"""Check suites, keyed by the `judged_by` name in a protocol's description."""
 
 __all__ = [
     "GOALS",

@@ -1,9 +1,9 @@
-"""What must come about in the end, once every fault is mended and time has passed.
+"""Liveness properties, which must hold once all faults are healed and time has passed.
 
-Safety is asked after every event; this is asked once, by whoever has mended a run: links healed,
-nodes restarted and resumed, and then several election timeouts without a new request. Raft promises
-nothing before (Raft §5.6), nor where no majority of the members is up, nor, without PreVote or leader
-stickiness, as long as a server that has been removed goes on campaigning (dissertation §4.2.3).
+The caller checks them once, after healing all links, restarting or resuming all nodes, and waiting
+several election timeouts without new requests. Raft guarantees nothing before that (Raft §5.6), or
+while a majority is down. Without PreVote or leader stickiness, it also guarantees nothing while a
+removed node keeps starting elections (dissertation §4.2.3).
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, chained, sentence
 
 View = Mapping[str, Any]
-"""Everything visible, as a simulation or a journal shows it."""
+"""The visible state of a cluster."""
 
 Nodes = Mapping[str, Mapping[str, Any]]
 
@@ -45,7 +45,7 @@ PROMISES: Sequence[Property] = (ONE_LEADER, ANSWERED_WRITES_STAY, EVERYONE_CATCH
 
 @dataclass(frozen=True, slots=True)
 class Write:
-    """A command that a client was told to be done: the answer's event, and the entry."""
+    """An acknowledged write: the event of its reply, and its log entry."""
 
     seq: int
     client: str
@@ -55,10 +55,9 @@ class Write:
 
 
 def eventually(view: View, events: Sequence[Event]) -> list[Violation]:
-    """What does not hold, though by now it should. `view` is how things stand after `events`, which
-    begin with the first of the run.
+    """Return the liveness violations of a run whose faults have all been healed.
 
-    It looks at the whole run and costs accordingly.
+    `events` are all events of the run, and `view` is its final state. This scans the whole run.
     """
     nodes: Nodes = view["nodes"]
     up = [name for name, node in nodes.items() if not node["crashed"] and not node["paused"]]
@@ -87,10 +86,10 @@ def eventually(view: View, events: Sequence[Event]) -> list[Violation]:
 
 
 def answered_writes(events: Sequence[Event]) -> list[Write]:
-    """The commands that were executed and answered with ok, in the order of their answers.
+    """Return the writes that were executed and acknowledged, in order of their replies.
 
-    The cause of such an answer is the entry's being applied; one that comes from the client's session
-    belongs to the entry that was applied under it.
+    A reply is normally caused by applying the write's entry. A reply from the session cache is
+    matched to the entry that was originally applied.
     """
     in_session: dict[tuple[str, int], Mapping[str, Any]] = {}
     found = []
@@ -114,7 +113,7 @@ def answered_writes(events: Sequence[Event]) -> list[Write]:
 
 
 def _configuration(nodes: Nodes) -> Sequence[Sequence[str]]:
-    """The members in the most up-to-date of all logs, and the old ones where two sets are joint."""
+    """Return the member sets of the most up-to-date log: two during joint consensus, else one."""
 
     def last_entry(node: Mapping[str, Any]) -> tuple[int, int]:
         end = node["log"][-1] if node["log"] else node["snapshot"]
@@ -168,7 +167,7 @@ def _behind(
 
 
 def _latest(events: Sequence[Event], subject: str, node: str | None = None) -> int:
-    """The latest event of a kind, or 1, the start."""
+    """Return the number of the latest event with the given subject and node, or 1 if there is none."""
     for event in reversed(events):
         if node is not None and event.node != node:
             continue

@@ -1,4 +1,4 @@
-"""Judges a run event by event: first what the rules say of the event, then it becomes history."""
+"""The safety monitor, which checks each event against the history and then records it."""
 
 from __future__ import annotations
 
@@ -13,9 +13,7 @@ from raftviz.engine.core.events import Event
 
 
 class KnownOnce:
-    """What was committed by some event, as the history of any protocol tells it, though all nodes may have
-    forgotten.
-    """
+    """A lookup of the entries committed by a given event, even if all nodes have since lost them."""
 
     __slots__ = ("_history", "_upto", "last")
 
@@ -23,38 +21,37 @@ class KnownOnce:
         self._history = history
         self._upto = upto
         self.last = history.last_committed
-        """The highest index among them; 0 for none."""
+        """The highest committed index, or 0."""
         while self.last and self(self.last) is None:
             self.last -= 1
 
     def __call__(self, index: int) -> tuple[int, str, int] | None:
-        """The entry's term, the node that was the first to commit it, and in which term; None for none."""
+        """Return (entry term, first node to commit it, that node's term), or None if uncommitted."""
         found = self._history.first_commitment(index)
         return None if found is None or found[0] > self._upto else found[1:]
 
 
 class Monitor:
-    """Checks one run. Feed it every event in order; it answers with what the event broke.
+    """A safety checker for one run. Pass every event to `observe`, in order.
 
-    The cost of an event does not depend on the length of the run, and an event that cannot break
-    anything costs a look-up or two. `node_ids` are the members at the start, where the run's first
-    event does not say who they are. `reached` tells which goals the run has come to, and by which
-    event first. `book` is that of the run's protocol.
+    The cost per event is independent of the length of the run. `node_ids` are the initial members,
+    used if the first event does not list them. `book` is the protocol's check suite. `reached` maps
+    each coverage goal reached so far to the event that first reached it.
     """
 
     __slots__ = ("_book", "_history", "_pursued", "_sent", "_steps", "reached")
 
     def __init__(self, node_ids: Iterable[str], book: RuleBook = RAFT) -> None:
         self._book = book
-        self._sent, self._steps = book.sent, book.steps  # asked for at every event
+        self._sent, self._steps = book.sent, book.steps  # Cached for the hot path.
         self._history: Any = book.history(node_ids)
         self._pursued: dict[str, Pursuit[Any]] = dict(book.pursued)
         self.reached: dict[str, int] = {}
 
     def observe(self, event: Event) -> Sequence[Violation]:
-        """Judge the next event; usually the answer is empty.
+        """Check and record the next event, and return any violations.
 
-        Raises ValueError for an event that no run can hold, such as an entry after a gap.
+        Raise ValueError for an impossible event, such as an append that leaves a gap in the log.
         """
         kind = event.kind
         data: Any = event.payload
@@ -71,7 +68,7 @@ class Monitor:
         history = self._history
         rules, record = step
         broken = []
-        for rule in rules:  # a comprehension would cost a call for each event
+        for rule in rules:  # A comprehension would add a call per event.
             found = rule(history, event, data)
             if found is not None:
                 broken.append(found)
@@ -89,7 +86,7 @@ class Monitor:
                 self._history.node(violation.node).told[violation.property] = None
 
     def _pursue(self, subject: str, event: Event, data: Data) -> None:
-        """See whether the event reaches a goal, which is then pursued no longer."""
+        """Record the coverage goals that an event reaches, and stop checking for them."""
         history = self._history
         left = []
         for goal in self._pursued[subject]:
@@ -104,20 +101,20 @@ class Monitor:
             del self._pursued[subject]
 
     def committed(self, upto: int) -> KnownOnce:
-        """What was committed by event `upto`."""
+        """Return a lookup of the log entries that were committed by event `upto`."""
         return KnownOnce(self._history, upto)
 
     def mark(self) -> Seen:
-        """What it has seen so far, remembered for little."""
+        """Return a cheap snapshot of the monitor's state."""
         return Seen(self._book, self._history.mark(), self._pursued.copy(), self.reached.copy())
 
     def copy(self) -> Monitor:
-        """An independent monitor that has seen the same events."""
+        """Return an independent copy of the monitor."""
         return self.mark().monitor()
 
 
 class Seen(NamedTuple):
-    """What a monitor had seen at one moment."""
+    """A snapshot of a monitor's state."""
 
     book: RuleBook
     history: Any
@@ -125,7 +122,7 @@ class Seen(NamedTuple):
     reached: Mapping[str, int]
 
     def monitor(self) -> Monitor:
-        """A monitor that has seen the same."""
+        """Rebuild a monitor from the snapshot."""
         monitor = Monitor((), self.book)
         monitor._history = self.history.history()
         monitor._pursued = dict(self.pursued)

@@ -1,8 +1,7 @@
-"""What lets a cluster go on, beside the promises of checks.liveness: that votes count, that changes
-come to an end, that writes go through, and at what price.
+"""Progress properties that complement `liveness`: elections, writes and membership changes.
 
-Whoever mends a run and tries it says what came of that; only whether votes count can be read from
-the events of any run.
+Only `A_MAJORITY_ELECTS` can be checked from events alone. The others are reported by callers that
+heal a run and then exercise it.
 """
 
 from __future__ import annotations
@@ -48,8 +47,9 @@ class _Candidate:
 
 
 def uncounted_majority(events: Iterable[Event], members: int) -> Violation | None:
-    """A candidate that received enough votes and did not become leader, if there is one. `members`
-    is how many servers vote at first; what comes after a change of members is not judged.
+    """Return a violation if a candidate received a majority of votes but did not become leader.
+
+    `members` is the initial number of voters. Events after a membership change are not checked.
     """
     candidates: dict[str, _Candidate] = {}
     due: tuple[str, int, int] | None = None
@@ -75,7 +75,7 @@ def uncounted_majority(events: Iterable[Event], members: int) -> Violation | Non
 def _received(
     event: Event, candidates: dict[str, _Candidate], members: int
 ) -> tuple[str, int, int] | None:
-    """Whether this is the vote that makes a majority: (candidate, its term, the event)."""
+    """Record a delivered vote. Return (candidate, term, event) if it gives a majority, else None."""
     if event.kind != "message_delivered":
         return None
     data = event.data

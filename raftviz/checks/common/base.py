@@ -1,4 +1,4 @@
-"""What a property is, and what it looks like when one does not hold."""
+"""Data types for correctness properties and their violations."""
 
 from __future__ import annotations
 
@@ -9,21 +9,21 @@ from raftviz.i18n.narration import Sentence, text
 
 
 class Expectation(Enum):
-    """When a property is to hold."""
+    """The kind of a property: when it is expected to hold."""
 
     ALWAYS = "always"
-    """After every event of every run."""
+    """Safety: holds after every event of every run."""
     SOMETIMES = "sometimes"
-    """At some event of some run: a goal, which shows that runs get as far as they should."""
+    """Coverage goal: holds at some point in some run, which shows that tests exercise the case."""
     EVENTUALLY = "eventually"
-    """In every run once all is mended and enough time has passed."""
+    """Liveness: holds in every run once all faults are healed and enough time has passed."""
 
 
 @dataclass(frozen=True, slots=True)
 class Property:
-    """Something that Raft promises.
+    """A correctness property of a protocol.
 
-    `text` is the promise in one sentence, `source` where it is made.
+    `text` states the property in one sentence, and `source` cites where it is defined.
     """
 
     name: str
@@ -34,11 +34,11 @@ class Property:
 
 @dataclass(frozen=True, slots=True)
 class Violation:
-    """A promise was broken by an event.
+    """A violation of a property.
 
-    `property` is the property's name; `message` says what happened in one English sentence, and `said`
-    is that sentence for any language; `node` is the node at which it showed; `facts` are the `seq` of
-    the two events that contradict each other, the earlier one first.
+    `property` is the property's name. `message` describes the violation in English, and `said` is
+    its translatable form. `node` is the node where it was detected. `facts` holds the numbers of
+    the two conflicting events, earlier first.
     """
 
     property: str
@@ -51,5 +51,5 @@ class Violation:
     def of(
         cls, promise: Property, said: Sentence, node: str | None, facts: tuple[int, int]
     ) -> Violation:
-        """The violation of a promise that a sentence of the catalogue tells."""
+        """Create a violation of the property `promise`, described by the sentence `said`."""
         return cls(promise.name, text(said), node, facts, said)

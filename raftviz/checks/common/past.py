@@ -1,4 +1,7 @@
-"""A history that may be gone back to: an earlier moment is remembered for little, as its tables only grow."""
+"""Cheap snapshots of a checker's history.
+
+The history's tables are append-only, so a snapshot needs to store only their lengths.
+"""
 
 from __future__ import annotations
 
@@ -9,18 +12,18 @@ from typing import Any, ClassVar, NamedTuple
 
 
 class Past:
-    """What the checks of a protocol remember of a run. `nodes` has a record for each server."""
+    """Base class for the history that a protocol's checks keep. `nodes` has a record per node."""
 
     __slots__ = ("nodes",)
 
     GROWING: ClassVar[Sequence[str]]
-    """Tables that are only added to."""
+    """Names of the append-only tables."""
     SHARED: ClassVar[Sequence[str]] = ()
-    """What all moments have together."""
+    """Names of the attributes that all snapshots share."""
     nodes: dict[str, Any]
 
     def mark(self) -> Mark:
-        """The history as it stands."""
+        """Return a snapshot of the history."""
         tables = {name: (table := getattr(self, name), len(table)) for name in self.GROWING}
         shared = {name: getattr(self, name) for name in self.SHARED}
         return Mark(type(self), _copies(self.nodes), tables, shared)
@@ -31,7 +34,7 @@ def _copies(nodes: Mapping[str, Any]) -> dict[str, Any]:
 
 
 class Mark(NamedTuple):
-    """A history as it was at one moment: of each table how long it was."""
+    """A snapshot of a history: its node records and the length of each table."""
 
     kind: type[Any]
     nodes: Mapping[str, Any]
@@ -39,7 +42,7 @@ class Mark(NamedTuple):
     shared: Mapping[str, Any]
 
     def history(self) -> Any:
-        """The history of then, for a run that goes on from there."""
+        """Rebuild an independent history from the snapshot."""
         found = self.kind(())
         found.nodes = _copies(self.nodes)
         for name, (table, length) in self.tables.items():

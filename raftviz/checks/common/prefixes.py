@@ -1,7 +1,7 @@
-"""Numbers for logs: each distinct log prefix that was ever seen has one.
+"""Interning of log prefixes: each distinct prefix gets an integer id.
 
-Two logs agree up to an index exactly when the numbers there are equal: one comparison instead of one
-an entry, and no chance of a collision.
+Two logs agree up to an index exactly when their ids at that index are equal. This takes a single
+comparison and, unlike hashing, cannot collide.
 """
 
 from __future__ import annotations
@@ -11,20 +11,21 @@ from dataclasses import dataclass
 from typing import Any
 
 EntryKey = str
-"""An entry's content (index, term and command) in a form that can be compared and looked up."""
+"""A hashable form of an entry's index, term and command."""
 
 EMPTY = 0
-"""The number of the empty prefix."""
+"""The id of the empty prefix."""
 
 UNKNOWN = 1
-"""The number that stands for any prefix that nobody has seen, as a snapshot covered it from the start."""
+"""The id of any prefix that was never observed because an initial snapshot covers it."""
 
 
 @dataclass(frozen=True, slots=True)
 class Configuration:
-    """Who votes: the members and, while two configurations are joint, those of the old one
-    (dissertation §4.1, §4.3). `index` is where in the log it stands, 0 where in none; `seq` is the
-    event that it came with.
+    """The voting members, plus the old members during joint consensus (dissertation §4.1, §4.3).
+
+    `index` is the configuration's log index, or 0 if it is not in the log. `seq` is the event that
+    introduced it.
     """
 
     index: int
@@ -34,28 +35,28 @@ class Configuration:
 
     @property
     def halves(self) -> tuple[tuple[str, ...], ...]:
-        """The sets of servers of each of which a decision needs a majority."""
+        """The member sets that each must supply a majority: two during joint consensus, else one."""
         return (self.members, self.old) if self.old else (self.members,)
 
 
 class Prefixes:
-    """Numbers every log prefix ever seen. Only ever added to, so that copies of a history share it."""
+    """An append-only table of all observed log prefixes, shared by copies of a history."""
 
     __slots__ = ("_configurations", "_indexes", "_keys", "_numbers", "_parents", "_terms", "sealed")
 
     def __init__(self) -> None:
         self._numbers: dict[tuple[int, EntryKey], int] = {}
-        # EMPTY and UNKNOWN come first; the latter has no index or term that anything is equal to.
+        # Slots for EMPTY and UNKNOWN. The index and term of UNKNOWN never match a real entry.
         self._parents: list[int] = [EMPTY, EMPTY]
         self._keys: list[EntryKey] = ["", "…"]
         self._indexes: list[int] = [0, -1]
         self._terms: list[int] = [0, -1]
         self._configurations: list[Configuration | None] = [None, None]
         self.sealed: dict[int, None] = {}
-        """Prefixes of which only the last entry's index and term are known."""
+        """Prefixes for which only the last index and term are known."""
 
     def extend(self, prefix: int, key: EntryKey, entry: Mapping[str, Any], seq: int) -> int:
-        """The number of `prefix` with one more entry, of content `key`, seen first at event `seq`."""
+        """Return the id of `prefix` extended by one entry, registering it at event `seq` if new."""
         number = self._numbers.get((prefix, key))
         if number is None:
             index = entry["index"]
@@ -69,7 +70,7 @@ class Prefixes:
         return number
 
     def seal(self, index: int, term: int) -> int:
-        """The number of a prefix that ends with (index, term) and of which nothing else is known."""
+        """Return the id of an opaque prefix for which only the last index and term are known."""
         key = f"…{index} {term}"
         number = self._numbers.get((EMPTY, key))
         if number is None:
@@ -95,27 +96,27 @@ class Prefixes:
         return number
 
     def key(self, prefix: int) -> EntryKey:
-        """The content of the last entry of `prefix`."""
+        """Return the content key of the last entry of `prefix`."""
         return self._keys[prefix]
 
     def index(self, prefix: int) -> int:
-        """The index of its last entry."""
+        """Return the index of the last entry of `prefix`."""
         return self._indexes[prefix]
 
     def term(self, prefix: int) -> int:
-        """The term of its last entry; 0 for the empty prefix."""
+        """Return the term of the last entry of `prefix`, or 0 if it is empty."""
         return self._terms[prefix]
 
     def configuration(self, prefix: int) -> Configuration | None:
-        """The latest configuration among its entries; None where there is none."""
+        """Return the latest membership configuration in `prefix`, or None."""
         return self._configurations[prefix]
 
     def parent(self, prefix: int) -> int:
-        """`prefix` without its last entry."""
+        """Return the id of `prefix` without its last entry."""
         return self._parents[prefix]
 
     def at(self, prefix: int, index: int) -> int:
-        """The number of the first `index` entries of `prefix`, or UNKNOWN."""
+        """Return the id of the first `index` entries of `prefix`, or UNKNOWN."""
         while prefix != EMPTY and self._indexes[prefix] > index:
             prefix = self._parents[prefix]
         return prefix if self._indexes[prefix] == index else UNKNOWN

@@ -1,4 +1,4 @@
-"""What a rule is: it looks at an event and at what happened before it, and changes nothing."""
+"""Rules: functions that check one event against the history without modifying it."""
 
 from __future__ import annotations
 
@@ -10,18 +10,20 @@ from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Value, sentence
 
 Data = Mapping[str, Any]
-"""An event's data, in wire names."""
+"""An event's data fields."""
 
 H = TypeVar("H")
 """The history type of a protocol's check suite."""
 
 Rule = Callable[[H, Event, Data], Violation | None]
-"""Takes what happened before, the event, and its data; tells what the event broke."""
+"""A function of (history, event, event data) that returns a violation or None."""
 
 
 def broken(promise: Property, event: Event, earlier: int, key: str, /, **facts: Value) -> Violation:
-    """The violation that `event` is, in contradiction to the event numbered `earlier`. The phrase `key`
-    says so; its place {node} is for the event's own node, and `facts` fill the others.
+    """Build a violation of `promise` by `event`, which conflicts with the event numbered `earlier`.
+
+    `key` is the catalog key of the message. Its {node} placeholder gets the event's node, and
+    `facts` fill the rest.
     """
     said = sentence(key, node=str(event.node), **facts)
     return Violation.of(promise, said, event.node, (earlier, event.seq))

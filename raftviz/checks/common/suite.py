@@ -1,4 +1,4 @@
-"""What judges the runs of a protocol: promises, goals, and what is done with each event."""
+"""The structure of a protocol's check suite."""
 
 from __future__ import annotations
 
@@ -19,21 +19,21 @@ Pursuit = tuple[tuple[str, Callable[[H, Event, Data], bool]], ...]
 
 @dataclass(frozen=True, slots=True)
 class RuleBook:
-    """What a monitor goes by. An event's subject is its kind, and for `index_changed` the index that
-    changed.
+    """The properties, goals, rules and recorders that a `Monitor` uses for one protocol.
 
-    Each book has a history of its own making, which its rules and recorders know, and nobody else.
+    Rules are looked up by an event's *subject*: its kind or, for `index_changed`, the name of the
+    index. Each suite has its own history type, which only its rules and recorders interpret.
     """
 
     promises: Sequence[Property]
-    """What must hold after every event."""
+    """The safety properties."""
     goals: Sequence[Property]
-    """What runs should come to."""
+    """The coverage goals."""
     steps: Mapping[str, tuple[Sequence[Judging], Recording | None]]
-    """By subject: the rules that judge an event, and how it becomes history."""
+    """For each subject, the rules that check an event and the function that records it."""
     pursued: Mapping[str, Pursuit[Any]]
-    """By subject: the goals that an event may reach."""
+    """For each subject, the goals that an event can reach."""
     sent: Callable[[Any, Event, Flight], Violation | None]
-    """Judges a message that sets out, and takes it into the history."""
+    """Checks and records a sent message."""
     history: Callable[[Iterable[str]], Any]
-    """Makes the history of a run that has only begun, of the nodes that are there from the start."""
+    """Creates an empty history from the names of the initial nodes."""

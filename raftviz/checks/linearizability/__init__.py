@@ -1,7 +1,7 @@
-"""Whether what clients saw could have come from one copy of the data that does one thing at a time.
+"""Linearizability checker for client histories.
 
-Keys are independent, so each is judged by itself: a history is linearizable exactly when what it
-says of every key is (Herlihy & Wing 1990, locality).
+Each key is checked separately, because a history is linearizable exactly when each key's subhistory
+is (locality; Herlihy & Wing 1990).
 """
 
 from __future__ import annotations
@@ -30,19 +30,20 @@ LINEARIZABILITY = Property(
 )
 
 MOST_PLACES = 50_000
-"""How far a verdict looks before it gives up: about a second and 20 MB."""
+"""Default limit on the number of search states: about one second and 20 MB."""
 
 
 @dataclass(frozen=True, slots=True)
 class Verdict:
-    """What a history comes to: `outcome` is "ok", "violated" or "undecided".
+    """The result of a linearizability check. `outcome` is "ok", "violated" or "undecided".
 
-    `said` says it in one sentence, `message` the same in English. Where it is ok, `order` is an order
-    of all operations that explains them. Otherwise `key` is what it is about, and `order` the longest
-    beginning of an order of the operations on it; where it is violated, `operation` is the first that
-    fits nowhere, `facts` are the `seq` of the two events that contradict each other, the earlier one
-    first, and `node` gave the answer that does not fit. `judged` is how many operations there were,
-    `places` how many places the search looked at.
+    `said` is a translatable summary, and `message` is the same in English. `judged` is the number
+    of operations checked, and `places` the number of search states visited.
+
+    If the outcome is "ok", `order` is a valid linearization of all operations. Otherwise `key` is
+    the affected key, and `order` is the longest partial linearization found for it. For a
+    violation, `operation` is the first that cannot be linearized, `facts` holds the numbers of the
+    two conflicting events, earlier first, and `node` sent the offending reply.
     """
 
     outcome: str
@@ -57,17 +58,17 @@ class Verdict:
 
     @property
     def message(self) -> str:
-        """What it comes to, in one English sentence."""
+        """A one-sentence summary in English."""
         return text(self.said)
 
     @property
     def ok(self) -> bool:
-        """Whether the history is known to be linearizable."""
+        """Whether the history was proven linearizable."""
         return self.outcome == "ok"
 
     @property
     def violation(self) -> Violation | None:
-        """The verdict as a broken promise; None unless it is violated."""
+        """The verdict as a `Violation`, or None unless the outcome is "violated"."""
         if self.facts is None:
             return None
         return Violation.of(LINEARIZABILITY, self.said, self.node, self.facts)
@@ -78,12 +79,11 @@ def judge(
     local_reads: bool = True,
     most_places: int = MOST_PLACES,
 ) -> Verdict:
-    """Judge a history, or the one that the events of a run tell.
+    """Check whether a client history, or the events of a run, are linearizable.
 
-    Reads of mode "local" are promised stale; `local_reads` says whether they count all the same.
-    Of several keys that are violated the verdict tells of the one where it showed first. The work
-    is bounded: a key that takes too much of `most_places` places leaves the verdict "undecided",
-    unless another key is violated.
+    Reads in "local" mode are allowed to be stale; pass `local_reads=False` to ignore them. If
+    several keys have violations, the earliest is reported. If a key exhausts its share of the
+    `most_places` search states, the verdict is "undecided", unless another key has a violation.
     """
     if not isinstance(history, ClientHistory):
         history = ClientHistory.of(history)
@@ -121,7 +121,7 @@ def judge(
 
 
 def _told(part: Register, result: Found) -> Contradiction | None:
-    """What is wrong with a key, if anything is known to be; what showed first."""
+    """Return the earliest known violation for one key, or None."""
     twice = carried_out_twice(part)
     if result.blocked is None:
         return twice
@@ -134,8 +134,9 @@ def _operations(part: Register, result: Found) -> tuple[Operation, ...]:
 
 
 def _merged(parts: list[tuple[Register, Found]]) -> tuple[Operation, ...]:
-    """One order from those of all keys: every operation takes effect as early as its own key's
-    order lets it, which is before it ends.
+    """Merge the per-key linearizations into one.
+
+    Each operation takes effect as early as its key's order allows, which is before it returns.
     """
     effects: list[tuple[int, int, int, Operation]] = []
     for number, (part, result) in enumerate(parts):

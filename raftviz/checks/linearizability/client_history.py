@@ -1,8 +1,8 @@
-"""What clients saw of a run: their requests and answers, folded into operations.
+"""The client history of a run: requests and replies, paired into operations.
 
-An operation is what one client wanted once: it begins when it is asked for and ends with its first
-answer. Sending it again (the same client, the same serial number) is another attempt at the same
-operation (Raft §8; dissertation §6.3), so that a second execution has no operation of its own.
+An operation starts with a client's request and ends with its first reply. A resend with the same
+client and serial number is another attempt at the same operation (Raft §8; dissertation §6.3), so a
+duplicate execution does not get an operation of its own.
 """
 
 from __future__ import annotations
@@ -17,33 +17,34 @@ Value = str | int | float | bool
 
 
 def same_value(left: Value | None, right: Value | None) -> bool:
-    """Equality as clients' values have it: true is not 1, and 1 is not 1.0."""
+    """Compare two values strictly by type and value, so that true, 1 and 1.0 all differ."""
     return type(left) is type(right) and left == right
 
 
 OK, MISMATCH, OPEN, FAILED = "ok", "mismatch", "open", "failed"
-"""What an operation came to: done; a compare-and-set that found something else; nobody knows, it
-may yet take effect or never; it did not happen."""
+"""Operation outcomes: succeeded, compare-and-set found another value, unknown (may still take
+effect), and did not take effect.
+"""
 
 GIVEN_CLIENT = ""
-"""Who asked for the entries that a run starts with. No client has this name."""
+"""The placeholder client for entries in the initial logs. No real client has this name."""
 
 
 class Instant(NamedTuple):
-    """An event's `seq`, and its time in virtual microseconds."""
+    """A point in a run: an event number and its virtual time in microseconds."""
 
     seq: int
     time: int
 
 
 class Held(NamedTuple):
-    """What a key held; None: nothing, it was absent. Not for `==`: to that, True is 1."""
+    """The value of a key, or None if it is absent. Do not compare with `==`, where True equals 1."""
 
     value: Value | None
 
 
 class Answer(NamedTuple):
-    """An answer to an operation: `outcome` is OK or MISMATCH, `value` what it told."""
+    """A reply to an operation. `outcome` is OK or MISMATCH, and `value` is the returned value."""
 
     at: Instant
     node: str | None
@@ -53,13 +54,13 @@ class Answer(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Operation:
-    """What a client asked for, and what it was told.
+    """A client operation: its request and its result.
 
-    `op` is "set", "delete", "cas" or "read"; `value` and `expected` (None: absent) are its
-    arguments, `mode` that of a read. It began at `invoked`. It is OPEN, with `returned` None, or
-    its outcome was told at `returned` by `node`, with `result`. `attempts` counts how often it was
-    sent, attempts that failed left out. `again` is an answer to a later attempt that
-    differs from the first: a write that was executed twice.
+    `op` is "set", "delete", "cas" or "read". `value` and `expected` (None means absent) are its
+    arguments, and `mode` is the read mode. It started at `invoked`. While it is OPEN, `returned` is
+    None; after that, `node` has replied with `result` at `returned`. `attempts` counts the sends
+    that did not fail. `again` is a later reply that differs from the first, which means that a
+    write was executed twice.
     """
 
     client: str
@@ -79,29 +80,29 @@ class Operation:
 
     @property
     def reads(self) -> bool:
-        """Whether it only looks."""
+        """Whether the operation is a read."""
         return self.op == "read"
 
     @property
     def is_local_read(self) -> bool:
-        """Whether it is promised no more than what the server that it asks has applied."""
+        """Whether the operation is a local read, which may return stale data."""
         return self.op == "read" and self.mode == "local"
 
     @property
     def contradicts_itself(self) -> bool:
-        """Whether it is a compare-and-set that was refused though it found what it expected."""
+        """Whether this is a compare-and-set that failed even though it found the expected value."""
         return self.outcome == MISMATCH and same_value(self.result, self.expected)
 
     @property
     def found(self) -> Held | None:
-        """What its key must have held for it to come to what it came to; None: it does not matter."""
+        """The value that the key must have had before the operation, or None if unconstrained."""
         if self.outcome == MISMATCH or (self.outcome == OK and self.op in ("read", "delete")):
             return Held(self.result)
         return Held(self.expected) if self.op == "cas" else None
 
     @property
     def left(self) -> Held | None:
-        """What its key held after it, if it took effect; None: what it had held before."""
+        """The value of the key after the operation takes effect, or None if unchanged."""
         if self.outcome == MISMATCH or self.op == "read":
             return None
         return Held(None) if self.op == "delete" else Held(self.value)
@@ -109,22 +110,22 @@ class Operation:
 
 @dataclass(frozen=True, slots=True)
 class _Sent:
-    """A client's request as far as its attempts are known.
+    """The outstanding attempts of a client request.
 
-    `place` is its operation's place in the history; `waiting` holds (node, when) of each attempt
-    that has not been answered for good. The node is None once the client was told that the outcome
-    is unknown: nothing can be learnt about that attempt any more.
+    `place` is the operation's position in the history. `waiting` holds (node, time) for each
+    attempt without a definite reply. The node is None once the client has been told that the
+    outcome is unknown, because that attempt can never be resolved.
     """
 
     place: int
     waiting: tuple[tuple[str | None, Instant], ...]
 
     def answered_by(self, node: str | None) -> _Sent:
-        """One attempt less: the latest one at `node`, so that doubts last as long as they can."""
+        """Return a copy without the latest attempt at `node`. Keeping earlier ones is conservative."""
         return self._resolved(node, ())
 
     def lost_at(self, node: str | None) -> _Sent:
-        """The latest attempt at `node` will never be answered."""
+        """Return a copy in which the latest attempt at `node` is marked as never to be answered."""
         return self._resolved(node, (None,))
 
     def _resolved(self, node: str | None, left: tuple[None, ...]) -> _Sent:
@@ -138,7 +139,7 @@ class _Sent:
 
 
 class ClientHistory:
-    """The operations of a run. Feed it every event in order; others than of clients cost a look-up."""
+    """The client operations of a run, built by passing every event to `observe` in order."""
 
     __slots__ = ("_current", "_given", "_operations", "_sent")
 
@@ -150,16 +151,16 @@ class ClientHistory:
 
     @classmethod
     def of(cls, events: Iterable[Event]) -> ClientHistory:
-        """The history of a whole run."""
+        """Build the client history from all events of a run."""
         history = cls()
         for event in events:
             history.observe(event)
         return history
 
     def observe(self, event: Event) -> None:
-        """Take in the next event.
+        """Update the history with the next event.
 
-        Raises ValueError for an answer to something that was never asked.
+        Raise ValueError for a reply to a request that was never sent.
         """
         if event.kind == "client_request":
             self._request(event, event.data)
@@ -169,7 +170,7 @@ class ClientHistory:
             self._given.observe(event)
 
     def copy(self) -> ClientHistory:
-        """An independent history that has seen the same events."""
+        """Return an independent copy of the history."""
         twin = ClientHistory()
         twin._operations = self._operations.copy()
         twin._sent = self._sent.copy()
@@ -179,24 +180,22 @@ class ClientHistory:
 
     @property
     def operations(self) -> list[Operation]:
-        """The operations that happened or may have, in the order in which they were first asked for."""
+        """The operations that took effect or may have, in order of first request."""
         return [operation for operation in self._operations if operation.outcome != FAILED]
 
     @property
     def failed(self) -> list[Operation]:
-        """The operations that did not happen, in the order in which they were first asked for."""
+        """The operations that definitely did not take effect, in order of first request."""
         return [operation for operation in self._operations if operation.outcome == FAILED]
 
     @property
     def initial(self) -> Mapping[str, Value]:
-        """What the keys held when the run started; a key that is absent is not among them."""
+        """The contents of the key-value store at the start of the run."""
         return self._given.initial()
 
     @property
     def given(self) -> list[Operation]:
-        """Writes in the logs that the run started with, not known to be committed then: they may
-        take effect at any time or never.
-        """
+        """Uncommitted writes in the initial logs, which may take effect at any time or never."""
         return self._given.pending()
 
     def _request(self, event: Event, data: Mapping[str, Any]) -> None:
@@ -211,13 +210,13 @@ class ClientHistory:
         operation = self._operations[sent.place]
         waiting = (*sent.waiting, attempt)
         if operation.reads and operation.outcome == OK:
-            # A read has no effect that could be doubled: asked again, it is a read of its own. An
-            # earlier attempt that is still under way may be the one that answers it.
+            # Reads have no side effects, so a repeated read is a new operation. Its reply may come
+            # from an earlier attempt that is still outstanding.
             at = min(at for node, at in waiting if node is not None)
             self._begin(data, at, waiting)
             return
         if operation.outcome == FAILED:
-            # Nothing has happened so far: it begins now.
+            # No attempt has taken effect, so the operation starts now.
             operation = replace(
                 operation, invoked=now, returned=None, outcome=OPEN, node=None, attempts=0
             )
@@ -247,7 +246,7 @@ class ClientHistory:
         if sent is None:
             raise ValueError(f"{client} is answered request {serial}, which it never sent")
         if self._current[client] != serial:
-            return  # it has gone on to another request, and will not hear this
+            return  # The client has abandoned this request.
         now = Instant(event.seq, event.time)
         operation = self._operations[sent.place]
         outcome = data["outcome"]
@@ -278,7 +277,7 @@ def _answered(operation: Operation, answer: Answer) -> Operation:
             result=answer.value,
             node=answer.node,
         )
-    tells = operation.op in ("delete", "cas")  # a set's answer says nothing, a read's may change
+    tells = operation.op in ("delete", "cas")  # A set returns nothing, and reads may differ.
     alike = operation.outcome == answer.outcome and same_value(operation.result, answer.value)
     if alike or not tells or operation.again is not None:
         return operation
@@ -289,7 +288,7 @@ _GIVEN_KINDS = frozenset({"log_appended", "index_changed", "snapshot_taken"})
 
 
 class _Given:
-    """What the nodes of a run start with: the state machines that they show, and their logs."""
+    """The initial state machines and logs of a run's nodes."""
 
     __slots__ = ("_applied", "_entries", "_machines")
 
@@ -323,14 +322,14 @@ class _Given:
                 machine[str(path[3])] = new
 
     def initial(self) -> Mapping[str, Value]:
-        """What the node that has applied most holds: all of it is committed."""
+        """Return the state machine of the node that has applied the most entries."""
         if not self._applied:
             return {}
         furthest = max(self._applied, key=lambda node: self._applied[node])
         return dict(self._machines[furthest])
 
     def pending(self) -> list[Operation]:
-        """The writes after what has been applied, in the order in which they were given."""
+        """Return the writes in the initial logs that no node has applied, in their original order."""
         applied = max(self._applied.values(), default=0)
         return [
             operation
@@ -340,7 +339,7 @@ class _Given:
 
 
 def _operation_of(entry: Mapping[str, Any], at: Instant) -> Operation | None:
-    """A log entry as an operation that nobody waits for; None if it touches no key."""
+    """Convert a log entry to an open operation, or return None if it does not write a key."""
     serial = entry["index"]
     if "set" in entry:
         ((key, value),) = entry["set"].items()

@@ -1,8 +1,8 @@
-"""Why no order explains what clients saw, told by two events and one sentence of the catalogue.
+"""Explanations of linearizability violations, as two conflicting events and a message.
 
-The search knows which operation fits nowhere; here is looked for the one other operation that shows
-it best. Only what is certain is said: where no single operation is to blame, the sentence says where
-the longest order ends.
+The search identifies an operation that cannot be linearized. This module finds the other operation
+that best demonstrates the conflict. If no single operation is to blame, the message describes where
+the longest partial linearization ends.
 """
 
 from __future__ import annotations
@@ -24,12 +24,14 @@ from raftviz.i18n.narration import Value as Words
 
 LONGEST_VALUE = 60
 NEVER = 2**63
-"""Later than every event."""
+"""An event number greater than any real one."""
 
 
 class Contradiction(NamedTuple):
-    """`operation` does not fit; `facts` are the `seq` of the two events that contradict each other,
-    the earlier one first; `node` gave the answer that shows it.
+    """An explanation of why `operation` cannot be linearized.
+
+    `facts` holds the numbers of the two conflicting events, earlier first. `node` sent the
+    offending reply.
     """
 
     said: Sentence
@@ -39,7 +41,7 @@ class Contradiction(NamedTuple):
 
 
 def carried_out_twice(register: Register) -> Contradiction | None:
-    """A write that was answered in two ways, which one execution cannot be; the first that shows."""
+    """Return the earliest write that got two different replies, and so ran twice, or None."""
     first: Contradiction | None = None
     for operation in register.operations:
         returned, again = operation.returned, operation.again
@@ -59,8 +61,9 @@ def carried_out_twice(register: Register) -> Contradiction | None:
 
 
 def contradiction(register: Register, blocked: int, order: Sequence[int]) -> Contradiction:
-    """Why the operation at place `blocked` of the register fits nowhere. `order` is the longest order
-    that was found without it, of places.
+    """Explain why the register's operation at position `blocked` cannot be linearized.
+
+    `order` is the longest linearization found without it, as a list of positions.
     """
     case = _Case(register, blocked)
     return (
@@ -73,7 +76,7 @@ def contradiction(register: Register, blocked: int, order: Sequence[int]) -> Con
 
 
 class _Case:
-    """An operation that found a value which its key cannot have held then."""
+    """Analysis of an operation that observed a value which its key could not have had."""
 
     def __init__(self, register: Register, blocked: int) -> None:
         self.register = register
@@ -81,7 +84,7 @@ class _Case:
         self.blocked = blocked
         self.operation = register.operations[blocked]
         self.begin, end, self.value, _ = self.steps[blocked]
-        assert end is not None and self.value != ANY  # others fit wherever they may
+        assert end is not None and self.value != ANY  # Other operations can always be placed.
         self.end = end
         self.writers = [
             place
@@ -91,13 +94,13 @@ class _Case:
         self.sources = len(self.writers) + (register.start == self.value)
 
     def it_contradicts_itself(self) -> Contradiction | None:
-        """It was refused for no reason."""
+        """Explain a compare-and-set that failed despite finding the expected value, or return None."""
         if not self.operation.contradicts_itself:
             return None
         return self._told("refused", self.begin)
 
     def nobody_wrote_it(self) -> Contradiction | None:
-        """There was no such value yet."""
+        """Explain an observed value that no operation had written yet, or return None."""
         if self.sources:
             return None
         if self.operation.outcome == MISMATCH and self._found_its_own():
@@ -113,7 +116,7 @@ class _Case:
         return self._told(had, self.begin)
 
     def it_was_out_of_date(self) -> Contradiction | None:
-        """Another operation had shown another value, and nothing can have brought this one back."""
+        """Explain a stale value that was already overwritten and never rewritten, or return None."""
         last_written = max((self._latest(place) for place in self.writers), default=0)
         shown_by, shown_at = None, 0
         for place, step in self._others():
@@ -130,7 +133,7 @@ class _Case:
         return self._told_again(key, shown_at, another=_name(other), noun=_noun(other), value=value)
 
     def it_was_taken_already(self) -> Contradiction | None:
-        """A value that was there once was replaced by two operations that found it."""
+        """Explain a value that was written once but replaced by two operations, or return None."""
         if self.sources > 1 or self.steps[self.blocked].only_looks:
             return None
         for place, step in self._others():
@@ -140,7 +143,7 @@ class _Case:
         return None
 
     def no_order(self, order: Sequence[int]) -> Contradiction:
-        """Several operations together leave no room for it."""
+        """Explain a violation that results from several operations together."""
         writes = [place for place in order if not self.steps[place].only_looks]
         key = self.register.key
         if not writes:
@@ -161,16 +164,14 @@ class _Case:
         return operation.attempts > 1 and same_value(_found(operation), operation.value)
 
     def _latest(self, place: int) -> int:
-        """When a writer of the value had taken effect for certain."""
+        """Return the event by which the write at `place` had certainly taken effect."""
         ends = [self.steps[place].end or NEVER]
-        if self.sources == 1:  # who found the value found what this one had written
+        if self.sources == 1:  # Any operation that saw the value saw this write.
             ends += [step.end for _, step in self._others() if step.need == self.value and step.end]
         return min(ends)
 
     def _told(self, way: str, other: int, /, **facts: Words) -> Contradiction:
-        """The contradiction between the answer that does not fit and the event `other`, as the phrase
-        found.<way> says it.
-        """
+        """Build the contradiction with event `other`, using the catalog entry `found.<way>`."""
         operation = self.operation
         does = sentence(
             "does.read" if operation.reads else "does.found",
@@ -184,9 +185,7 @@ class _Case:
         return Contradiction(said, operation, (earlier, later), operation.node)
 
     def _told_again(self, way: str, other: int, /, **facts: Words) -> Contradiction:
-        """The same, and that something was sent more than once, which may be all the explanation
-        there is.
-        """
+        """Build the contradiction like `_told`, and mention any retry, which may be the cause."""
         told, again = self._told(way, other, **facts), self._sent_again()
         if again is None:
             return told
@@ -207,14 +206,14 @@ def _found(operation: Operation) -> Value | None:
 
 
 def _name(operation: Operation) -> Words:
-    """The client, where it is named within a sentence."""
+    """Return the name of an operation's client for use in the middle of a sentence."""
     if operation.client == GIVEN_CLIENT:
         return sentence("another.start")
     return sentence("another.client") if operation.client == "client" else operation.client
 
 
 def _who(operation: Operation) -> Sentence:
-    """The client, where it is named first."""
+    """Return the name of an operation's client for use at the start of a sentence."""
     if operation.client == GIVEN_CLIENT:
         return sentence("who.start")
     if operation.client == "client":
@@ -231,12 +230,12 @@ def _noun(operation: Operation) -> Sentence:
 
 
 def _deed(operation: Operation) -> Sentence:
-    """What it was to do: "write of 2"."""
+    """Describe an operation, as in "write of 2"."""
     return sentence(f"deed.{_kind(operation)}", value=_shown(operation.value))
 
 
 def _done(operation: Operation) -> dict[str, Words]:
-    """Whose it was, and what it was to do."""
+    """Return the message parameters that name an operation and its client."""
     return {"another": _name(operation), "deed": _deed(operation)}
 
 
@@ -255,7 +254,7 @@ def _times(count: int) -> Sentence:
 
 
 def _shown(value: Value | None) -> str:
-    """A value as the document writes it; text that could be taken for another value in quotes."""
+    """Format a value for a message, quoting strings that look like another type."""
     if value is None:
         return "null"
     if isinstance(value, bool):

@@ -1,11 +1,11 @@
-"""Looks for an order in which the operations on one register explain their answers.
+"""Search for a linearization of the operations on one register.
 
-This is the search of Wing & Gong (1993) with Lowe's memory of where it has been (2017): a depth-first
-walk over *places*. A place is which operations have taken effect and what the register then holds.
-It is kept small: every operation that was answered before the first answer still to be explained has
-taken effect, and none that began after it has, so only the operations open at that answer are told
-apart, by one bit each. A run of any length in which few operations overlap is searched in a time
-proportional to its length.
+This is the depth-first search of Wing & Gong (1993) with the memoization of Lowe (2017). A search
+state consists of the operations that have taken effect and the register's value.
+
+States are compact. Every operation that returned before the first unexplained reply has taken
+effect, and none that started after it has, so only the operations concurrent with that reply need a
+bit each. If few operations overlap, the search takes linear time.
 """
 
 from __future__ import annotations
@@ -14,19 +14,19 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 ANY = -1
-"""A need that every value meets."""
+"""A `need` that any value satisfies."""
 SAME = -1
-"""It leaves the value as it is."""
+"""A `becomes` that leaves the register unchanged."""
 
 COMPARED = 8
-"""With how many places, the latest ones, a new place is compared that differs in loose steps alone."""
+"""How many recent states to compare with a new state that differs only in its open-ended steps."""
 
 
 class SearchStep(NamedTuple):
-    """An operation as the search sees it; values are numbers from 0.
+    """An operation in the form used by the search, with values numbered from 0.
 
-    It takes effect at one moment after `begin` and before `end` (None: at any later time, or never),
-    where the register holds `need`, and leaves `becomes` there.
+    It takes effect at one instant between `begin` and `end`. If `end` is None, it may take effect
+    at any later time or never. It requires the register to hold `need`, and sets it to `becomes`.
     """
 
     begin: int
@@ -36,23 +36,22 @@ class SearchStep(NamedTuple):
 
     @property
     def only_looks(self) -> bool:
-        """Whether the register holds the same before and after."""
+        """Whether the step leaves the register unchanged."""
         return self.becomes in (SAME, self.need)
 
     @property
     def leaves(self) -> int:
-        """What the register holds after it; ANY where it could be anything."""
+        """The register's value after the step, or ANY if it is unconstrained."""
         return self.need if self.becomes == SAME else self.becomes
 
 
 class Found(NamedTuple):
-    """What a search came to.
+    """The result of a linearization search.
 
-    `order` are the positions of steps in an order that explains them: of all that must have taken
-    effect where `complete`, else of as many as the search could explain. `blocked` is then a step
-    of which it is certain that no order explains it and all that ended before: the one with the
-    earliest end, unless the search was cut short (None: nothing is certain). `places` is how many
-    places were looked at.
+    `order` lists step positions: a full linearization if `complete`, otherwise the longest partial
+    one. `blocked` is a step that provably cannot be linearized with the steps that ended before it,
+    or None if nothing was proven. It is the earliest such step unless the search was cut short.
+    `places` is the number of states visited.
     """
 
     complete: bool
@@ -62,7 +61,7 @@ class Found(NamedTuple):
 
 
 class _Open(NamedTuple):
-    """A step that is open when another one ends: its position, and its bit there."""
+    """A step that is pending when some step ends, with its position and its bit in that window."""
 
     position: int
     bit: int
@@ -71,11 +70,11 @@ class _Open(NamedTuple):
 
 
 class _Window(NamedTuple):
-    """The steps that are open when a step ends.
+    """The steps that are pending when one step ends.
 
-    `bit` is the bit of the step that ends at `end`. `moves` change the register, those that end
-    first coming first; `looks` tells for a value the bits of those that only look and need it.
-    `blank` are the bits of writes of values that no step ever needs.
+    `bit` identifies the step that ends at `end`. `moves` are the steps that change the register,
+    earliest end first. `looks` maps a value to the bits of the read-only steps that need it.
+    `blank` has the bits of writes whose values are never observed.
     """
 
     end: int
@@ -88,9 +87,9 @@ class _Window(NamedTuple):
 
 
 class _Loose(NamedTuple):
-    """Steps without an end that do the same: the one that began first may stand for any of them.
+    """A group of interchangeable open-ended steps, which are used in order of their start.
 
-    How many of them have taken effect is counted in the bits of `Place.used` from `shift` on.
+    The number that have taken effect is stored in `_Place.used`, starting at bit `shift`.
     """
 
     need: int
@@ -102,11 +101,11 @@ class _Loose(NamedTuple):
 
 
 class _Place(NamedTuple):
-    """A place of the walk.
+    """A search state.
 
-    `window` is the number of the first end that is not explained yet, `done` the bits of those in
-    its window that have taken effect, `held` what the register holds, `used` how many loose steps
-    of each kind have taken effect.
+    `window` is the index of the first step end that is not yet explained. `done` has the bits of
+    that window's steps that have taken effect. `held` is the register's value. `used` packs the
+    number of open-ended steps used from each group.
     """
 
     window: int
@@ -124,13 +123,13 @@ class _Move(NamedTuple):
 
 
 _Ways = dict[_Place, tuple[_Place, _Move] | None]
-"""Each place that was come to: from where, and by what move."""
+"""Maps each visited state to its predecessor and the move that led to it."""
 
 
 class OrderSearch:
-    """One search over the steps of one register that holds `start` at first.
+    """A linearization search over the steps of one register with the initial value `start`.
 
-    The beginnings and ends of steps are all different numbers.
+    All begin and end times must be distinct.
     """
 
     def __init__(self, steps: Sequence[SearchStep], start: int) -> None:
@@ -145,7 +144,7 @@ class OrderSearch:
         self._loose_needs = dict.fromkeys(loose.need for loose in self._loose if loose.need != ANY)
 
     def _make_windows(self, steps: Sequence[SearchStep]) -> list[_Window]:
-        """A window for each end, in the order of ends; a bit is used again after its step ended."""
+        """Build a window for each step's end, in time order. Bits are reused after their step ends."""
         moments: list[tuple[int, int]] = []
         for position, step in enumerate(steps):
             if step.end is not None:
@@ -184,7 +183,7 @@ class OrderSearch:
         return _Window(end, position, bit, moves, looks, watchers, blank)
 
     def _make_loose(self, steps: Sequence[SearchStep]) -> list[_Loose]:
-        """The steps without an end by what they do; those that only look do nothing at all."""
+        """Group the open-ended steps by their effect, dropping the read-only ones."""
         kinds: dict[tuple[int, int], list[int]] = {}
         for position in sorted(range(len(steps)), key=lambda position: steps[position].begin):
             step = steps[position]
@@ -201,11 +200,11 @@ class OrderSearch:
         return found
 
     def run(self, most_places: int) -> Found:
-        """Search; give up after `most_places` places.
+        """Search for a linearization, visiting at most about `most_places` states.
 
-        Steps without an end are what makes a search long: each may be what a later answer needs.
-        Where it is given up because of them, a quarter of the places goes into a search in which
-        each may take effect again and again. What is impossible even then is impossible.
+        Open-ended steps make the search expensive, because any of them may explain a later reply.
+        If there are any, a quarter of the budget is reserved for a relaxed search that can reuse
+        them without limit. A history that fails even the relaxed search is not linearizable.
         """
         spare = most_places // 4 if self._loose else 0
         found = self._walk(most_places - spare, endless=False)
@@ -248,10 +247,12 @@ class OrderSearch:
         return self._found(came, furthest, complete=False)
 
     def _is_no_better(self, used: int, alike: list[int]) -> bool:
-        """Whether one of the places that are like this one, but for the loose steps that have taken
-        effect (`alike`), has all of those still before it that this one has.
+        """Return whether a visited state in `alike` dominates a state with the counts `used`.
+
+        It does if it has used no more open-ended steps from any group.
         """
-        # The guards between the counts stay where no count of the other one is higher.
+        # The guard bits between the counts survive the subtraction only if no count in `other` is
+        # higher.
         guards = self._guards
         guarded = used | guards
         return any(guarded - other & guards == guards for other in alike[-COMPARED:])
@@ -263,15 +264,16 @@ class OrderSearch:
         return one.done.bit_count() > other.done.bit_count()
 
     def _make(self, place: _Place, move: _Move) -> _Place:
-        """The place right after a move. A write hides those just before it that nobody needs."""
+        """Return the state after a move. An unconditional write also absorbs unobserved writes."""
         done = place.done | move.bit
         if move.hides:
             done |= self._windows[place.window].blank
         return _Place(place.window, done, move.held, move.used)
 
     def _settle(self, place: _Place) -> _Place:
-        """Let take effect all that only looks and sees what it needs, which no order is hurt by, and
-        go on to the first end that is not explained.
+        """Apply all read-only steps that match the register, and advance to the first unexplained end.
+
+        Applying them eagerly never rules out a linearization.
         """
         window, done, held, used = place
         windows = self._windows
@@ -285,8 +287,10 @@ class OrderSearch:
         return _Place(window, done, held, used)
 
     def _moves(self, place: _Place, endless: bool) -> list[_Move]:
-        """What may take effect next, the most promising last: first what needs the value that is
-        there, then writes, those that must end first coming first, then what need not happen.
+        """Return the possible moves from a state, with the most promising last.
+
+        Steps that need the current value are best, then writes by earliest end, then open-ended
+        steps.
         """
         here = self._windows[place.window]
         held, used = place.held, place.used
@@ -309,7 +313,7 @@ class OrderSearch:
         for watcher in here.watchers:
             if not place.done & watcher.bit:
                 wanted[watcher.need] = None
-        wanted.update(self._loose_needs)  # what leads there in two steps or more comes last
+        wanted.update(self._loose_needs)  # Try indirect routes to a needed value last.
         extra: list[_Move] = []
         for value in wanted:
             if value != held:
@@ -330,7 +334,7 @@ class OrderSearch:
         return [_Move(loose.positions[count], 0, loose.becomes, used, loose.need == ANY)]
 
     def _found(self, came: _Ways, last: _Place, complete: bool) -> Found:
-        """The answer, with the way that led to its last place."""
+        """Build the search result by tracing the path back from the state `last`."""
         way: list[tuple[_Place, _Move]] = []
         place = last
         while (step := came[place]) is not None:
@@ -353,7 +357,7 @@ class OrderSearch:
         order += [step.position for step in here.moves if step.bit & hidden]
 
     def _tell_seen(self, place: _Place, order: list[int]) -> None:
-        """What takes effect while the search settles at `place`, in order."""
+        """Append to `order` the read-only steps that take effect when the search settles at `place`."""
         window, done = place.window, place.done
         while window < len(self._windows):
             here = self._windows[window]

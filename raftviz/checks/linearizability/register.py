@@ -1,4 +1,4 @@
-"""One key's part of a history, in the form in which it is searched and explained."""
+"""Splitting a client history into one register per key, for the linearization search."""
 
 from __future__ import annotations
 
@@ -8,15 +8,15 @@ from raftviz.checks.linearizability.client_history import ClientHistory, Held, O
 from raftviz.checks.linearizability.order_search import ANY, SAME, SearchStep
 
 IMPOSSIBLE = -2
-"""The number of a value that a register never holds."""
+"""A value id that no register ever holds."""
 
 
 @dataclass(frozen=True, slots=True)
 class Register:
-    """What clients did to `key`, which held `initial` when the run started (None: it was absent).
+    """The client operations on one key. `initial` is its starting value, or None if absent.
 
-    `steps` are the `operations` as the search sees them, place by place, `start` the number of
-    `initial` there; `failed` are operations that did not happen, with what they would have been.
+    `steps[i]` is the search form of `operations[i]`, and `start` is the value id of `initial`.
+    `failed` pairs each operation that did not take effect with its search form.
     """
 
     key: str
@@ -28,7 +28,7 @@ class Register:
 
 
 class _Numbers:
-    """Values as numbers, in the order in which they come up; true, 1, 1.0 and "1" are four."""
+    """An assignment of consecutive ids to values. true, 1, 1.0 and "1" all get different ids."""
 
     def __init__(self) -> None:
         self._known: dict[tuple[type, Value | None], int] = {}
@@ -52,9 +52,9 @@ class _Numbers:
 
 
 def registers(history: ClientHistory, local_reads: bool) -> list[Register]:
-    """The parts of a history, in the order in which keys were first written to or asked for.
+    """Split a history into one register per key, in order of first use.
 
-    Reads that nobody answered say nothing and are left out; local ones unless `local_reads`.
+    Unanswered reads are dropped, and so are local reads unless `local_reads` is set.
     """
     happened: dict[str, list[Operation]] = {}
     failed: dict[str, list[Operation]] = {}

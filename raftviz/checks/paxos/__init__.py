@@ -1,1 +1,1 @@
-"""What must hold of every run of Paxos, checked after every event, as for Raft."""
+"""Safety properties for Paxos and Multi-Paxos."""

@@ -1,6 +1,6 @@
-"""What the checks remember of a run of Paxos: enough that each event is judged without looking back.
+"""The state that the Paxos checks keep, so that they never have to rescan past events.
 
-An acceptance counts from when it is on the disk, as nobody hears of it earlier.
+An acceptance counts only once it is persisted, because no other node can learn of it earlier.
 """
 
 from __future__ import annotations
@@ -12,31 +12,31 @@ from typing import Any, NamedTuple
 from raftviz.checks.common.past import Past
 
 Value = str
-"""What an entry holds beside its slot and ballot: equal where the same is proposed."""
+"""A comparable form of an entry's content, without its slot and ballot."""
 
 NOOP = repr({"noop": True})
 
 
 def value_of(entry: Mapping[str, Any]) -> Value:
-    """An entry's value. `True`, `1` and `"1"` stay apart."""
+    """Return a comparable form of an entry's value, in which `True`, `1` and `"1"` differ."""
     return repr({name: part for name, part in entry.items() if name not in ("index", "term")})
 
 
 def command_of(entry: Mapping[str, Any]) -> Value:
-    """The same without whose command it is."""
+    """Return a comparable form of an entry's command, without its client and serial number."""
     apart = ("index", "term", "client", "serial")
     return repr({name: part for name, part in entry.items() if name not in apart})
 
 
 class Proposed(NamedTuple):
-    """The value of a slot in a ballot, and the event that first showed it."""
+    """A value for a slot, and the event in which it first appeared."""
 
     value: Value
     seq: int
 
 
 class Chosen(NamedTuple):
-    """A value that a majority has accepted in one ballot, the event that made it so, and its node."""
+    """A value accepted by a majority in one ballot, with the event and node that completed it."""
 
     value: Value
     ballot: int
@@ -45,7 +45,7 @@ class Chosen(NamedTuple):
 
 
 class Unsaved(NamedTuple):
-    """An acceptance that is not on the disk yet."""
+    """An acceptance that has not been persisted yet."""
 
     slot: int
     ballot: int
@@ -54,30 +54,30 @@ class Unsaved(NamedTuple):
 
 @dataclass(slots=True)
 class Acceptor:
-    """What is known of one node. The `…_seq` fields name the event that a value came from."""
+    """The checker's record of one node. Each `*_seq` field is the event that set a value."""
 
     promised: int = 0
-    """The highest ballot that it has promised."""
+    """The highest ballot that the node has promised."""
     durable: int = 0
-    """The same, as far as it is on its disk."""
+    """The highest promise on the node's disk."""
     pledged: int = 0
-    """The highest ballot that it has promised to somebody."""
+    """The highest promise that the node has sent in a message."""
     pledged_seq: int = 1
     base: int = 0
-    """Up to which slot the snapshot on its disk reaches."""
+    """The last slot covered by the snapshot on the node's disk."""
     last_applied: int = 0
     applied_seq: int = 1
     unsaved: tuple[Unsaved, ...] = ()
     told: dict[str, None] = field(default_factory=dict)
-    """Properties that it has broken: of some, once is enough."""
+    """Properties that the node has violated, used to suppress repeated reports."""
 
     def saved(self, last_index: int) -> tuple[Unsaved, ...]:
-        """What a disk has taken in whose last slot this is."""
+        """Return the pending acceptances that a disk write up to slot `last_index` persists."""
         return tuple(each for each in self.unsaved if each.slot <= last_index)
 
 
 class History(Past):
-    """All nodes, and what any of them did that no later event may contradict."""
+    """The state of every node, and the past proposals and decisions of a Paxos run."""
 
     GROWING = ("accepted", "applied", "asked", "backed", "ballots", "chosen", "proposed")
     __slots__ = GROWING
@@ -87,48 +87,50 @@ class History(Past):
     def __init__(self, node_ids: Iterable[str]) -> None:
         self.nodes = {node_id: Acceptor() for node_id in node_ids}
         self.proposed: dict[tuple[int, int], Proposed] = {}
-        """(slot, ballot) → what was proposed there."""
+        """(slot, ballot) → the first value proposed."""
         self.accepted: dict[tuple[int, int, str], None] = {}
-        """Every (slot, ballot, node) of which an acceptance was on the disk."""
+        """The (slot, ballot, node) of every persisted acceptance."""
         self.backed: dict[tuple[Unsaved, str], None] = {}
-        """The same with the value: by a mistake, a ballot may have two."""
+        """Every persisted acceptance with its value, because a bug can give one ballot two values.
+        """
         self.ballots: dict[int, None] = {}
-        """Every ballot in which anything was proposed."""
+        """Every ballot in which a value was proposed."""
         self.chosen: dict[int, Chosen] = {}
         self.applied: dict[int, Proposed] = {}
-        """slot → what was applied there first."""
+        """Slot → the first value applied."""
         self.asked: dict[Value, int] = {}
-        """What clients have asked for, and the event of the first time."""
+        """Client command → the event that first requested it."""
 
     @property
     def needed(self) -> int:
-        """How many nodes are a majority."""
+        """The number of nodes in a majority."""
         return len(self.nodes) // 2 + 1
 
     @property
     def last_committed(self) -> int:
-        """The highest slot of which a value is chosen, whether anybody knows that or not."""
+        """The highest slot with a chosen value, even if no node has learned it."""
         return max(self.chosen, default=0)
 
     def first_commitment(self, index: int) -> tuple[int, int, str, int] | None:
-        """The event by which a slot's value was chosen, the ballot, whose acceptance made the majority, and
-        the ballot of that.
+        """Return how a slot's value was chosen, as (event, ballot, node, ballot), or None.
+
+        The node is the one whose acceptance completed the majority.
         """
         found = self.chosen.get(index)
         return found and (found.seq, found.ballot, found.node, found.ballot)
 
     def node(self, node_id: str) -> Acceptor:
-        """What is known of a node."""
+        """Return the checker's record of a node."""
         return self.nodes[node_id]
 
     def last_acceptance(self, node_id: str, index: int, below: int) -> int:
-        """The highest ballot under `below` in which a node has accepted something for a slot; 0 for none."""
+        """Return the highest ballot under `below` that a node accepted for a slot, or 0."""
         ballots = (ballot for ballot in self.ballots if ballot < below)
         return max(
             (ballot for ballot in ballots if (index, ballot, node_id) in self.accepted), default=0
         )
 
     def has_majority(self, saved: Unsaved, node_id: str) -> bool:
-        """Whether an acceptance makes a majority for its value in its ballot, once it is on the node's disk."""
+        """Return whether a value has a majority in its ballot once `node_id` persists `saved`."""
         by = sum(other == node_id or (saved, other) in self.backed for other in self.nodes)
         return by >= self.needed

@@ -1,4 +1,4 @@
-"""How events of a run of Paxos become history, once they have been judged."""
+"""Recorders, which update the Paxos history after an event has been checked."""
 
 from __future__ import annotations
 
@@ -41,13 +41,13 @@ def _applied(history: History, event: Event, data: Data) -> None:
 
 
 def _came_to(history: History, event: Event, data: Data) -> None:
-    """Applied, or taken over as a snapshot."""
+    """Record a node's last applied slot after it applies a value or installs a snapshot."""
     node = history.node(str(event.node))
     node.last_applied, node.applied_seq = data["index"], event.seq
 
 
 def _crashed(history: History, event: Event, data: Data) -> None:
-    """What is not on the disk is gone. Applied is then what the snapshot there covers."""
+    """Reset a crashed node to its persisted state, with only its snapshot applied."""
     node = history.node(str(event.node))
     if data.get("wiped"):
         node.durable = node.base = 0
@@ -67,7 +67,7 @@ def _client_request(history: History, event: Event, data: Data) -> None:
 
 
 def _command(request: Mapping[str, Any]) -> str:
-    """What a client's request becomes in an entry; a read becomes nothing."""
+    """Return a client request in the form that `command_of` gives its entry, or "" for a read."""
     match request["op"]:
         case "set":
             return repr({"set": {request["key"]: request["value"]}})
@@ -79,7 +79,7 @@ def _command(request: Mapping[str, Any]) -> str:
 
 
 def message_sent(history: History, event: Event, flight: Flight) -> None:
-    """A node has given its word."""
+    """Record the promise that a sent message makes, if any."""
     node = history.node(flight.source)
     if pledges(flight.message) and flight.message.term > node.pledged:
         node.pledged, node.pledged_seq = flight.message.term, event.seq

@@ -1,6 +1,7 @@
-"""The promises of Paxos, and what each looks at.
+"""The safety properties of Paxos and the rules that check them.
 
-P1 to P2c are the conditions of "Paxos Made Simple" §2.2, each of which implies the one before.
+P1 to P2c refer to the conditions in "Paxos Made Simple" §2.2, where P2c implies P2b, and P2b
+implies P2.
 """
 
 from __future__ import annotations
@@ -87,13 +88,13 @@ Data = Mapping[str, Any]
 
 
 def broken(promise: Property, event: Event, earlier: int, key: str, /, **facts: Fact) -> Violation:
-    """The violation that `event` is, in contradiction to the event numbered `earlier`."""
+    """Build a violation of `promise` by `event`, which conflicts with the event `earlier`."""
     said = sentence(key, node=str(event.node), **facts)
     return Violation.of(promise, said, event.node, (earlier, event.seq))
 
 
 def promise_is_kept(history: History, event: Event, data: Data) -> Violation | None:
-    """Promise kept, when a node accepts a value."""
+    """Check that a node does not accept a value in a ballot lower than one it promised."""
     node, ballot = history.node(str(event.node)), data["term"]
     if ballot >= node.pledged:
         return None
@@ -102,7 +103,7 @@ def promise_is_kept(history: History, event: Event, data: Data) -> Violation | N
 
 
 def one_value_a_ballot(history: History, event: Event, data: Data) -> Violation | None:
-    """One value per ballot, when a node accepts one."""
+    """Check that an accepted value matches the first value proposed for its slot and ballot."""
     index, ballot = data["index"], data["term"]
     first = history.proposed.get((index, ballot))
     if first is None or first.value == value_of(data["entry"]):
@@ -111,12 +112,12 @@ def one_value_a_ballot(history: History, event: Event, data: Data) -> Violation 
 
 
 def _is_proposal(history: History, data: Data) -> bool:
-    """Whether nobody has accepted anything in this slot and ballot before: then the proposer does."""
+    """Return whether an acceptance is the first for its slot and ballot, and so the proposer's."""
     return (data["index"], data["term"]) not in history.proposed
 
 
 def proposes_what_is_chosen(history: History, event: Event, data: Data) -> Violation | None:
-    """Chosen stays, when a value is proposed."""
+    """Check that a proposal matches any value chosen for its slot in a lower ballot (P2b)."""
     index, ballot = data["index"], data["term"]
     chosen = history.chosen.get(index)
     if (
@@ -131,7 +132,7 @@ def proposes_what_is_chosen(history: History, event: Event, data: Data) -> Viola
 
 
 def proposes_what_promises_allow(history: History, event: Event, data: Data) -> Violation | None:
-    """Safe proposal, when a value is proposed."""
+    """Check that a proposal is justified by the promises of a majority (P2c)."""
     index, ballot = data["index"], data["term"]
     if not _is_proposal(history, data) or is_safe(history, index, ballot, value_of(data["entry"])):
         return None
@@ -143,7 +144,7 @@ def proposes_what_promises_allow(history: History, event: Event, data: Data) -> 
 
 
 def _last_acceptances(history: History, index: int, ballot: int) -> list[int]:
-    """Of each node that has promised the ballot: the highest lower one in which it has accepted something here."""
+    """Return, for each node that promised `ballot`, its highest lower accepted ballot for a slot."""
     return [
         history.last_acceptance(node_id, index, ballot)
         for node_id, node in history.nodes.items()
@@ -152,7 +153,7 @@ def _last_acceptances(history: History, index: int, ballot: int) -> list[int]:
 
 
 def is_safe(history: History, index: int, ballot: int, value: str) -> bool:
-    """P2c: whether some majority that has promised the ballot leaves the proposer this value."""
+    """Return whether some majority that promised `ballot` allows proposing `value` (P2c)."""
     last = _last_acceptances(history, index, ballot)
     if last.count(0) >= history.needed:
         return True
@@ -165,7 +166,7 @@ def is_safe(history: History, index: int, ballot: int, value: str) -> bool:
 
 
 def proposes_what_was_asked_for(history: History, event: Event, data: Data) -> Violation | None:
-    """Validity, when a value is proposed."""
+    """Check that an accepted value is a client's command or a no-op (Validity)."""
     command = command_of(data["entry"])
     if command == NOOP or command in history.asked:
         return None
@@ -173,7 +174,7 @@ def proposes_what_was_asked_for(history: History, event: Event, data: Data) -> V
 
 
 def one_value_is_chosen(history: History, event: Event, data: Data) -> Violation | None:
-    """Agreement, when acceptances reach a disk, and with them perhaps a majority."""
+    """Check that persisting acceptances does not choose a second value for a slot (Agreement)."""
     node_id = str(event.node)
     for saved in history.node(node_id).saved(data["lastIndex"]):
         first = history.chosen.get(saved.slot)
@@ -185,7 +186,7 @@ def one_value_is_chosen(history: History, event: Event, data: Data) -> Violation
 
 
 def applies_what_is_chosen(history: History, event: Event, data: Data) -> Violation | None:
-    """Learned is chosen, when a node applies a value."""
+    """Check that a node applies only chosen values, in slot order."""
     index = data["index"]
     node = history.node(str(event.node))
     chosen = history.chosen.get(index)
@@ -200,7 +201,7 @@ def applies_what_is_chosen(history: History, event: Event, data: Data) -> Violat
 
 
 def applies_the_same(history: History, event: Event, data: Data) -> Violation | None:
-    """Same commands, when a node applies a value."""
+    """Check that a node applies the same value for a slot as the first node to apply it."""
     index = data["index"]
     first = history.applied.get(index)
     if first is None or first.value == value_of(data["entry"]):
@@ -209,7 +210,7 @@ def applies_the_same(history: History, event: Event, data: Data) -> Violation | 
 
 
 def tells_what_is_durable(history: History, event: Event, flight: Flight) -> Violation | None:
-    """Durable before told, when a node says what it has promised or accepted."""
+    """Check that a node has persisted a promise or acceptance before announcing it."""
     node, message = history.node(flight.source), flight.message
     if DURABLE.name in node.told:
         return None
@@ -226,7 +227,7 @@ def tells_what_is_durable(history: History, event: Event, flight: Flight) -> Vio
 
 
 def pledges(message: Any) -> bool:
-    """Whether the sender of a message has promised its ballot: it asks others for the same, or says yes."""
+    """Return whether a message implies a promise by its sender: a Prepare or a granting reply."""
     return message.TYPE == "Prepare" and (not message.REPLY or message.fields()["promised"])
 
 
@@ -241,4 +242,4 @@ RULES: Mapping[str, Sequence[Callable[[History, Event, Data], Violation | None]]
     "persisted": (one_value_is_chosen,),
     "applied": (applies_what_is_chosen, applies_the_same),
 }
-"""The rules that judge an event, in the order in which they speak."""
+"""The rules for each event kind, in the order in which they run."""

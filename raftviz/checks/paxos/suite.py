@@ -1,4 +1,4 @@
-"""The rule book of Paxos, for one decision and for a log of them."""
+"""The check suite for Paxos and Multi-Paxos."""
 
 from __future__ import annotations
 

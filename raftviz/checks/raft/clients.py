@@ -1,4 +1,4 @@
-"""What clients are promised: commands that happen once, and reads that are not stale."""
+"""Raft's guarantees to clients: exactly-once execution, fresh reads and exclusive leases."""
 
 from __future__ import annotations
 
@@ -33,8 +33,9 @@ PROPERTIES: Sequence[Property] = (EXACTLY_ONCE, READS_ARE_NOT_STALE, ONE_LEASE)
 
 
 def executed_once(history: History, event: Event, data: Data) -> Violation | None:
-    """Exactly once, when a command that belongs to a session is executed. A server that restarts
-    executes again what its snapshot does not cover, at the same index.
+    """Check that a client's command is not executed at two different log indices.
+
+    Executing it again at the same index is allowed, because a restarted node reapplies its log.
     """
     entry = data["entry"]
     client = entry.get("client")
@@ -56,8 +57,9 @@ def executed_once(history: History, event: Event, data: Data) -> Violation | Non
 
 
 def says_result(history: History, event: Event, data: Data) -> bool:
-    """Whether an answer to a client tells what its command came to under its session: a refusal does
-    not, nor does an answer to an entry that belongs to no session.
+    """Return whether a reply carries the result of a command executed in a client session.
+
+    Rejections and replies for entries without a session do not.
     """
     if data["outcome"] != "ok" and data["why"] != "cas_mismatch":
         return False
@@ -66,7 +68,7 @@ def says_result(history: History, event: Event, data: Data) -> bool:
 
 
 def answered_alike(history: History, event: Event, data: Data) -> Violation | None:
-    """Exactly once, when a client is answered."""
+    """Check that every reply to a client's command has the same result as the first."""
     first = history.answers.get((data["client"], data["serial"]))
     if first is None or not says_result(history, event, data):
         return None
@@ -89,9 +91,7 @@ def answered_alike(history: History, event: Event, data: Data) -> Violation | No
 
 
 def read_shows_what_was_committed(history: History, event: Event, data: Data) -> Violation | None:
-    """Reads are not stale, when a read is answered, unless it is one that may be. How much was
-    committed is what any server knew when the client first asked.
-    """
+    """Check that a non-local read reflects every entry committed before the client first asked."""
     index = data.get("index")
     asked = history.asked.get(data["client"])
     if index is None or asked is None or asked.serial != data["serial"] or data["outcome"] != "ok":
@@ -113,11 +113,10 @@ def read_shows_what_was_committed(history: History, event: Event, data: Data) ->
 
 
 def one_lease_at_a_time(history: History, event: Event, data: Data) -> Violation | None:
-    """One lease at a time, when one is won, or used to answer a read.
+    """Check that no other node holds a lease when a node acquires one or uses it for a read.
 
-    A server that stands still may seem to hold one: it cannot use it, and learns that it has run
-    out as soon as it goes on. Clocks that differ by more than leases allow for (the command `clock`)
-    can break this, which is why leases depend on them.
+    A paused node's lease is ignored: the node cannot use it, and sees it expire on resuming. Clock
+    skew beyond what leases allow for (see the `clock` command) can violate this property.
     """
     if event.kind == "lease_changed":
         if not data["held"]:
@@ -140,4 +139,4 @@ RULES: Mapping[str, Sequence[Rule[History]]] = {
     "client_reply": (answered_alike, read_shows_what_was_committed, one_lease_at_a_time),
     "lease_changed": (one_lease_at_a_time,),
 }
-"""Which rules judge which kind of event (suite.py)."""
+"""The rules for each event subject (see `suite`)."""

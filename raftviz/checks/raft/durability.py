@@ -1,8 +1,8 @@
-"""What must be on disks before it is spoken of, and what a leader may conclude from what it hears.
+"""Raft's durability properties: what must be persisted before a node replies or commits.
 
-What a node's disk holds is known from its `persisted` events: each stands before everything that it makes
-true. A wiped disk holds nothing, and one that is set back to a copy what it held then, whatever its node
-has promised since: what others then rightly conclude from that promise is wrong, and is told of.
+The contents of each disk are tracked from `persisted` events, which precede everything that depends
+on them. A wiped or restored disk loses data that its node has acknowledged. The resulting
+violations are reported, even though the other nodes acted correctly.
 """
 
 from __future__ import annotations
@@ -43,11 +43,11 @@ PROPERTIES: Sequence[Property] = (PERSISTED_BEFORE_ANSWERED, COMMIT_BY_QUORUM, L
 def message_tells_what_is_durable(
     history: History, event: Event, flight: Flight
 ) -> Violation | None:
-    """Persisted before answered, when a message is sent; of one node once until it restarts or
-    is elected.
+    """Check that a node has persisted the term, vote and log that its message refers to.
 
-    A message that a command forged is not judged: its sender has not sent it. PreVote and its grant
-    speak of a term to come, which nobody is in.
+    A node is reported only once until it restarts or is elected. Injected messages are not checked,
+    because the node did not send them. PreVote requests and grants are exempt, because they refer
+    to a future term.
     """
     node = history.node(flight.source)
     message: Any = flight.message
@@ -68,11 +68,11 @@ def message_tells_what_is_durable(
 
 
 _Lacking = tuple[str, Mapping[str, Value]]
-"""What a disk lacks: the phrase that says so, and what fills it."""
+"""The catalog key and parameters of a message that describes missing data on a disk."""
 
 
 def _lacking(history: History, node: NodeHistory, flight: Flight, message: Any) -> _Lacking | None:
-    """What the message tells that is not on its sender's disk."""
+    """Describe the state that a message refers to but its sender has not persisted, or return None."""
     durable, kind = node.durable, message.TYPE
     if kind == "PreVote" and (not message.REPLY or message.vote_granted):
         return None
@@ -105,7 +105,7 @@ def _lacking_log(history: History, node: NodeHistory, index: int) -> _Lacking | 
 
 
 def is_plainly_durable(node: NodeHistory, message: Any) -> bool:
-    """Whether a message surely tells nothing that is not durable: so it is with most."""
+    """Return whether a message clearly refers only to persisted state. This is the fast path."""
     if message.TYPE != "AppendEntries" or message.term > node.durable.term:
         return False
     return not message.REPLY or not message.success or message.match_index <= node.safe
@@ -114,7 +114,10 @@ def is_plainly_durable(node: NodeHistory, message: Any) -> bool:
 def leader_commits_what_a_quorum_has(
     history: History, event: Event, data: Data
 ) -> Violation | None:
-    """Commit by quorum, when a leader has counted; of one leader once a term."""
+    """Check that a leader commits by counting only a current-term entry that a quorum persisted.
+
+    A leader is reported only once per term.
+    """
     if data.get("why") != "majority":
         return None
     leader = history.node(str(event.node))
@@ -165,8 +168,10 @@ def _held_by_few(count: int, members: Sequence[str]) -> str:
 def follower_has_what_leader_believes(
     history: History, event: Event, data: Data
 ) -> Violation | None:
-    """Leader knows what it believes, when matchIndex moves; of one leader once a term. A follower in
-    another term is not judged: since it answered, it may have followed another leader.
+    """Check that a follower has persisted the leader's log up to its new matchIndex.
+
+    A leader is reported only once per term. A follower in a different term is skipped, because it
+    may have followed another leader since it replied.
     """
     leader, peer = history.node(str(event.node)), history.nodes.get(data["peer"])
     if peer is None or peer.term != leader.term or LEADER_KNOWS.name in leader.told:
@@ -185,4 +190,5 @@ RULES: Mapping[str, Sequence[Rule[History]]] = {
     "commitIndex": (leader_commits_what_a_quorum_has,),
     "matchIndex": (follower_has_what_leader_believes,),
 }
-"""Which rules judge which kind of event (suite.py); messages are judged apart, for speed."""
+"""The rules for each event subject. Sent messages are checked separately, for speed (see `suite`).
+"""

@@ -1,4 +1,4 @@
-"""The five properties of Figure 3, and what follows from them for entries that are committed."""
+"""The five safety properties of Raft Figure 3, and the corollary that committed entries persist."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ PROPERTIES: Sequence[Property] = (
 
 
 def one_leader_a_term(history: History, event: Event, data: Data) -> Violation | None:
-    """Election Safety, when a node becomes leader."""
+    """Check that a new leader is the only one elected in its term (Election Safety)."""
     term = data["term"]
     first = history.elected.get(term)
     if data["to"] != "leader" or first is None or first.node == event.node:
@@ -71,7 +71,7 @@ def one_leader_a_term(history: History, event: Event, data: Data) -> Violation |
 
 
 def leader_has_what_is_committed(history: History, event: Event, data: Data) -> Violation | None:
-    """Leader Completeness, when a node becomes leader: it has what earlier terms committed."""
+    """Check that a new leader has every entry committed in earlier terms (Leader Completeness)."""
     if data["to"] != "leader" or data.get("why") == "given":
         return None
     term = data["term"]
@@ -98,7 +98,7 @@ def leader_has_what_is_committed(history: History, event: Event, data: Data) -> 
 def later_leaders_have_what_is_committed(
     history: History, event: Event, data: Data
 ) -> Violation | None:
-    """Leader Completeness, when an entry is committed: leaders of later terms had it at their election."""
+    """Check that later-term leaders had a newly committed entry when elected (Leader Completeness)."""
     if data.get("why") == "given":
         return None
     node = history.node(str(event.node))
@@ -129,9 +129,9 @@ def _first_removed(event: Event, data: Data) -> int:
 
 
 def leader_only_appends(history: History, event: Event, data: Data) -> Violation | None:
-    """Leader Append-Only, when entries are removed or written over.
+    """Check that a leader does not remove or overwrite its own entries (Leader Append-Only).
 
-    A snapshot takes nothing away: what it covers is still part of the log (dissertation §5.1).
+    Compaction is allowed, because a snapshot remains part of the log (dissertation §5.1).
     """
     node = history.node(str(event.node))
     index = _first_removed(event, data)
@@ -143,7 +143,7 @@ def leader_only_appends(history: History, event: Event, data: Data) -> Violation
 
 
 def logs_match(history: History, event: Event, data: Data) -> Violation | None:
-    """Log Matching, when an entry is appended: against every log that ever was."""
+    """Check an appended entry against all past logs with the same index and term (Log Matching)."""
     entry = data["entry"]
     first = history.stored.get((entry["index"], entry["term"]))
     if first is None:
@@ -166,7 +166,7 @@ def logs_match(history: History, event: Event, data: Data) -> Violation | None:
 
 
 def state_machines_agree(history: History, event: Event, data: Data) -> Violation | None:
-    """State Machine Safety, when an entry is applied."""
+    """Check that an applied entry matches the first one applied at its index (State Machine Safety)."""
     index = data["index"]
     first = history.applied.get(index)
     if first is None or history.node(str(event.node)).diverged:
@@ -178,7 +178,7 @@ def state_machines_agree(history: History, event: Event, data: Data) -> Violatio
 
 
 def given_state_machines_agree(history: History, event: Event, data: Data) -> Violation | None:
-    """State Machine Safety, where a lesson says what nodes have committed, and thus applied."""
+    """Check that the committed entries in the nodes' initial states agree (State Machine Safety)."""
     if data.get("why") != "given":
         return None
     node = history.node(str(event.node))
@@ -195,8 +195,9 @@ def given_state_machines_agree(history: History, event: Event, data: Data) -> Vi
 def snapshot_is_of_what_is_committed(
     history: History, event: Event, data: Data
 ) -> Violation | None:
-    """State Machine Safety, when a snapshot stands for a state machine: it must come of committed
-    entries. Of one that is given at the start nothing is known but its last entry.
+    """Check that an installed or initial snapshot covers committed entries (State Machine Safety).
+
+    For an initial snapshot, only the last index and term are known.
     """
     index, term = data["index"], data["term"]
     given = data.get("why") == "given"
@@ -231,12 +232,11 @@ def snapshot_is_of_what_is_committed(
 
 
 def committed_entries_stay(history: History, event: Event, data: Data) -> Violation | None:
-    """Committed entries stay, when entries are removed or written over, or discarded together with
-    the beginning of the log for a snapshot.
+    """Check that truncating, overwriting or installing a snapshot discards no committed entry.
 
-    What a server itself knew to be committed is told of under commitIndex; what a crash takes from
-    a log was on no disk, and what goes with a disk that is wiped or set back is outside of what Raft
-    tolerates.
+    Entries up to the node's own commitIndex are covered by `own_committed_entries_stay`. Crashes
+    are exempt because they lose only unpersisted entries. Wiped and restored disks are outside
+    Raft's fault model.
     """
     node = history.node(str(event.node))
     if event.kind == "snapshot_installed":
@@ -268,4 +268,4 @@ RULES: Mapping[str, Sequence[Rule[History]]] = {
     "commitIndex": (later_leaders_have_what_is_committed, given_state_machines_agree),
     "applied": (state_machines_agree,),
 }
-"""Which rules judge which kind of event (suite.py)."""
+"""The rules for each event subject (see `suite`)."""

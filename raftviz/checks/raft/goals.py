@@ -1,6 +1,7 @@
-"""Goals: what runs should come to, sometimes. Checks that never see an election prove nothing.
+"""Coverage goals: situations that some runs should reach.
 
-A goal is looked for until it is reached once, and costs nothing from then on.
+Safety checks prove little unless runs actually include elections, truncations and so on. A goal is
+no longer checked once it has been reached.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from raftviz.checks.raft.history import History
 from raftviz.engine.core.events import Event
 
 Reaches = Callable[[History, Event, Data], bool]
-"""Takes what happened before, the event, and its data: whether this is it."""
+"""A predicate of (history, event, event data) that is true if the event reaches a goal."""
 
 
 def _any(history: History, event: Event, data: Data) -> bool:
@@ -22,7 +23,7 @@ def _any(history: History, event: Event, data: Data) -> bool:
 
 
 def _says(**wanted: object) -> Reaches:
-    """Whether the event's data say all that is wanted."""
+    """Return a predicate that matches events whose data has all the given field values."""
 
     def says(history: History, event: Event, data: Data) -> bool:
         return all(data.get(name) == value for name, value in wanted.items())
@@ -31,7 +32,7 @@ def _says(**wanted: object) -> Reaches:
 
 
 def _leader(why: str) -> Reaches:
-    """Whether a leader changes its role for this reason."""
+    """Return a predicate that matches a leader stepping down for the reason `why`."""
 
     def steps_down(history: History, event: Event, data: Data) -> bool:
         return history.node(str(event.node)).leads and bool(data.get("why") == why)
@@ -54,7 +55,10 @@ def _two_lead(history: History, event: Event, data: Data) -> bool:
 
 
 def _campaigns_again(history: History, event: Event, data: Data) -> bool:
-    """A new candidacy changes the role before the term; only one that goes on begins with the term."""
+    """Return whether a term change is a candidate starting another election.
+
+    A new candidate changes its role before its term. A repeat candidate changes its term first.
+    """
     node = history.node(str(event.node))
     goes_on = node.role == "candidate" and node.role_seq < node.term_seq
     return goes_on and bool(data.get("why") == "election")
@@ -233,4 +237,4 @@ PURSUED: Mapping[str, Pursuit[History]] = {
     kind: tuple((goal.name, reaches) for of, reaches, goal in _GOALS if of == kind)
     for kind, *_ in _GOALS
 }
-"""By kind of event (`index_changed` stands under what changed), the goals that it may reach."""
+"""The goals that an event can reach, by event subject."""

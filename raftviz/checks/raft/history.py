@@ -1,7 +1,8 @@
-"""What the checks remember of a run: enough that each event is judged without looking back.
+"""The state that the Raft checks keep, so that they never have to rescan past events.
 
-A node's log is its snapshot and the entries after it, in memory and, as far as `persisted` events
-have told, on its disk. A log is known by the numbers of its prefixes (prefixes.py).
+A node's log is its snapshot plus the entries after it. It is tracked both in memory and, from
+`persisted` events, on disk. Logs are represented by prefix ids (see
+`raftviz.checks.common.prefixes`).
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ from raftviz.checks.common.prefixes import EMPTY, UNKNOWN, Configuration, EntryK
 
 
 class Fact(NamedTuple):
-    """Something that a node did: which event it was, and the prefix that it concerned."""
+    """A log prefix, with the event and node where it was observed."""
 
     seq: int
     node: str
@@ -23,7 +24,7 @@ class Fact(NamedTuple):
 
 
 class Elected(NamedTuple):
-    """A leader as it stood when it won: the event, the node, and its log's prefix and last index."""
+    """A leader's election: the event, the node, and its log at that moment."""
 
     seq: int
     node: str
@@ -32,7 +33,7 @@ class Elected(NamedTuple):
 
 
 class Committed(NamedTuple):
-    """An entry that some node knew to be committed: who was first, when, and in which term."""
+    """The first commit of an entry: the event, the node, the log prefix and the node's term."""
 
     seq: int
     node: str
@@ -41,7 +42,7 @@ class Committed(NamedTuple):
 
 
 class Applied(NamedTuple):
-    """The first application of an entry at an index."""
+    """The first entry applied at an index, with the event and node that applied it."""
 
     seq: int
     node: str
@@ -49,8 +50,9 @@ class Applied(NamedTuple):
 
 
 class Durable(NamedTuple):
-    """What is on a node's disk since event `seq`: term, vote, and the log up to `last_index`, whose
-    beginning up to `base` is a snapshot.
+    """A node's persisted term, vote and log as of event `seq`.
+
+    The log ends at `last_index`, and a snapshot covers it up to `base`.
     """
 
     seq: int = 1
@@ -62,14 +64,14 @@ class Durable(NamedTuple):
 
 
 NOTHING_DURABLE = Durable()
-"""A disk that was never written to."""
+"""An empty disk."""
 
 NOBODY = Configuration(0, (), (), 1)
-"""The configuration of a server that is a member of nothing yet."""
+"""The empty configuration of a node that has not joined a cluster."""
 
 
 class Asked(NamedTuple):
-    """A client's latest read: its serial, the event, and how much was known to be committed then."""
+    """A client's latest read, with the highest committed index at the time it was first sent."""
 
     serial: int
     seq: int
@@ -78,7 +80,7 @@ class Asked(NamedTuple):
 
 
 class Answered(NamedTuple):
-    """The first answer to a client's command: the event, and what it said."""
+    """The first reply to a client's command."""
 
     seq: int
     outcome: str
@@ -87,85 +89,86 @@ class Answered(NamedTuple):
 
 @dataclass(slots=True)
 class NodeHistory:
-    """What is known of one node. The `…_seq` fields name the event that a value came from; at first 1, the start."""
+    """The checker's record of one node. Each `*_seq` field is the event that set a value."""
 
     initial: Configuration
-    """The configuration that holds while its log has none."""
+    """The configuration that applies while the log contains none."""
     term: int = 0
     term_seq: int = 1
     shown_term: int = 0
-    """The highest term that others may know it to have been in: durable, or in a message."""
+    """The highest term that the node has persisted or sent in a message."""
     role: str = "follower"
     role_seq: int = 1
     base: int = 0
-    """The last index that its snapshot covers."""
+    """The last index covered by the node's snapshot."""
     base_prefix: int = EMPTY
     base_seq: int = 1
     prefixes: list[int] = field(default_factory=list)
-    """`prefixes[k - 1]` is the number of its log's first `base + k` entries."""
+    """`prefixes[k - 1]` is the prefix id of the log's first `base + k` entries."""
     appended: list[int] = field(default_factory=list)
-    """`appended[k - 1]` is the event that put the entry at index `base + k` there."""
+    """`appended[k - 1]` is the event that appended the entry at index `base + k`."""
     log_seq: int = 1
     commit_index: int = 0
     commit_seq: int = 1
     last_applied: int = 0
     applied_seq: int = 1
     applied_in_session: bool = False
-    """Whether what it applied last was a client's command under a session."""
+    """Whether the last applied entry belongs to a client session."""
     diverged: bool = False
-    """Its state machine has been told of as differing; once is enough."""
+    """Whether the state machine has already diverged, used to suppress repeated reports."""
     durable: Durable = NOTHING_DURABLE
     copied: Durable = NOTHING_DURABLE
-    """What its disk held when it was copied last."""
+    """The contents of the latest disk backup."""
     copied_initial: Configuration = NOBODY
-    """Its `initial` of then."""
+    """The value of `initial` at the latest disk backup."""
     safe: int = 0
-    """Up to this index, its log in memory is as the one on its disk."""
+    """The index up to which the in-memory log matches the disk."""
     unsaved: list[int] = field(default_factory=list)
-    """Terms of votes that neither the disk nor anybody else knows of yet."""
+    """Terms of votes that have been neither persisted nor sent."""
     lease_seq: int = 0
-    """The event since which it holds a lease; 0 where it holds none."""
+    """The event at which the node acquired its lease, or 0 if it has none."""
     stands_still: int = 0
-    """How much of it stands still: itself, its disk, or both."""
+    """The number of active pauses: of the node, its disk, or both."""
     stood_until: int = -1
-    """The virtual time in microseconds when it last went on; -1 where it never stood still."""
+    """The virtual time in µs at which the node last resumed, or -1 if it never has."""
     told: dict[str, None] = field(default_factory=dict)
-    """Properties that it has broken since it last started or won: of some, once is enough."""
+    """Properties violated since the node last started or was elected, to suppress repeated reports.
+    """
 
     @property
     def leads(self) -> bool:
-        """Whether it is leader."""
+        """Whether the node is a leader."""
         return self.role == "leader"
 
     @property
     def last_index(self) -> int:
-        """The index of the last entry of its log; 0 for an empty log."""
+        """The index of the last log entry, or 0 if the log is empty."""
         return self.base + len(self.prefixes)
 
     @property
     def last_prefix(self) -> int:
-        """The number of its whole log."""
+        """The prefix id of the whole log."""
         return self.prefixes[-1] if self.prefixes else self.base_prefix
 
     def appended_at(self, index: int) -> int:
-        """The event that brought the entry at `index`."""
+        """Return the number of the event that put the entry at `index` in the node's log."""
         return self.appended[index - self.base - 1] if index > self.base else self.base_seq
 
     def truncate(self, index: int, seq: int) -> None:
-        """Keep its log up to `index`."""
+        """Discard the node's log entries after `index`."""
         self.log_seq = seq
         kept = index - self.base
         self.prefixes, self.appended = self.prefixes[:kept], self.appended[:kept]
         self.safe = min(self.safe, index)
 
     def rest_on(self, index: int, prefix: int, seq: int) -> None:
-        """Let a snapshot of `prefix`, which ends at `index`, stand for the beginning of its log."""
+        """Replace the node's log up to `index` with a snapshot of `prefix`."""
         gone = index - self.base
         self.prefixes, self.appended = self.prefixes[gone:], self.appended[gone:]
         self.base, self.base_prefix, self.base_seq = index, prefix, seq
 
     def lose_volatile(self, seq: int) -> None:
-        """Forget what does not survive a crash (Raft Fig. 2, State)."""
+        """Reset the state that does not survive a crash (Raft Fig. 2, State)."""
         self.role, self.role_seq = "follower", seq
         self.commit_index, self.commit_seq = self.base, seq
         self.last_applied, self.applied_seq = self.base, seq
@@ -174,7 +177,7 @@ class NodeHistory:
         self.told = {}
 
     def copy(self, entries: int | None = None) -> NodeHistory:
-        """An independent copy, whose log has the first `entries` after the snapshot (None: all)."""
+        """Return an independent copy, keeping only the first `entries` log entries if given."""
         return replace(
             self,
             prefixes=self.prefixes[:entries],
@@ -184,18 +187,18 @@ class NodeHistory:
         )
 
     def mark(self) -> tuple[NodeHistory, int]:
-        """The node as it stands, its log by its length: the lists of it only grow, or are replaced."""
+        """Return a snapshot as (shallow copy, log length). The shared lists never shrink in place."""
         return replace(self, unsaved=self.unsaved.copy(), told=self.told.copy()), len(self.prefixes)
 
 
 GROWING = (
     "elected", "votes", "stored", "strange", "committed", "applied", "executed", "answers",
 )  # fmt: skip
-"""What a history keeps in tables that only grow, or are replaced whole."""
+"""The history's tables, which are only appended to or replaced entirely."""
 
 
 class Mark(NamedTuple):
-    """A history as it was at one moment, remembered for little: of each table how long it was."""
+    """A cheap snapshot of a Raft history that stores each append-only table by its length."""
 
     tables: tuple[tuple[dict[Any, Any], int], ...]
     nodes: Mapping[str, tuple[NodeHistory, int]]
@@ -207,7 +210,7 @@ class Mark(NamedTuple):
     asked: Mapping[str, Asked]
 
     def history(self) -> History:
-        """The history of then, for a run that goes on from there."""
+        """Rebuild an independent history from the snapshot."""
         found = History(())
         for name, (table, length) in zip(GROWING, self.tables, strict=True):
             setattr(found, name, dict(islice(table.items(), length)))
@@ -222,7 +225,7 @@ class Mark(NamedTuple):
 
 
 class History:
-    """All nodes, and what any node ever did that no later event may contradict."""
+    """The state of every node, and the past elections, votes and commits of a Raft run."""
 
     __slots__ = (
         "_entry",
@@ -248,70 +251,71 @@ class History:
         self._entry: Mapping[str, Any] = {}
         self._key: EntryKey = ""
         self.initial = NOBODY
-        """The configuration that the cluster was started with."""
+        """The cluster's initial configuration."""
         self.nodes: dict[str, NodeHistory] = {}
         self.start_with(node_ids)
         self.prefixes = Prefixes()
         self.elected: dict[int, Elected] = {}
-        """Term → its first leader."""
+        """Term → the first leader elected."""
         self.latest_term = 0
-        """The highest term that ever had a leader."""
+        """The highest term that has had a leader."""
         self.votes: dict[tuple[str, int], tuple[str, int]] = {}
-        """(node, term) → (candidate, event) of the first vote that it granted."""
+        """(node, term) → (candidate, event) of the first vote granted."""
         self.stored: dict[tuple[int, int], Fact] = {}
-        """(index, term) → the first log that held such an entry, up to it."""
+        """(index, term) → the first log prefix that ended with such an entry."""
         self.strange: dict[int, None] = {}
-        """Prefixes that contradict `stored`; what grows on them is not told of again."""
+        """Prefixes that conflict with `stored`. Their extensions are not reported again."""
         self.committed: dict[int, Committed] = {}
-        """Index → the entry there that was first known to be committed; none where only a snapshot
-        that was there from the start covers it."""
+        """Index → the first entry committed there. Omits indices that only an initial snapshot
+        covers.
+        """
         self.last_committed = 0
-        """The highest index that any node ever knew to be committed."""
+        """The highest index that any node has committed."""
         self.applied: dict[int, Applied] = {}
-        """Index → the first entry that was applied there."""
+        """Index → the first entry applied there."""
         self.executed: dict[tuple[str, int], tuple[int, int]] = {}
-        """(client, serial) → (index, event) of the first execution of that command."""
+        """(client, serial) → (index, event) of the command's first execution."""
         self.answers: dict[tuple[str, int], Answered] = {}
-        """(client, serial) → what the client first heard that its command came to."""
+        """(client, serial) → the first result sent to the client."""
         self.asked: dict[str, Asked] = {}
         """Client → its latest read."""
         self.injected = 0
-        """The latest command that forged a message."""
+        """The event number of the latest `inject` command."""
 
     def start_with(self, node_ids: Iterable[str]) -> None:
-        """These nodes are there from the start, and are the members."""
+        """Set the initial nodes, which are also the initial members."""
         members = tuple(node_ids)
         self.initial = Configuration(0, members, (), 1)
         self.nodes = {node_id: NodeHistory(self.initial) for node_id in members}
 
     def node(self, node_id: str) -> NodeHistory:
-        """The node's history; a node that was not there before is a member of nothing."""
+        """Return a node's record, creating one with an empty configuration if the node is new."""
         node = self.nodes.get(node_id)
         if node is None:
             node = self.nodes[node_id] = NodeHistory(NOBODY)
         return node
 
     def first_commitment(self, index: int) -> tuple[int, int, str, int] | None:
-        """The event by which an entry was first known to be committed there, the entry's term, who knew it, and
-        in which term.
-        """
+        """Return the first commit at `index` as (event, entry term, node, node's term), or None."""
         found = self.committed.get(index)
         return found and (found.seq, self.prefixes.term(found.prefix), found.node, found.term)
 
     # Logs.
 
     def key_of(self, entry: Mapping[str, Any]) -> EntryKey:
-        """The content of an entry in wire form, whose fields always come in one order.
+        """Return a comparable key for a serialized entry, in which `True`, `1` and `"1"` differ.
 
-        `True`, `1` and `"1"` stay apart. Several rules ask for the same entry in a row.
+        This relies on a fixed field order. The last result is cached, because several rules ask in
+        a row.
         """
         if entry is not self._entry:
             self._entry, self._key = entry, repr(entry)
         return self._key
 
     def prefix(self, node: NodeHistory, index: int) -> int:
-        """The number of the first `index` entries of a node's log, which must reach so far; UNKNOWN
-        below a snapshot of what was never seen.
+        """Return the prefix id of the first `index` entries of a node's log, which must be that long.
+
+        Return UNKNOWN if the index is inside a snapshot whose entries were never observed.
         """
         offset = index - node.base
         if offset > 0:
@@ -327,9 +331,9 @@ class History:
         return UNKNOWN if known is None else known.prefix
 
     def prefix_with(self, node: NodeHistory, entry: Mapping[str, Any], seq: int) -> int:
-        """The number of the node's log once `entry` stands at its index, with nothing after it.
+        """Return the prefix id that the node's log would have if it ended with `entry`.
 
-        Raises ValueError where the log would get a hole: such events cannot have come from a run.
+        Raise ValueError if the entry would leave a gap, which cannot happen in a real run.
         """
         index = entry["index"]
         if not node.base < index <= node.last_index + 1:
@@ -337,18 +341,19 @@ class History:
         if self.prefixes.sealed:
             first = self.stored.get((index, entry["term"]))
             if first is not None and first.prefix in self.prefixes.sealed:
-                return first.prefix  # nothing can be told of what a given snapshot covers
+                return first.prefix  # The contents of an initial snapshot are unknown.
         return self.prefixes.extend(self.prefix(node, index - 1), self.key_of(entry), entry, seq)
 
     def snapshot_prefix(self, index: int, term: int) -> int:
-        """The number of what a snapshot that ends with (index, term) covers: the log that was seen
-        to end so, else a prefix of unknown content.
+        """Return the prefix id for a snapshot that ends at (index, term).
+
+        This is the first log observed to end there, or else an opaque prefix.
         """
         first = self.stored.get((index, term))
         return self.prefixes.seal(index, term) if first is None else first.prefix
 
     def agreement(self, node: NodeHistory, last: int) -> int:
-        """Up to which index, `last` at most, the node's log begins with the committed entries."""
+        """Return the highest index, up to `last`, at which a node's log matches the committed log."""
         low, high = 0, min(last, node.last_index)
         while low < high:
             middle = (low + high + 1) // 2
@@ -359,18 +364,18 @@ class History:
         return low
 
     def agrees(self, node: NodeHistory, index: int) -> bool:
-        """Whether the node's log up to `index` is the committed entries, as far as those are known."""
+        """Return whether a node's log up to `index` matches the committed log, where known."""
         committed = self.committed.get(index)
         return committed is None or self.prefix(node, index) == committed.prefix
 
     def configuration(self, node: NodeHistory) -> Configuration:
-        """The configuration that a node is to obey: the latest in its log (dissertation §4.1)."""
+        """Return a node's effective configuration: the latest in its log (dissertation §4.1)."""
         return self.prefixes.configuration(node.last_prefix) or node.initial
 
     # Disks.
 
     def is_durable(self, node: NodeHistory, index: int, prefix: int) -> bool:
-        """Whether the log on a node's disk begins with `prefix`, which ends at `index`."""
+        """Return whether a node's persisted log starts with `prefix`, which ends at `index`."""
         if index <= node.safe:
             held = self.prefix(node, index)
         elif index <= node.durable.last_index:
@@ -380,7 +385,7 @@ class History:
         return held == prefix or UNKNOWN in (held, prefix)
 
     def recover(self, node_id: str, seq: int) -> None:
-        """A node is left with what is on its disk."""
+        """Reset a node's record to its persisted state, as after a crash."""
         node = self.node(node_id)
         durable = node.durable
         if node.safe == durable.last_index and node.base == durable.base:
@@ -396,7 +401,7 @@ class History:
         node.lose_volatile(seq)
 
     def _read_back(self, node: NodeHistory, durable: Durable) -> None:
-        """Make the log in memory the one on the disk."""
+        """Replace a node's in-memory log with its persisted log."""
         prefix, after = durable.prefix, []
         for index in range(durable.last_index, durable.base, -1):
             if self.prefixes.index(prefix) == index:
@@ -411,7 +416,7 @@ class History:
         node.safe = durable.last_index
 
     def mark(self) -> Mark:
-        """The history as it stands; only the numbering of prefixes is shared with what comes."""
+        """Return a cheap snapshot of the history. The prefix table stays shared."""
         return Mark(
             tuple((table := getattr(self, name), len(table)) for name in GROWING),
             {node_id: node.mark() for node_id, node in self.nodes.items()},
@@ -424,5 +429,5 @@ class History:
         )
 
     def copy(self) -> History:
-        """An independent copy."""
+        """Return an independent copy of the history."""
         return self.mark().history()

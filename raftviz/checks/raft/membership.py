@@ -1,4 +1,4 @@
-"""Changes of members: no two of them so close that two majorities could miss each other."""
+"""Safety of membership changes: the majorities of consecutive configurations must overlap."""
 
 from __future__ import annotations
 
@@ -23,11 +23,11 @@ PROPERTIES: Sequence[Property] = (ONE_CHANGE_AT_A_TIME,)
 
 
 def one_change_at_a_time(history: History, event: Event, data: Data) -> Violation | None:
-    """One configuration change at a time, when a leader appends a configuration.
+    """Check that a configuration entry appended by a leader is a safe next step.
 
-    That an entry of the leader's own term must be committed first is asked of single changes alone:
-    a joint configuration needs a majority of the old members in any case (dissertation §4.3). What an
-    administrator forces upon a server is no leader's change; what comes of it is told of.
+    Only single-node changes require a committed entry from the leader's term, because a joint
+    configuration needs a majority of the old members anyway (dissertation §4.3). A change forced by
+    an administrator is not checked here, but its consequences are reported.
     """
     change = data["entry"].get("configuration")
     node = history.node(str(event.node))
@@ -48,7 +48,7 @@ def one_change_at_a_time(history: History, event: Event, data: Data) -> Violatio
     if wrong is not None:
         key, facts = wrong
         return broken(ONE_CHANGE_AT_A_TIME, event, now.seq, key, index=index, **facts)
-    known = min(node.commit_index, node.last_index)  # more only where another promise has fallen
+    known = min(node.commit_index, node.last_index)  # Clamped in case of another violation.
     committed = history.prefixes.term(history.prefix(node, known))
     if not (now.old or old) and committed != node.term:
         own = {"index": index, "term": node.term}
@@ -59,9 +59,7 @@ def one_change_at_a_time(history: History, event: Event, data: Data) -> Violatio
 def _joint_step_is_wrong(
     now: Configuration, members: tuple[str, ...], old: tuple[str, ...]
 ) -> tuple[str, Mapping[str, Value]] | None:
-    """What is wrong with a step into a joint configuration, or out of one: the phrase that says so,
-    and what fills it.
-    """
+    """Return the message key and parameters for an invalid joint consensus step, or None."""
     if now.old and old:
         return "broken.change.joint", {}
     if old and sorted(old) != sorted(now.members):
@@ -75,9 +73,7 @@ def _joint_step_is_wrong(
 
 
 def latest_configuration_is_obeyed(history: History, event: Event, data: Data) -> Violation | None:
-    """One configuration change at a time, when another configuration comes into force: it must be
-    the latest in the log, committed or not. Where the log has none, none contradicts it.
-    """
+    """Check that a node adopts the latest configuration in its log, if any, committed or not."""
     node = history.node(str(event.node))
     latest = history.prefixes.configuration(node.last_prefix)
     if latest is None:
@@ -92,4 +88,4 @@ RULES: Mapping[str, Sequence[Rule[History]]] = {
     "log_appended": (one_change_at_a_time,),
     "configuration_changed": (latest_configuration_is_obeyed,),
 }
-"""Which rules judge which kind of event (suite.py)."""
+"""The rules for each event subject (see `suite`)."""

@@ -1,4 +1,4 @@
-"""Laws of a single node's state: its term, vote, role and indexes (Fig. 2, State; Fig. 4)."""
+"""Invariants of a single node's term, vote, role and indices (Raft Fig. 2, State; Fig. 4)."""
 
 from __future__ import annotations
 
@@ -48,18 +48,19 @@ BECOMES: Mapping[str, Sequence[str]] = {
     "candidate": ("follower", "candidate", "precandidate", "leader"),
     "leader": ("follower",),
 }
-"""What each role may turn into. A candidate that times out under PreVote asks first, again."""
+"""Allowed role transitions. With PreVote, a candidate that times out becomes a precandidate."""
 
 
 def terms_only_grow(history: History, event: Event, data: Data) -> Violation | None:
-    """Terms never fall, when a term changes."""
+    """Check that a term change does not decrease the node's term."""
     node = history.node(str(event.node))
     return _term_is_now(data["to"], node.term, history, event)
 
 
 def terms_survive_crashes(history: History, event: Event, data: Data) -> Violation | None:
-    """Terms never fall, when a node crashes or restarts: what its disk held or another server may
-    have heard of must not be forgotten. A wiped disk is another matter.
+    """Check that a crash or restart does not lose a term that the node has persisted or sent.
+
+    Wiped disks are exempt.
     """
     if data.get("wiped"):
         return None
@@ -71,7 +72,7 @@ def terms_survive_crashes(history: History, event: Event, data: Data) -> Violati
 
 
 def terms_on_disk_only_grow(history: History, event: Event, data: Data) -> Violation | None:
-    """Terms never fall, when a disk is written to."""
+    """Check that a disk write does not decrease the node's persisted term."""
     node = history.node(str(event.node))
     term = data["term"]
     if term >= node.durable.term:
@@ -90,8 +91,9 @@ def _term_is_now(term: int, least: int, history: History, event: Event) -> Viola
 
 
 def one_vote_a_term(history: History, event: Event, data: Data) -> Violation | None:
-    """One vote a term, when a vote is granted. One that a crash took before it was on the disk or
-    told to anybody was none.
+    """Check that a node grants its vote to only one candidate per term.
+
+    A vote that was lost in a crash before it was persisted or sent does not count.
     """
     if not data["granted"]:
         return None
@@ -105,7 +107,7 @@ def one_vote_a_term(history: History, event: Event, data: Data) -> Violation | N
 
 
 def commit_index_grows_within_log(history: History, event: Event, data: Data) -> Violation | None:
-    """Hold commitIndex within the log, when it moves."""
+    """Check that a node's commitIndex neither decreases nor passes the end of its log."""
     node = history.node(str(event.node))
     index = data["to"]
     if index < node.commit_index:
@@ -118,7 +120,7 @@ def commit_index_grows_within_log(history: History, event: Event, data: Data) ->
 
 
 def own_committed_entries_stay(history: History, event: Event, data: Data) -> Violation | None:
-    """Hold commitIndex within the log, when entries are removed or written over."""
+    """Check that a node does not remove or overwrite entries up to its own commitIndex."""
     node = history.node(str(event.node))
     index = data["from"] if event.kind == "log_truncated" else data["index"]
     if index > min(node.commit_index, node.last_index):
@@ -128,7 +130,7 @@ def own_committed_entries_stay(history: History, event: Event, data: Data) -> Vi
 
 
 def applied_in_order(history: History, event: Event, data: Data) -> Violation | None:
-    """Hold lastApplied within commitIndex, when an entry is applied."""
+    """Check that a node applies entries consecutively and not beyond its commitIndex."""
     node = history.node(str(event.node))
     index = data["index"]
     if index > node.commit_index:
@@ -141,8 +143,9 @@ def applied_in_order(history: History, event: Event, data: Data) -> Violation | 
 
 
 def snapshots_cover_what_is_applied(history: History, event: Event, data: Data) -> Violation | None:
-    """Hold the snapshot within lastApplied, when one is taken, and do not go back to an older state
-    when one is installed (dissertation §5.1, Fig. 5.3).
+    """Check a snapshot's last index against lastApplied (dissertation §5.1, Fig. 5.3).
+
+    A node must not snapshot unapplied entries, or install a snapshot older than its state.
     """
     if data.get("why") == "given":
         return None
@@ -157,7 +160,7 @@ def snapshots_cover_what_is_applied(history: History, event: Event, data: Data) 
 
 
 def roles_follow_figure_4(history: History, event: Event, data: Data) -> Violation | None:
-    """Role transitions, when a role changes; nodes may start in any."""
+    """Check that a role change is allowed by Raft Figure 4. A node may start in any role."""
     node = history.node(str(event.node))
     role = data["to"]
     if role in BECOMES[node.role] or data.get("why") == "given":
@@ -180,4 +183,4 @@ RULES: Mapping[str, Sequence[Rule[History]]] = {
     "crashed": (terms_survive_crashes,),
     "restarted": (terms_survive_crashes,),
 }
-"""Which rules judge which kind of event (suite.py)."""
+"""The rules for each event subject (see `suite`)."""

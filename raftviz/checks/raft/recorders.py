@@ -1,4 +1,4 @@
-"""How events become history, once they have been judged."""
+"""Recorders, which update the Raft history after an event has been checked."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def _command(history: History, event: Event, data: Data) -> None:
         history.start_with(command["start"]["nodes"])
 
 
-# A node's state.
+# Node state.
 
 
 def _role_changed(history: History, event: Event, data: Data) -> None:
@@ -104,7 +104,7 @@ def _snapshot_installed(history: History, event: Event, data: Data) -> None:
 
 
 def _start_from_snapshot(history: History, event: Event, data: Data) -> None:
-    """The node's log is a snapshot, and the state machine what that says."""
+    """Replace a node's recorded log and applied state with a snapshot."""
     node_id, index, term = str(event.node), data["index"], data["term"]
     node = history.node(node_id)
     prefix = history.snapshot_prefix(index, term)
@@ -121,14 +121,14 @@ def _start_from_snapshot(history: History, event: Event, data: Data) -> None:
 
 
 def _configuration_changed(history: History, event: Event, data: Data) -> None:
-    """Only where no entry of the log says who the members are, this event alone does."""
+    """Record a node's configuration from the event if its log contains none."""
     node = history.node(str(event.node))
     if history.prefixes.configuration(node.last_prefix) is None:
         members, old = tuple(data["members"]), tuple(data["old"])
         node.initial = Configuration(0, members, old, event.seq)
 
 
-# What is committed, and applied.
+# Committing and applying.
 
 
 def _commit_index_changed(history: History, event: Event, data: Data) -> None:
@@ -182,7 +182,7 @@ def _persisted(history: History, event: Event, data: Data) -> None:
         prefix, safe = history.prefix(node, last), last
     else:
         prefix, safe = history.snapshot_prefix(last, last_term), 0
-    if last and history.prefixes.term(prefix) != last_term:  # not what is in memory, then
+    if last and history.prefixes.term(prefix) != last_term:  # The disk differs from memory.
         prefix, safe = history.snapshot_prefix(last, last_term), 0
     node.durable = Durable(event.seq, term, voted_for, last, prefix, data["snapshotIndex"])
     node.safe = safe
@@ -217,7 +217,7 @@ def _disk_copied(history: History, event: Event, data: Data) -> None:
 
 
 def _disk_restored(history: History, event: Event, data: Data) -> None:
-    """The disk holds what it held when it was copied, and the node, which is down, starts with that."""
+    """Reset a crashed node's record to its disk backup."""
     node_id = str(event.node)
     node = history.node(node_id)
     node.durable, node.initial = node.copied._replace(seq=event.seq), node.copied_initial
@@ -261,7 +261,7 @@ def _client_reply(history: History, event: Event, data: Data) -> None:
 
 
 def message_sent(node: NodeHistory, message: Any) -> None:
-    """Take in what a message tells others: its sender's term, and perhaps its vote."""
+    """Record that a sent message has revealed its sender's term and possibly its vote."""
     node.shown_term = max(node.shown_term, message.term)
     votes = message.TYPE == "RequestVote" and (not message.REPLY or message.vote_granted)
     if votes and message.term in node.unsaved:
@@ -291,5 +291,4 @@ RECORDERS: Mapping[str, Recorder] = {
     "client_request": _client_request,
     "client_reply": _client_reply,
 }
-"""How each kind of event becomes history; `index_changed` stands under what changed. Events of other
-kinds leave no trace."""
+"""The recorder for each event subject. Other events are not recorded."""

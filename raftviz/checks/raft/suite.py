@@ -1,8 +1,7 @@
-"""The rule book of Raft: its rules, goals and history put together.
+"""The check suite for Raft, which combines the properties, rules, goals and recorders.
 
-The promises of Raft that must hold at every moment, and which rules judge which kind of event.
-
-An event's *subject* is its kind, and for `index_changed` the index that changed.
+Rules are looked up by an event's *subject*: its kind or, for `index_changed`, the name of the
+index.
 """
 
 from __future__ import annotations
@@ -22,20 +21,20 @@ from raftviz.engine.core.events import Event, Flight
 _ROOMS = (figure3, node_invariants, durability, membership, clients)
 
 PROPERTIES: Sequence[Property] = tuple(promise for room in _ROOMS for promise in room.PROPERTIES)
-"""Every promise; those of Figure 3 come first."""
+"""All safety properties, starting with those of Figure 3."""
 
 SUBJECTS: Sequence[str] = tuple(dict.fromkeys(subject for room in _ROOMS for subject in room.RULES))
-"""What the rules judge, beside messages."""
+"""The event subjects that have rules. Sent messages are checked separately."""
 
 RULES: Mapping[str, Sequence[Rule[History]]] = {
     subject: tuple(rule for room in _ROOMS for rule in room.RULES.get(subject, ()))
     for subject in SUBJECTS
 }
-"""The rules that judge an event, in the order in which they speak."""
+"""The rules for each event subject, in the order in which they run."""
 
 
 def _sent(history: History, event: Event, flight: Flight) -> Violation | None:
-    """A message sets out: a third of all events, nearly all of them harmless."""
+    """Check and record a sent message. These are a third of all events, so most take a fast path."""
     node = history.node(flight.source)
     if is_plainly_durable(node, flight.message) or event.cause == history.injected:
         return None

@@ -1,7 +1,7 @@
-"""What the checks remember of a run of ZAB: enough that each event is judged without looking back.
+"""The state that the ZAB checks keep, so that they never have to rescan past events.
 
-A history of transactions is known by the number of its prefix (prefixes.py), so that a server's whole history is
-one number, and two histories are compared at once.
+A node's transaction log is represented by a single prefix id (see
+`raftviz.checks.common.prefixes`), so two logs can be compared in one step.
 """
 
 from __future__ import annotations
@@ -14,26 +14,26 @@ from raftviz.checks.common.past import Past
 from raftviz.checks.common.prefixes import EMPTY, UNKNOWN, EntryKey, Prefixes
 
 Zxid = tuple[int, int]
-"""The epoch and the counter of a transaction."""
+"""A transaction id: (epoch, counter)."""
 
 
 def zxid_of(entry: Mapping[str, Any]) -> Zxid:
-    """An entry's zxid."""
+    """Return the zxid of a log entry."""
     return entry["term"], entry["counter"]
 
 
 def shown(zxid: Zxid) -> str:
-    """As people write it: 2-1."""
+    """Format a zxid as epoch-counter, such as "2-1"."""
     return f"{zxid[0]}-{zxid[1]}"
 
 
 def transaction_of(entry: Mapping[str, Any]) -> EntryKey:
-    """An entry without its place. `True`, `1` and `"1"` stay apart."""
+    """Return a comparable key for an entry without its index. `True`, `1` and `"1"` differ."""
     return repr({name: part for name, part in entry.items() if name != "index"})
 
 
 class Fact(NamedTuple):
-    """Something that a server did: which event it was, and the history that it concerned."""
+    """A log prefix, with the event and node where it was observed."""
 
     seq: int
     node: str
@@ -41,7 +41,7 @@ class Fact(NamedTuple):
 
 
 class Committed(NamedTuple):
-    """A transaction that some server knew to be committed: who was first, when, and in which epoch."""
+    """The first commit of a transaction: the event, the node, the prefix and the node's epoch."""
 
     seq: int
     node: str
@@ -50,8 +50,9 @@ class Committed(NamedTuple):
 
 
 class Disk(NamedTuple):
-    """What is on a server's disk since event `seq`; `base` is the end of its snapshot. It is `whole` if no transaction
-    is missing between others.
+    """A node's persisted state as of event `seq`.
+
+    `base` is the last index of its snapshot, and `whole` means that its log has no gaps.
     """
 
     seq: int = 1
@@ -63,32 +64,32 @@ class Disk(NamedTuple):
 
 
 NOTHING = Disk()
-"""A disk that was never written to."""
+"""An empty disk."""
 
 
 @dataclass(slots=True)
 class Server:
-    """What is known of one server."""
+    """The checker's record of one ZAB node."""
 
     epoch: int = 0
-    """Its currentEpoch."""
+    """The node's currentEpoch."""
     accepted: int = 0
-    """Its acceptedEpoch."""
+    """The node's acceptedEpoch."""
     accepted_seq: int = 1
     leads: bool = False
     prefix: int = EMPTY
-    """Its history, as it has it in memory."""
+    """The prefix id of the in-memory log."""
     delivered: int = EMPTY
-    """What it has delivered of that."""
+    """The prefix id of the delivered transactions."""
     disk: Disk = NOTHING
     copied: Disk = NOTHING
-    """What its disk held when that was copied last."""
+    """The contents of the latest disk backup."""
     told: dict[str, None] = field(default_factory=dict)
-    """Properties that it has broken: of some, once is enough."""
+    """Properties that the node has violated, used to suppress repeated reports."""
 
 
 class History(Past):
-    """All servers, and what any of them did that no later event may contradict."""
+    """The state of every node, and the past leaders, broadcasts and deliveries of a ZAB run."""
 
     GROWING = (
         "broadcast", "committed", "delivered", "ends", "first", "leaders", "opened", "zxids",
@@ -104,67 +105,65 @@ class History(Past):
         self.zxids: dict[int, Zxid] = {}
         """Prefix → the zxid of its last transaction."""
         self.first: dict[int, int] = {}
-        """Prefix → the event that first showed it."""
+        """Prefix → the event in which it first appeared."""
         self.ends: dict[Zxid, int] = {}
-        """(epoch, index) → the first history that ended so."""
+        """(epoch, index) → the first prefix that ended there."""
         self.leaders: dict[int, Fact] = {}
-        """Epoch → its first leader."""
+        """Epoch → the first leader established."""
         self.opened: dict[int, Fact] = {}
-        """Epoch → its first broadcast, and what its leader had delivered by then."""
+        """Epoch → its first broadcast, with the prefix that the leader had delivered by then."""
         self.broadcast: dict[Zxid, Fact] = {}
-        """Zxid → who broadcast it first, and the history that ended with it."""
+        """Zxid → its first broadcast, with the prefix that ends with it."""
         self.delivered: dict[int, Fact] = {}
-        """Index → the first history that was delivered up to there."""
+        """Index → the first prefix delivered up to that index."""
         self.committed: dict[int, Committed] = {}
 
     @property
     def needed(self) -> int:
-        """How many servers are a majority."""
+        """The number of nodes in a majority."""
         return len(self.nodes) // 2 + 1
 
     @property
     def last_committed(self) -> int:
-        """The highest index that any server ever knew to be committed."""
+        """The highest index that any node has committed."""
         return next(reversed(self.committed), 0)
 
     @property
     def last_delivered(self) -> int:
-        """The highest index that any server ever delivered."""
+        """The highest index that any node has delivered."""
         return next(reversed(self.delivered), 0)
 
     def first_commitment(self, index: int) -> tuple[int, int, str, int] | None:
-        """The event by which a transaction was first known to be committed there, its epoch, who knew it, and in
-        which epoch.
-        """
+        """Return the first commit at `index` as (event, entry epoch, node, node's epoch), or None."""
         found = self.committed.get(index)
         return found and (found.seq, self.prefixes.term(found.prefix), found.node, found.epoch)
 
     def node(self, node_id: str) -> Server:
-        """What is known of a server."""
+        """Return the checker's record of a node."""
         return self.nodes[node_id]
 
     def index(self, prefix: int) -> int:
-        """How long a history is."""
+        """Return the number of transactions in a prefix."""
         return self.prefixes.index(prefix)
 
     def extended(self, prefix: int, entry: Mapping[str, Any], seq: int) -> int:
-        """The history with one more transaction, as seen at event `seq`."""
+        """Return the id of `prefix` extended by `entry`, registering it at event `seq` if new."""
         if self.prefixes.sealed:
             known = self.ends.get((entry["term"], entry["index"]))
             if known in self.prefixes.sealed:
-                return known  # nothing can be told of what a given snapshot covers
+                return known  # The contents of an initial snapshot are unknown.
         found = self.prefixes.extend(prefix, transaction_of(entry), entry, seq)
         self.zxids.setdefault(found, zxid_of(entry))
         self.first.setdefault(found, seq)
         return found
 
     def ending(self, index: int, epoch: int) -> int:
-        """The history that a snapshot covers whose last transaction is this."""
+        """Return the prefix id for a snapshot whose last transaction has this index and epoch."""
         found = self.ends.get((epoch, index))
         return self.prefixes.seal(index, epoch) if found is None else found
 
     def parts(self, prefix: int, after: int) -> list[tuple[int, int]]:
-        """The ends of a history beyond index `after`, in order: (index, prefix)."""
+        """Return (index, prefix id) for each transaction of `prefix` beyond index `after`, in order."""
         found = []
         while (index := self.index(prefix)) > after:
             found.append((index, prefix))
@@ -172,7 +171,7 @@ class History(Past):
         return found[::-1]
 
     def holds(self, prefix: int, part: int) -> bool:
-        """Whether a history begins with `part`, as far as one can tell where a given snapshot covers some of it."""
+        """Return whether `prefix` starts with `part`. The contents of initial snapshots always match."""
         held = self.prefixes.at(prefix, self.index(part))
         covered = held == UNKNOWN and bool(self.prefixes.sealed)
         return held == part or (covered and self.index(prefix) >= self.index(part))

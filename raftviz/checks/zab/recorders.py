@@ -1,4 +1,4 @@
-"""How events of a run of ZAB become history, once they have been judged."""
+"""Recorders, which update the ZAB history after an event has been checked."""
 
 from __future__ import annotations
 
@@ -29,11 +29,11 @@ def _epoch_accepted(history: History, event: Event, data: Data) -> None:
     server.accepted, server.accepted_seq = data["to"], event.seq
 
 
-# Histories.
+# Logs.
 
 
 def _log_appended(history: History, event: Event, data: Data) -> None:
-    """A transaction that nobody had before is broadcast by who adds it."""
+    """Record an appended transaction. The first node to append it counts as its broadcaster."""
     server, entry = history.node(str(event.node)), data["entry"]
     zxid = zxid_of(entry)
     server.prefix = history.extended(server.prefix, entry, event.seq)
@@ -49,7 +49,7 @@ def _log_truncated(history: History, event: Event, data: Data) -> None:
 
 
 def _snapshot_taken(history: History, event: Event, data: Data) -> None:
-    """It covers what the server has delivered, unless it was there from the start."""
+    """Record an initial snapshot. Other snapshots cover only what the node has already delivered."""
     if data["why"] == "given":
         _snapshot_installed(history, event, data)
 
@@ -62,7 +62,7 @@ def _snapshot_installed(history: History, event: Event, data: Data) -> None:
     _deliver(history, event, server, covered)
 
 
-# What is committed, and delivered.
+# Committing and delivering.
 
 
 def _commit_index_changed(history: History, event: Event, data: Data) -> None:
@@ -118,7 +118,7 @@ def _disk_restored(history: History, event: Event, data: Data) -> None:
 
 
 def _start_from_disk(history: History, event: Event, server: Server) -> None:
-    """What is only in memory is gone; delivered is then what the snapshot covers."""
+    """Reset a node's record to its persisted state, with only its snapshot delivered."""
     disk = server.disk
     server.leads = False
     server.epoch, server.accepted, server.accepted_seq = disk.epoch, disk.accepted, event.seq

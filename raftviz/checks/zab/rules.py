@@ -1,7 +1,7 @@
-"""The promises of ZAB, and what each looks at.
+"""The safety properties of ZAB and the rules that check them.
 
-Integrity to Primary integrity are the properties that the paper "Zab: High-performance broadcast for
-primary-backup systems" asks of a broadcast; its primaries are the leaders here.
+The properties from Integrity to Primary integrity come from the paper "Zab: High-performance
+broadcast for primary-backup systems", which calls the leader the primary.
 """
 
 from __future__ import annotations
@@ -84,7 +84,7 @@ PROPERTIES: Sequence[Property] = (
 
 
 def one_leader_an_epoch(history: History, event: Event, data: Data) -> Violation | None:
-    """Leadership, when a server becomes leader."""
+    """Check that a new leader is the only one established in its epoch."""
     first = history.leaders.get(data["term"])
     if data["to"] != "leader" or first is None or first.node == event.node:
         return None
@@ -93,7 +93,10 @@ def one_leader_an_epoch(history: History, event: Event, data: Data) -> Violation
 
 
 def was_broadcast(history: History, event: Event, data: Data) -> Violation | None:
-    """Integrity, when a server stores or delivers a transaction. What a leader adds itself, it broadcasts."""
+    """Check that a stored or delivered transaction was broadcast by a leader (Integrity).
+
+    A leader's own append counts as the broadcast.
+    """
     if data.get("why") == "given":
         return None
     server, entry = history.node(str(event.node)), data["entry"]
@@ -111,7 +114,7 @@ def was_broadcast(history: History, event: Event, data: Data) -> Violation | Non
 
 
 def epochs_never_go_back(history: History, event: Event, data: Data) -> Violation | None:
-    """Global primary order, when a history grows."""
+    """Check that an appended transaction is not from an older epoch than the one before it."""
     prefix, entry = history.node(str(event.node)).prefix, data["entry"]
     last = history.prefixes.term(prefix)
     if entry["term"] >= last:
@@ -121,13 +124,16 @@ def epochs_never_go_back(history: History, event: Event, data: Data) -> Violatio
 
 
 def leader_has_delivered_the_past(history: History, event: Event, data: Data) -> Violation | None:
-    """Primary integrity, when a leader broadcasts for the first time."""
+    """Check that a leader delivered all earlier epochs' transactions before its first broadcast.
+
+    Only transactions that some node has delivered count (Primary integrity).
+    """
     leader, epoch = history.node(str(event.node)), data["entry"]["term"]
     if not leader.leads or epoch in history.opened or data.get("why") == "given":
         return None
     last = history.last_delivered
     while (known := history.delivered.get(last)) and history.prefixes.term(known.prefix) >= epoch:
-        last -= 1  # an old leader need not know of later epochs
+        last -= 1  # An old leader need not know about later epochs.
     if known is None or history.index(leader.delivered) >= last:
         return None
     return broken(
@@ -142,7 +148,10 @@ def leader_has_delivered_the_past(history: History, event: Event, data: Data) ->
 
 
 def later_leaders_had_delivered_it(history: History, event: Event, data: Data) -> Violation | None:
-    """Primary integrity, when a transaction is delivered for the first time."""
+    """Check a transaction's first delivery against the leaders of later epochs (Primary integrity).
+
+    Each of them must have delivered it before starting to broadcast.
+    """
     index, zxid = data["index"], zxid_of(data["entry"])
     if index in history.delivered:
         return None
@@ -161,7 +170,7 @@ def later_leaders_had_delivered_it(history: History, event: Event, data: Data) -
 
 
 def delivers_as_broadcast(history: History, event: Event, data: Data) -> Violation | None:
-    """Local primary order, when a server delivers a transaction: the counters of an epoch go 1, 2, 3 …"""
+    """Check that a node delivers each epoch's transactions in counter order, without gaps."""
     delivered, (epoch, counter) = history.node(str(event.node)).delivered, zxid_of(data["entry"])
     before = (0, 0) if delivered == EMPTY else history.zxids.get(delivered)
     if before is None or before[0] > epoch:
@@ -175,7 +184,7 @@ def delivers_as_broadcast(history: History, event: Event, data: Data) -> Violati
 
 
 def delivers_the_same(history: History, event: Event, data: Data) -> Violation | None:
-    """Total order and agreement, when a server delivers a transaction."""
+    """Check that all nodes deliver the same transactions in the same order."""
     index, entry = data["index"], data["entry"]
     first = history.delivered.get(index)
     now = history.extended(history.node(str(event.node)).delivered, entry, event.seq)
@@ -192,7 +201,7 @@ def delivers_the_same(history: History, event: Event, data: Data) -> Violation |
 
 
 def takes_nothing_of_old_epochs(history: History, event: Event, data: Data) -> Violation | None:
-    """Old epochs are closed, when a follower stores a proposal."""
+    """Check that a follower stores no proposal from an old epoch after accepting a newer one."""
     server = history.node(str(event.node))
     if data.get("why") != "proposal" or server.accepted <= server.epoch:
         return None
@@ -203,7 +212,7 @@ def takes_nothing_of_old_epochs(history: History, event: Event, data: Data) -> V
 
 
 def committed_is_stored(history: History, event: Event, data: Data) -> Violation | None:
-    """Committed is stored, when a transaction is known to be committed for the first time."""
+    """Check that a majority has persisted a transaction when it is first committed."""
     index, server = data["to"], history.node(str(event.node))
     if index <= history.last_committed or data.get("why") == "given":
         return None
@@ -216,7 +225,10 @@ def committed_is_stored(history: History, event: Event, data: Data) -> Violation
 
 
 def acknowledges_what_is_stored(history: History, event: Event, flight: Flight) -> Violation | None:
-    """Stored before acknowledged, when an answer is sent; of one server once."""
+    """Check that a node has persisted the epoch and transactions that its reply acknowledges.
+
+    Each node is reported only once.
+    """
     message, server = flight.message, history.node(flight.source)
     if not message.REPLY or ACKNOWLEDGED.name in server.told:
         return None
@@ -246,4 +258,4 @@ RULES: Mapping[str, Sequence[Callable[[History, Event, Data], Violation | None]]
         later_leaders_had_delivered_it,
     ),
 }
-"""The rules that judge an event, in the order in which they speak."""
+"""The rules for each event subject, in the order in which they run."""

@@ -1,4 +1,4 @@
-"""The rule book of ZAB."""
+"""The check suite for ZAB."""
 
 from __future__ import annotations
 
