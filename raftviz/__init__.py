@@ -1,9 +1,9 @@
-"""raftviz: Raft in virtual time, every change an event with its cause."""
+"""Simulate Raft, Paxos and ZAB in virtual time, recording every change as an event."""
 
 from raftviz.errors import Error
 from raftviz.simulation import Simulation
 
-#: The version of the product; that of pyproject.toml is the same.
+#: The package version. Must match pyproject.toml.
 VERSION = "0.1.0"
 
 __all__ = ["VERSION", "Error", "Simulation"]

@@ -1,4 +1,4 @@
-"""`python -m raftviz`."""
+"""Entry point for `python -m raftviz`."""
 
 from __future__ import annotations
 

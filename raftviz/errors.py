@@ -1,6 +1,6 @@
-"""Every error that a person can cause: what was wrong, where, and what would be right.
+"""Exceptions for user errors. Each carries a message, a location and a hint.
 
-Anything else that escapes from raftviz is our own mistake and stays an ordinary exception.
+Any other exception that escapes from raftviz is a bug in raftviz.
 """
 
 from __future__ import annotations
@@ -13,13 +13,13 @@ from raftviz.i18n.errors import NOTHING, error_texts, sentence_of, what_is_right
 
 
 class Part(str):
-    """A part of a message: its text in English, and by `said` in any language."""
+    """A translatable message fragment. The string value is English; `said` translates it."""
 
     kind: str
     facts: Mapping[str, Any]
 
     def __new__(cls, kind: str, **facts: Any) -> Self:
-        """The part of this kind in the catalogue, filled with facts."""
+        """Create the fragment from the catalog entry `kind`, filling its placeholders from `facts`."""
         part = super().__new__(cls, what_was_wrong(kind, facts))
         part.kind, part.facts = kind, facts
         return part
@@ -28,7 +28,7 @@ class Part(str):
         return _part, (self.kind, dict(self.facts))
 
     def said(self, lang: str) -> str:
-        """The part in a language."""
+        """Return the fragment translated into `lang`."""
         return what_was_wrong(self.kind, self.facts, lang)
 
 
@@ -37,10 +37,10 @@ def _part(kind: str, facts: dict[str, Any]) -> Part:
 
 
 class Remedy(Part):
-    """What would be right where an error of a kind was made, as a part of another message."""
+    """The hint for an error kind, as a fragment to embed in another message."""
 
     def __new__(cls, kind: str, **facts: Any) -> Self:
-        """The remedy of this kind in the catalogue, filled with facts."""
+        """Create the hint of the catalog entry `kind`, filling its placeholders from `facts`."""
         part = str.__new__(cls, what_is_right(kind, facts) or "")
         part.kind, part.facts = kind, facts
         return part
@@ -49,7 +49,7 @@ class Remedy(Part):
         return _remedy, (self.kind, dict(self.facts))
 
     def said(self, lang: str) -> str:
-        """The remedy in a language."""
+        """Return the hint translated into `lang`."""
         return what_is_right(self.kind, self.facts, lang) or ""
 
 
@@ -58,19 +58,20 @@ def _remedy(kind: str, facts: dict[str, Any]) -> Remedy:
 
 
 def named(stem: str, name: str) -> str:
-    """A name as each language says it; as it is, where the catalogue does not know it."""
+    """Return a translatable fragment for the key `stem.name`, or `name` if the key is unknown."""
     kind = f"{stem}.{name}"
     return Part(kind) if kind in error_texts() else name
 
 
 class Error(Exception):
-    """Something a person asked for could not be done; nothing has changed.
+    """Base class for user errors. The failed operation has changed nothing.
 
-    ``kind`` names the error and ``facts`` fill its sentence, which `raftviz.i18n` has in every language:
-    texts, counts, lists, a ``Part`` or another error. ``where`` names the place: a key, a node, a file and
-    line. ``str(error)`` is the one sentence that a person reads, ``said(lang)`` the same in a language.
+    `kind` is a key in the error catalog of `raftviz.i18n`. `facts` holds the values for its
+    placeholders: strings, counts, lists, a `Part` or another error. `where` is the location, such
+    as a key, a node, or a file and line. `str(error)` is the English message, and `said(lang)`
+    translates it.
 
-    Whoever writes rules of their own gives ``message`` and ``remedy``, which are said as they are.
+    Custom rules can pass `message` and `remedy` (a hint) instead. These are shown untranslated.
     """
 
     def __init__(
@@ -91,13 +92,13 @@ class Error(Exception):
 
     @classmethod
     def of(cls, error: Error, where: str | None = None, **place: Any) -> Self:
-        """`error` as one of this class; `where` it is, as whoever gave the whole thing sees it."""
+        """Convert `error` to this class, replacing its location with `where`."""
         if error.kind:
             return cls(kind=error.kind, where=where, **place, **error.facts)
         return cls(message=error.message, where=where, remedy=error.remedy, **place)
 
     def said(self, lang: str, with_place: bool = True, with_remedy: bool = True) -> str:
-        """The error in a language; one without a kind as it was written."""
+        """Return the message in `lang`. Errors that have no catalog entry are not translated."""
         message, remedy = self.message, self.remedy
         if self.kind in error_texts():
             message = what_was_wrong(self.kind, self.facts, lang)
@@ -107,35 +108,35 @@ class Error(Exception):
 
 
 class CommandError(Error):
-    """A command is unknown, badly formed, or cannot be carried out as things stand."""
+    """A command is unknown, malformed, or not possible in the current state."""
 
 
 class UnknownCommandError(CommandError):
-    """A command whose name is not in the vocabulary."""
+    """No command has the given name."""
 
 
 class OptionError(Error):
-    """A protocol option is unknown or has a value of the wrong kind."""
+    """A protocol option is unknown or has an invalid value."""
 
 
 class ClusterError(Error):
-    """A cluster cannot be made as asked: its size, names, timing, or given state."""
+    """A cluster's size, node names, timing or initial state is invalid."""
 
 
 class ScriptError(CommandError):
-    """A script cannot go on: what it waited for did not come about."""
+    """A script cannot continue because the condition it waited for was never met."""
 
 
 class LimitError(CommandError):
-    """A command would do more than one command may."""
+    """A command would exceed the limit on work per command."""
 
 
 class SessionError(Error):
-    """A saved session cannot be read, or does not carry out anew. ``where`` is the place in the file."""
+    """A saved session cannot be read or replayed. `where` is the path within the file."""
 
 
 class LessonError(Error):
-    """A lesson is malformed. ``file`` and ``line`` (1-based) name the place."""
+    """A lesson is malformed. `file` and `line` (1-based) give the location."""
 
     def __init__(
         self,
@@ -161,20 +162,20 @@ class LessonError(Error):
 
 
 def meant(word: object, names: Iterable[str]) -> dict[str, Any]:
-    """The facts that tell of a misspelt name what it may have been meant for."""
+    """Return the error parameters for a "did you mean" hint: the valid names and the closest one."""
     known = list(names)
     return {"known": known, "near": nearest(word, known)}
 
 
 def nearest(word: object, names: Iterable[str]) -> str:
-    """The known name that a misspelt one is likely to mean; empty where none is near."""
+    """Return the name most similar to the misspelled `word`, or "" if none is close."""
     known = list(names)
     same = [name for name in known if name.lower() == str(word).lower()]
     return next(iter(same or get_close_matches(str(word), known, n=1)), "")
 
 
 def shown(value: object, limit: int = 60) -> str:
-    """A person's value inside a message: as people write it, quoted, and cut when long."""
+    """Format a user's value for an error message, quoting strings and truncating to `limit`."""
     if value is None:
         return Part(NOTHING)
     text = repr(value) if isinstance(value, str) else _typed(value)
@@ -182,7 +183,7 @@ def shown(value: object, limit: int = 60) -> str:
 
 
 def _typed(value: object, deepest: int = 4) -> str:
-    """A value as it stands in a lesson."""
+    """Format a value in YAML flow style, eliding anything nested beyond `deepest` levels."""
     if deepest == 0:
         return "…"
     if value is None or isinstance(value, bool):

@@ -1,6 +1,6 @@
-"""Every sentence that raftviz says, in every language: of what happens, and of what went wrong.
+"""Translations of narration, error messages and console output.
 
-Both are data, `phrases/<language>.json` and `errors/<language>.json`, and whoever has something to say
-names a key and the facts that fill it. A room has no language of its own: its events carry keys and facts,
-and each page tells them in the language of its reader.
+The catalogs are JSON files, one per language, in `narration/`, `errors/` and `console/`. Callers
+supply a key and the values for its placeholders. A room has no language: its events carry keys and
+parameters, and each browser renders them in its user's language.
 """

@@ -1,7 +1,8 @@
-"""What raftviz says where it cannot do what it was asked: data in errors/<language>.json.
+"""Error messages, translated from `errors/<language>.json`.
 
-Each kind of error has a `text`, what was wrong, and mostly a `remedy`, what would be right; parts of
-other texts have a `text` alone. Where a text counts it has a form for each plural, by the fact `count`.
+Each error kind has a `text` that states the problem and usually a `remedy`, a hint on how to fix
+it. Message fragments have only a `text`. An entry with plural forms selects one by the `count`
+parameter.
 """
 
 from __future__ import annotations
@@ -16,7 +17,7 @@ from typing import Any, Protocol, TypedDict, runtime_checkable
 USUAL = "en"
 
 NOTHING = "file.nothing"
-"""The value that somebody left out: of it, no text says that it does not fit."""
+"""Catalog key for an omitted value, which is reported as missing rather than invalid."""
 
 _ENDS = (".", "?", "!", "…", "。", "？", "！")
 _WORD = re.compile(r"[a-z]+\b")
@@ -24,7 +25,7 @@ _PLACE = re.compile(r"\{(\w+)\}")
 
 
 class ErrorTexts(TypedDict, total=False):
-    """One entry of the catalogue."""
+    """An entry in the error catalog."""
 
     text: str | dict[str, str]
     remedy: str
@@ -32,23 +33,23 @@ class ErrorTexts(TypedDict, total=False):
 
 @runtime_checkable
 class Sayable(Protocol):
-    """A fact that each language has its own words for."""
+    """A placeholder value that can translate itself."""
 
     def said(self, lang: str) -> str:
-        """The fact in a language."""
+        """Return the value translated into `lang`."""
         ...
 
 
 @functools.cache
 def error_texts(lang: str = USUAL) -> Mapping[str, ErrorTexts]:
-    """All errors of a language, by their kinds."""
+    """Load the error catalog for `lang`, keyed by error kind."""
     file = importlib.resources.files("raftviz.i18n") / "errors" / f"{lang}.json"
     loaded: dict[str, ErrorTexts] = json.loads(file.read_text("utf-8"))
     return loaded
 
 
 def what_was_wrong(kind: str, facts: Mapping[str, Any], lang: str = USUAL) -> str:
-    """What was wrong, in a language. Raises KeyError for a kind that the catalogue lacks."""
+    """Format the message for an error kind in `lang`. Raise KeyError if the kind is unknown."""
     text = error_texts(lang)[kind]["text"]
     if getattr(facts.get("value"), "kind", None) == NOTHING and str(text).startswith("{value}"):
         text = error_texts(lang)["value.missing"]["text"]
@@ -58,8 +59,9 @@ def what_was_wrong(kind: str, facts: Mapping[str, Any], lang: str = USUAL) -> st
 
 
 def what_is_right(kind: str, facts: Mapping[str, Any], lang: str = USUAL) -> str | None:
-    """What would be right instead: the name that a misspelt one is near to, those that there are, or
-    the remedy of the kind, if it has one.
+    """Format the hint for an error, or return None if it has none.
+
+    The hint is the closest valid name, else the list of valid names, else the catalog's `remedy`.
     """
     texts = error_texts(lang)
     general = "near" if facts.get("near") else "known" if facts.get("known") else None
@@ -67,12 +69,12 @@ def what_is_right(kind: str, facts: Mapping[str, Any], lang: str = USUAL) -> str
         return what_was_wrong(general, facts, lang)
     remedy = texts[kind].get("remedy")
     if remedy is None or any(facts[place] in ("", []) for place in _PLACE.findall(remedy)):
-        return None  # there is nothing to say, or to choose from
+        return None  # The hint would have an empty placeholder.
     return filled(remedy, facts, lang)
 
 
 def sentence_of(where: str | None, message: str, remedy: str | None, lang: str = USUAL) -> str:
-    """Where, what was wrong, and what would be right, in one sentence."""
+    """Join an error's location, message and hint into one sentence."""
     if remedy:
         message = what_was_wrong("sentence.remedy", {"message": message, "remedy": remedy}, lang)
     if where:
@@ -81,11 +83,12 @@ def sentence_of(where: str | None, message: str, remedy: str | None, lang: str =
 
 
 def standing_alone(kind: str, said: str, lang: str = USUAL) -> str:
-    """What was said of a kind of error, as a sentence of its own. One that begins with a name, such as that of a
-    node or nextIndex, keeps its first letter, and Chinese has no capitals.
+    """Capitalize and punctuate an error message so that it reads as a full sentence.
+
+    Only English is capitalized, and not if it starts with an identifier such as node1 or nextIndex.
     """
     if kind not in error_texts():
-        return said  # as somebody wrote it
+        return said  # Custom messages are left unchanged.
     text = error_texts()[kind]["text"]
     begins = _WORD.match(text if isinstance(text, str) else text["other"])
     if begins and lang == USUAL:
@@ -94,12 +97,12 @@ def standing_alone(kind: str, said: str, lang: str = USUAL) -> str:
 
 
 def filled(text: str, facts: Mapping[str, Any], lang: str) -> str:
-    """A text with its facts in their places."""
+    """Replace each {placeholder} in `text` with its formatted value from `facts`."""
     return _PLACE.sub(lambda place: _shown(facts[place[1]], lang), text)
 
 
 def _shown(fact: Any, lang: str) -> str:
-    """A fact within a sentence: a count with its thousands apart, a list as a list, a text as it is."""
+    """Format a placeholder value: translate fragments, group digits and join lists with commas."""
     if isinstance(fact, Sayable):
         return fact.said(lang)
     if isinstance(fact, int) and not isinstance(fact, bool):

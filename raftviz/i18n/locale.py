@@ -1,4 +1,4 @@
-"""The language of the system, as far as we speak it."""
+"""Detection of the operating system's language."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ from raftviz.i18n.narration import language
 
 
 def system_language() -> str:
-    """The first language that the system wants and that we speak."""
+    """Return the system's most preferred language that raftviz supports, or English."""
     wishes = filter(None, map(language, _wishes()))
     return next(wishes, USUAL)
 
 
 def _wishes() -> list[str]:
-    """The languages that the system names: the most wanted first."""
+    """Return the system's locale names, most preferred first."""
     set_to = next(filter(None, map(os.environ.get, ("LC_ALL", "LC_MESSAGES", "LANG"))), "")
     if set_to:
         plain = set_to.partition(".")[0] in ("C", "POSIX")
@@ -25,7 +25,7 @@ def _wishes() -> list[str]:
 
 
 def _windows() -> list[str]:
-    """The language of Windows, which its environment does not name."""
+    """Return the Windows UI locale, which is not in the environment, or [] on other platforms."""
     if sys.platform == "win32":
         import ctypes
         import locale

@@ -1,10 +1,10 @@
-"""The catalogue of sentences: data in phrases/<language>.json, the same for Python and the browser.
+"""The narration catalog, `narration/<language>.json`, shared by Python and the browser.
 
-Each key has a `text` with places like {node}, its `sources` (section of the paper, rule of Figure 2,
-sentence of the document), and a `tone`: info, good, warn or bad.
+Each key has a `text` with placeholders such as {node}, `sources` that cite the rule it describes,
+and a `tone`: info, good, warn or bad.
 
-What fills a place is of no language: text of users and of the wire, a number, a list, which each
-language joins in its own way, or a sentence in turn, of which each language has its own.
+Placeholder values are language-neutral: literal text, a number, a list (joined according to the
+language) or a nested `Sentence`.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ TONES = ("info", "good", "warn", "bad")
 
 
 class Phrase(TypedDict):
-    """One entry of the catalogue."""
+    """An entry in the narration catalog."""
 
     text: str
     sources: list[str]
@@ -32,9 +32,9 @@ class Phrase(TypedDict):
 
 @dataclass(frozen=True, slots=True)
 class Sentence:
-    """A sentence before it is put into a language: its key, what fills its places, its tone.
+    """An untranslated message: a catalog key, its placeholder values and its tone.
 
-    Values of users are plain text here and stay plain text: nothing in them is ever markup.
+    User-supplied values are always plain text, never markup.
     """
 
     key: str
@@ -42,14 +42,14 @@ class Sentence:
     tone: str
 
 
-#: What fills a place: text or a number as it is, a list of names, a list of such lists, or a sentence.
+#: A placeholder value: a string, a number, a possibly nested list, or a sentence.
 Value = str | int | Sequence["Value"] | Sentence
 Params = Mapping[str, Value]
 
 
 @functools.cache
 def catalogue(lang: str = "en") -> dict[str, Phrase]:
-    """All phrases of a language. Raises KeyError for a language that is not there."""
+    """Load the narration catalog for `lang`. Raise KeyError if the language is unsupported."""
     if lang not in languages():
         raise KeyError(lang)
     file = importlib.resources.files("raftviz.i18n") / "narration" / f"{lang}.json"
@@ -59,7 +59,7 @@ def catalogue(lang: str = "en") -> dict[str, Phrase]:
 
 @functools.cache
 def languages() -> tuple[str, ...]:
-    """The languages that there are catalogues of."""
+    """Return the codes of all languages that have a narration catalog."""
     folder = importlib.resources.files("raftviz.i18n") / "narration"
     names = [file.name for file in folder.iterdir() if file.name.endswith(".json")]
     return tuple(sorted(name.removesuffix(".json") for name in names))
@@ -67,26 +67,27 @@ def languages() -> tuple[str, ...]:
 
 @functools.cache
 def places(key: str) -> tuple[str, ...]:
-    """The places that the text of `key` has; translations have no others."""
+    """Return the placeholder names in the English text of `key`. Translations use no others."""
     return tuple(dict.fromkeys(PLACE.findall(catalogue()[key]["text"])))
 
 
 def language(tag: str) -> str | None:
-    """The language that systems and browsers call by a tag like zh-CN or zh_CN.UTF-8, if there is a
-    catalogue of it.
-    """
+    """Return the supported language for a locale tag such as zh-CN or zh_CN.UTF-8, or None."""
     name = re.split(r"[-_.@]", tag.strip().lower())[0]
     return name if name in languages() else None
 
 
 def sentence(key: str, /, **params: Value) -> Sentence:
-    """A sentence of the catalogue; of `params` it keeps those that its text has places for."""
+    """Build the `Sentence` for `key`, dropping any `params` that its text does not use."""
     kept = {place: params[place] for place in places(key)}
     return Sentence(key, kept, catalogue()[key]["tone"])
 
 
 def chained(key: str, parts: Sequence[Value]) -> Value:
-    """Parts as one, two at a time: `key` is a sentence of {a} and {b}. Raises IndexError for none."""
+    """Fold `parts` into one value using the catalog entry `key`, which joins {a} and {b}.
+
+    `parts` must not be empty.
+    """
     whole, *rest = parts
     for part in rest:
         whole = sentence(key, a=whole, b=part)
@@ -94,7 +95,7 @@ def chained(key: str, parts: Sequence[Value]) -> Value:
 
 
 def known(stem: str, *endings: str) -> str:
-    """The first key stem.ending that the catalogue has."""
+    """Return the first key `stem.ending` that exists in the catalog, or `stem.other`."""
     for ending in endings:
         if f"{stem}.{ending}" in catalogue():
             return f"{stem}.{ending}"
@@ -102,7 +103,7 @@ def known(stem: str, *endings: str) -> str:
 
 
 def text(sentence: Sentence, lang: str = "en") -> str:
-    """The sentence in a language, as plain text."""
+    """Render a sentence as plain text in `lang`."""
     filled = {place: _written(value, lang) for place, value in sentence.params.items()}
     return _fill(sentence.key, filled, lang)
 
@@ -112,7 +113,7 @@ def _fill(key: str, values: Mapping[str, str], lang: str) -> str:
 
 
 def wire(sentence: Sentence) -> list[Any]:
-    """The sentence as the wire tells it: [key, params], and {"say": …} for a sentence in a place."""
+    """Serialize a sentence for the browser as [key, params]. Nested sentences become {"say": …}."""
     return [sentence.key, {name: _wired(value) for name, value in sentence.params.items()}]
 
 
@@ -138,5 +139,5 @@ def _written(value: Value, lang: str) -> str:
 
 
 def sources(key: str) -> list[str]:
-    """Where the rule behind a phrase is written: section, figure, sentence of the document."""
+    """Return the citations, such as sections and figures, for the catalog entry `key`."""
     return list(catalogue()[key]["sources"])

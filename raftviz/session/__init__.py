@@ -1,9 +1,8 @@
-"""Sessions as files: a run with all its branches, as what was done and not as what came of it.
+"""Saving and loading sessions. A session is a run with all its branches.
 
-A saved session is plain JSON: what the cluster was made of, and for each branch where it left its
-parent and the command log since. Loading carries all of it out anew; a digest of each branch's final
-state tells whether the same came of it. Nothing in a file is ever executed but commands of the
-vocabulary.
+A session file is JSON that records inputs rather than results: the cluster configuration and, for
+each branch, its fork point and command log. Loading replays the logs, then compares a digest of
+each branch's final state with the saved one. A file can run cluster commands, but never code.
 """
 
 from __future__ import annotations
@@ -27,21 +26,21 @@ from raftviz.validation import check
 parse = parsing.parse
 
 EVENTS_AT_ONCE = 1_000_000
-"""What one command of a file may cause, unless whoever loads it says less."""
+"""Default limit on the events that one command in a file may cause."""
 
 ENTRIES_AT_ONCE = 500
-"""How much of what was done is looked at before others have their turn."""
+"""Number of log entries validated between yields."""
 
 SLICE_US = 5_000
 SLICE_EVENTS = 1_000
-"""Passing time is carried out in slices of about so many events."""
+"""Target number of events per slice when replaying the passage of time."""
 
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """One branch: its simulation, and where it left its parent.
+    """A branch of a session: its simulation and the point where it forked from its parent.
 
-    `inherited` is its command log as it stood when it left; what follows there is its own.
+    `inherited` is the command log at the time of the fork.
     """
 
     id: str
@@ -52,17 +51,17 @@ class Line:
     inherited: Sequence[Mapping[str, Any]] = ()
 
     def own_log(self) -> list[dict[str, Any]]:
-        """What was done on it, and not on its parent."""
+        """Return the command log entries added on this branch since it forked."""
         log = self.simulation.command_log
         count = len(self.inherited)
         if count and log[count - 1] != self.inherited[-1]:
-            count -= 1  # the time that was passing there has gone on
+            count -= 1  # The last inherited `run_to` entry was extended on this branch.
         return log[count:]
 
 
 @dataclass(frozen=True, slots=True)
 class Moment:
-    """A place in a session: right after event `event` of a branch."""
+    """A position in a session: just after the given event on the given branch."""
 
     branch: str
     event: int
@@ -70,8 +69,9 @@ class Moment:
 
 @dataclass(frozen=True, slots=True)
 class Session:
-    """A run with its branches, parents first. `differs` names those of which something else came
-    than when they were saved.
+    """A run and its branches, with parents before their children.
+
+    `differs` lists the branches whose replay did not match the saved result.
     """
 
     lines: tuple[Line, ...]
@@ -82,11 +82,14 @@ class Session:
 
     @classmethod
     def of(cls, simulation: Simulation, title: str = "", lesson: str | None = None) -> Session:
-        """The session of one simulation, without branches."""
+        """Create a session with `simulation` as its only branch."""
         return cls((Line("main", "Main", simulation),), title, lesson)
 
     def line(self, branch: str | None = None) -> Line:
-        """A branch by its id; else the one looked at, else the last. Raises SessionError."""
+        """Return the branch with the given id. Raise SessionError if there is none.
+
+        The default is the branch that was being viewed, or else the last branch.
+        """
         wanted = branch or (self.moment.branch if self.moment else self.lines[-1].id)
         for line in self.lines:
             if line.id == wanted:
@@ -100,9 +103,10 @@ class Session:
 
 
 def digest(simulation: Simulation, unsaid: Sequence[str] = ()) -> str:
-    """A fingerprint of the state in which a run ends, messages in flight and timers included.
+    """Return a hash of the simulation's current state, including in-flight messages and timers.
 
-    `unsaid` are mistakes that are made, and that whoever took the fingerprint did not know of.
+    The bugs named in `unsaid` are left out of the hashed options, to match digests that were saved
+    before those bugs had names.
     """
     view = simulation.view()
     if unsaid:
@@ -112,11 +116,11 @@ def digest(simulation: Simulation, unsaid: Sequence[str] = ()) -> str:
     return hashlib.sha256(text.encode()).hexdigest()[:32]
 
 
-# Out.
+# Saving.
 
 
 def save(session: Session) -> dict[str, Any]:
-    """The session as JSON values."""
+    """Serialize a session to a JSON-compatible dict."""
     saved: dict[str, Any] = {"format": FORMAT, "version": VERSION}
     if session.title:
         saved["title"] = session.title
@@ -130,7 +134,7 @@ def save(session: Session) -> dict[str, Any]:
 
 
 def cluster(simulation: Simulation) -> dict[str, Any]:
-    """What a simulation was made of, as JSON values, and which rules were corrected by then."""
+    """Serialize a simulation's initial configuration and the list of rule fixes it includes."""
     start = simulation.events[0].data["command"]["start"]
     given: dict[str, Any] = {name: value for name, value in start.items() if value is not None}
     plain: dict[str, Any] = json.loads(json.dumps(given))
@@ -150,18 +154,18 @@ def _saved_line(line: Line) -> dict[str, Any]:
 
 
 def dumps(session: Session) -> str:
-    """The session as the text of a file."""
+    """Serialize a session to a JSON string."""
     return json.dumps(save(session), ensure_ascii=False, indent=1) + "\n"
 
 
-# In.
+# Loading.
 
 Check = Callable[[dict[str, Any], str], None]
-"""Looks at a command of a file, whose place is named; raises Error to refuse it."""
+"""Callback that receives a command and its path in the file, and raises Error to reject it."""
 
 
 def events_in(value: Any) -> int:
-    """How many events there are in a session by what its JSON values say, before it is carried out."""
+    """Return the number of events that a parsed session file declares, without replaying it."""
     branches = value.get("branches") if isinstance(value, Mapping) else None
     spans = [
         (branch.get("events"), branch.get("at", 0))
@@ -172,12 +176,12 @@ def events_in(value: Any) -> int:
 
 
 def loads(text: str) -> Session:
-    """A session from the text of a file. Raises SessionError."""
+    """Load a session from a JSON string. Raise SessionError if it is invalid."""
     return load(parse(text))
 
 
 def load(value: Any) -> Session:
-    """A session from JSON values, carried out anew. Raises SessionError."""
+    """Load a session from parsed JSON by replaying it. Raise SessionError if it is invalid."""
     return finish(replay(value))
 
 
@@ -188,12 +192,14 @@ def replay(
     on_event: Callable[[Event], object] | None = None,
     follow: Callable[[Line], object] | None = None,
 ) -> Generator[int, None, Session]:
-    """Load a session piece by piece: yields after each piece how many events were written since
-    the last, and returns the session. No command may cause more than `max_events`.
-    `on_event` is told of each event that a log causes, as one command may be a long piece. `follow` is
-    given each branch after each piece, and may let go of what it no longer needs.
+    """Load a session incrementally, yielding the number of new events after each step.
 
-    Raises SessionError, naming the place in the file.
+    The generator returns the session. No command may cause more than `max_events` events.
+    `on_event` is called for every replayed event, because a single command can take a long time.
+    `follow` is called with the current branch after each step, and may free memory it no longer
+    needs.
+
+    Raise SessionError with the path in the file if the session is invalid.
     """
     saved = yield from _checked_in_turns(value)
     return (yield from redo(saved, check, max_events, on_event, follow))
@@ -207,8 +213,9 @@ def redo(
     follow: Callable[[Line], object] | None = None,
     known: Iterable[Line] = (),
 ) -> Generator[int, None, Session]:
-    """As `replay`, of values that are known to have the shape of a session. The branches that are `known` need not be
-    carried out again: those of `saved` come after them.
+    """Replay an already validated session incrementally, like `replay`.
+
+    `known` holds branches that are already loaded. The branches in `saved` are added after them.
     """
     unsaid = not_yet_corrected(saved["cluster"])
     saved = with_mistakes(saved, unsaid)
@@ -243,7 +250,10 @@ def redo(
 
 
 def _checked_in_turns(value: Any) -> Generator[int, None, dict[str, Any]]:
-    """As `_checked`; what was done is looked at bit by bit, as it may be a lot. Raises SessionError."""
+    """Validate a parsed session file, yielding between batches of log entries.
+
+    Raise SessionError if it is invalid.
+    """
     branches = value.get("branches") if isinstance(value, Mapping) else None
     logs = [
         branch.get("log") if isinstance(branch, Mapping) else None
@@ -268,14 +278,14 @@ def _checked_in_turns(value: Any) -> Generator[int, None, dict[str, Any]]:
 
 
 def _checked(value: Any) -> dict[str, Any]:
-    """The values, once they have the shape of a session. Raises SessionError."""
+    """Return `value` if it matches the session schema. Raise SessionError otherwise."""
     if not isinstance(value, Mapping) or value.get("format") != FORMAT:
         raise SessionError(
             kind="session.format",
             where="session.format",
             format=FORMAT,
         )
-    version = value.get("version")  # of another kind, its shape says what is wrong
+    version = value.get("version")  # A string version is reported by the schema check.
     if not isinstance(version, str) and (type(version) is not int or version not in READABLE):
         raise SessionError(
             kind="session.version",
@@ -294,7 +304,10 @@ def _begin(
     where: str,
     max_events: int,
 ) -> Line:
-    """A branch as it stood when it left its parent. Raises SessionError."""
+    """Create a saved branch in its initial state, by forking its parent or starting a new cluster.
+
+    Raise SessionError if the branch is invalid.
+    """
     parent, at = branch.get("parent"), branch.get("at")
     if branch["id"] in lines:
         raise SessionError(
@@ -333,7 +346,10 @@ def _begin(
 def _redo(
     simulation: Simulation, done: dict[str, Any], where: str, check: Check | None
 ) -> Generator[int, None, None]:
-    """Carry out one entry of a log, time in slices. Raises SessionError."""
+    """Replay one command log entry, yielding event counts and advancing time in slices.
+
+    Raise SessionError if the entry fails.
+    """
     if ("command" in done) == ("run_to" in done):
         raise SessionError(
             kind="session.done",
@@ -365,7 +381,7 @@ def _redo(
 
 
 def _stopped(simulation: Simulation, events: Sequence[Event], stop: int | None) -> bool:
-    """Whether time came to stand still: where the file says so, or since a property fell."""
+    """Return whether the run reached event `stop` or was halted by a property violation."""
     fell = any(event.kind == "invariant_violated" for event in events)
     return fell or (stop is not None and len(simulation.events) >= stop)
 
@@ -373,7 +389,7 @@ def _stopped(simulation: Simulation, events: Sequence[Event], stop: int | None) 
 def _moment(
     saved: dict[str, Any], lines: Mapping[str, Line], differs: Sequence[str]
 ) -> Moment | None:
-    """The moment at which the session was saved. Raises SessionError where there is none such."""
+    """Return the saved viewing position, if any. Raise SessionError if it does not exist."""
     moment = saved.get("moment")
     if moment is None:
         return None
@@ -398,6 +414,6 @@ def _moment(
 
 
 def _at(error: Error, where: str | None = None) -> SessionError:
-    """The same error, as one of a file: `where` is the place that it stands in."""
+    """Convert `error` to a SessionError, prefixing its location with the path `where`."""
     place = error.where if where is None else f"{where}: {error.where}" if error.where else where
     return SessionError.of(error, place)

@@ -1,9 +1,9 @@
-"""Sessions that earlier versions saved, brought into the present format.
+"""Migration of sessions saved by earlier versions.
 
-A session is carried out anew when it is opened, and its commands name messages by their numbers. So a
-rule that has been corrected since would lead to another run. Since format 2 a file therefore names,
-in `cluster.corrected`, the rules that had been corrected when it was saved; the others are carried
-out with their old mistake, which is one of the option `bugs`. Format 1 names none.
+Loading a session replays it, and its commands refer to messages by id, so a protocol rule that was
+fixed after the save would produce a different run. Format 2 therefore lists the fixes it includes
+in `cluster.corrected`; format 1 includes none. For each missing fix, the old behavior is restored
+through the `bugs` option.
 """
 
 from __future__ import annotations
@@ -16,14 +16,16 @@ from raftviz.simulation import CORRECTED, Simulation
 
 
 def not_yet_corrected(cluster: Mapping[str, Any]) -> tuple[str, ...]:
-    """The mistakes that whoever saved a session still made without being asked to."""
+    """Return the bugs that were not yet fixed in the version that saved this cluster."""
     known = cluster.get("corrected", ())
     return tuple(name for name in CORRECTED[cluster["protocol"]] if name not in known)
 
 
 def left_at(cluster: Mapping[str, Any], parent: Simulation, at: Any) -> Any:
-    """The event after which a branch left its parent. In format 1 a branch that was to leave among the
-    events with which a long run starts went on from the parent's last keyframe.
+    """Return the event at which a saved branch actually forked from its parent.
+
+    In format 1, a branch that was meant to fork within the startup events of a long run forked from
+    the parent's last keyframe instead.
     """
     first, *later = parent.keyframes_at
     misled = "corrected" not in cluster and later and type(at) is int and 1 <= at < first
@@ -31,7 +33,7 @@ def left_at(cluster: Mapping[str, Any], parent: Simulation, at: Any) -> Any:
 
 
 def with_mistakes(saved: dict[str, Any], mistakes: Sequence[str]) -> dict[str, Any]:
-    """The session with these mistakes made from its first command to its last."""
+    """Return a saved session with the given bugs enabled throughout. The input is not modified."""
     if not mistakes:
         return saved
     saved = copy.deepcopy(saved)
@@ -43,7 +45,7 @@ def with_mistakes(saved: dict[str, Any], mistakes: Sequence[str]) -> dict[str, A
 def make(
     mistakes: Sequence[str], options: dict[str, Any], commands: Iterable[Mapping[str, Any]]
 ) -> None:
-    """Change the options with which a run starts, and the commands done on it, so that it makes these mistakes."""
+    """Add bugs, in place, to a run's initial options and to every command that sets `bugs`."""
     _add(options, mistakes, always=True)
     for command in commands:
         changed = command.get("option")
@@ -52,7 +54,7 @@ def make(
 
 
 def _add(options: dict[str, Any], mistakes: Sequence[str], always: bool) -> None:
-    """Put them into `bugs`; a list of a wrong kind is left for whoever refuses it."""
+    """Append bugs to `options["bugs"]`. A malformed value is left for validation to reject."""
     bugs = options.get("bugs", [] if always else None)
     if isinstance(bugs, list):
         options["bugs"] = [*bugs, *(name for name in mistakes if name not in bugs)]

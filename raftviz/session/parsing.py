@@ -1,4 +1,4 @@
-"""The text of a saved session as JSON values, however another program or a person has written it again."""
+"""Lenient JSON parsing for session files that were edited by hand or by other programs."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ from raftviz.errors import SessionError
 from raftviz.utils.files import unfenced
 from raftviz.utils.program_name import program_name
 
-#: How the lines of a lesson begin, and those of no session.
+#: Matches lines that occur in lesson files but never in session files.
 _LESSON = re.compile(r"^(?:id|title|steps):", re.MULTILINE)
 
 
 def parse(text: str) -> Any:
-    """The JSON values of a file's text. Raises SessionError."""
+    """Parse the text of a session file. Raise SessionError if it is not valid JSON."""
     text = unfenced(text.removeprefix("\ufeff"))
     try:
         return _whole(json.loads(text, parse_constant=_refuse))
@@ -33,7 +33,7 @@ def parse(text: str) -> Any:
 
 
 def _whole(value: Any) -> Any:
-    """The values with 12 for 12.0, as some programs write it; but what a person gave stays as it was."""
+    """Convert whole floats such as 12.0 to ints, recursively, except in user-supplied values."""
     if isinstance(value, dict):
         given = ("command", "given", "timing")
         return {name: item if name in given else _whole(item) for name, item in value.items()}
@@ -43,7 +43,7 @@ def _whole(value: Any) -> Any:
 
 
 def _why(text: str, error: Exception) -> str:
-    """What keeps a text from being JSON: what people add to it by hand, or what its reader says."""
+    """Explain a JSON parse error, recognizing empty files, trailing commas and comments."""
     if not text.strip():
         return "it is empty"
     if isinstance(error, json.JSONDecodeError):

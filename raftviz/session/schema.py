@@ -1,4 +1,4 @@
-"""What a saved session looks like: the shape of its JSON, and the schema of that."""
+"""The schema of a session file."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ from raftviz.validation import (
 
 FORMAT, VERSION = "raftviz-session", 2
 READABLE = (1, 2)
-"""Earlier formats are brought into the present one (raftviz.session.migrations)."""
+"""Format versions that can be loaded (see `raftviz.session.migrations`)."""
 
 BRANCHES_MOST = 64
 COMMANDS_MOST = 250_000
 LONGEST_US = 10**12
-"""Virtual time that a file may ask for, µs: more than eleven days."""
+"""Maximum virtual time in a file, in µs (over eleven days)."""
 
 _EVENT = whole(0, 2**53)
 _TIME = whole(0, LONGEST_US)
@@ -74,11 +74,11 @@ SHAPE = fields(
         "moment": fields({"branch": _NAME, "event": _EVENT}),
     },
 )
-"""What a saved session looks like."""
+"""The schema used to validate a session file."""
 
 
 def session_schema() -> Schema:
-    """The JSON Schema of a saved session."""
+    """Return the complete, publishable JSON Schema for session files, including commands."""
     shape = copy.deepcopy(SHAPE)
     entry = shape["properties"]["branches"]["items"]["properties"]["log"]["items"]
     entry["properties"]["command"] = {"$ref": "#/$defs/command"}

@@ -1,4 +1,4 @@
-"""The Python face, and the place where protocol, simulation and checks are joined."""
+"""The `Simulation` class, which connects a protocol, the engine and the property checks."""
 
 from __future__ import annotations
 
@@ -30,28 +30,28 @@ from raftviz.zab import ZAB
 PROTOCOLS: Mapping[str, Description] = {
     protocol.name: protocol for protocol in (RAFT, MULTIPAXOS, PAXOS, ZAB)
 }
-"""Every protocol that a cluster may run, by its name."""
+"""Supported protocols by name."""
 USUAL = RAFT.name
-"""The protocol where nobody names one."""
+"""The default protocol."""
 VISIBLE: Mapping[str, Sequence[Field]] = {
     name: (*protocol.fields, *node_fields.FIELDS) for name, protocol in PROTOCOLS.items()
 }
-"""What is visible of a node under each protocol."""
+"""The visible node fields of each protocol."""
 CORRECTED: Mapping[str, Sequence[str]] = {
     name: protocol.corrected for name, protocol in PROTOCOLS.items()
 }
-"""Mistakes that a protocol's rules once made without being asked to."""
+"""Each protocol's fixed bugs, which older saved sessions need in order to replay."""
 
 
 def known_protocol(protocol: str, where: str) -> None:
-    """Raises ClusterError for a protocol that there is not."""
+    """Raise ClusterError if `protocol` is not the name of a supported protocol."""
     if protocol not in PROTOCOLS:
         known = meant(protocol, PROTOCOLS)
         raise ClusterError(kind="protocol", where=where, name=shown(protocol), **known)
 
 
 def of_raft_alone(protocol: str, where: str) -> None:
-    """Lessons, pages and traces speak of Raft. Raises ClusterError for a run of another protocol."""
+    """Raise ClusterError unless `protocol` is Raft. Guards features that support only Raft."""
     if protocol in PROTOCOLS and protocol != RAFT.name:
         raise ClusterError(kind="protocol.other", where=where, protocol=named("protocol", protocol))
     if protocol != RAFT.name:
@@ -60,14 +60,30 @@ def of_raft_alone(protocol: str, where: str) -> None:
 
 
 class Simulation(SimulationQueries):
-    """A cluster in virtual time, driven by commands.
+    """A deterministic simulation of a consensus cluster, driven by commands in virtual time.
 
-    `nodes` is a number from 1 to 9 or a list of names. `timers` is "manual" (a timer fires only
-    when a command says so) or "auto" (virtual time drives them). `timing` is in milliseconds, as
-    in lessons. `given` says where nodes start. `max_events` bounds what one command may cause.
-    `on_event`, where it is set, is called with each event as it is written.
+    Run commands with `do` and advance time with `run_to`. Inspect the result with `events`, `state`
+    and `violations`. The same arguments and commands always produce the same events.
 
-    Raises ClusterError or OptionError where the cluster cannot be made as asked.
+        sim = Simulation(nodes=3)
+        sim.do({"timeout": "node1"})
+        sim.do({"run_until": {"leader": True}})
+        sim.leader  # "node1"
+
+    Arguments:
+
+    - `nodes`: the number of nodes (1 to 9), or a list of node names.
+    - `seed`: the seed for all randomness.
+    - `protocol`: "raft", "multipaxos", "paxos" or "zab".
+    - `options`: protocol options, such as `{"pre_vote": True}`.
+    - `timers`: "manual" to fire timers only by command, or "auto" to fire them as time passes.
+    - `timing`: `election_timeout`, `heartbeat` and `latency`, in milliseconds.
+    - `given`: the initial state of each node, by node name.
+    - `max_events`: the maximum number of events that one command may cause.
+
+    Set the `on_event` attribute to a callback to receive each event as it is recorded.
+
+    Raise ClusterError or OptionError if an argument is invalid.
     """
 
     def __init__(
@@ -165,7 +181,7 @@ class Simulation(SimulationQueries):
         self._journal.beside = monitor.mark
 
     def _tell(self, violation: Violation, cause: int) -> None:
-        """Write that a property fell; where time runs by itself, it stands still there."""
+        """Emit an `invariant_violated` event, and halt the run if it is inside `run_to`."""
         cluster = self._cluster
         data = {
             "property": violation.property,
@@ -178,7 +194,7 @@ class Simulation(SimulationQueries):
             cluster.stop_at = seq
 
     def _judge(self, name: str, cause: int) -> None:
-        """Carry out the command `check`: a verdict on the run so far, as events."""
+        """Execute the `check` command: check linearizability and emit the verdict as events."""
         verdict = self.linearizability()
         data = {"property": LINEARIZABILITY.name, "ok": verdict.ok, "message": verdict.said}
         seq = self._cluster.emit("checked", None, cause, Judged(data))
@@ -186,33 +202,38 @@ class Simulation(SimulationQueries):
         if verdict.violation is not None:
             self._tell(verdict.violation, seq)
 
-    # Doing.
+    # Running commands.
 
     def do(self, command: Mapping[str, Any], stop: int | None = None) -> list[Event]:
-        """Carry out a command; the events that it caused, the command's own first. `stop` ends it
-        early, at the first boundary after that event, as a command log may tell. Where a node is named,
-        `leader` is whoever leads now; the log has its name.
+        """Run a command, such as `{"crash": "node1"}`, and return the events it caused.
 
-        Raises raftviz.Error where that cannot be done; the simulation is then as it was before.
+        The first event records the command itself. Wherever a node name is expected, "leader"
+        stands for the current leader; the command log records the actual name. `stop` is an event
+        number, as found in a command log: the command ends with the step that produces that event.
+
+        Raise `raftviz.Error` if the command fails. The simulation is then unchanged.
         """
         order = Order(by_name(self._cluster, validate(command)), stop=stop)
         return self._carry_out(order, self.max_events)
 
     def redo(self, command: Mapping[str, Any], stop: int | None = None) -> list[Event]:
-        """Carry out a command of a command log. As `do`, but all names in it are names of nodes."""
+        """Replay a command from a command log. Like `do`, but "leader" is not treated as an alias."""
         return self._carry_out(Order(validate(command), stop=stop), self.max_events)
 
     def inject(self, message: Mapping[str, Any]) -> list[Event]:
-        """Hand a message to its addressee as if received: `do({"inject": message})`."""
+        """Deliver a handcrafted message to its recipient. Shorthand for `do({"inject": message})`."""
         return self.do({"inject": message})
 
     def run_to(
         self, time_us: int, max_events: int | None = None, stop: int | None = None
     ) -> list[Event]:
-        """Let virtual time pass until `time_us` (microseconds), without a command's event; the
-        events that this brought. `stop` as in `do`.
+        """Advance virtual time to `time_us` (in microseconds) and return the resulting events.
 
-        Raises LimitError where that would be more than `max_events`; nothing has happened then.
+        No command event is recorded. The run stops early if a safety property is violated. `stop`
+        works as in `do`.
+
+        Raise LimitError if this would cause more than `max_events` events. The simulation is then
+        unchanged.
         """
         time_us = plain(time_us)
         if type(time_us) is not int or time_us < self.now_us:
@@ -246,10 +267,10 @@ class Simulation(SimulationQueries):
         return self._events[before:]
 
     def _go_back(self, seq: int, acted: bool) -> None:
-        """Undo an order that failed, `seq` events having stood before it.
+        """Roll back a failed command, restoring the state after event `seq`.
 
-        Actions look for what could forbid them before they act: where nothing occurred and only
-        the command's own event was written, nothing else has changed.
+        Actions validate before they modify anything. If no scheduled item ran and only the
+        command's own event was recorded, removing that event is enough.
         """
         cluster, journal = self._cluster, self._journal
         if not acted and cluster.last_seq <= seq + 1:
@@ -263,12 +284,12 @@ class Simulation(SimulationQueries):
         self._watch(restored._monitor)
 
     def fork(self, at: int | None = None) -> Simulation:
-        """An independent copy as it stood after event `at` (None: as it stands).
+        """Return an independent copy of the simulation after event `at` (default: the latest).
 
-        An occurrence is atomic: where `at` lies inside one, the rest of it is carried out first
-        when the copy next moves; its events stand before those that `do` then returns.
+        Simulation steps are atomic. If `at` falls inside a step, the step's remaining events appear
+        when the copy next advances, before the events that `do` returns.
 
-        Raises CommandError where there is no such event.
+        Raise CommandError if there is no such event.
         """
         last, at = len(self.events), plain(at)
         if at is None:
@@ -293,30 +314,36 @@ class Simulation(SimulationQueries):
         return self.fork()
 
     def __reduce__(self) -> tuple[Callable[..., Simulation], tuple[Any, ...]]:
-        """Pickled is what was done, as in a saved session; whoever unpickles it carries it out anew."""
+        """Pickle the configuration and command log. Unpickling replays them."""
         start = self.events[0].data["command"]["start"]
         return _again, (start, self.max_events, self._journal.orders, len(self.events))
 
     def forget(self, keeping: int = 0) -> None:
-        """Let go of the memory that all but about the last `keeping` events take. `events` still has them all:
-        earlier ones are made anew when they are asked for, some hundred at a time.
+        """Free the memory used by all but roughly the last `keeping` events.
+
+        `events` still provides every event: evicted ones are recomputed on demand, a few hundred at
+        a time.
         """
         self._journal.forget(keeping)
 
     def release(self) -> None:
-        """Give back its memory as soon as nobody holds it any more, and not only when Python next looks for circles.
-        It can do nothing after that.
+        """Break reference cycles so that memory is freed without waiting for the garbage collector.
+
+        The simulation must not be used afterward.
         """
         self._cluster.observe = self._cluster.judge = None
         self._journal.beside = lambda: None
 
     @property
     def keyframes_at(self) -> list[int]:
-        """The events after which the run can be taken up again at once, the first of them its start."""
+        """The event numbers of the keyframes, from which the run can be restored without replay.
+
+        The first keyframe is the initial state.
+        """
         return [kept.seq for kept in self._journal.keyframes if kept.regular == kept.seq]
 
     def _like(self) -> Simulation:
-        """A simulation of the same making, without its cluster and past."""
+        """Return a simulation with the same configuration but no cluster or history."""
         other = Simulation.__new__(Simulation)
         for name in ("_founders", "seed", "protocol", "timers", "timing", "max_events"):
             setattr(other, name, getattr(self, name))
@@ -326,7 +353,7 @@ class Simulation(SimulationQueries):
         return other
 
     def _here(self) -> Simulation:
-        """A copy as things stand."""
+        """Return a copy of the simulation in its current state."""
         other = self._like()
         other._stand(self._cluster.copy())
         other._cluster.events = self._cluster.events.copy()
@@ -338,7 +365,7 @@ class Simulation(SimulationQueries):
         return other
 
     def _restore(self, seq: int, at: int) -> Simulation:
-        """A copy from the keyframe before event `seq`, at the first boundary from event `at` on."""
+        """Return a copy replayed from the keyframe before event `seq` through the step with event `at`."""
         journal = self._journal
         other = self._like()
         keyframes = journal.until(seq)
@@ -349,7 +376,7 @@ class Simulation(SimulationQueries):
         other._journal.keyframes = keyframes
         other._journal.verdicts = _up_to(other._cluster.last_seq, journal.verdicts)
         monitor = beside.monitor()
-        for event in cluster.events:  # what it finds has been written already
+        for event in cluster.events:  # Any violations are already recorded.
             monitor.observe(event)
         del cluster.events[: len(cluster.events) - (cluster.last_seq - keyframe.seq)]
         other._watch(monitor)
@@ -367,7 +394,7 @@ def _up_to(seq: int, verdicts: Mapping[int, Event]) -> dict[int, Event]:
 def _again(
     start: Mapping[str, Any], max_events: int, orders: Sequence[Order], last: int
 ) -> Simulation:
-    """A simulation made and driven as another one was, up to event `last`."""
+    """Rebuild a pickled simulation by replaying `orders`, exposing events up to `last`."""
     simulation = Simulation(**start, max_events=max_events)
     for order in orders:
         simulation._carry_out(order, NEVER)

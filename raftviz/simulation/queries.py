@@ -1,4 +1,4 @@
-"""What a simulation tells of itself: its events, its state at any moment, a picture. Looking changes nothing."""
+"""Read-only access to a simulation's events, current and past state, and diagrams."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ from raftviz.utils.coerce import plain
 
 
 class SimulationQueries:
-    """The half of a Simulation that only reads. Times are in microseconds of virtual time."""
+    """The read-only methods of `Simulation`. Times are in microseconds of virtual time."""
 
     _cluster: Cluster
     _journal: Journal
@@ -36,25 +36,27 @@ class SimulationQueries:
     _events: EventLog
 
     def linearizability(self, local_reads: bool = True) -> Verdict:
-        """Whether what the clients saw is linearizable (dissertation §6.3, §6.4). Reads of mode
-        "local" do not promise it; `local_reads` says whether they count all the same.
+        """Check whether the client history is linearizable (dissertation §6.3, §6.4).
+
+        Reads in "local" mode do not guarantee linearizability. Pass `local_reads=False` to ignore
+        them.
         """
         return judge(self.events, local_reads)
 
     @property
     def node_ids(self) -> tuple[NodeId, ...]:
-        """The nodes, in ring order; those that came later stand last."""
+        """The node names in ring order, with nodes that were added later at the end."""
         return self._cluster.node_ids
 
     @property
     def events(self) -> Sequence[Event]:
-        """The journal: every event, numbered from 1."""
+        """All events so far. Event numbers (`seq`) start at 1."""
         return self._events
 
     def records(self, *kinds: str) -> list[dict[str, Any]]:
-        """The events as flat rows, as a data frame takes them: all, or those of some `kinds`.
+        """Return the events as flat dicts, suitable for a data frame, optionally filtered by `kinds`.
 
-        Raises CommandError for a kind that there is not.
+        Raise CommandError if a kind is unknown.
         """
         for kind in kinds:
             if kind not in KINDS:
@@ -68,7 +70,7 @@ class SimulationQueries:
 
     @property
     def violations(self) -> list[Event]:
-        """What the checks found: events of kind invariant_violated."""
+        """The `invariant_violated` events so far."""
         last = len(self.events)
         return [
             event
@@ -78,18 +80,21 @@ class SimulationQueries:
 
     @property
     def reached(self) -> dict[str, int]:
-        """Which of the goals (checks.GOALS) the run has come to, and by which event first."""
+        """The goals (see `checks.GOALS`) reached so far, each with the event that first reached it."""
         last = len(self.events)
         return {goal: seq for goal, seq in self._monitor.reached.items() if seq <= last}
 
     @property
     def now_us(self) -> int:
-        """Virtual time in microseconds."""
+        """The current virtual time in microseconds."""
         return self._cluster.now_us
 
     @property
     def leader(self) -> NodeId | None:
-        """The node that leads, and runs: that of the highest term where more than one believes it does."""
+        """The name of the current leader, or None.
+
+        Crashed nodes are ignored. If several nodes claim leadership, the highest term wins.
+        """
         nodes = {node: self.state(node) for node in self.node_ids}
         leaders = [
             node
@@ -100,31 +105,34 @@ class SimulationQueries:
 
     @property
     def description(self) -> Description:
-        """What there is to know of its protocol: its roles, messages, fields and so on."""
+        """Metadata about the protocol, such as its roles, message types and node fields."""
         return self._cluster.protocol
 
     @property
     def options(self) -> dict[str, Any]:
-        """The protocol options in force."""
+        """The current protocol options."""
         return self._cluster.rules.options()
 
     @property
     def nothing_pending(self) -> bool:
-        """Whether nothing will happen by itself."""
+        """Whether the simulation is idle, with nothing scheduled to happen without a command."""
         return not self._events.withheld and len(self._cluster.agenda) == 0
 
     @property
     def command_log(self) -> list[dict[str, Any]]:
-        """What was done, from the start: with the seed it determines everything."""
+        """All commands and time advances so far. With the configuration and seed, they determine the run."""
         return self.log_after(0)
 
     def log_after(self, count: int, most: int | None = None) -> list[dict[str, Any]]:
-        """The command log after its first `count` entries; of these no more than `most`."""
+        """Return up to `most` command log entries, skipping the first `count`."""
         end = None if most is None else count + most
         return [order.to_json() for order in self._journal.orders[count:end]]
 
     def state(self, node: NodeId) -> dict[str, Any]:
-        """A node's visible state in the document's names; "leader" is whoever leads. Raises CommandError."""
+        """Return a node's visible state as a dict. Pass "leader" for the current leader.
+
+        Raise CommandError if there is no such node.
+        """
         if node == LEADER and node not in self.node_ids:
             node = self.leader or node
         if node not in self.node_ids:
@@ -140,15 +148,15 @@ class SimulationQueries:
         return visible.node_view(self._cluster, node)
 
     def view(self) -> View:
-        """Everything visible, as it stands."""
+        """Return the current state of the whole cluster, including nodes and in-flight messages."""
         return (
             self.view_at(len(self.events)) if self._events.withheld else visible.view(self._cluster)
         )
 
     def view_at(self, seq: int) -> View:
-        """Everything visible as it stood after event `seq`; 0 is before everything.
+        """Return the state of the whole cluster after event `seq`. Event 0 gives an empty view.
 
-        Raises CommandError where there is no such event.
+        Raise CommandError if there is no such event.
         """
         seq = plain(seq)
         if type(seq) is not int or not 0 <= seq <= len(self.events):
@@ -164,21 +172,22 @@ class SimulationQueries:
         view = empty_view()
         if stands:
             cluster, _ = self._journal.stand(len(keyframes) - 1)
-            cluster.observe = cluster.judge = None  # They hold it, so it would stay in memory.
+            cluster.observe = cluster.judge = None  # Break the reference cycle.
             view = visible.view(cluster)
         for event in self._events[view["seq"] : seq]:
             advance(view, _unshared(event))
         return view
 
     def waiting(self, at: int | None = None) -> tuple[WaitAnswer, ...]:
-        """All that waits, after event `at` (None: as it stands): why, and what would end it.
+        """Explain what the cluster is waiting for after event `at` (default: the latest).
 
-        Raises CommandError where there is no such event.
+        Each answer says what is blocked, why, and what would unblock it. Raise CommandError if
+        there is no such event.
         """
         return tuple(self.waiting_by_turns(at))
 
     def waiting_by_turns(self, at: int | None = None) -> Iterator[WaitAnswer]:
-        """The same one by one, as each may take a few milliseconds."""
+        """Yield the answers of `waiting` one at a time, because each can take a few milliseconds."""
         last, at = len(self.events), plain(at)
         if at is not None and (type(at) is not int or not 1 <= at <= last):
             raise CommandError(
@@ -202,7 +211,10 @@ class SimulationQueries:
             raise CommandError(kind="protocol.waits", where="waiting", protocol=known_as)
 
     def waiting_throughout(self, last: int) -> list[tuple[int, tuple[WaitAnswer, ...]]]:
-        """What `waiting` says after each event up to `last`: from which event on it says what."""
+        """Return the results of `waiting` for all events up to `last`.
+
+        Each item is `(seq, answers)`, and applies from event `seq` until the next item.
+        """
         self._check_explains()
         course, found = Course(), list[tuple[int, tuple[WaitAnswer, ...]]]()
 
@@ -215,11 +227,11 @@ class SimulationQueries:
         return found
 
     def counts(self, at: int | None = None) -> Counts:
-        """Messages, round trips, elections and repairs up to event `at` (None: up to now)."""
+        """Count messages, round trips, elections and log repairs up to event `at` (default: all)."""
         return count(self.events[:at], self.description)
 
     def document_lines(self) -> list[str]:
-        """The state in the document's notation, a line for each node."""
+        """Format the current state as text, one line per node."""
         return self.document_lines_of(self.view())
 
     def __repr__(self) -> str:
@@ -230,19 +242,20 @@ class SimulationQueries:
         return svg(self.view(), self.description)
 
     def save_svg(self, file: str | Path, at: int | None = None) -> None:
-        """Write the cluster as a picture, as it stood after event `at` (None: as it stands).
+        """Save an SVG diagram of the cluster after event `at` (default: the latest).
 
-        Raises raftviz.Error where there is no such event, or the file cannot be written.
+        An existing file is overwritten. Raise `raftviz.Error` if there is no such event or the file
+        cannot be written.
         """
         picture = svg(self.view() if at is None else self.view_at(at), self.description)
         files.write(str(file), picture, force=True)
 
     def document_lines_of(self, view: View, comments: Mapping[str, str] | None = None) -> list[str]:
-        """The same for a view; `comments` by node stand behind its line."""
+        """Format a view as text, one line per node. `comments` maps node names to trailing comments."""
         return document_lines(view, self.description.fields, comments)
 
 
 def _unshared(event: Event) -> Event:
-    """The event, with containers of its own: what is applied to a view is changed later."""
+    """Copy an event's changes, so that later updates to a view cannot modify the original event."""
     changes = tuple((path, old, copy_view(new)) for path, old, new in event.changes)
     return Event(event.seq, event.time, "copy", event.node, event.cause, {}, changes)

@@ -1,1 +1,1 @@
-"""Small helpers that know nothing about consensus."""
+"""General-purpose helpers that are independent of the consensus protocols."""

@@ -1,4 +1,4 @@
-"""Values in Python's own types, whatever library they come from, so that a run holds and saves nothing else."""
+"""Conversion of third-party values to built-in types, so that runs can be serialized."""
 
 from __future__ import annotations
 
@@ -7,15 +7,15 @@ from numbers import Integral, Real
 from typing import Any
 
 DEEPEST = 12
-"""How deep values may be nested in what a person gives; what lies deeper is left as it is."""
+"""Maximum nesting depth to convert. Deeper values are left unchanged."""
 
 _OWN = (bool, int, float, str, type(None))
 
 
 def plain(value: Any, deepest: int = DEEPEST) -> Any:
-    """Return numbers, texts and arrays of numpy and its like as Python's own, inside lists and mappings too.
+    """Convert NumPy-style scalars and arrays to built-in types, recursing into lists and mappings.
 
-    Anything else stays what it is, for others to judge.
+    Other values are returned unchanged, to be validated later.
     """
     if type(value) in _OWN or deepest == 0:
         return value
@@ -23,7 +23,7 @@ def plain(value: Any, deepest: int = DEEPEST) -> Any:
         return {key: plain(item, deepest - 1) for key, item in value.items()}
     if isinstance(value, list | tuple):
         return [plain(item, deepest - 1) for item in value]
-    to_list = getattr(value, "tolist", None)  # of a single number, too
+    to_list = getattr(value, "tolist", None)  # NumPy scalars have it too.
     if callable(to_list):
         return to_list()
     if isinstance(value, Integral):

@@ -1,7 +1,7 @@
-"""Text files: every one that a person gives us is read here, and every one that a command makes is written here.
+"""Reading and writing the text files that users pass to the CLI.
 
-A file says by its first bytes how it is encoded; without them it is UTF-8. What is written is UTF-8,
-whatever the system's own encoding is. `-` is standard input, or standard output.
+Input encoding is detected from the first bytes and defaults to UTF-8. Output is always UTF-8,
+regardless of the locale. The name `-` means standard input or standard output.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ STANDARD = "-"
 
 _MARKS = (
     (codecs.BOM_UTF8, "UTF-8"),
-    (codecs.BOM_UTF32_LE, "UTF-32"),  # begins as that of UTF-16 does
+    (codecs.BOM_UTF32_LE, "UTF-32"),  # Starts with the UTF-16 mark, so check it first.
     (codecs.BOM_UTF32_BE, "UTF-32"),
     (codecs.BOM_UTF16_LE, "UTF-16"),
     (codecs.BOM_UTF16_BE, "UTF-16"),
@@ -30,7 +30,7 @@ _MARKS = (
 
 
 class FileError(Error):
-    """A file cannot be read or written. `line` (from 1) is where, if that is known."""
+    """A file cannot be read or written. `line` is the 1-based line number, if known."""
 
     def __init__(self, *, kind: str, line: int | None = None, **facts: Any) -> None:
         self.line = line
@@ -38,12 +38,15 @@ class FileError(Error):
 
 
 def called(name: str) -> str:
-    """What a file is called in messages."""
+    """Return the name to show for an input file in messages: `-` becomes "standard input"."""
     return "standard input" if name == STANDARD else name
 
 
 def read(name: str, most: int) -> str:
-    """The text of a file of at most `most` bytes. Raises FileError, and OSError where it cannot be opened."""
+    """Read and decode a text file of at most `most` bytes.
+
+    Raise FileError if it is too large or not text, and OSError if it cannot be opened.
+    """
     if name == STANDARD:
         raw = sys.stdin.buffer.read(most + 1)
     else:
@@ -55,7 +58,7 @@ def read(name: str, most: int) -> str:
 
 
 def decode(raw: bytes) -> str:
-    """The text of a file's bytes, with one kind of line end. Raises FileError for what is no text."""
+    """Decode a file's bytes and normalize its newlines. Raise FileError if decoding fails."""
     encoding = _encoding(raw)
     try:
         return _plain(raw.decode(encoding))
@@ -66,17 +69,17 @@ def decode(raw: bytes) -> str:
             kind="file.letter" if last else "file.encoding",
             line=before.count("\n") + 1,
             encoding=encoding[:6].rstrip("-"),
-            before=repr(last),  # the letter is found by what stands before it
+            before=repr(last),  # Helps the user locate the bad character.
         ) from None
 
 
 def _plain(text: str) -> str:
-    """Text without its byte-order mark, and with one kind of line end."""
+    """Strip the byte order mark and normalize newlines."""
     return text.removeprefix("\ufeff").replace("\r\n", "\n").replace("\r", "\n")
 
 
 def unfenced(text: str) -> str:
-    """The text of an example that was copied with the ``` around it: their lines are left empty."""
+    """Blank out the Markdown code fences around pasted text, preserving line numbers."""
     lines = text.split("\n")
     written = [place for place, line in enumerate(lines) if line.strip()]
     if len(written) > 1 and _FENCE.fullmatch(lines[written[0]]):
@@ -90,7 +93,7 @@ _FENCE = re.compile(r"\s*(```+|~~~+)[^`]*")
 
 
 def _encoding(raw: bytes) -> str:
-    """What the byte-order mark says. Without one, a letter of two bytes at the start is UTF-16 too."""
+    """Detect the encoding from the byte order mark, or from a leading UTF-16 character."""
     for mark, encoding in _MARKS:
         if raw.startswith(mark):
             return encoding
@@ -99,23 +102,24 @@ def _encoding(raw: bytes) -> str:
     return "UTF-8"
 
 
-# Out.
+# Writing.
 
 
 def aside(name: str) -> TextIO:
-    """Where to speak to a person while `name` is written: not into the file."""
+    """Return the stream for status messages: stderr if the output file is stdout, else stdout."""
     return sys.stderr if name == STANDARD else sys.stdout
 
 
 def as_data() -> None:
-    """Let standard output be UTF-8 from here on: what is printed is for programs."""
+    """Switch standard output to UTF-8 and LF newlines, for machine-readable output."""
     if isinstance(sys.stdout, io.TextIOWrapper):
         sys.stdout.reconfigure(encoding="utf-8", newline="\n")
 
 
 def check_free(name: str, force: bool, own: Callable[[str], bool] = lambda _: False) -> None:
-    """Raise Error where writing to `name` would lose a file: one that is there, unless `force` says so,
-    or it is the command's `own`, which is asked of its text.
+    """Raise Error if writing to `name` would overwrite an existing file.
+
+    Overwriting is allowed if `force` is set or if `own`, called with the file's text, returns true.
     """
     path = Path(name)
     if name == STANDARD or force or not path.is_file() or _is_own(path, own):
@@ -137,7 +141,10 @@ def _is_own(path: Path, own: Callable[[str], bool]) -> bool:
 def write(
     name: str, text: str, force: bool = False, own: Callable[[str], bool] = lambda _: False
 ) -> None:
-    """Write a file whole or not at all; one that is there stays as `check_free` says. Raises Error."""
+    """Write a text file, leaving no partial file on failure.
+
+    Raise Error if the write fails or if `check_free` forbids overwriting an existing file.
+    """
     if name == STANDARD:
         as_data()
         sys.stdout.write(text)
@@ -146,9 +153,9 @@ def write(
     path, raw = Path(name), text.encode()
     try:
         if path.is_file():
-            _replace(path.resolve(), raw)  # of a link, what it names
+            _replace(path.resolve(), raw)  # Follow symlinks.
         elif path.exists():
-            path.write_bytes(raw)  # a pipe or the like
+            path.write_bytes(raw)  # A pipe or device.
         else:
             _make(path, raw)
     except FileExistsError:
@@ -177,19 +184,19 @@ def _replace(path: Path, raw: bytes) -> None:
         beside.unlink(missing_ok=True)
 
 
-# A command knows its own file again by the last line, as long as nobody has changed the file.
+# A checksum on the last line lets a command recognize its own unmodified output.
 
 _SEAL = re.compile(r"\n[^\n]*\braftviz (\w+) ([0-9a-f]{16})\b[^\n]*\n?\Z")
 
 
 def sealed(text: str, command: str, comment: str) -> str:
-    """The text of a file with the seal of the command that writes it, in a `comment` like "# {}"."""
+    """Append a checksum line that names `command`, using a `comment` template such as "# {}"."""
     body = text.rstrip("\n")
     return f"{body}\n{comment.format(f'raftviz {command} {_digest(body)}')}\n"
 
 
 def is_sealed(text: str, command: str) -> bool:
-    """Whether the command wrote this text, and nobody has changed it since."""
+    """Return whether `text` ends with a valid checksum from `command`, and so is unmodified."""
     seal = _SEAL.search(text)
     return bool(seal and seal[1] == command and seal[2] == _digest(text[: seal.start()]))
 

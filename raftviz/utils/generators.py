@@ -1,4 +1,4 @@
-"""Work that is done piece by piece, by whoever has nothing else to do meanwhile."""
+"""Helpers for incremental tasks that are written as generators."""
 
 from __future__ import annotations
 
@@ -12,9 +12,7 @@ Result = TypeVar("Result")
 def finish(
     work: Generator[Piece, Any, Result], each: Callable[[Piece], object] | None = None
 ) -> Result:
-    """Do work that yields after each piece to its end, and return what it returns; `each` is told of
-    what it yields. Raises what the work raises.
-    """
+    """Run a generator to completion and return its result, calling `each` with every yielded value."""
     while True:
         try:
             piece = next(work)

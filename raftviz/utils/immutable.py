@@ -1,7 +1,7 @@
-"""Values that nobody alters: states, messages, events.
+"""A fast alternative to frozen dataclasses for states, messages and events.
 
-The type checker refuses whoever tries. A frozen dataclass would refuse at run time, too, which makes each
-of them three times as slow to make, and a busy run makes a hundred thousand a second.
+Only the type checker enforces immutability. Frozen dataclasses are three times as slow to create,
+and a busy run creates 100,000 instances per second.
 """
 
 from __future__ import annotations
@@ -14,5 +14,5 @@ Class = TypeVar("Class")
 
 @dataclass_transform(frozen_default=True, field_specifiers=(field,))
 def immutable(of: type[Class]) -> type[Class]:
-    """Make a class of fields one whose instances are compared by their fields, and are never altered."""
+    """Turn a class into a hashable, slotted dataclass that type checkers treat as frozen."""
     return dataclass(slots=True, unsafe_hash=True)(of)

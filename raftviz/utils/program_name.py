@@ -1,4 +1,4 @@
-"""The name by which the command line was called: hints repeat it, so that they can be copied."""
+"""The name the CLI was invoked with, for use in hints that users can copy and run."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
-"""The shapes of everything that comes from outside: commands, lessons, sessions, messages, given states.
+"""Validation of external input: commands, lessons, sessions, messages and initial states.
 
-A shape is a JSON Schema, so each input has one that can be published. `making` has a function for each
-kind of value, `checking` finds what is wrong with one, and says it to whoever called or wrote a file.
+Every input is described by a JSON Schema, which can also be published. `builders` constructs
+schemas, and `validator` checks values against them and explains failures.
 """
 
 from __future__ import annotations

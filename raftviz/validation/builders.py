@@ -1,4 +1,4 @@
-"""A JSON Schema for each kind of value. Its `description` says what would be right, in every language."""
+"""JSON Schema builders. Each schema's `description` is a translatable hint for error messages."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from raftviz.errors import Part
 Schema = dict[str, Any]
 
 ONE_LINE = "^[^\\u0000-\\u001f\\ud800-\\udfff]*$"
-"""Text without control characters and halves of characters."""
+"""Pattern for text without control characters or lone surrogates."""
 
 MOST = 2**53
-"""The largest whole number that every program reads alike."""
+"""Largest integer that all JSON implementations represent exactly."""
 
 
 def wanted(schema: Schema) -> str:
-    """What a schema of this module asks for, as in "give …"."""
+    """Return the phrase that describes the valid values of a schema built by this module."""
     description: Part = schema["description"]
     found: str = description.facts["wanted"]
     return found
@@ -28,17 +28,17 @@ def _asking(words: str, **schema: Any) -> Schema:
 
 
 def text(words: str, longest: int = 200) -> Schema:
-    """One line of text."""
+    """Return a schema for a non-empty, single-line string."""
     return _asking(words, type="string", minLength=1, maxLength=longest, pattern=ONE_LINE)
 
 
 def long_text(words: str, longest: int) -> Schema:
-    """Text of several lines."""
+    """Return a schema for a non-empty string that may span several lines."""
     return _asking(words, type="string", minLength=1, maxLength=longest)
 
 
 def whole(low: int, high: int = MOST, words: str = "") -> Schema:
-    """A whole number within bounds."""
+    """Return a schema for an integer from `low` to `high`."""
     if not words:
         kind = "shape.whole" if high < MOST else "shape.whole.from"
         words = Part(kind, low=str(low), high=high)
@@ -46,13 +46,13 @@ def whole(low: int, high: int = MOST, words: str = "") -> Schema:
 
 
 def number(low: float, high: float, kind: str = "shape.number") -> Schema:
-    """A number within bounds, whole or not; `kind` names its unit."""
+    """Return a schema for a number from `low` to `high`. `kind` is the catalog key of its hint."""
     words = Part(kind, low=f"{low:g}", high=f"{high:,.0f}")
     return _asking(words, type="number", minimum=low, maximum=high)
 
 
 def scalar(longest: int = 1000) -> Schema:
-    """A value of the key-value store: text, a number, true or false."""
+    """Return a schema for a value in the key-value store: a string, number or boolean."""
     return _asking(
         Part("shape.scalar"),
         type=["string", "number", "boolean"],
@@ -64,34 +64,34 @@ def scalar(longest: int = 1000) -> Schema:
 
 
 def choice(*names: str) -> Schema:
-    """One of a few words."""
+    """Return a schema that accepts one of the given strings."""
     return _asking(Part("shape.choice", names=list(names)), enum=list(names))
 
 
 def exactly(value: Any) -> Schema:
-    """One constant, such as true."""
+    """Return a schema that accepts only `value`."""
     return _asking("true" if value is True else repr(value), const=value)
 
 
 def flag() -> Schema:
-    """True or false."""
+    """Return a schema for a boolean."""
     return _asking(Part("shape.flag"), type="boolean")
 
 
 def list_of(item: Schema, low: int, high: int) -> Schema:
-    """A list of a bounded length."""
+    """Return a schema for a list of `low` to `high` items that each match `item`."""
     kind = "shape.list" if low == high else "shape.lists"
     words = Part(kind, low=str(low), high=str(high), each=wanted(item))
     return _asking(words, type="array", items=item, minItems=low, maxItems=high)
 
 
 def of_type(*kinds: str, words: str = "") -> Schema:
-    """Any value of some types of JSON."""
+    """Return a schema that accepts any value of the given JSON types."""
     return _asking(words or one_of_kinds(kinds), type=list(kinds))
 
 
 def one_of_kinds(kinds: Sequence[str]) -> str:
-    """Types of JSON in words."""
+    """Return a translatable phrase that lists JSON types as alternatives."""
     words, *others = (Part(f"kind.{kind}") for kind in kinds)
     for other in others:
         words = Part("kind.or", first=words, other=other)
@@ -99,7 +99,7 @@ def one_of_kinds(kinds: Sequence[str]) -> str:
 
 
 def map_of(item: Schema, words: str) -> Schema:
-    """A mapping from any names to values of one shape."""
+    """Return a schema for an object with arbitrary keys whose values match `item`."""
     return _asking(words, type="object", additionalProperties=item)
 
 
@@ -109,7 +109,7 @@ def fields(
     least: int = 0,
     words: str = "",
 ) -> Schema:
-    """A mapping with known fields. `least` of them must be given."""
+    """Return a schema for an object with only the given fields, at least `least` of them present."""
     optional = optional or {}
     names = ", ".join([*required, *(f"{name}?" for name in optional)])
     return _asking(
@@ -125,13 +125,13 @@ def fields(
 def any_fields(
     words: str, known: Mapping[str, Schema] | None = None, least: int = 1, most: int = 40
 ) -> Schema:
-    """A mapping whose fields somebody else knows, but for those in `known`."""
+    """Return a schema for an object with arbitrary fields. Only those in `known` are validated."""
     size = {"minProperties": least, "maxProperties": most}
     return _asking(words, type="object", **size, **({"properties": {**known}} if known else {}))
 
 
 def either(*shapes: Schema) -> Schema:
-    """One of several shapes, which the type of the value tells apart."""
+    """Return a schema that accepts any of several schemas, which must differ in JSON type."""
     words, *others = (wanted(shape) for shape in shapes)
     for other in others:
         words = Part("shape.either", first=words, other=other)

@@ -1,8 +1,10 @@
-"""Does a value have the shape that a JSON Schema asks for? If not: where it differs, how, and what would be right.
+"""A validator for the subset of JSON Schema that raftviz uses.
 
-This understands the part of JSON Schema that we use. `title` names a thing ("a step"), `description` says
-what would be right. A problem is said in one of two ways: of an argument, by whoever called (`check`), or of a
-file, whose lines people know better than the paths in it (`Problem.in_file`).
+We do not use the jsonschema package because it is about 30 times slower on the lesson library.
+
+Error messages use a schema's `title` to name the value ("a step") and its `description` as the
+hint. They are worded either for a function argument (`check`) or for a file, where line numbers are
+more helpful than paths (`Problem.in_file`).
 """
 
 from __future__ import annotations
@@ -32,7 +34,7 @@ _TYPES: dict[str, type | tuple[type, ...]] = {
 
 @dataclass(frozen=True, slots=True)
 class Problem:
-    """Where a value differs from its schema and how: `kind`, with the `facts` of it."""
+    """A validation failure: its kind, the path to the invalid value, and message parameters."""
 
     kind: str
     path: Path
@@ -42,12 +44,12 @@ class Problem:
 
     @property
     def right(self) -> str:
-        """What would be right; empty where the schema does not say it."""
+        """The hint from the schema's `description`, or "" if there is none."""
         found: str = self.schema.get("description", "")
         return found
 
     def in_call(self) -> dict[str, Any]:
-        """The kind of error and its facts, for whoever gave the value as an argument."""
+        """Return keyword arguments for an `Error` that reports this failure in a function argument."""
         facts = self.facts
         match self.kind:
             case "unknown":
@@ -83,7 +85,10 @@ class Problem:
         return {"kind": "shape", "value": shown(self.value), "wanted": _wanted(self.schema)}
 
     def in_file(self, root: Schema) -> dict[str, Any]:
-        """The kind of error and its facts, for whoever wrote the file that `root` describes."""
+        """Return keyword arguments for an `Error` that reports this failure in a file.
+
+        `root` is the schema of the whole file.
+        """
         name = _named(self.path, root if self.kind == "type" else None)
         facts = {"name": name, "value": pictured(self.value), "right": self.right, **self.facts}
         if self.value is None and self.kind in ("type", "none", "constant"):
@@ -137,7 +142,7 @@ _IN_FILES = {
 
 
 def check(value: Any, schema: Schema, where: str, error: type[Error] = CommandError) -> Any:
-    """The value, if it has the shape; `where` is what it is called. Raises an error of the class that is given."""
+    """Return `value` if it matches `schema`. Otherwise raise `error`, naming the value `where`."""
     problem = find_problem(value, schema)
     if problem is None:
         return value
@@ -148,7 +153,7 @@ def check(value: Any, schema: Schema, where: str, error: type[Error] = CommandEr
 def find_problem(
     value: Any, schema: Schema, root: Schema | None = None, path: Path = ()
 ) -> Problem | None:
-    """The first thing in `value` that `schema` does not allow; `root` holds the `$defs`."""
+    """Return the first validation failure in `value`, or None. `root` holds the `$defs`."""
     root = schema if root is None else root
     if "$ref" in schema:
         schema = _resolved(schema, root)
@@ -172,19 +177,19 @@ def find_problem(
 
 
 def fitting(value: Any, schema: Schema) -> Schema:
-    """The shape among several that a value of its type is meant to have; a single one as it is."""
+    """Return the `anyOf` alternative that matches the type of `value`, or else `schema` itself."""
     shapes = schema.get("anyOf", (schema,))
     return next((each for each in shapes if _is_alike(value, each)), schema)
 
 
 def hint(word: Any, known: Iterable[Any], right: str) -> str:
-    """What would be `right`; and before it the one of `known` that `word` looks like, if any."""
+    """Return the hint `right`, preceded by a spelling suggestion if `word` resembles a known name."""
     near = nearest(word, [str(one) for one in known])
     return Part("file.near", near=near, right=right) if near else right
 
 
 def pictured(value: Any) -> str:
-    """A short picture of a value in a file."""
+    """Summarize a value from a file for use in an error message."""
     if isinstance(value, dict | list):
         kind = "mapping" if isinstance(value, dict) else "list"
         if not value:
@@ -211,7 +216,7 @@ def _place(where: str, path: Path) -> str:
 
 
 def _named(path: Path, root: Schema | None) -> str:
-    """`steps[2].title` is told as `title`, an item as `item 3 of do`, the whole by its title."""
+    """Name the value at `path` for an error message, as in "`title`" or "item 3 of do"."""
     if not path:
         return str(root.get("title", "")) or Part("file.this") if root else Part("thing.lesson")
     last = path[-1]
@@ -248,7 +253,7 @@ def _is_of(value: Any, kinds: str | list[str]) -> bool:
 
 
 def _is_alike(value: Any, schema: Schema) -> bool:
-    """Whether a value is of the type that a shape takes, so that its complaint is the apt one."""
+    """Return whether `value` has the type that `schema` expects, making its error the relevant one."""
     if "type" in schema:
         kinds = schema["type"]
         return _is_of(value, kinds) or ("integer" in kinds and _is_of(value, "number"))
@@ -257,7 +262,7 @@ def _is_alike(value: Any, schema: Schema) -> bool:
 
 
 def _any_of(value: Any, schema: Schema, root: Schema, path: Path) -> Problem | None:
-    """If no branch fits, tell of the branch of the right type, when there is one."""
+    """Validate against `anyOf`. On failure, prefer the error from the alternative of the right type."""
     near: Problem | None = None
     for branch in schema["anyOf"]:
         problem = find_problem(value, branch, root, path)

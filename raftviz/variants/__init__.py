@@ -1,8 +1,8 @@
-"""A run under other rules, or under another protocol: the same seed and the same commands, carried out anew.
+"""Replay of a run with different options or a different protocol.
 
-What comes of a command may differ; that is what one wants to see. A command that no longer fits (a
-heartbeat of a node that does not lead there, a message that was never sent) is left out and recorded
-with its reason, so that the rest of the run can go on.
+The replay, called a variant, uses the same seed and commands as the original. A command that no
+longer applies, such as a heartbeat from a node that is not the leader in the variant, is skipped
+and recorded with the reason.
 """
 
 from __future__ import annotations
@@ -34,15 +34,15 @@ from raftviz.variants.selectors import Translator
 
 SLICE_US = 5_000
 SLICE_EVENTS = 1_000
-"""Passing time is carried out in slices of about so many events."""
+"""Target number of events per slice when replaying the passage of time."""
 
 EVENTS_MOST = 1_000_000
-"""What a whole run may come to, unless whoever asks says less."""
+"""Default limit on the total number of events in a variant."""
 
 
 @dataclass(frozen=True, slots=True)
 class RuleSet:
-    """Rules by name: the options that they decide, and where they are written."""
+    """A named preset of protocol options, with a citation."""
 
     name: str
     options: Mapping[str, Any]
@@ -50,7 +50,7 @@ class RuleSet:
 
 
 def _rules(name: str, source: str, **on: bool) -> RuleSet:
-    """What is not turned on is as in Figure 2; deliberate mistakes are made in no rule set."""
+    """Build a rule set from the defaults of Raft Figure 2 plus the given overrides, without bugs."""
     figure_2: dict[str, Any] = {
         "leader_stickiness": False,
         "pre_vote": False,
@@ -82,12 +82,13 @@ RULE_SETS: Mapping[str, RuleSet] = MappingProxyType(
         )
     }
 )
-"""The rule sets that have a name. The page offers them in the order of `static/js/compare/texts.js`, with the
-words `compare.rules.NAME` of its catalogue."""
+"""The presets by name. The UI takes their order from `static/js/compare/texts.js` and their labels
+from the catalog keys `compare.rules.NAME`.
+"""
 
 
 def rule_set(name: str) -> RuleSet:
-    """A rule set by its name. Raises OptionError."""
+    """Return the rule set with the given name. Raise OptionError if there is none."""
     if name not in RULE_SETS:
         raise OptionError(
             kind="rules",
@@ -100,8 +101,10 @@ def rule_set(name: str) -> RuleSet:
 
 @dataclass(frozen=True, slots=True)
 class Skipped:
-    """A command that does not fit under the other rules: event `seq` of the original run. At `now_us` the other
-    run goes on without it.
+    """A command that could not be replayed in a variant.
+
+    `seq` is its event number in the original run, and `now_us` is the variant's time when it was
+    skipped.
     """
 
     seq: int
@@ -111,14 +114,16 @@ class Skipped:
 
     @property
     def reason(self) -> str:
-        """Why it does not fit, in a sentence."""
+        """The error message that explains why the command was skipped."""
         return str(self.error)
 
 
 @dataclass(frozen=True, slots=True)
 class Parts:
-    """From event `seq` of the original run on, what is done to a node there is done to another one here: `nodes` says
-    to whom. It is empty where each node has its own part again.
+    """The node mapping that applies from event `seq` of the original run onward.
+
+    `nodes` maps nodes of the original run to their counterparts in the variant. It is empty if
+    every node maps to itself.
     """
 
     seq: int
@@ -127,17 +132,17 @@ class Parts:
 
 @dataclass(frozen=True, slots=True)
 class Variant:
-    """A run under other rules, and which commands of the original it goes without."""
+    """The result of replaying a run with different rules, including the commands that were skipped."""
 
     simulation: Simulation
     skipped: tuple[Skipped, ...] = ()
     parts: tuple[Parts, ...] = ()
-    """Who has the parts of others, under another protocol."""
+    """Changes to the node mapping, if the variant uses a different protocol."""
 
 
 NO_OPTIONS: Mapping[str, Any] = MappingProxyType({})
 MISTAKES = "bugs"
-"""The option for deliberate mistakes, which each protocol has of its own."""
+"""The option that injects bugs. Its values are specific to each protocol."""
 
 
 def under(
@@ -148,16 +153,16 @@ def under(
     hold: bool = False,
     max_events: int = EVENTS_MOST,
 ) -> Variant:
-    """Carry out the commands of a run anew with other options, or under another protocol. The run itself is
-    left as it is.
+    """Replay a run with different options or a different protocol, leaving the original unchanged.
 
-    `options` are laid over those that the run began with. With `hold` they stay so to the end: a
-    command `option` of the run changes nothing that they decide. Where nothing is another than it
-    was, the events are the same, byte for byte. Another `protocol` begins with its usual options, and
-    with what the run chose of those that both protocols have.
+    `options` override the run's initial options. With `hold`, the run's `option` commands cannot
+    change the overridden values. If nothing differs, the replay produces identical events. A
+    different `protocol` starts with its defaults, plus the run's values for the options that both
+    protocols share.
 
-    Raises OptionError for options that cannot be, ClusterError for a protocol that there is not or that
-    cannot begin as the run does, and LimitError where the whole run would have more than `max_events` events.
+    Raise OptionError if an option is invalid, ClusterError if the protocol is unknown or cannot
+    start from the run's initial state, and LimitError if the variant would exceed `max_events`
+    events.
     """
     work = carry_out(simulation, options, protocol=protocol, hold=hold, max_events=max_events)
     return finish(work)
@@ -171,17 +176,17 @@ def carry_out(
     hold: bool = False,
     max_events: int = EVENTS_MOST,
 ) -> Generator[int, None, Variant]:
-    """Do what `under` does piece by piece: yields after each how many events were written since."""
+    """Replay a run incrementally, like `under`, yielding the number of new events after each step."""
     again = Rerun(simulation, options, protocol=protocol, hold=hold)
     yield from again.go_on(max_events)
     return Variant(again.simulation, tuple(again.skipped), tuple(again.parts))
 
 
 class Rerun:
-    """A run that is carried out anew, as `under` says. It can go on when the original has gone on, and does not
-    keep that alive.
+    """A resumable replay of a run with different rules. See `under` for the arguments and errors.
 
-    Raises OptionError and ClusterError as `under` does.
+    It can catch up after the original run advances, and holds only a weak reference to the
+    original.
     """
 
     def __init__(
@@ -207,23 +212,26 @@ class Rerun:
         self._original: Simulation = weakref.proxy(original)
         self._held = frozenset(options) if hold else frozenset()
         self._same = self.simulation.options == was and not changes_protocol
-        """Whether nothing has been another than in the original yet."""
+        """Whether the variant is still identical to the original."""
         self._elsewhere = _Elsewhere(self._original, self.simulation) if changes_protocol else None
         self.added: list[int] = []
-        """Commands of this run that go along with the one before them, where a single one of the original came to
-        several."""
+        """Event numbers of the extra commands, where one original command became several."""
         self._in_vain = False
-        """Whether the last command waited for something that does not come about here: time passes all the same."""
+        """Whether the last command waited for a condition that was never met. Time must still
+        advance.
+        """
         self._done = 0
-        """How many entries of the command log are done. Time that passes at its end may yet go on."""
+        """Number of command log entries replayed. Excludes a final `run_to`, which may still be
+        extended.
+        """
         self._seen = 1
-        """The last event of the original in which commands were looked for."""
+        """The last event of the original run that was scanned for commands."""
 
     def go_on(self, max_events: int = EVENTS_MOST) -> Generator[int, None, None]:
-        """Do piece by piece what the original has done since: yields after each how many events were written.
+        """Replay the original run's new commands, yielding the number of new events after each step.
 
-        The original may go on meanwhile; what is carried out is what had been done when this began. Raises
-        LimitError where the whole run would have more than `max_events` events; it cannot go on then.
+        Commands added to the original during iteration are left for the next call. Raise LimitError
+        if the variant would exceed `max_events` events; it cannot be resumed after that.
         """
         original, other = self._original, self.simulation
         log = original.log_after(self._done)
@@ -256,7 +264,7 @@ class Rerun:
         end_us: int | None,
         max_events: int,
     ) -> None:
-        """Carry out the command of event `seq`, or note why not."""
+        """Replay the command recorded as event `seq`, or record why it was skipped."""
         other = self.simulation
         if order is None:
             chosen = Error(kind="variant.chosen")
@@ -282,7 +290,7 @@ class Rerun:
     def _do_elsewhere(
         self, order: dict[str, Any], commands: Sequence[Timed], end_us: int | None
     ) -> None:
-        """Carry out what a command comes to under another protocol."""
+        """Run the commands that one original command translates to under a different protocol."""
         other = self.simulation
         done: list[int] = []
         try:
@@ -303,7 +311,7 @@ class Rerun:
 
 
 class _Elsewhere:
-    """Says what the commands of one run come to in another one, under another protocol."""
+    """Translator of commands from the original run to a variant with a different protocol."""
 
     def __init__(self, ours: Simulation, theirs: Simulation) -> None:
         self._messages = Translator(ours, theirs)
@@ -312,11 +320,11 @@ class _Elsewhere:
 
     @property
     def parts(self) -> Mapping[NodeId, NodeId]:
-        """The nodes whose parts others have there."""
+        """The nodes that map to a different node in the variant."""
         return self._stand_ins.parts
 
     def translate(self, command: Mapping[str, Any], seq: int) -> list[Timed]:
-        """The command of our event `seq`, as the other run understands it. Raises Error where it is nothing there."""
+        """Translate the command at event `seq` for the variant. Raise Error if it has no equivalent."""
 
         def like(node: NodeId) -> NodeId:
             return self._stand_ins.like(node, seq)
@@ -331,7 +339,10 @@ class _Elsewhere:
 
 
 def _begin_under(made: dict[str, Any], protocol: str) -> dict[str, Any]:
-    """Let a run begin under another protocol; the options with which it does. Raises ClusterError."""
+    """Switch a configuration to `protocol` in place, and return the options that carry over.
+
+    Raise ClusterError if the protocol is unknown or the run has a custom initial state.
+    """
     known_protocol(protocol, "protocol")
     if made.get("given"):
         ours, theirs = (named("protocol", name) for name in (made["protocol"], protocol))
@@ -342,7 +353,7 @@ def _begin_under(made: dict[str, Any], protocol: str) -> dict[str, Any]:
 
 
 def _held(done: dict[str, Any], held: frozenset[str]) -> dict[str, Any] | None:
-    """An entry of the log without what it would change of the options held; None if that is all."""
+    """Return a log entry without its changes to the `held` options, or None if nothing remains."""
     changes = done.get("command", {}).get("option")
     if changes is None or held.isdisjoint(changes):
         return done
@@ -351,14 +362,16 @@ def _held(done: dict[str, Any], held: frozenset[str]) -> dict[str, Any] | None:
 
 
 def _end_us(done: Mapping[str, Any], events: Sequence[Event]) -> int | None:
-    """The virtual time at which an entry of the log ended, where it was cut short after an event."""
+    """Return the virtual time at which a log entry was stopped early, or None if it was not."""
     stop = done.get("stop")
     return None if stop is None else events[stop - 1].time
 
 
 def _do(other: Simulation, order: dict[str, Any] | None, end_us: int | None, same: bool) -> None:
-    """Carry out one command. One that was cut short has no event to end at in another run: where
-    it lets time pass, that much of it passes.
+    """Run one logged command in the variant.
+
+    Event numbers do not carry over once the runs differ, so a time-advancing command that was
+    stopped early runs to the same virtual time instead.
     """
     assert order is not None
     command = order["command"]
@@ -375,8 +388,10 @@ def _pass_time(
     same: bool,
     max_events: int,
 ) -> Generator[int, None, None]:
-    """Let time pass as an entry of the log says, in slices. Where other rules let a property fall,
-    it passes on nevertheless: what was done next was done later.
+    """Replay a `run_to` log entry in slices, yielding the number of new events after each.
+
+    If the variant differs from the original, a property violation does not stop it, because the
+    next command must run at its original time.
     """
     assert order is not None
     stop = order.get("stop") if same else None
@@ -399,7 +414,7 @@ def _pass_time(
 
 
 def _left(other: Simulation, max_events: int) -> int:
-    """How many events one more order may bring."""
+    """Return how many more events the variant may record. Raise LimitError if none are left."""
     left = max_events - len(other.events)
     if left <= 0:
         raise _too_long(max_events)

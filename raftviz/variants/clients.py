@@ -1,7 +1,8 @@
-"""What clients do in a run under another protocol.
+"""Translation of client commands for a variant with a different protocol.
 
-Who took their writes here may only know there who does, or nobody does yet. The client then acts by itself: it goes
-where it is sent, and asks again until it is served.
+The node that accepted a write in the original run may be a follower in the variant, or there may be
+no leader yet. The client is then made autonomous: it follows redirects and retries until it
+succeeds.
 """
 
 from __future__ import annotations
@@ -16,24 +17,29 @@ from raftviz.simulation import Simulation
 from raftviz.variants.node_mapping import StandIns
 
 TRIES = 100
-"""How often a client asks: an election may take a while."""
+"""Maximum attempts per request, enough to outlast an election."""
 
 Timed = tuple[int, Mapping[str, Any] | None]
-"""How long to wait, in µs, and what to do then."""
+"""A delay in µs and the command, if any, to run after it."""
 
 
 class ClientsElsewhere:
-    """Says of the commands of one run what clients do in another one instead."""
+    """Translator of client commands from the original run to the variant."""
 
     def __init__(self, ours: Simulation, theirs: Simulation, stand_ins: StandIns) -> None:
         self._ours = ours
         self._theirs = theirs
         self._stand_ins = stand_ins
         self._actors: dict[str, bool] = {}
-        """Clients that act by themselves there, and whether they do so here too."""
+        """Clients that are autonomous in the variant, mapped to whether they also are in the
+        original.
+        """
 
     def translate(self, command: Mapping[str, Any], seq: int) -> list[Timed]:
-        """What the command of our event `seq` comes to there; most are the same. Raises Error where it is nothing."""
+        """Return the timed commands that replace the command at event `seq` in the variant.
+
+        Most commands are unchanged. Raise Error if the command has no equivalent.
+        """
         ((name, argument),) = command.items()
         led = self._theirs.description.has_leader
         if name == "client":
@@ -52,14 +58,14 @@ class ClientsElsewhere:
         ]
 
     def _electing(self, request: Event) -> list[Mapping[str, Any]]:
-        """Where no timer fires by itself, nobody would ever lead: that of whoever is asked first does."""
+        """Return commands that elect the request's target, if manual timers leave the variant leaderless."""
         needed = self._theirs.leader is None and not self._ours.description.has_leader
         if not needed or self._theirs.timers != "manual":
             return []
         return [{"timeout": request.data["to"]}, {"run_until": {"leader": True}}]
 
     def _writes(self, seq: int) -> list[Timed]:
-        """What clients asked for in a duel, each at its time, and as much time after it as the duel went on."""
+        """Convert the client requests of a duel to writes, preserving their timing and its duration."""
         found: list[Timed] = []
         time = self._ours.events[seq - 1].time
         for request in self._asked(seq, "client_request"):
@@ -78,7 +84,7 @@ class ClientsElsewhere:
     def _asking(
         self, command: Mapping[str, Any], request: Event, seq: int
     ) -> list[Mapping[str, Any]]:
-        """A client's command, after the one that lets the client act by itself, or no longer, where that is needed."""
+        """Return a client command, preceded if necessary by one that turns automatic retries on or off."""
         ((_, argument),) = command.items()
         client, asked = request.data["client"], request.data["to"]
         taken = not self._ours.description.has_leader or self._stand_ins.leads(asked, seq)
@@ -93,7 +99,7 @@ class ClientsElsewhere:
         return [{"client": {"client": client, "patience": 0}}, command]
 
     def _asked(self, seq: int, kind: str | None = None) -> Iterator[Event]:
-        """What our command `seq` itself did: its events of this kind, or all."""
+        """Yield the events directly caused by the original command at `seq`, optionally of one `kind`."""
         events = self._ours.events
         for place in range(seq, len(events)):
             event = events[place]

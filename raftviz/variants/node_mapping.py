@@ -1,7 +1,8 @@
-"""Who has which part in a run under another protocol.
+"""Mapping of nodes from the original run to a variant with a different protocol.
 
-Another node may lead there. Then it and the leader of our run have changed places: what is done to the leader here is
-done to the leader there, and what is done to a follower to a follower. Whoever goes away is the one that comes back.
+If the variant elects a different leader, the two leaders swap: a command aimed at the leader still
+hits the leader, and one aimed at a follower still hits a follower. A recovery command targets the
+same node as the fault that it ends.
 """
 
 from __future__ import annotations
@@ -14,39 +15,39 @@ from raftviz.protocols.description import LEADER
 from raftviz.simulation import Simulation
 
 GO = {"crash": "down", "wipe": "down", "isolate": "cut off", "pause": "paused"}
-"""Commands that take a node away, and how it is then."""
+"""Commands that make a node unavailable, and the resulting condition."""
 COME_BACK = {"restart": "down", "heal": "cut off", "resume": "paused"}
-"""Commands that end this."""
+"""Commands that make a node available again, and the condition they end."""
 OF_TIMERS = ("timeout", "heartbeat")
-"""Commands that name the node whose timer fires."""
+"""Commands that fire a timer on the named node."""
 
 
 class StandIns:
-    """Says of the commands of one run which node they take away, or bring back, in another one."""
+    """Translator of the node names in commands from the original run to the variant."""
 
     def __init__(self, ours: Simulation, theirs: Simulation) -> None:
         self._ours = ours
         self._theirs = theirs
         self._seen = 0
         self._leaders: dict[NodeId, int] = {}
-        """Who leads in our run after event `_seen`, and in which term."""
+        """The original run's leaders after event `_seen`, with their terms."""
         self._away: dict[NodeId, NodeId] = {}
-        """Who is away in our run, and who is there in its place."""
+        """Unavailable nodes in the original run, mapped to their counterparts in the variant."""
         self._how: set[tuple[NodeId, str]] = set()
         self._named: dict[NodeId, NodeId] = {}
-        """The nodes that the last command meant that meant any, and who had their parts there."""
+        """The mapping used by the last command that named any nodes."""
         self._named_by = 0
 
     @property
     def parts(self) -> dict[NodeId, NodeId]:
-        """The nodes whose part another one has there, or had in the last command that meant any."""
+        """The nodes that map to a different node, currently or in the last command that named any."""
         parts = {node: self._there(node, leads=False) for node in self._ours.node_ids} | self._named
         return {here: there for here, there in parts.items() if here != there}
 
     def translate(self, command: Mapping[str, Any], seq: int) -> Mapping[str, Any]:
-        """The command of our event `seq` with the node that it means there; most are the same."""
+        """Return the command at event `seq` with its node names mapped to the variant."""
         ((name, argument),) = command.items()
-        if name == "partition" or (name == "heal" and argument is True):  # all links are set anew
+        if name == "partition" or (name == "heal" and argument is True):  # Resets every link.
             self._named = {}
             for node in list(self._away):
                 self._end(node, "cut off")
@@ -65,7 +66,10 @@ class StandIns:
         return {name: there}
 
     def _sides(self, sides: list[list[NodeId]], seq: int) -> list[list[NodeId]]:
-        """The sides of a partition: their leader is on that of ours. Some nodes may only be there here."""
+        """Map the groups of a partition so that both runs' leaders are in the same group.
+
+        Nodes that do not exist in the variant are dropped.
+        """
         leader = self._leader_before(seq)
         if leader is not None and leader not in self._away:
             there = self._there(leader, leads=True)
@@ -79,7 +83,7 @@ class StandIns:
         return [side for side in found if side]
 
     def like(self, node: NodeId, seq: int) -> NodeId:
-        """Who has a node's part there when our event `seq` comes."""
+        """Return the variant's counterpart of `node` at event `seq` of the original run."""
         leader = self._leader_before(seq)
         there = self._there(node, node == leader)
         if leader and node != leader and node not in self._away and there == self._theirs.leader:
@@ -91,7 +95,7 @@ class StandIns:
         return there
 
     def leads(self, node: NodeId, seq: int) -> bool:
-        """Whether a node led here when our event `seq` came."""
+        """Return whether `node` was the leader of the original run just before event `seq`."""
         return node == self._leader_before(seq)
 
     def _there(self, node: NodeId, leads: bool) -> NodeId:
@@ -103,7 +107,7 @@ class StandIns:
         return self._free(node)
 
     def _free(self, node: NodeId) -> NodeId:
-        """This node; where it is away there already, the one whose place it took is not."""
+        """Return `node`. If it already replaces an unavailable node, follow the mapping to an unused one."""
         places = {there: here for here, there in self._away.items()}
         while node in places:
             node = places[node]

@@ -1,7 +1,7 @@
-"""Messages in flight that a command names, as another protocol calls them.
+"""Translation of message selectors for a variant with a different protocol.
 
-A run that is carried out under another protocol has messages of other types, with other numbers and other
-terms. What stays is what a message is for, who sent it, and to whom.
+Message types, ids and terms differ between protocols, so messages are matched by purpose, sender
+and recipient.
 """
 
 from __future__ import annotations
@@ -13,19 +13,19 @@ from raftviz.protocols.base import NodeId
 from raftviz.simulation import Simulation
 
 PLAIN = ("deliver", "drop", "duplicate")
-"""Commands whose argument says which messages are meant."""
+"""Commands whose argument is a message selector."""
 ENDS = ("from", "to", "reply")
-"""What a message has under every protocol."""
+"""Message fields that all protocols share."""
 
 
 class Translator:
-    """Says of the commands of one run which messages they mean in another one."""
+    """Translator of message selectors from the original run to the variant."""
 
     def __init__(self, ours: Simulation, theirs: Simulation) -> None:
         self._ours = ours
         self._theirs = theirs
         self._sent: dict[int, Mapping[str, Any]] = {}
-        """All messages of our run up to event `_seen`, by their numbers."""
+        """The original run's messages up to event `_seen`, by id."""
         self._seen = 0
         purposes = {purpose: type_ for type_, purpose in theirs.description.messages.items()}
         self._types = {
@@ -36,7 +36,10 @@ class Translator:
     def translate(
         self, command: Mapping[str, Any], like: Callable[[NodeId], NodeId]
     ) -> Mapping[str, Any]:
-        """The command as the other run understands it; most are the same. `like` says who has a node's part there."""
+        """Return the command with its message selector, if any, translated for the variant.
+
+        `like` maps a node of the original run to its counterpart.
+        """
         ((name, argument),) = command.items()
         if name in PLAIN:
             return {name: self._selector(argument, like)}
@@ -47,7 +50,7 @@ class Translator:
     def _selector(
         self, selector: str | Mapping[str, Any], like: Callable[[NodeId], NodeId]
     ) -> str | Mapping[str, Any]:
-        """Where nothing in flight there fits, it may be between the nodes that have these parts."""
+        """Translate a selector. If no in-flight message matches, try again with the mapped nodes."""
         if isinstance(selector, str):
             return selector
         one = "id" in selector
@@ -68,7 +71,7 @@ class Translator:
         return wanted or selector
 
     def _in_flight(self, wanted: Mapping[str, Any]) -> int | None:
-        """The oldest message there that has all this."""
+        """Return the id of the variant's oldest in-flight message that matches `wanted`, or None."""
         for there in self._theirs.view()["messages"].values():
             if wanted and wanted.items() <= there.items():
                 number: int = there["id"]
@@ -76,7 +79,7 @@ class Translator:
         return None
 
     def _message(self, number: int) -> Mapping[str, Any]:
-        """A message of our run."""
+        """Return the data of the original run's message with the given id."""
         events = self._ours.events[self._seen :]
         self._seen += len(events)
         for event in events:
