@@ -45,8 +45,8 @@ export const sideLayers = () => ({
 /**
  * @param {ReturnType<typeof sideLayers>} layers
  * @returns {(model: Model, layout: Layout, taken?: Box[], mend?: boolean) => Partition} A function that draws the
- *   partition. `taken` lists areas that names must avoid, and `mend` reserves space for the heal button next to the
- *   wall's name. It returns the same object until something changes.
+ *   partition. `taken` lists areas that names must avoid, and the last argument reserves space for the heal button next
+ *   to the wall's name. It returns the same object until something changes.
  */
 export function createSides({ areas, walls, names, signs }) {
   /** @type {Record<string, any>|null} */

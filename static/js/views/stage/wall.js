@@ -98,7 +98,7 @@ function placeSign(arms, { width, height }, layout, taken, lanes) {
  * @param {SVGGElement} signs The layer for the wall's label.
  * @returns {(wall: Wall|null, layout: Layout, taken: Box[], mend: boolean) => {sign: Box|null, button: Box|null}} A
  *   function that draws the wall, or clears it if null, and returns the boxes of the label and the heal button. `taken`
- *   lists areas for the label to avoid, and `mend` reserves space for the button.
+ *   lists areas for the label to avoid, and the last argument reserves space for the button.
  */
 export function createWall(layer, signs) {
   const plate = svg('rect', { class: 'wall-sign' });
