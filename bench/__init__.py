@@ -1,1 +1,1 @@
-"""Measures how fast and how small raftviz is, and prints it beside what is aimed at (`make bench`)."""
+"""Benchmarks of raftviz's speed and size, printed next to their targets (`make bench`)."""

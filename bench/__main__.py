@@ -1,4 +1,4 @@
-"""Run the benchmarks and print tables: `python -m bench`, or with the names of some of `PARTS`."""
+"""Benchmark runner: `python -m bench [NAME ...]`, where each name is a key of `PARTS`."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from bench import browser, bugs, classroom, engine, growth, sharing, sizing, sto
 from bench.report import Figure, Growth, growth_table, table
 
 PARTS: dict[str, Callable[[], Iterator[Figure | Growth]]] = {
-    "growth": growth.measure,  # first, as it looks at the memory of this process
+    "growth": growth.measure,  # First, because it measures this process's memory.
     "engine": engine.measure,
     "classroom": classroom.measure,
     "sharing": sharing.measure,
@@ -22,7 +22,7 @@ PARTS: dict[str, Callable[[], Iterator[Figure | Growth]]] = {
 
 
 def _others_at_work() -> str | None:
-    """What to say when the machine has other things to do, so that times come out too long."""
+    """Return a warning if the machine's load is high enough to inflate timings, or else None."""
     if not hasattr(os, "getloadavg"):
         return None
     load, cores = os.getloadavg()[0], os.cpu_count() or 1
@@ -32,7 +32,7 @@ def _others_at_work() -> str | None:
 
 
 def main(wanted: list[str]) -> int:
-    """Measure what is wanted and print it; return the exit code."""
+    """Run the named benchmarks (all by default), print the results, and return the exit code."""
     unknown = [name for name in wanted if name not in PARTS]
     if unknown:
         print(f"there is no benchmark {unknown[0]}; use {' or '.join(PARTS)}", file=sys.stderr)

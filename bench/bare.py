@@ -1,4 +1,4 @@
-"""A bare Flask-SocketIO server that sends the same bytes, to see what our own way of sending costs beside it."""
+"""A minimal Flask-SocketIO server, used as the baseline for the cost of raftviz's broadcasts."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ import flask_socketio
 
 
 def main(port: int, size: int, rate: float) -> None:
-    """Send `size` random bytes as text to everybody, `rate` times a second."""
+    """Serve on `port` and broadcast a random text message of `size` bytes, `rate` times per second."""
     app = flask.Flask("bare")
     socketio = flask_socketio.SocketIO(app, async_mode="eventlet")
     text = os.urandom(size // 2 + 1).hex()[: size - len('42["frame",""]')]

@@ -1,4 +1,4 @@
-"""The search: how many of the deliberate mistakes of Paxos it finds, each within a bounded number of events."""
+"""Benchmark of how many injected Paxos bugs the search finds within a fixed event budget."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def _finds(protocol: str, bug: str) -> bool:
 
 
 def measure() -> Iterator[Figure]:
-    """Yield how many are found, of all that there are."""
+    """Yield the number of injected bugs that the search finds for each Paxos variant."""
     for protocol in SEARCHED:
         made = PROTOCOLS[protocol].mistakes
         found = sum(_finds(protocol, bug) for bug in made)

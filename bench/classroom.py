@@ -1,4 +1,6 @@
-"""A lecture hall: what each viewer gets, how late, and at what cost; and a server that is killed."""
+"""Benchmarks of a large class: bandwidth, latency and CPU per viewer, and recovery from a server
+crash.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +31,7 @@ LONG_ROOM = 50_000
 
 
 def processor_seconds(process: int) -> float:
-    """Seconds of processor time that a process took."""
+    """Return the CPU time used so far by the process with the given pid, in seconds."""
     told = Path(f"/proc/{process}/stat").read_text().rpartition(")")[2].split()
     return (int(told[11]) + int(told[12])) / os.sysconf("SC_CLK_TCK")
 
@@ -46,7 +48,7 @@ async def _sandbox(server: OwnServer, **wish: Any) -> tuple[Viewer, dict[str, An
 
 
 async def _hall(server: OwnServer) -> list[Figure]:
-    """Play before a full hall."""
+    """Measure frame rate, bandwidth, latency, CPU and memory for one room with `VIEWERS` viewers."""
     teacher, room = await _sandbox(server)
     await teacher.ask("play", HALF_SPEED)
     alone = await _share_of_core(server.process.pid)
@@ -94,14 +96,14 @@ async def _hall(server: OwnServer) -> list[Figure]:
 
 
 async def _share_of_core(process: int) -> float:
-    """Look for a while how much of a core a process takes."""
+    """Return the fraction of a core that a process uses over the next `SECONDS` seconds."""
     began, spent = time.monotonic(), processor_seconds(process)
     await asyncio.sleep(SECONDS)
     return (processor_seconds(process) - spent) / (time.monotonic() - began)
 
 
 async def _bare(size: int, rate: float) -> float:
-    """Which share of a core a bare server takes to send as many frames of this size to as many viewers."""
+    """Return the fraction of a core that the baseline server needs to broadcast the same frames."""
     port = free_port()
     command = [sys.executable, "-m", "bench.bare", str(port), str(size), str(rate)]
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as server:
@@ -118,7 +120,7 @@ async def _bare(size: int, rate: float) -> float:
 
 
 async def _restart(folder: str) -> list[Figure]:
-    """Kill a server with many rooms, and look when all are there again."""
+    """Kill a server that has many rooms, and measure how long it takes to restore them."""
     server = OwnServer(folder)
     rooms = []
     for seed in range(ROOMS):
@@ -161,7 +163,7 @@ async def _restart(folder: str) -> list[Figure]:
 
 
 async def _kills(folder: str) -> list[Figure]:
-    """Kill a server at moments that depend on chance, while it plays and people act; count what is lost."""
+    """Kill a busy server repeatedly at random moments, and count the acknowledged commands lost."""
     chance, lost, acts = random.Random(1), 0, 0
     server = OwnServer(folder)
     teacher, room = await _sandbox(server)
@@ -191,7 +193,7 @@ async def _kills(folder: str) -> list[Figure]:
 
 
 def measure() -> Iterator[Figure]:
-    """Yield what a lecture hall costs, and what is left after a server was killed."""
+    """Yield the measurements for a large class and for recovery from a server crash."""
 
     def finish(work: Coroutine[Any, Any, list[Figure]]) -> list[Figure]:
         return asyncio.run(work)

@@ -1,4 +1,4 @@
-"""Hundreds of viewers of one room, as plain websockets: what browsers do with what they get is measured elsewhere."""
+"""Lightweight WebSocket clients that simulate hundreds of viewers, without any browser rendering."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ _listening: set[asyncio.Task[None]] = set()
 
 @dataclass(slots=True)
 class Viewer:
-    """A connection to a server, and what came over it: when, and how many bytes. `take` is given each message."""
+    """A simulated viewer's connection. `came` records each broadcast's time, size and first bytes."""
 
     reader: asyncio.StreamReader
     writer: asyncio.StreamWriter
@@ -28,7 +28,9 @@ class Viewer:
 
     @classmethod
     async def connect(cls, address: str) -> Viewer:
-        """Connect as Socket.IO does over a websocket."""
+        """Open a WebSocket to the server at `address`, send the Socket.IO connect packet, and
+        return a viewer.
+        """
         place = urlsplit(address)
         assert place.hostname == "127.0.0.1" and place.port is not None
         reader, writer = await asyncio.open_connection(place.hostname, place.port)
@@ -44,14 +46,14 @@ class Viewer:
         return viewer
 
     def send(self, text: str) -> None:
-        """Send a message."""
+        """Send `text` as a masked WebSocket text frame."""
         data, mask = text.encode(), os.urandom(4)
         size = len(data)
         head = bytes((0x81, 0x80 | size)) if size < 126 else b"\x81\xfe" + size.to_bytes(2, "big")
         self.writer.write(head + mask + bytes(c ^ mask[i % 4] for i, c in enumerate(data)))
 
     async def ask(self, name: str, request: dict[str, Any]) -> Any:
-        """Send a request and return its answer."""
+        """Emit a Socket.IO event and return its acknowledgment, asserting that it reports success."""
         number = len(self.answers)
         self.answers[number] = asyncio.get_running_loop().create_future()
         self.send(f"42{number}{json.dumps([name, request])}")
@@ -60,7 +62,7 @@ class Viewer:
         return answer
 
     async def listen(self) -> None:
-        """Take what comes, until the connection ends."""
+        """Read and handle WebSocket frames until the connection closes."""
         try:
             while True:
                 first, second = await self.reader.readexactly(2)
@@ -88,13 +90,13 @@ class Viewer:
 
 
 async def crowd(address: str, count: int, enter: Callable[[Viewer], Any]) -> list[Viewer]:
-    """Connect so many viewers, some at once, and let each enter."""
+    """Connect `count` viewers in batches of 20, await `enter` for each, and return them."""
     viewers: list[Viewer] = []
     for _ in range(0, count, 20):
         new = [await Viewer.connect(address) for _ in range(min(20, count - len(viewers)))]
         for viewer in new:
             task = asyncio.create_task(viewer.listen())
-            _listening.add(task)  # Python would forget a task that nobody holds.
+            _listening.add(task)  # asyncio holds only weak references to tasks.
             task.add_done_callback(_listening.discard)
         await asyncio.gather(*(enter(viewer) for viewer in new))
         viewers += new

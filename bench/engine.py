@@ -1,4 +1,4 @@
-"""The engine: how many messages a second it delivers with its full journal, and what an event weighs."""
+"""Benchmark of the engine's message throughput and memory per event, with all events recorded."""
 
 from __future__ import annotations
 
@@ -19,7 +19,9 @@ TIMING = {"election_timeout": [150, 300], "heartbeat": 50, "latency": [10, 15]}
 
 
 def busy_minute() -> Simulation:
-    """Five nodes for a minute of virtual time, with heartbeats, and a client that writes."""
+    """Run five nodes for one virtual minute with a steady stream of writes, and return the
+    simulation.
+    """
     run = Simulation(nodes=5, seed=1, timers="auto", timing=TIMING)
     run.do({"run_until": {"leader": True, "within": 5_000}})
     for number in range(SECONDS * 1000 // WRITE_EVERY_MS):
@@ -30,7 +32,7 @@ def busy_minute() -> Simulation:
 
 
 def _seconds(repeats: int) -> float:
-    """Processor time of the quickest of some runs."""
+    """Return the lowest CPU time, in seconds, among `repeats` runs of the one-minute workload."""
     took = []
     for _ in range(repeats):
         began = time.process_time()
@@ -50,8 +52,9 @@ def _bytes_per_event() -> float:
 
 
 def measure(repeats: int = 5) -> Iterator[Figure]:
-    """Yield the engine's figures, the best of some repeats, in time of one core. Garbage is collected as in
-    the server.
+    """Yield the engine's single-core throughput (best of `repeats` runs) and its memory per event.
+
+    Garbage collection is configured as in the server.
     """
     engine_gc.seldom()
     run = busy_minute()

@@ -1,4 +1,4 @@
-"""How costs grow: with the events of a run, the nodes, the length of the log, and the rooms of a server."""
+"""Benchmarks of how costs scale with the number of events, nodes, log entries and rooms."""
 
 from __future__ import annotations
 
@@ -25,11 +25,11 @@ ROOMS = (1, 10, 100, 500)
 
 FORKS = 15
 SECONDS = 10
-RATE = 0.05  # what a page begins with
+RATE = 0.05  # The page's initial playback rate.
 
 
 def _milliseconds(work: Callable[[], Any], times: int = 1) -> float:
-    """Processor time of the quickest of some tries."""
+    """Call `work` `times` times, and return the lowest CPU time in milliseconds."""
     took = []
     for _ in range(times):
         began = time.process_time()
@@ -39,13 +39,13 @@ def _milliseconds(work: Callable[[], Any], times: int = 1) -> float:
 
 
 def _resident() -> float:
-    """Bytes of memory that this process has, where the system tells."""
+    """Return this process's resident memory in bytes, or NaN if the system does not report it."""
     told = Path("/proc/self/statm")
     return int(told.read_text().split()[1]) * 4096 if told.exists() else math.nan
 
 
 def with_events() -> Iterator[Growth]:
-    """A run as a room keeps it: five nodes, and a write a second."""
+    """Measure how fork time, simulation time and memory scale with the number of events in a run."""
     run = Simulation(nodes=5, seed=1, timers="auto", max_events=10**9)
     branch = Branch("main", "Main", run)
     before = _resident()
@@ -72,7 +72,7 @@ def with_events() -> Iterator[Growth]:
 
 
 def with_nodes() -> Iterator[Growth]:
-    """Ten seconds of heartbeats."""
+    """Measure how the cost of one second of heartbeats scales with the number of nodes."""
 
     def play(nodes: int) -> float:
         run = Simulation(nodes=nodes, seed=1, timers="auto")
@@ -83,7 +83,9 @@ def with_nodes() -> Iterator[Growth]:
 
 
 def with_entries() -> Iterator[Growth]:
-    """A write to a log of some length, until all have it, with the events as the browser gets them."""
+    """Measure how the cost of replicating a write and serializing its events scales with log
+    length.
+    """
     run = Simulation(nodes=5, seed=1, timers="auto", max_events=10**9)
     branch = Branch("main", "Main", run)
     run.do({"run_until": {"leader": True, "within": 5_000}})
@@ -105,7 +107,9 @@ def with_entries() -> Iterator[Growth]:
 
 
 def with_rooms() -> Iterator[Growth]:
-    """A second of rooms that all play at the usual speed."""
+    """Measure how the cost of one second of playback at the default rate scales with the number of
+    rooms.
+    """
     limits = Limits()
 
     def play(count: int) -> float:
@@ -136,7 +140,7 @@ def with_rooms() -> Iterator[Growth]:
 
 
 def measure() -> Iterator[Growth]:
-    """Yield how each cost grows."""
+    """Yield the results of all scaling benchmarks."""
     gc.seldom()
     for part in (with_events, with_nodes, with_entries, with_rooms):
         yield from part()

@@ -1,9 +1,9 @@
-"""10,000 classes that begin at the same hour, simulated: which process has how much to do, and what if one dies.
+"""A load model of 10,000 classes that start at the same hour, including the failure of one process.
 
     python -m bench.many_classes
 
-The costs are those of `make bench ARGS=sizing`, rounded up; how classes behave is assumed. The same seed gives the
-same hour.
+The costs come from `make bench ARGS=sizing`, rounded up. The behavior of classes is an assumption.
+The same seed gives the same result.
 """
 
 from __future__ import annotations
@@ -16,34 +16,34 @@ from dataclasses import dataclass, field
 
 CLASSES, STUDENTS = 10_000, 25
 GROUP = 4
-"""Processes that share a Redis."""
+"""Number of processes that share one Redis."""
 MINUTE = 60
 BEGIN, DEATH, END = -10 * MINUTE, 10 * MINUTE, 15 * MINUTE
-"""Seconds from the hour on."""
+"""Times in seconds, relative to the hour."""
 COMING = 2.5 * MINUTE
-"""By so much people are early or late; two thirds of them by less."""
+"""Standard deviation of the students' arrival times."""
 PLAYING, TALKING = 60.0, 120.0
-"""Seconds for which a class watches its cluster run, and then speaks of it."""
+"""Mean seconds that a class spends watching its cluster run, and then discussing it."""
 
-# Seconds of a core, for everybody who comes, and each second for a class while its cluster runs.
+# Costs in CPU seconds: per visit, and per second while a class's cluster is playing.
 VISIT = 0.05
 TAKE_UP = 0.12
-"""To carry a room out anew whose process has died."""
+"""Cost of replaying a room after its process died."""
 ROOM = 0.029
 VIEWER = 0.0008
 ELSEWHERE = 0.006
-"""Of each process that has viewers of a room but not the room itself."""
+"""Cost for each process that has viewers of a room but does not own it."""
 REDIS = 0.0032
 NGINX = 0.006
-"""Measured with `deploy/nginx.conf` before eight classes."""
+"""Measured with `deploy/nginx.conf` and eight classes."""
 
 FULL = 0.7
-"""From this share of a core on, people wait."""
+"""CPU utilization above which users experience delays."""
 
 
 @dataclass(slots=True)
 class _Process:
-    """What a process has to do: each second `steady`, and once `waiting`."""
+    """The modeled load of a process: `steady` CPU seconds per second, and a `waiting` backlog."""
 
     steady: float = 0.0
     waiting: float = 0.0
@@ -51,14 +51,14 @@ class _Process:
     rooms: list[int] = field(default_factory=list)
 
     def second(self) -> None:
-        """Work for a second."""
+        """Advance the backlog by one second of work, and track its peak."""
         self.waiting = max(0.0, self.waiting + self.steady - 1)
         self.longest = max(self.longest, self.waiting)
 
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """How the hour went: shares of a core at the busiest second, and for how many seconds people wait."""
+    """Result of the load model: peak CPU utilization, and the longest waits in seconds."""
 
     processes: int
     mean: float
@@ -70,8 +70,9 @@ class Outcome:
 
 
 def simulate(groups: int, size: int, seed: int = 1) -> Outcome:
-    """Place the classes on `groups` of `size` processes; those of a group share a Redis, and so their rooms, and stand
-    behind one nginx.
+    """Model the classes' load on `groups` groups of `size` processes, and return the outcome.
+
+    The processes of a group share one Redis, and therefore their rooms, behind one nginx.
     """
     chance = random.Random(seed)
     processes = [_Process() for _ in range(groups * size)]
@@ -106,7 +107,7 @@ def simulate(groups: int, size: int, seed: int = 1) -> Outcome:
             wait = max(each.longest for each in processes)
             _die(processes[:size])
         for process, steady, once in happens.get(now, ()):
-            # Who was at the process that died is at one of its neighbours.
+            # Clients of the dead process move to its peers.
             there = all_of_them[process or (1 + now % (size - 1) if now >= DEATH else 0)]
             there.steady += steady
             there.waiting += once
@@ -121,7 +122,7 @@ def simulate(groups: int, size: int, seed: int = 1) -> Outcome:
 
 
 def _plays(chance: random.Random) -> Iterator[tuple[float, int]]:
-    """When the cluster of a class begins to run (1) and halts (-1)."""
+    """Yield (time, 1) whenever a class starts playback and (time, -1) whenever it stops."""
     now = max(0.0, chance.gauss(MINUTE, MINUTE)) + chance.expovariate(1 / TALKING)
     while now < END:
         yield now, 1
@@ -131,7 +132,7 @@ def _plays(chance: random.Random) -> Iterator[tuple[float, int]]:
 
 
 def _die(group: list[_Process]) -> None:
-    """End the first process of a group. The others take up its rooms, and all its people come to them."""
+    """Kill the first process of `group`, spreading its rooms and clients over the others."""
     dead, *others = group
     for each in others:
         each.longest = 0.0
@@ -141,7 +142,9 @@ def _die(group: list[_Process]) -> None:
 
 
 def sums() -> Iterator[str]:
-    """Yield what all classes need, by the same costs: rows for the table of the plan."""
+    """Yield Markdown table rows with the total CPU that all classes need for raftviz, Redis and
+    nginx.
+    """
     playing = CLASSES * PLAYING / (PLAYING + TALKING)
     servers = ROOM + STUDENTS * VIEWER + (GROUP - 1) * ELSEWHERE
     for name, cost in (("raftviz", servers), ("Redis", REDIS), ("nginx", NGINX)):
@@ -153,7 +156,7 @@ def sums() -> Iterator[str]:
 
 
 def row(groups: int) -> str:
-    """Say how the hour goes with so many groups."""
+    """Run the load model with `groups` process groups, and format the outcome as a table row."""
     found = simulate(groups, GROUP)
     return (
         f"{groups:6}  {found.processes:9}  {found.mean:9.0%}  {found.most:7.0%}  {found.redis:13.0%}"
@@ -162,7 +165,7 @@ def row(groups: int) -> str:
 
 
 def main() -> None:
-    """Print what is needed, and how the hour goes with more and more processes."""
+    """Print the total CPU requirements, and the modeled load for increasing numbers of processes."""
     print(*sums(), "", sep="\n")
     print(
         "groups  processes  mean load  busiest  busiest Redis  busiest nginx  wait at the hour  after a death"

@@ -1,4 +1,4 @@
-"""A page to measure: opening it, waiting for it, and giving it commands."""
+"""Playwright helpers for browser benchmarks: open a page, wait for it, and send it commands."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from playwright.sync_api import Browser, Page, ViewportSize
 
 SIZE: ViewportSize = {"width": 1440, "height": 900}
 
-# Runs before the page does: notes when the first state has been drawn.
+# Init script that records when the first state has been drawn.
 NOTE_FIRST_STATE = """
 (() => {
   const look = () => {
@@ -20,7 +20,7 @@ NOTE_FIRST_STATE = """
 })();
 """
 
-# Times one command: from the click to the moment that the frame with its events is in the store.
+# Times one command, from dispatch until the frame with its events is in the store.
 TIME_COMMAND = """
 (command) => new Promise((resolve, reject) => {
   const { store } = raftviz;
@@ -38,12 +38,15 @@ TIME_COMMAND = """
 })
 """
 
-# Nobody is shown around here.
+# Marks the guided tour as seen.
 KNOWN = "if (location.protocol !== 'about:') localStorage.setItem('raftviz:seen:tour', 'yes')"
 
 
 def until(page: Page, expression: str, within: float = 60.0) -> None:
-    """Wait until a JavaScript expression is true; the page's policy forbids Playwright's own way."""
+    """Poll until a JavaScript expression is true, or raise TimeoutError after `within` seconds.
+
+    The page's Content Security Policy blocks Playwright's `wait_for_function`.
+    """
     end = time.monotonic() + within
     while not page.evaluate(expression):
         if time.monotonic() > end:
@@ -52,7 +55,7 @@ def until(page: Page, expression: str, within: float = 60.0) -> None:
 
 
 def open_page(browser: Browser, address: str) -> Page:
-    """A page of its own, with nothing cached, whose first state is drawn."""
+    """Open `address` in a fresh browser context, and return the page once its first state is drawn."""
     page = browser.new_context(viewport=SIZE).new_page()
     page.add_init_script(KNOWN)
     page.add_init_script(NOTE_FIRST_STATE)
@@ -62,5 +65,5 @@ def open_page(browser: Browser, address: str) -> Page:
 
 
 def grow(page: Page, command: dict[str, object]) -> None:
-    """Give a command at the head and wait until its events are here."""
+    """Send a cluster command at the end of the page's timeline, and wait for its events."""
     page.evaluate(TIME_COMMAND, command)

@@ -1,4 +1,4 @@
-"""What playing costs: five nodes as usual, and nine with two hundred messages in the air."""
+"""Browser benchmark of playback, with five nodes and with nine nodes and 200 in-flight messages."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from bench.report import Better, Figure
 
 SECONDS = 6
 HOUR_EVENTS = 1_600_000
-"""What five nodes write in an hour at the speed of a clock."""
+"""Number of events that five nodes generate in an hour at real-time speed."""
 SETTLING_MS = 1500
 
 FIVE = "nodes=5&seed=1&play=no"
-# 8 heartbeats and 8 replies every 50 ms, each 640 ms on its way: about 205 in the air at any time.
+# 8 heartbeats and 8 replies every 50 ms, each taking 640 ms: about 205 in flight at any time.
 NINE = "nodes=9&seed=1&play=no&heartbeat=50&latency=620-660&election_timeout=3000-6000"
 
-# Counts frames, and keeps the longest of the tasks that a browser calls long (50 ms and more).
+# Counts animation frames and records the longest long task (50 ms or more).
 COUNT = """
 () => {
   window.counted = { frames: 0, longest: 0 };
@@ -36,22 +36,22 @@ COUNT = """
 
 @dataclass(frozen=True, slots=True)
 class Played:
-    """What a page did while it played."""
+    """Measurements of a page during playback."""
 
     main: float
-    """Share of a core that the page's main thread took, %."""
+    """CPU usage of the page's main thread, in percent of a core."""
     process: float
-    """Share of a core that the page's whole process took, %."""
+    """CPU usage of the whole renderer process, in percent of a core."""
     frames: float
-    """Frames a second."""
+    """Frames per second."""
     longest: float
-    """The longest task of 50 ms or more, ms; 0 where none was that long."""
+    """Duration of the longest task in ms, or 0 if none reached 50 ms."""
     messages: float
-    """Messages in the air, the median of some looks."""
+    """Median number of in-flight messages."""
 
 
 def _cpu_seconds(cdp: CDPSession) -> dict[str, float]:
-    """Seconds of processor time by type of the browser's processes."""
+    """Return the browser's CPU time in seconds, by process type."""
     seconds: dict[str, float] = {}
     for process in cdp.send("SystemInfo.getProcessInfo")["processInfo"]:
         seconds[process["type"]] = seconds.get(process["type"], 0.0) + process["cpuTime"]
@@ -64,7 +64,7 @@ def _task_seconds(cdp: CDPSession) -> float:
 
 
 def _play(page: Page, browser: Browser, within_ms: int) -> Played:
-    """Elect, write, play, and look at the page for some seconds."""
+    """Elect a leader, write a value, start playback, and measure the page for `SECONDS` seconds."""
     grow(page, {"run_until": {"leader": True, "within": within_ms}})
     grow(page, {"write": {"key": "k", "value": "v"}})
     grow(page, {"advance": 1500})
@@ -73,7 +73,7 @@ def _play(page: Page, browser: Browser, within_ms: int) -> Played:
     page.wait_for_timeout(SETTLING_MS)
     whole = browser.new_browser_cdp_session()
     cdp = page.context.new_cdp_session(page)
-    cdp.send("Performance.enable", {"timeDomain": "threadTicks"})  # processor time, not the clock's
+    cdp.send("Performance.enable", {"timeDomain": "threadTicks"})  # CPU time, not wall time.
     page.evaluate(COUNT)
     tasks, cpu, began = _task_seconds(cdp), _cpu_seconds(whole), time.perf_counter()
     messages = []
@@ -93,7 +93,7 @@ def _play(page: Page, browser: Browser, within_ms: int) -> Played:
 
 
 def after_an_hour(browser: Browser, address: str) -> Iterator[Figure]:
-    """Yield what playing costs once a session has as many events as an hour brings."""
+    """Yield the page's CPU, frame rate and memory during playback after an hour's worth of events."""
     page = open_page(browser, f"{address}/sandbox?{FIVE}")
     cdp = page.context.new_cdp_session(page)
     while page.evaluate("raftviz.last") < HOUR_EVENTS:
@@ -110,7 +110,7 @@ def after_an_hour(browser: Browser, address: str) -> Iterator[Figure]:
 
 
 def measure(browser: Browser, address: str) -> Iterator[Figure]:
-    """Yield what playing costs."""
+    """Yield the page's CPU, frame rate and longest task during playback with five and nine nodes."""
     page = open_page(browser, f"{address}/sandbox?{FIVE}")
     five = _play(page, browser, 5_000)
     page.context.close()

@@ -1,4 +1,4 @@
-"""A table of figures: what was measured, what is aimed at, and how the two compare."""
+"""Benchmark results, and tables that compare them with their targets."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from enum import Enum
 
 
 class Better(Enum):
-    """Which side of the aim is the good one."""
+    """Whether higher or lower values of a measurement are better."""
 
     HIGHER = "at least"
     LOWER = "at most"
@@ -18,10 +18,7 @@ class Better(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Figure:
-    """One measured number.
-
-    `aim` is None for a figure that only explains others.
-    """
+    """A single measurement. `aim` is its target, or None if it is only informational."""
 
     name: str
     value: float
@@ -31,7 +28,9 @@ class Figure:
 
     @property
     def ratio(self) -> float | None:
-        """How many times better than the aim; below 1 the aim is missed."""
+        """The factor by which the value beats its target (below 1 is a miss), or None without a
+        target.
+        """
         if self.aim is None or self.value == 0:
             return None if self.aim is None else float("inf")
         return self.value / self.aim if self.better is Better.HIGHER else self.aim / self.value
@@ -39,7 +38,7 @@ class Figure:
 
 @dataclass(frozen=True, slots=True)
 class Growth:
-    """What something costs at some sizes. `aim` is for the greatest size; None where there is none."""
+    """A cost measured at several input sizes. `aim` is the optional target at the largest size."""
 
     name: str
     of: str
@@ -50,20 +49,20 @@ class Growth:
 
     @property
     def exponent(self) -> float:
-        """The power of the size by which it grows, fitted over all points: 0 not at all, 1 in proportion."""
+        """The growth exponent from a log-log fit: 0 for a constant cost and 1 for a linear one."""
         x, y = [math.log(size) for size in self.sizes], [math.log(each) for each in self.values]
         mean_x, mean_y = statistics.mean(x), statistics.mean(y)
         spread = sum((each - mean_x) ** 2 for each in x)
         return sum((a - mean_x) * (b - mean_y) for a, b in zip(x, y, strict=True)) / spread
 
     def figure(self) -> Figure:
-        """What it costs at the greatest size."""
+        """Return the cost at the largest size as a single measurement."""
         name = f"{self.name}, {self.sizes[-1]:,} {self.of}"
         return Figure(name, self.values[-1], self.unit, self.aim)
 
 
 def growth_table(rows: Sequence[Growth]) -> str:
-    """How each cost grows: for each size what it comes to, and the power of the size by which it grows."""
+    """Format scaling results as a table with the cost at each size and the growth exponent."""
     return "\n".join(
         f"{row.name}\n"
         + "".join(
@@ -82,7 +81,7 @@ def _number(value: float) -> str:
 
 
 def table(figures: Sequence[Figure]) -> str:
-    """The figures as aligned lines: name, figure, aim, and ratio with what it means."""
+    """Format measurements as an aligned table with name, value, target, ratio and verdict."""
     rows = [("", "measured", "aim", "ratio")]
     for figure in figures:
         aim, verdict = "", ""

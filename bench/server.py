@@ -1,4 +1,4 @@
-"""A server of our own to measure against, on a free port of this machine."""
+"""A local raftviz server process for benchmarks."""
 
 from __future__ import annotations
 
@@ -16,14 +16,14 @@ ROOT = Path(__file__).resolve().parent.parent
 
 
 def free_port() -> int:
-    """Return a port that nobody uses at the moment."""
+    """Return a TCP port on localhost that is currently unused."""
     with socket.socket() as one:
         one.bind(("127.0.0.1", 0))
         return int(one.getsockname()[1])
 
 
 class OwnServer:
-    """Raftviz in a process of its own, which keeps its rooms in `folder`."""
+    """A raftviz server subprocess that stores its rooms in `folder`."""
 
     def __init__(self, folder: str, port: int = 0, **more: str) -> None:
         environment = dict(
@@ -52,14 +52,14 @@ class OwnServer:
         raise RuntimeError("the server ended before it said where it is")
 
     def stop(self) -> None:
-        """End it."""
+        """Terminate the server process and wait for it to exit."""
         self.process.terminate()
         self.process.wait(10)
 
 
 @contextmanager
 def running_server() -> Iterator[str]:
-    """Start raftviz, yield its address, and end it afterwards."""
+    """Start a temporary raftviz server, yield its URL, and stop it on exit."""
     with tempfile.TemporaryDirectory() as folder:
         server = OwnServer(folder)
         try:

@@ -1,4 +1,4 @@
-"""Several processes that share rooms by Redis: how soon one takes over from another, and what that costs."""
+"""Benchmark of processes that share rooms through Redis: failover time, latency and CPU overhead."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ async def _enter(server: OwnServer, room: dict[str, Any], **more: Any) -> Viewer
 
 
 async def _delay(teacher: Viewer, viewer: Viewer) -> float:
-    """Return how many milliseconds it takes from an act until a viewer is told, in the median."""
+    """Return the median time in milliseconds from a teacher's command until `viewer` receives it."""
     delays = []
     for _ in range(ACTS):
         await asyncio.sleep(0.3)
@@ -57,7 +57,9 @@ async def _delay(teacher: Viewer, viewer: Viewer) -> float:
 
 
 async def _cost(servers: list[OwnServer], room: dict[str, Any], teacher: Viewer) -> float:
-    """Return how many milliseconds of a core the servers take for each frame that a viewer at the last one gets."""
+    """Return the total CPU milliseconds that `servers` use per frame sent to a viewer on the last
+    one.
+    """
     viewer = await _enter(servers[-1], room)
     await teacher.ask("play", {"rate": 0.5})
     await asyncio.sleep(1)
@@ -71,8 +73,9 @@ async def _cost(servers: list[OwnServer], room: dict[str, Any], teacher: Viewer)
 
 
 async def _takeover(redis: OwnRedis, folder: str, minutes: int = 0) -> float:
-    """Return how many seconds after the death of its owner a room plays on at another process, if its clock had gone on
-    for some minutes.
+    """Kill the process that owns a room, and return the seconds until playback resumes on another.
+
+    The room first runs for `minutes` of virtual time.
     """
     first, second = (OwnServer(folder, RAFTVIZ_REDIS_URL=redis.url) for _ in range(2))
     teacher, room = await _sandbox(first)
@@ -120,6 +123,6 @@ async def _measure(folder: str) -> list[Figure]:
 
 
 def measure() -> Iterator[Figure]:
-    """Yield what it takes to share rooms."""
+    """Yield the failover time, latency and CPU cost of sharing rooms through Redis."""
     with tempfile.TemporaryDirectory() as folder:
         yield from asyncio.run(_measure(folder))

@@ -1,7 +1,7 @@
-"""What one process carries: what a class costs it, by how many there are, and what a room takes of Redis.
+"""Capacity benchmarks: the cost of each class to a server process, and of each room to Redis.
 
-A machine that does other things as well makes everybody wait, but takes no processor time from a process's own account.
-So times are processor time, as the system counts it for the server.
+Costs are measured in CPU time, which other load on the machine does not inflate as it does wall
+time.
 """
 
 from __future__ import annotations
@@ -39,8 +39,9 @@ ASSET = re.compile(rb'(?:src|href)="([^"]*/static/[^"]+)"')
 async def _class(
     server: OwnServer, students: int, seed: int, theirs: Sequence[OwnServer] = ()
 ) -> tuple[Viewer, list[Viewer]]:
-    """A teacher with a sandbox of five servers that plays as fast as it does at first, and those who watch, at the same
-    process or spread over `theirs`.
+    """Start a five-node room playing at the default rate, and return its teacher and viewers.
+
+    The viewers connect to `server`, or are spread over `theirs` if given.
     """
     (teacher,) = await crowd(server.address, 1, lambda _: asyncio.sleep(0))
     room = await teacher.ask("open", {"protocol": 1, "sandbox": {"nodes": 5, "seed": seed}})
@@ -60,7 +61,7 @@ async def _class(
 
 
 async def _shares(processes: Sequence[int]) -> list[float]:
-    """How much of a core each of these takes."""
+    """Return the fraction of a core that each process uses over the next `SECONDS` seconds."""
     began, spent = time.monotonic(), [processor_seconds(each) for each in processes]
     await asyncio.sleep(SECONDS)
     seconds = time.monotonic() - began
@@ -71,13 +72,13 @@ async def _shares(processes: Sequence[int]) -> list[float]:
 
 
 async def _share(server: OwnServer) -> float:
-    """How much of a core a server takes."""
+    """Return the fraction of a core that `server` uses over the next `SECONDS` seconds."""
     (share,) = await _shares([server.process.pid])
     return share
 
 
 async def _delay(teacher: Viewer, viewers: list[Viewer]) -> float:
-    """How many milliseconds it takes from an act until the last student of a class is told."""
+    """Return the milliseconds from a teacher's command until the last viewer receives it."""
     for each in viewers:
         each.came.clear()
     acted = time.monotonic()
@@ -88,7 +89,7 @@ async def _delay(teacher: Viewer, viewers: list[Viewer]) -> float:
 
 
 async def _classes(server: OwnServer, students: int) -> tuple[Growth, list[Figure]]:
-    """Let more and more classes play at once."""
+    """Measure CPU, latency, bandwidth and memory as more and more classes play at once."""
     classes: list[tuple[Viewer, list[Viewer]]] = []
     shares: list[float] = []
     delays: list[float] = []
@@ -125,7 +126,7 @@ async def _classes(server: OwnServer, students: int) -> tuple[Growth, list[Figur
 
 
 async def _shared(folder: str, count: int) -> list[Figure]:
-    """What a class costs if `count` processes share all rooms, and its students are at any of them."""
+    """Measure the CPU cost per class when `count` processes share all rooms and students."""
     redis = OwnRedis(Path(folder))
     servers = [OwnServer(folder, RAFTVIZ_REDIS_URL=redis.url) for _ in range(count)]
     pids = [each.process.pid for each in servers]
@@ -151,7 +152,7 @@ async def _shared(folder: str, count: int) -> list[Figure]:
 
 
 def _visit(address: str) -> None:
-    """Fetch a page with all that it names, as a browser that has nothing of it yet."""
+    """Fetch a lesson page and all its static assets, like a browser with an empty cache."""
 
     def fetch(path: str) -> bytes:
         request = Request(urljoin(address, path), headers={"Accept-Encoding": "br"})
@@ -165,7 +166,9 @@ def _visit(address: str) -> None:
 
 
 async def _redis(folder: str) -> list[Figure]:
-    """What rooms take of Redis, and what a frame costs a process that has nobody in the room."""
+    """Measure the Redis memory and CPU per room, and the cost to processes that do not own the
+    room.
+    """
     redis = OwnRedis(Path(folder))
     from redis import Redis
 
@@ -218,7 +221,7 @@ async def _redis(folder: str) -> list[Figure]:
 
 
 def measure() -> Iterator[Figure | Growth]:
-    """Yield what to multiply for a course of one's own."""
+    """Yield the per-class, per-visit and per-room costs needed to size a deployment."""
     with tempfile.TemporaryDirectory() as folder:
         for students in (0, STUDENTS):
             server = OwnServer(folder)

@@ -1,4 +1,4 @@
-"""Random runs in which everything may go wrong: many more of them than the tests have time for."""
+"""Randomized fault tests, with many more runs than the test suite has time for."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ STORMS = {"Paxos": "tests/paxos/test_storms.py", "ZAB": "tests/zab/test_storms.p
 
 
 def _weathered(file: str) -> tuple[int, int]:
-    """How many runs kept every promise and went on, of how many."""
+    """Run the randomized fault tests in `file`, and return the passed and total counts."""
     environment = {**os.environ, "RAFTVIZ_STORMS": str(RUNS)}
     command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", file]
     said = subprocess.run(
@@ -29,7 +29,7 @@ def _weathered(file: str) -> tuple[int, int]:
 
 
 def measure() -> Iterator[Figure]:
-    """Yield how many runs each protocol weathers, of all."""
+    """Yield the number of randomized fault runs that each protocol passes."""
     for protocol, file in STORMS.items():
         passed, of = _weathered(file)
         yield Figure(f"storms weathered, {protocol}", passed, "", of or RUNS, Better.HIGHER)

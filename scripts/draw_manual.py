@@ -1,5 +1,6 @@
-"""Draw the picture of the README anew, light and dark: `python scripts/draw_manual.py` saves what the page's
-own “Take away” makes of a lesson's step.
+"""Regenerate the README's light and dark images: `python scripts/draw_manual.py`.
+
+The images are a lesson step saved with the page's own export dialog.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ THEMES = {"light": "Light, for print", "dark": "Dark"}
 
 
 def main() -> None:
-    """Start a server and a browser, and save one figure for each theme."""
+    """Start a server and a browser, and export one SVG per theme to `docs/`."""
     with running_server() as address, sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=find_browser(), args=list(FLAGS))
         page = browser.new_page(viewport={"width": 1440, "height": 900})

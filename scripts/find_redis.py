@@ -1,7 +1,8 @@
-"""Find a redis-server to test with, or install one: Debian's package when run by root.
+"""Find a redis-server for tests, or install Debian's package when run as root.
 
-``python scripts/find_redis.py`` prints its path, and exits 1 with one line that says what to do when there is none.
-With ``--install`` it first tries to get one. The environment variable ``REDIS_SERVER`` overrides the search.
+`python scripts/find_redis.py` prints its path. If there is none, it prints a one-line hint and
+exits with 1. With `--install`, it first tries to install one. The `REDIS_SERVER` environment
+variable overrides the search.
 """
 
 from __future__ import annotations
@@ -20,12 +21,14 @@ REDIS = Kind(
 
 
 def find_redis() -> str:
-    """Return the path of an installed redis-server. Raises NoBrowserError."""
+    """Return the path of an installed redis-server, or raise NoBrowserError if there is none."""
     return find_browser(REDIS)
 
 
 def main(arguments: list[str]) -> int:
-    """Print its path, or install it; return the exit code."""
+    """Print the path of redis-server, or install it if `--install` is given, and return the exit
+    code.
+    """
     try:
         path = find_redis()
     except NoBrowserError as error:

@@ -1,4 +1,4 @@
-"""A redis-server of our own, to test and to measure with."""
+"""A private redis-server for tests and benchmarks."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ END_SECONDS = 30
 
 
 class OwnRedis:
-    """A redis-server on a free port of this machine, which keeps what it has in `folder`."""
+    """A redis-server subprocess on a free local port, which persists its data in `folder`."""
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
@@ -24,7 +24,7 @@ class OwnRedis:
         self.start()
 
     def start(self) -> None:
-        """Start it, also once more with what it had."""
+        """Start or restart the Redis process with its persisted data, and wait until it is ready."""
         listen = ["--bind", "127.0.0.1", "--port", str(self._port)]
         keep = ["--dir", str(self._folder), "--appendonly", "yes", "--save", ""]
         command = [find_redis(), *listen, *keep]
@@ -33,7 +33,7 @@ class OwnRedis:
         assert any("Ready to accept" in line for line in iter(self.process.stdout.readline, ""))
 
     def stop(self) -> None:
-        """End it at once, as a machine that fails would."""
+        """Kill the Redis process immediately, simulating a machine failure."""
         self.process.send_signal(signal.SIGKILL)
         self.process.wait(END_SECONDS)
         assert self.process.stdout is not None

@@ -1,7 +1,7 @@
-"""Write what the page must know of each protocol into `static/js/lib/protocols.js`, from their descriptions:
-`python scripts/write_protocols.py`.
+"""Generate `static/js/lib/protocols.js` from the protocol descriptions.
 
-The page has it as a script of its own, as pages that were saved and runs that a browser keeps need it, too.
+Run it as `python scripts/write_protocols.py`. The data is a static script because exported pages
+and runs stored in the browser also need it.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ def _role(role: Role) -> dict[str, Any]:
 
 
 def described(protocol: Description) -> dict[str, Any]:
-    """A protocol as the page has it."""
+    """Convert a protocol description to the JSON object that the browser code uses."""
     counted = [role.counts for role in protocol.roles]
     term = next(field for field in protocol.fields if field.name == "term")
     confirms = any(field.name == "matchIndex" for field in protocol.fields)
@@ -71,7 +71,7 @@ def described(protocol: Description) -> dict[str, Any]:
 
 
 def script() -> str:
-    """The whole file, before prettier has broken its lines."""
+    """Return the source of `protocols.js`, before formatting with Prettier."""
     told = {name: described(protocol) for name, protocol in PROTOCOLS.items()}
     return f"{HEAD}{json.dumps(told, ensure_ascii=False)};\n"
 

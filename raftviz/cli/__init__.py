@@ -1,4 +1,4 @@
-"""The command line: `raftviz COMMAND`; without a command it serves."""
+"""The command-line interface, `raftviz COMMAND`. Without a command, it starts the server."""
 
 from __future__ import annotations
 
@@ -31,14 +31,15 @@ from raftviz.utils.program_name import program_name
 COMMANDS = (
     serve, lessons, commands, run, replay, new, record, check, export, why, explore, schema,
 )  # fmt: skip
-"""In the order in which the help lists them."""
+"""The subcommand modules, in the order of the help text."""
 
 
 def main(argv: Sequence[str] | None = None) -> int:
-    """Run the command line `argv` (sys.argv by default); return the exit code."""
+    """Run the CLI with the arguments `argv` (`sys.argv` by default), and return the exit code."""
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, io.TextIOWrapper):
-            # A terminal may lack “ or §; a system without a language says nothing of what it lacks.
+            # A terminal may lack “ or §. ASCII usually just means that no locale is set, so use
+            # UTF-8.
             silent = stream.encoding.lower() == "ascii" and not os.environ.get("PYTHONIOENCODING")
             stream.reconfigure(encoding="utf-8" if silent else None, errors="replace")
     given = list(sys.argv[1:] if argv is None else argv)
@@ -49,7 +50,7 @@ def main(argv: Sequence[str] | None = None) -> int:
         code: int = arguments.run(arguments)
         sys.stdout.flush()
     except BrokenPipeError:
-        # Whoever read us has seen enough; the interpreter must not flush into the pipe again.
+        # The reader closed the pipe. Keep the interpreter from flushing into it at exit.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         return OK
     except KeyboardInterrupt:

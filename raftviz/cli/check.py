@@ -1,6 +1,4 @@
-"""The command `check`: lessons run, to see whether what they expect holds; with `--watch` again whenever a file
-changes.
-"""
+"""The `check` command, which runs lessons and verifies their expectations, once or on every change."""
 
 from __future__ import annotations
 
@@ -18,7 +16,7 @@ from raftviz.utils import files
 
 
 def add_to(commands: Any) -> None:
-    """Give the command line its command."""
+    """Register the `check` subcommand."""
     check = commands.add_parser(
         "check", help="run lessons and check that everything they expect holds"
     )
@@ -58,14 +56,16 @@ def _check_all(paths: Sequence[str], lang: str) -> int:
 
 
 def _tell_older_rules(lesson: lessons.Lesson, file: str, lang: str) -> None:
-    """Say how a lesson goes on as before that holds only by the rules of earlier versions."""
+    """Print the `bugs` option to add if a lesson passes only with the behavior of earlier versions."""
     if bugs := lessons.held_with(lesson):
         option = f"options: {{bugs: [{', '.join(bugs)}]}}"
         print(printed("check.older", lang, file=files.called(file), option=option))
 
 
 def _tell_sound(run: lessons.Run, file: str, lang: str) -> None:
-    """Say that a lesson holds, and its texts in other languages with it."""
+    """Print a success line for a lesson, then render each of its translations and print one for
+    each.
+    """
     lesson = run.lesson
     where = files.called(file)
     print(printed("check.lesson", lang, lesson=lesson.id, steps=len(run.steps), file=where))
@@ -76,7 +76,7 @@ def _tell_sound(run: lessons.Run, file: str, lang: str) -> None:
 
 
 def _watch(paths: Sequence[str], lang: str) -> int:
-    """Check now and after each change, until whoever watches has seen enough."""
+    """Check the lessons at `paths` now and after every change, until interrupted."""
     for name in paths:
         if name == files.STANDARD:
             raise LessonError(kind="watch.input")
@@ -103,8 +103,10 @@ def _attempt(paths: Sequence[str], lang: str) -> int:
 
 
 def _changes(paths: Sequence[str]) -> Iterator[None]:
-    """Yield once when watching has begun, and after each change of a lesson. A file is watched by its
-    folder, for editors replace files.
+    """Yield once when watching starts, and again whenever a lesson or translation at `paths`
+    changes.
+
+    Files are watched through their folders, because editors save by replacing the file.
     """
     from watchfiles import DefaultFilter, watch
 
@@ -133,8 +135,10 @@ def _changes(paths: Sequence[str]) -> Iterator[None]:
 
 
 def lesson_files(paths: Sequence[str]) -> list[str]:
-    """Return the files named, and those in the folders named, in order of their names; for texts of a
-    lesson in another language that lesson, once. Raises LessonError for a folder without lessons.
+    """Expand `paths` to a list of lesson files, searching folders recursively in name order.
+
+    A translation file is replaced by its lesson, without duplicates. Raise LessonError for a folder
+    that has no lessons.
     """
     found: list[str] = []
     for name in paths:
@@ -152,5 +156,5 @@ def lesson_files(paths: Sequence[str]) -> list[str]:
 
 
 def _is_lesson(file: Path) -> bool:
-    """Whether a file of a folder is a lesson; what macOS keeps about one in ._NAME is none."""
+    """Return whether `file` is a YAML file other than a macOS `._NAME` metadata file."""
     return lessons.is_lesson_file(file.name) and not file.name.startswith("._")

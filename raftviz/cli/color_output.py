@@ -1,4 +1,4 @@
-"""A lesson told on a terminal: in colour, with a small drawing of the cluster beside each step's words."""
+"""Color terminal output for a lesson, with a small drawing of the cluster next to each step's text."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from raftviz.lessons import Ask, Prediction, Run, StepResult
 from raftviz.protocols.description import Description
 from raftviz.simulation import Simulation
 
-#: Inks of the drawing as terminals know them, and of what happens by its tone.
+#: Rich styles, by drawing color name and by narration tone.
 STYLES = {
     "leader": "bold green",
     "candidate": "bold yellow",
@@ -37,11 +37,11 @@ STYLES = {
 }
 
 BESIDE = DRAWING + 40
-"""Columns from which on the drawing stands beside the words, and not above them."""
+"""Minimum terminal width at which the drawing goes next to the text rather than above it."""
 
 
 def tell(run: Run, lang: str, console: Console) -> None:
-    """Print a lesson that was run, in a language, step by step."""
+    """Print a lesson run to `console` in color, step by step, in the language `lang`."""
     lesson = run.lesson
     head = Text(lesson.summary)
     if lesson.goal:
@@ -79,12 +79,12 @@ def _tell_steps(told: Told, lang: str, console: Console) -> None:
 
 
 def _plain(text: str) -> str:
-    """Text that is no markup of rich's."""
+    """Escape Rich markup in `text`."""
     return text.replace("[", "\\[")
 
 
 def drawn(view: View, protocol: Description | None = None) -> Text:
-    """Return a view's drawing in colour."""
+    """Return a drawing of a cluster view as colored Rich text."""
     lines = [
         Text.assemble(*((each.text, STYLES.get(each.ink, "")) for each in line))
         for line in letters(view, protocol)
@@ -95,7 +95,7 @@ def drawn(view: View, protocol: Description | None = None) -> Text:
 
 
 def _scene(simulation: Simulation, step: StepResult, lang: str, width: int) -> RenderableType:
-    """The drawing and the words of a step."""
+    """Lay out a step's cluster drawing and text, side by side if `width` allows."""
     said: list[RenderableType] = [Markdown(step.say)] if step.say else []
     if step.differs:
         for who in ("document", "paper"):
@@ -112,7 +112,9 @@ def _scene(simulation: Simulation, step: StepResult, lang: str, width: int) -> R
 
 
 def _happenings(run: Run, step: StepResult, lang: str) -> list[Text]:
-    """A line for each event of the step that has a sentence: when, in virtual milliseconds, and what."""
+    """Return a styled line for each narrated event of a step, with its virtual time in
+    milliseconds.
+    """
     told = happenings(run.simulation, step.start_seq, step.end_seq)
     return [
         Text.assemble((time, "dim"), (narrate.text(said, lang), STYLES.get(said.tone, "")))

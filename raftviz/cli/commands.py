@@ -1,4 +1,4 @@
-"""The command `commands`: what a cluster can be told to do."""
+"""The `commands` command, which prints the reference for cluster commands."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from raftviz.utils import files
 
 
 def add_to(commands: Any) -> None:
-    """Give the command line its command."""
+    """Register the `commands` subcommand."""
     told = commands.add_parser(
         "commands",
         help="describe the commands that a cluster understands, in lessons and from Python",

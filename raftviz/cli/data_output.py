@@ -1,4 +1,4 @@
-"""A run for programs: its events, or its steps in the words of raft.tla, each as a line of JSON; its state as lines."""
+"""Machine-readable output of a run: events or raft.tla steps as JSON Lines, or state lines."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from raftviz.trace import trace
 
 
 def print_events(simulation: Simulation, lang: str) -> None:
-    """One JSON object for each event, with its sentence as `text` (null where it has none)."""
+    """Print one JSON line per event, with its narration in `text` (null if it has none)."""
     events = simulation.events
     for event in events:
         said = narrate.say(event, lambda seq: events[seq - 1])
@@ -19,12 +19,12 @@ def print_events(simulation: Simulation, lang: str) -> None:
 
 
 def print_trace(simulation: Simulation, _lang: str) -> None:
-    """One JSON object for each atomic step, to be held against raft.tla (see raftviz.trace)."""
+    """Print one JSON line per atomic step, for checking against raft.tla (see `raftviz.trace`)."""
     of_raft_alone(simulation.protocol, "trace")
     for line in trace(simulation.events):
         print(json.dumps(line, ensure_ascii=False))
 
 
 def print_document(simulation: Simulation, _lang: str) -> None:
-    """The document's lines."""
+    """Print the current cluster state as lines of state notation."""
     print("\n".join(simulation.document_lines()))

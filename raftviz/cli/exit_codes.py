@@ -1,12 +1,12 @@
-"""What a command says to whoever called it."""
+"""Process exit codes of the CLI."""
 
 from __future__ import annotations
 
 OK = 0
-"""All went well."""
+"""The command succeeded."""
 
 FAILED = 1
-"""It was carried out, and something does not hold."""
+"""The command ran, but a check failed."""
 
 USAGE = 2
-"""It could not be carried out as asked."""
+"""The command could not run because of invalid arguments or input."""

@@ -1,4 +1,4 @@
-"""The command `explore`: a search for a promise that falls, told as it goes on."""
+"""The `explore` command, which searches for a property violation and saves it as a lesson."""
 
 from __future__ import annotations
 
@@ -24,13 +24,13 @@ from raftviz.utils.program_name import program_name
 
 FOUND, NOTHING = 1, 0
 EVENTS = 6_000_000
-"""About a minute on two cores: enough for each of the mistakes."""
+"""Default event budget: about a minute on two cores, and enough to find each injected bug."""
 EVENTS_MOST = 1_000_000_000
 WORKERS_MOST = 64
 
 
 def add_to(commands: Any) -> None:
-    """Make the command known to the parser of the command line."""
+    """Register the `explore` subcommand."""
     parser = commands.add_parser(
         "explore",
         help="search for a run that breaks a safety property, and write it as a lesson",
@@ -98,12 +98,15 @@ def add_to(commands: Any) -> None:
 
 
 def _wrapped(text: str) -> str:
-    """Break a text of the help into lines, but no name at its hyphens."""
+    """Wrap help text without breaking names at their hyphens."""
     return textwrap.fill(text, 76, break_on_hyphens=False)
 
 
 def run(arguments: argparse.Namespace) -> int:
-    """Search, and tell what came of it. Raises Error for what cannot be searched."""
+    """Run the search, print its result, save any finding as a lesson, and return the exit code.
+
+    Raise Error if the arguments are invalid.
+    """
     aim = _aim(arguments)
     workers = arguments.workers or os.cpu_count() or 1
     output, told = arguments.output, files.aside(arguments.output)
@@ -135,7 +138,7 @@ def run(arguments: argparse.Namespace) -> int:
 
 
 def _is_found(text: str) -> bool:
-    """Whether a file is one that this command wrote, and nobody has changed."""
+    """Return whether `text` is unmodified output of the `explore` command."""
     return files.is_sealed(text, "explore")
 
 
@@ -147,7 +150,7 @@ def _aim(arguments: argparse.Namespace) -> Aim:
     protocol = arguments.protocol
     Simulation(
         arguments.nodes or 3, protocol=protocol, options=options
-    )  # refuses what there is not
+    )  # Raises for unknown options or bugs.
     properties: tuple[str, ...] = (arguments.property,) if arguments.property else ()
     if not properties and len(bugs) == 1:
         properties = explore.promises_of(bugs[0], protocol)
@@ -200,7 +203,7 @@ def _how_far(report: Report, budget: int, seconds: float, lang: str) -> str:
 
 
 def _tell(report: Report, seconds: float, lang: str) -> Iterator[str]:
-    """What came of a search, line by line."""
+    """Yield the lines of a search's summary, including the shrunk schedule if there is a finding."""
     yield printed(
         "explore.done",
         lang,

@@ -1,4 +1,4 @@
-"""The command `export`: a lesson or a saved session as one HTML file that plays without a server."""
+"""The `export` command, which writes a lesson or saved session as one HTML file that plays offline."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from raftviz.utils import files
 
 
 def add_to(commands: Any) -> None:
-    """Give the command line its command."""
+    """Register the `export` subcommand."""
     export = commands.add_parser(
         "export", help="write a lesson or a saved session as one HTML file that plays offline"
     )
@@ -34,9 +34,10 @@ def add_to(commands: Any) -> None:
 
 
 def page(what: str, tongue: str, step: int | None = None) -> tuple[str, str]:
-    """Return the HTML of a lesson or saved session, and a name for it.
+    """Render a lesson or saved session as standalone HTML, and return the HTML and a base file
+    name.
 
-    Raises raftviz.Error where it cannot be read or run.
+    Raise `raftviz.Error` if the input cannot be read or run.
     """
     from raftviz.server import export as offline
 
@@ -72,6 +73,8 @@ def _export(arguments: argparse.Namespace) -> int:
 
 
 def _is_exported(text: str) -> bool:
-    """Whether a file is one that this command wrote; it has not always sealed them."""
+    """Return whether `text` was written by `export`, including by earlier versions that did not
+    seal it.
+    """
     unsealed = 'data-baked="recording"' in text and text.rstrip().endswith("</html>")
     return unsealed or files.is_sealed(text, "export")

@@ -1,4 +1,4 @@
-"""In which language a command speaks: as it is told to, or else as the system does."""
+"""Selection of the CLI's output language, from `--lang` or the system locale."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from raftviz.i18n.locale import system_language
 
 
 def add_lang(command: argparse.ArgumentParser) -> None:
-    """Let a command be told in which language it speaks."""
+    """Add the `--lang` option to a subcommand."""
     command.add_argument(
         "--lang", default=None, metavar="LANGUAGE",
         help=f"language: {' or '.join(narrate.languages())} (default: the system's language, or {USUAL})",
@@ -18,12 +18,18 @@ def add_lang(command: argparse.ArgumentParser) -> None:
 
 
 def asked(arguments: argparse.Namespace, for_people: bool = True) -> str:
-    """The language to speak. What is for programs is the same on every system. Raises Error."""
+    """Return the output language from `--lang`, and raise Error if it is unsupported.
+
+    Without the option, use the system language if `for_people` is true. Otherwise use the default
+    language, so that machine-readable output is the same on every system.
+    """
     if arguments.lang is not None:
         return narrate.spoken(arguments.lang)
     return system_language() if for_people else USUAL
 
 
 def of_people(arguments: argparse.Namespace) -> str:
-    """The language for whoever typed a command, also where it has no language of its own or an unknown one."""
+    """Return the language for diagnostics: `--lang` if present and supported, or else the system
+    language.
+    """
     return narrate.language(getattr(arguments, "lang", None) or "") or system_language()

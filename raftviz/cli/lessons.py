@@ -1,4 +1,4 @@
-"""The command `lessons`: the lessons that there are, by id and title."""
+"""The `lessons` command, which lists the built-in lessons by id and title."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from raftviz.cli.language import add_lang, asked
 
 
 def add_to(commands: Any) -> None:
-    """Give the command line its command."""
+    """Register the `lessons` subcommand."""
     listing = commands.add_parser("lessons", help="list the lessons, each with its id and title")
     add_lang(listing)
     listing.set_defaults(run=_lessons)

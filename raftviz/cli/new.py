@@ -1,4 +1,4 @@
-"""The command `new`: a small lesson that works, to begin with. Its language is that of the file alone."""
+"""The `new` command, which writes a starter lesson. `--lang` affects only the file's contents."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from raftviz.utils.program_name import program_name
 
 
 def add_to(commands: Any) -> None:
-    """Give the command line its command."""
+    """Register the `new` subcommand."""
     new = commands.add_parser("new", help="start a lesson: write a small one that works")
     new.add_argument(
         "id", metavar="ID", help="the lesson's id: a-z, 0-9 and hyphens, such as my-lesson"

@@ -1,15 +1,15 @@
-"""Options that several commands have."""
+"""Options shared by several subcommands."""
 
 from __future__ import annotations
 
 import argparse
 
 EVENTS_MOST = 1_000_000
-"""Longer sessions are carried out only when asked for."""
+"""Default limit on the events in a replayed session, which `--max-events` overrides."""
 
 
 def add_output(command: argparse.ArgumentParser, usual: str) -> None:
-    """Let a command be told where to write, and whether it may write over a file that is there."""
+    """Add the `--output` and `--force` options to a subcommand. `usual` describes the default file."""
     command.add_argument(
         "-o", "--output", metavar="FILE", default=None,
         help=f"where to write, - for standard output (default: {usual})",
@@ -18,7 +18,9 @@ def add_output(command: argparse.ArgumentParser, usual: str) -> None:
 
 
 def add_max_events(command: argparse.ArgumentParser) -> None:
-    """Let a command be told how long a saved session it may carry out."""
+    """Add the `--max-events` option, which limits the length of a replayed session, to a
+    subcommand.
+    """
     command.add_argument(
         "--max-events", type=int, default=EVENTS_MOST, metavar="N",
         help=f"refuse a session with more events (default: {EVENTS_MOST:,}, about a minute)",

@@ -1,4 +1,4 @@
-"""A lesson, or any run, told in plain lines: what `run` and `replay` print where nobody watches a screen."""
+"""Plain-text output of a lesson or run, used by `replay` and by `run` when color is off."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ WIDTH = 88
 
 
 def tell(run: Run, lang: str) -> None:
-    """A lesson as a person reads it: each step with its words, its state, and what happened."""
+    """Print a lesson run as plain text, with each step's explanation, events and state."""
     lesson = run.lesson
     print(f"{lesson.title}\n{'=' * _columns(lesson.title)}\n{lesson.summary}")
     runs = told_apart(run)
@@ -50,12 +50,14 @@ def _tell_steps(told: Told, lang: str) -> None:
 
 
 def words(key: str, lang: str, **params: str) -> str:
-    """A sentence about a lesson, by the end of its key."""
+    """Return the catalog text `lesson.<key>` in `lang`, filled in with `params`."""
     return narrate.text(narrate.sentence(f"lesson.{key}", **params), lang)
 
 
 def left_out(skipped: Sequence[Skipped], lang: str) -> Iterator[str]:
-    """What of the lesson's commands could not be done under another protocol, and why."""
+    """Yield a line for each lesson command that was skipped under another protocol, with the
+    reason.
+    """
     for each in skipped:
         yield words(
             "left_out", lang, why=each.error.said(lang, with_place=False, with_remedy=False)
@@ -63,12 +65,12 @@ def left_out(skipped: Sequence[Skipped], lang: str) -> Iterator[str]:
 
 
 def _happenings(run: Run, step: StepResult, lang: str) -> None:
-    """The sentences of the step's events, with virtual time in milliseconds."""
+    """Print the narration of a step's events, with virtual times in milliseconds."""
     tell_events(run.simulation, lang, step.start_seq, step.end_seq)
 
 
 def tell_events(simulation: Simulation, lang: str, start: int = 0, end: int | None = None) -> None:
-    """The sentences of some events, with virtual time in milliseconds."""
+    """Print the narration of the events from `start` to `end`, with virtual times in milliseconds."""
     for time, said in happenings(simulation, start, end):
         print(_filled(time + narrate.text(said, lang), WIDTH + 12, "", " " * len(time)))
 
@@ -76,7 +78,9 @@ def tell_events(simulation: Simulation, lang: str, start: int = 0, end: int | No
 def happenings(
     simulation: Simulation, start: int = 0, end: int | None = None
 ) -> Iterator[tuple[str, narrate.Sentence]]:
-    """What happened in some events: when, in virtual milliseconds, and its sentence if it has one."""
+    """Yield the formatted virtual time and the sentence of each narrated event from `start` to
+    `end`.
+    """
     events = simulation.events
     for event in events[start:end]:
         said = narrate.say(event, lambda seq: events[seq - 1])
@@ -85,9 +89,7 @@ def happenings(
 
 
 def still_waiting(run: Run, step: StepResult, lang: str) -> Iterator[str]:
-    """Who waits in vain at the end of a step, if that was not so at the end of the one before: clients, and
-    changes of members.
-    """
+    """Yield a line for each client or membership change that became blocked during `step`."""
     before = set(_in_vain(run.simulation, step.start_seq, lang)) if step.start_seq else set()
     for text in _in_vain(run.simulation, step.end_seq, lang):
         if text not in before:
@@ -103,7 +105,7 @@ def _in_vain(simulation: Simulation, seq: int, lang: str) -> Iterator[str]:
 
 
 def reason(answer: WaitAnswer, lang: str) -> str:
-    """Why something waits, and what ends that."""
+    """Return text that explains why something is waiting and what would end the wait."""
     ends = narrate.say_way_out(answer.passes, answer.helps)
     why = narrate.say_wait(answer.reason.said)
     both = narrate.sentence("help.sentences", a=why, b=ends) if ends else why
@@ -118,7 +120,9 @@ def _questions(step: StepResult, lang: str) -> None:
 
 
 def asked(question: Ask | Prediction, lang: str) -> tuple[str, str, str]:
-    """A question, its choices, and the answer with its reason, each as a line."""
+    """Format a question as three lines: the question, its choices, and the answer with its
+    explanation.
+    """
     answer = "answer.why" if question.why else "answer"
     return (
         words("question", lang, text=question.question),
@@ -128,7 +132,7 @@ def asked(question: Ask | Prediction, lang: str) -> tuple[str, str, str]:
 
 
 def paragraph(text: str, sources: Sequence[str]) -> None:
-    """Print a text with where it is written."""
+    """Print wrapped `text`, followed by its citations."""
     print(_wrapped(f"{text} [{'; '.join(sources)}]" if sources else text))
 
 
@@ -143,7 +147,7 @@ def _wrapped(text: str) -> str:
 
 
 def _filled(text: str, width: int, first: str, then: str) -> str:
-    """Text in lines of at most `width` columns, of which a Chinese character takes two."""
+    """Wrap `text` to `width` columns, counting a Chinese character as two."""
     if not any(map(_is_wide, text)):
         return textwrap.fill(text, width, initial_indent=first, subsequent_indent=then)
     lines, line, columns = [], first, len(first)
@@ -156,7 +160,7 @@ def _filled(text: str, width: int, first: str, then: str) -> str:
     return "\n".join([*lines, line.rstrip()])
 
 
-#: Words, spaces, and characters between any two of which a line may end.
+#: Units of line breaking: a run of visible ASCII characters, or any other single character.
 _PIECES = re.compile(r"[\x21-\x7e]+|[^\x21-\x7e]")
 _NEVER_FIRST = "，。、；：？！）”》"
 

@@ -1,4 +1,4 @@
-"""How far long work is, told beside the output: on one line of a terminal, elsewhere on a line now and then."""
+"""Progress reporting: one updating line on a terminal, and an occasional new line elsewhere."""
 
 from __future__ import annotations
 
@@ -8,11 +8,13 @@ from collections.abc import Callable
 
 REDRAWN_SECONDS = 0.2
 SILENT_SECONDS = 5.0
-"""Where nobody sees a line change, a new one is written this often."""
+"""Interval between progress lines when standard error is not a terminal."""
 
 
 class ProgressLine:
-    """Tells on standard error, and nothing about work that is over in a moment."""
+    """A rate-limited progress line on standard error, which stays silent for work that ends
+    quickly.
+    """
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock
@@ -22,7 +24,9 @@ class ProgressLine:
         self._width = 0
 
     def tell(self, words: Callable[[], str]) -> None:
-        """Say how far it is, if it is time to; `words` are asked for only then."""
+        """Print the text from the callback `words` if an update is due, and otherwise do not call
+        it.
+        """
         if self._clock() < self._next:
             return
         told = words()
@@ -35,7 +39,7 @@ class ProgressLine:
         self._next = self._clock() + self._every
 
     def end(self) -> None:
-        """Clear the line."""
+        """Erase the progress line from the terminal."""
         if self._width:
             sys.stderr.write(f"\r{' ' * self._width}\r")
             sys.stderr.flush()

@@ -1,4 +1,7 @@
-"""The command `record`: a lesson made of a saved session. Its language is that of the file alone."""
+"""The `record` command, which converts a saved session to a lesson.
+
+`--lang` affects only the file's contents.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +21,7 @@ from raftviz.utils import files
 
 
 def add_to(commands: Any) -> None:
-    """Give the command line its command."""
+    """Register the `record` subcommand."""
     record = commands.add_parser("record", help="turn a saved session into a lesson")
     record.add_argument("file", metavar="FILE", help="a saved session")
     record.add_argument("--id", default=None, help="the lesson's id (default: made from its title)")
@@ -54,5 +57,5 @@ def _record(arguments: argparse.Namespace) -> int:
 
 
 def _script(name: str | None) -> lessons.Lesson | None:
-    """The lesson of the library that a session began as, if it did."""
+    """Return the built-in lesson with the id `name`, or None."""
     return next((lesson for lesson in lessons.library() if lesson.id == name), None)

@@ -1,4 +1,4 @@
-"""The command `replay`: a saved session carried out anew, to see whether the same comes of it."""
+"""The `replay` command, which reruns a saved session and verifies that the result is the same."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ FORMATS: dict[str, Callable[[Simulation, str], None]] = {
 
 
 def add_to(commands: Any) -> None:
-    """Give the command line its command."""
+    """Register the `replay` subcommand."""
     replay = commands.add_parser(
         "replay", help="run a saved session again and check that the result is the same"
     )
@@ -45,7 +45,9 @@ def add_to(commands: Any) -> None:
 
 
 def _replay(arguments: argparse.Namespace) -> int:
-    """Print a branch of a saved session; FAILED where something else came of it than before."""
+    """Replay a saved session and print one branch. Return FAILED if any branch differs from the
+    recording.
+    """
     lang = asked(arguments, for_people=arguments.format == "told")
     loaded = open_session(arguments.file, of_people(arguments), arguments.max_events)
     with in_file(arguments.file):

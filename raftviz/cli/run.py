@@ -1,4 +1,4 @@
-"""The command `run`: a lesson run and printed, for people or for programs."""
+"""The `run` command, which runs a lesson and prints it in a human- or machine-readable format."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from raftviz.utils import files
 
 
 def add_to(commands: Any) -> None:
-    """Give the command line its command."""
+    """Register the `run` subcommand."""
     run = commands.add_parser("run", help="run a lesson and print what happens")
     run.add_argument("lesson", metavar="LESSON", help="the id of a lesson, or the path of a file")
     run.add_argument(
@@ -55,7 +55,7 @@ def _run(arguments: argparse.Namespace) -> int:
     }
     run, broken = lessons.run_as_far_as_it_goes(lessons.find(arguments.lesson))
     if broken and arguments.format == "session":
-        raise broken  # half a session would pass for a whole one
+        raise broken  # A partial session would look like a complete one.
     show[arguments.format](lessons.told_in(run, lang), lang)
     if arguments.format != "told" and (others := others_of(run)):
         people = of_people(arguments)
@@ -84,12 +84,12 @@ def _tell_in_colour(run: Run, lang: str) -> None:
 
 
 def _document(run: Run, _lang: str) -> None:
-    """The document's lines, a block for each step."""
+    """Print the cluster state in state notation, as one block per lesson step."""
     print("\n\n".join("\n".join(step.lines) for step in run.steps))
 
 
 def _states(run: Run, _lang: str) -> None:
-    """One JSON object for each step: its number, title, and the state of each node."""
+    """Print one JSON line per lesson step, with its number, title and node states."""
     for step in run.steps:
         nodes = run.simulation.view_at(step.end_seq)["nodes"]
         told = {"step": step.index + 1, "title": step.title, "nodes": nodes}
@@ -97,6 +97,6 @@ def _states(run: Run, _lang: str) -> None:
 
 
 def _session(run: Run, _lang: str) -> None:
-    """The run as a file that the browser opens."""
+    """Print the run as a saved session file that the browser can open."""
     saved = session.Session.of(run.simulation, run.lesson.title, run.lesson.id)
     print(session.dumps(saved), end="")

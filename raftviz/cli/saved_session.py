@@ -1,4 +1,4 @@
-"""The saved session that a command is given: its file read, and all that was done carried out anew."""
+"""Reading and replaying a saved session file given on the command line."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ from raftviz.utils import files
 from raftviz.utils.program_name import program_name
 
 LONGEST_FILE = 100_000_000
-"""Larger saved sessions are not read, bytes."""
+"""Maximum size of a saved session file, in bytes."""
 
 
 def open_session(name: str, lang: str, most: int = EVENTS_MOST) -> session.Session:
-    """Return the saved session of a file, carried out anew, and say in a language how far that is.
+    """Read and replay a saved session file, reporting progress in `lang`, and return the session.
 
-    Raises SessionError, which names the file, also where there are more than `most` events.
+    Raise SessionError, naming the file, if the session is invalid or has more than `most` events.
     """
     text = read_session(name)
     with in_file(name):
@@ -65,13 +65,13 @@ def _carried_out(value: Any, total: int, most: int, lang: str) -> session.Sessio
 
 
 def _longer_than(most: int) -> SessionError:
-    """The error for a session of which it is not known how long it would become."""
+    """Build the error for a session that exceeded the event limit and whose full length is unknown."""
     return SessionError(kind="session.longer", most=most, wanted=str(2 * most))
 
 
 @contextmanager
 def in_file(name: str) -> Iterator[None]:
-    """Let what is wrong with a saved session be said of its file."""
+    """Re-raise any Error from the block as a SessionError that names the file `name`."""
     try:
         yield
     except Error as error:
@@ -81,7 +81,7 @@ def in_file(name: str) -> Iterator[None]:
 
 
 def read_session(name: str) -> str:
-    """Return the text of a saved session's file. Raises SessionError."""
+    """Return the text of a saved session file, or raise SessionError if it cannot be read."""
     where = files.called(name)
     try:
         return files.read(name, LONGEST_FILE)

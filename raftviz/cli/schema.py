@@ -1,4 +1,4 @@
-"""The command `schema`: the JSON Schema of lessons and of saved sessions."""
+"""The `schema` command, which prints the JSON Schema of lessons, translations or saved sessions."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from raftviz.utils import files
 
 
 def add_to(commands: Any) -> None:
-    """Give the command line its command."""
+    """Register the `schema` subcommand."""
     schema = commands.add_parser("schema", help="print a JSON Schema, for editors and programs")
     schema.add_argument(
         "of",

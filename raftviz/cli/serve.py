@@ -1,4 +1,4 @@
-"""The command `serve`: the server for browsers."""
+"""The `serve` command, which starts the web server."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ from raftviz.errors import Error, LessonError
 from raftviz.utils import files as text_files
 
 OPTIONS = ("--host", "--port", "--lesson")
-"""Options that mean `serve` where no command is named."""
+"""Options that imply `serve` when no command is given."""
 
 
 def add_to(commands: Any) -> None:
-    """Give the command line its command."""
+    """Register the `serve` subcommand."""
     serve = commands.add_parser("serve", help="start the server for browsers")
     serve.add_argument("--host", default=None, help="address to listen on (default: 127.0.0.1)")
     serve.add_argument("--port", type=_port, default=None, help="port to listen on (default: 5000)")
@@ -39,9 +39,9 @@ def _serve(arguments: argparse.Namespace) -> int:
     for file in arguments.lesson:
         if file == text_files.STANDARD:
             raise LessonError(kind="serve.input")
-        # A mistake in it is told here, before a server starts.
+        # Load the lesson here to report errors before the server starts.
         for warning in lessons.load(file).warnings:
             print(f"raftviz: {warning.said(of_people(arguments))}", file=sys.stderr)
-    # The lessons of the library are there in any case.
+    # Built-in lessons are always served.
     files = [file for file in arguments.lesson if not lessons.is_shipped(file)]
     serve(host=arguments.host, port=arguments.port, lesson_files=files)

@@ -1,4 +1,4 @@
-"""A lesson that shows other protocols beside its own: the run of each, with the lesson's steps."""
+"""Per-protocol runs of a lesson that compares its own protocol with others."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from raftviz.variants import Skipped, under
 
 @dataclass(frozen=True, slots=True)
 class Told:
-    """A run under the name of its protocol, and what of the lesson's own could not be done in it, by step."""
+    """A lesson's run under one protocol, with the commands that each step had to skip."""
 
     protocol: str
     run: Run
@@ -20,7 +20,7 @@ class Told:
 
 
 def told_apart(run: Run) -> list[Told]:
-    """The runs of a lesson, its own first; that one alone where the lesson shows no other protocol."""
+    """Return one run per protocol that the lesson shows, starting with the lesson's own."""
     own = run.simulation.protocol
     names = [own, *others_of(run)]
     return [
@@ -30,8 +30,10 @@ def told_apart(run: Run) -> list[Told]:
 
 
 def _told(run: Run, protocol: str) -> Told:
-    """The same commands under another protocol. The words and titles of the steps tell of the lesson's own run, so they
-    stay there; a step in which nothing happens has nothing else.
+    """Rerun a lesson's commands under another protocol.
+
+    Step titles and text describe the original run, so they are removed. Steps in which nothing
+    happens are omitted.
     """
     steps, skipped = [], []
     done = left = 0
@@ -48,11 +50,11 @@ def _told(run: Run, protocol: str) -> Told:
 
 
 def others_of(run: Run) -> list[str]:
-    """Under which other protocols a lesson shows its commands."""
+    """Return the other protocols that a lesson shows next to its own."""
     beside = dict.fromkeys(step.screen.beside for step in run.steps if step.screen.beside)
     return [name for name in beside if name != run.simulation.protocol]
 
 
 def name_of(protocol: str, lang: str) -> str:
-    """What a protocol is called."""
+    """Return the display name of `protocol` in `lang`."""
     return what_was_wrong(f"protocol.{protocol}", {}, lang)

@@ -1,4 +1,4 @@
-"""The command `why`: what waits in a lesson or a saved session, for what, and what ends it."""
+"""The `why` command, which explains what is waiting in a lesson or saved session, and why."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from raftviz.simulation import Simulation
 
 
 def add_to(commands: Any) -> None:
-    """Give the command line its command."""
+    """Register the `why` subcommand."""
     why = commands.add_parser(
         "why", help="explain what waits in a lesson or a saved session, and for what"
     )
@@ -53,7 +53,9 @@ def _why(arguments: argparse.Namespace) -> int:
 
 
 def _moments(arguments: argparse.Namespace) -> Iterator[tuple[str, Simulation, int | None]]:
-    """The moments that are asked about: a heading, the run, and the event."""
+    """Yield (heading, simulation, event number) for each point in the run that the arguments
+    select.
+    """
     if arguments.what.lower().endswith(".json"):
         if arguments.step is not None:
             raise Error(kind="session.step.why", where="--step")

@@ -1,9 +1,10 @@
-"""A cluster as a picture: SVG for a notebook or a card, signs for a terminal. All draw a view, and know nothing else.
+"""Drawings of a cluster view: SVG for notebooks and lesson cards, and text art for terminals.
 
-from raftviz.drawing import letters, svg
-svg(simulation.view())        # one self-contained <svg>
-card([Frame(1, simulation.view())], 1, "Three nodes")     # a small one, in the inks of a page
-letters(simulation.view())    # a raftviz.drawing.Drawing: lines of pieces, each with the ink it has
+from raftviz.drawing import Frame, card, letters, svg
+
+svg(simulation.view())  # a self-contained <svg>
+card([Frame(1, simulation.view())], 1, "Three nodes")  # a thumbnail in the page's colors
+letters(simulation.view())  # a Drawing: lines of text spans, each with a color name
 """
 
 from __future__ import annotations
@@ -13,6 +14,6 @@ from raftviz.drawing.letters import Drawing, InkedText, letters
 from raftviz.drawing.picture import svg
 
 Piece = InkedText
-"""The earlier name of the same, which programs may still use."""
+"""Backward-compatible alias of `InkedText`."""
 
 __all__ = ["Drawing", "Frame", "InkedText", "Piece", "card", "letters", "svg"]

@@ -1,8 +1,8 @@
-"""A view as a small picture for a card: nodes with their names, links, messages; no logs, no numbers.
+"""SVG thumbnails for lesson cards, showing nodes, links and messages but no logs or numbers.
 
-What it draws has classes, so that a page it is put into gives it the page's inks; by itself it has
-those of the theme that it was made for. Several views make one picture of several frames, of which
-one is seen and the others are hidden, for a page to show one after another.
+Elements have CSS classes so that an embedding page can recolor them. On their own, they use the
+colors of the given theme. Several views become frames of one image, with all but one hidden, so
+that a page can animate them.
 """
 
 from __future__ import annotations
@@ -17,9 +17,9 @@ from raftviz.protocols.description import Description
 
 WIDTH, HEIGHT = 320, 176
 LONGEST = 8
-"""So many letters of a name are shown."""
+"""Maximum number of characters shown of a name."""
 
-#: A picture's own inks by theme: the page's, as static/css/tokens.css has them.
+#: Fallback colors by theme, matching static/css/tokens.css.
 INKS: Mapping[str, Mapping[str, str]] = {
     "light": {
         "ground": "#f5f4ef",
@@ -62,14 +62,14 @@ INKS: Mapping[str, Mapping[str, str]] = {
 }
 
 _EDGE = 34
-"""Between the picture's edge and the middle of a node."""
+"""Distance from the image's edge to the center of an outer node."""
 _BAY = 60
-"""Left of the nodes, where clients stand."""
+"""Width of the area for clients, to the left of the nodes."""
 
 
 @dataclass(frozen=True, slots=True)
 class Frame:
-    """A view of a run (`Simulation.view()`), and the step of its lesson to which it belongs, from 1."""
+    """A cluster view (`Simulation.view()`) and the 1-based number of its lesson step."""
 
     step: int
     view: Mapping[str, Any]
@@ -82,8 +82,9 @@ def card(
     theme: str = "light",
     protocol: Description | None = None,
 ) -> str:
-    """Return frames as one SVG picture in which that of the step `shown` is seen. `protocol` describes the
-    one that the cluster runs.
+    """Render `frames` as one SVG thumbnail in which only the frame for step `shown` is visible.
+
+    `protocol` is the description of the protocol that the cluster runs.
     """
     bay = any(frame.view["clients"] for frame in frames)
     ink = INKS[theme]
@@ -102,7 +103,7 @@ def card(
 
 
 class _Sheet:
-    """One frame: where everything stands, and what is drawn there."""
+    """Layout and SVG rendering of a single frame."""
 
     def __init__(
         self,
@@ -154,7 +155,9 @@ class _Sheet:
         return (x1 + ux * gap, y1 + uy * gap), (x2 - ux * gap, y2 - uy * gap)
 
     def _links(self) -> Iterator[str]:
-        """A line for every two nodes; broken and crossed where it is cut, from the side that is not heard."""
+        """Yield SVG for the link between each pair of nodes, crossed and dashed from the sender if
+        cut.
+        """
         for first, second in pairs(self.names):
             there, back = cut(self.view, first, second), cut(self.view, second, first)
             (x1, y1), (x2, y2) = self._lane(first, second)
@@ -177,7 +180,9 @@ class _Sheet:
         )
 
     def _clients(self) -> Iterator[str]:
-        """Clients on the left, each with a line to the node from which it awaits an answer."""
+        """Yield SVG for up to three clients on the left, each linked to the node that it is waiting
+        for.
+        """
         clients = list(self.view["clients"].values())[:3]
         for i, client in enumerate(clients):
             x, y = _BAY / 2 + 4, HEIGHT * (i + 1) / (len(clients) + 1)
@@ -196,12 +201,14 @@ class _Sheet:
             )
 
     def _message(self, each: Flying) -> str:
-        """A message to the right of its line's middle: full if it asks, hollow if it answers."""
+        """Return SVG for a message as a dot beside its link: filled for a request, hollow for a
+        reply.
+        """
         (x1, y1), (x2, y2) = self._lane(each.start, each.end)
         far = ((x2 - x1) ** 2 + (y2 - y1) ** 2) ** 0.5
         way = 0.15 + 0.7 * each.way
         if cut(self.view, each.start, each.end):
-            way *= 0.7  # before the cross, where it will be lost
+            way *= 0.7  # Stay before the cross, where the message will be dropped.
         x = x1 + (x2 - x1) * way - (y2 - y1) / far * 4
         y = y1 + (y2 - y1) * way + (x2 - x1) / far * 4
         ink = self.ink["message"]
@@ -247,7 +254,7 @@ class _Sheet:
 
 
 def _half_way(view: Mapping[str, Any]) -> list[Flying]:
-    """The messages in flight as they are when the first of them is half way to where it goes."""
+    """Return the in-flight messages as positioned halfway between now and the next delivery."""
     flights = [each for each in view["messages"].values() if each["to"] in view["nodes"]]
     ahead = [each["arrives"] - view["time"] for each in flights if each["arrives"] > view["time"]]
     later = view["time"] + min(ahead) // 2 if ahead else view["time"]

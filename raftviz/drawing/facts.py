@@ -1,4 +1,4 @@
-"""What a drawing shows of a view: where nodes stand, how each is, and what lies between two of them."""
+"""Helpers shared by all drawings: node positions, statuses, colors, links and in-flight messages."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any
 from raftviz.engine.state_lines import entry_text
 from raftviz.protocols.description import Description, RoleKind
 
-#: The ink of a node by what it does, as the page calls its inks.
+#: The page's color name for each kind of role.
 _OF_KIND = {
     RoleKind.LISTENING: "follower",
     RoleKind.ASKING: "candidate",
@@ -18,7 +18,7 @@ _OF_KIND = {
 }
 _TENTATIVE = "precandidate"
 
-#: How a node is written where there is no room for a word, by its ink.
+#: The one-character symbol for a node, by color name.
 SIGNS = {
     "leader": "◉",
     "candidate": "◌",
@@ -28,7 +28,7 @@ SIGNS = {
     "paused": "‖",
 }
 
-#: The page's inks, on white.
+#: The page's colors, for a white background.
 INKS = {
     "leader": "#1b7f5a",
     "candidate": "#cf8207",
@@ -42,25 +42,26 @@ INKS = {
 
 
 Point = tuple[float, float]
-"""How far right, and how far down."""
+"""An (x, y) position, with y pointing down."""
 
 
 def place(index: int, count: int) -> Point:
-    """Where on a ring of radius 1 the node of this index stands; the first is on top, y points down."""
+    """Return the position of node `index` of `count` on a unit circle, clockwise from the top."""
     angle = 2 * math.pi * index / count - math.pi / 2
     return math.cos(angle), math.sin(angle)
 
 
 def how(node: Mapping[str, Any]) -> str:
-    """What a node is now: its role, unless it does not run."""
+    """Return a node's status: "crashed", "paused" or the name of its role."""
     if node["crashed"]:
         return "crashed"
     return "paused" if node["paused"] else str(node["state"])
 
 
 def ink_of(node: Mapping[str, Any], protocol: Description | None) -> str:
-    """The name of a node's ink: of what its role does, or that it does not run. Of an unknown protocol a
-    role's own name is its ink's.
+    """Return the name of a node's color, based on its kind of role or on being crashed or paused.
+
+    Without a `protocol`, the role name is used as the color name.
     """
     now = how(node)
     if protocol is None or now != node["state"]:
@@ -70,29 +71,29 @@ def ink_of(node: Mapping[str, Any], protocol: Description | None) -> str:
 
 
 def label(name: str, protocol: Description | None) -> str:
-    """What a person reads for a field of a node."""
+    """Return the display label of the node field `name` under `protocol`."""
     fields = protocol.fields if protocol else ()
     return next((field.shown_as for field in fields if field.name == name), name)
 
 
 def short_term(term: int, protocol: Description | None) -> str:
-    """A term where there is little room: t3, or b11 for a ballot."""
+    """Abbreviate a term, such as "t3", or "b11" for a ballot."""
     return f"{label('term', protocol)[0]}{term}"
 
 
 def short_entry(entry: Mapping[str, Any]) -> str:
-    """What an entry does, where there is little room: x=1."""
+    """Abbreviate a log entry's operation, such as "x=1"."""
     return entry_text(entry).strip("()").removeprefix("set, ")
 
 
 def cut(view: Mapping[str, Any], start: str, end: str) -> bool:
-    """Whether nothing gets from one node to another."""
+    """Return whether the link from node `start` to node `end` is cut."""
     link = view["links"].get(f"{start}>{end}")
     return bool(link and link["cut"])
 
 
 def pairs(names: Sequence[str]) -> Iterator[tuple[str, str]]:
-    """Every two nodes, once."""
+    """Yield each unordered pair of `names` once."""
     for i, first in enumerate(names):
         for second in names[i + 1 :]:
             yield first, second
@@ -100,7 +101,7 @@ def pairs(names: Sequence[str]) -> Iterator[tuple[str, str]]:
 
 @dataclass(frozen=True, slots=True)
 class Flying:
-    """A message in flight between two nodes; `way` is how much of it lies behind, from 0 to 1."""
+    """An in-flight message between two nodes. `way` is its progress, from 0 to 1."""
 
     kind: str
     reply: bool
@@ -110,7 +111,7 @@ class Flying:
 
 
 def flying(view: Mapping[str, Any]) -> list[Flying]:
-    """The messages in flight between nodes, in the order in which they were sent."""
+    """Return the messages in flight between nodes, in the order in which they were sent."""
     found = []
     for message in view["messages"].values():
         if message["from"] in view["nodes"] and message["to"] in view["nodes"]:
@@ -129,5 +130,5 @@ def flying(view: Mapping[str, Any]) -> list[Flying]:
 
 
 def committed_to(view: Mapping[str, Any]) -> int:
-    """The highest commitIndex of any node."""
+    """Return the highest commitIndex of any node in `view`."""
     return max(int(node["commitIndex"]) for node in view["nodes"].values())

@@ -1,4 +1,4 @@
-"""A view in signs, for a terminal: nodes on a ring, the links between them, what is cut, what flies."""
+"""Text-art drawing of a cluster for terminals: a ring of nodes with links, cuts and messages."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from raftviz.protocols.description import Description
 
 WIDTH, HEIGHT = 44, 13
 FULL = 5
-"""Up to so many nodes all links are drawn; of more, what is cut and what flies."""
+"""Largest cluster for which all links are drawn. Larger ones show only cuts and messages."""
 
 _ARROWS = {(0, 1): "↓", (0, -1): "↑", (1, 0): "→", (-1, 0): "←"}
 _SLANTS = {(1, 1): "↘", (-1, -1): "↖", (1, -1): "↗", (-1, 1): "↙"}
@@ -19,19 +19,20 @@ _SLANTS = {(1, 1): "↘", (-1, -1): "↖", (1, -1): "↗", (-1, 1): "↙"}
 
 @dataclass(frozen=True, slots=True)
 class InkedText:
-    """Some signs of one ink: a role's name, "link", "cut" or "message"; empty where nothing is drawn."""
+    """A span of text with one color name: a role, "link", "cut", "message", or "" for blank space."""
 
     text: str
     ink: str
 
 
 Drawing = tuple[tuple[InkedText, ...], ...]
-"""Lines from the top, each of pieces from the left."""
+"""Lines from top to bottom, each made of spans from left to right."""
 
 
 def letters(view: Mapping[str, Any], protocol: Description | None = None) -> Drawing:
-    """Return a cluster's view (`Simulation.view()`) in at most 13 lines of 44 columns. `protocol` describes
-    the one that it runs.
+    """Draw a cluster view (`Simulation.view()`) as text art of at most 13 lines and 44 columns.
+
+    `protocol` is the description of the protocol that the cluster runs.
     """
     names = list(view["nodes"])
     sheet = [[InkedText(" ", "")] * WIDTH for _ in range(HEIGHT)]
@@ -77,7 +78,9 @@ def _line(start: tuple[int, int], end: tuple[int, int]) -> Iterator[tuple[int, i
 
 
 def _arrow(start: tuple[int, int], end: tuple[int, int]) -> str:
-    """The arrow that points from one place to another; a column is half as wide as a line is high."""
+    """Return the arrow character that points from `start` to `end`, given cells twice as high as
+    wide.
+    """
     dx, dy = (end[0] - start[0]) / 2, end[1] - start[1]
     turn = (dx > 0) - (dx < 0), (dy > 0) - (dy < 0)
     if abs(dx) > 2 * abs(dy):
@@ -86,7 +89,7 @@ def _arrow(start: tuple[int, int], end: tuple[int, int]) -> str:
 
 
 def _joined(line: list[InkedText]) -> Iterator[InkedText]:
-    """Neighbours of one ink as one piece; nothing at the end of a line."""
+    """Merge adjacent spans of the same color, and drop the blank space at the end of the line."""
     text, ink = "", ""
     for piece in line:
         if piece.ink != ink and text:

@@ -1,4 +1,4 @@
-"""A view as one SVG picture that needs nothing else: the ring with its links and messages, the logs below."""
+"""A self-contained SVG drawing of a cluster: the ring of nodes, links and messages, above the logs."""
 
 from __future__ import annotations
 
@@ -26,21 +26,22 @@ from raftviz.protocols.description import Description
 WIDTH, RING = 640, 380
 ROW, CELL, LEFT = 26, 92, 90
 SEEN = 5
-"""How many entries of a log are shown: the last ones."""
+"""Number of log entries shown, counted from the end."""
 NAMED = 6
-"""Up to so many messages have their names beside them."""
+"""Messages are labeled only if at most this many are in flight."""
 
 _MIDDLE = (WIDTH / 2, RING / 2 + 4)
 _TERMS = ("#d9dbde", "#8fcaf0", "#f3c26d", "#8ed6b6", "#e5aecb", "#f0e285", "#f2a98c", "#b9b5ee")
 
-#: What keeps words readable over lines.
+#: The text color, and a white outline that keeps text readable over lines.
 _INK = "#191c20"
 _HALO = {"paint_order": "stroke", "stroke": "#fff", "stroke_width": 4}
 
 
 def svg(view: Mapping[str, Any], protocol: Description | None = None) -> str:
-    """Return a cluster's view (`Simulation.view()`) as an SVG image, dark on white. `protocol` describes the
-    one that it runs.
+    """Render a cluster view (`Simulation.view()`) as an SVG image with a white background.
+
+    `protocol` is the description of the protocol that the cluster runs.
     """
     names = list(view["nodes"])
     height = RING + 30 + ROW * len(names)
@@ -83,7 +84,9 @@ def _at(name: str, names: list[str]) -> Point:
 
 
 def _lane(start: str, end: str, names: list[str]) -> tuple[Point, Point]:
-    """The line from one node's edge to another's, a little to its right: each way has a lane."""
+    """Return the endpoints of the line between two nodes' edges, offset so that each direction has
+    a lane.
+    """
     (x1, y1), (x2, y2) = _at(start, names), _at(end, names)
     far = ((x2 - x1) ** 2 + (y2 - y1) ** 2) ** 0.5
     ux, uy = (x2 - x1) / far, (y2 - y1) / far
@@ -113,7 +116,7 @@ def _message(each: Flying, names: list[str], named: bool) -> str:
     x, y = x1 + (x2 - x1) * each.way, y1 + (y2 - y1) * each.way
     ink, inside = INKS["message"], "#fff" if each.reply else INKS["message"]
     words = escape(f"{each.kind}{' reply' if each.reply else ''} to {each.end}")
-    # The name stands on the side where the nearest node does not cover it.
+    # Put the label on the side where the nearest node does not cover it.
     near = _at(each.start if each.way < 0.5 else each.end, names)
     side, anchor = (-10, "end") if x < near[0] else (10, "start")
     return (
@@ -128,13 +131,15 @@ def _message(each: Flying, names: list[str], named: bool) -> str:
 
 
 def _term_ink(term: int, protocol: Description | None) -> str:
-    """The colour of a term, or of the node to which it belongs."""
+    """Return the color of a term, or of the node that owns it if the protocol has per-node terms."""
     owner = term % 10 if protocol and protocol.owned_terms else term
     return _TERMS[owner % len(_TERMS)]
 
 
 def _asks_with_own_term(node: Mapping[str, Any], protocol: Description | None) -> bool:
-    """Whether a node has the colour of its term, and not that of its role."""
+    """Return whether a node is a proposer, which is drawn in its term's color instead of its
+    role's.
+    """
     return bool(protocol and protocol.owned_terms and ink_of(node, protocol) == "candidate")
 
 
@@ -184,7 +189,9 @@ def _node(
 
 
 def _logs(view: Mapping[str, Any], names: list[str], protocol: Description | None) -> Iterator[str]:
-    """A row for each node; a committed entry has a whole edge, one that is not a broken one."""
+    """Yield SVG for each node's log as a row, with solid borders if committed and dashed ones if
+    not.
+    """
     last = max((_first(node) + len(node["log"]) - 1 for node in view["nodes"].values()), default=0)
     start = max(1, last - SEEN + 1)
     for index in range(start, start + SEEN):
@@ -209,14 +216,14 @@ def _logs(view: Mapping[str, Any], names: list[str], protocol: Description | Non
 
 
 def _first(node: Mapping[str, Any]) -> int:
-    """The index of the first entry after the snapshot."""
+    """Return the index of a node's first log entry after its snapshot."""
     return int(node["snapshot"]["index"]) + 1 if node["snapshot"] else 1
 
 
 def _cell(
     x: float, y: float, entry: Mapping[str, Any], known: bool, protocol: Description | None
 ) -> str:
-    """An entry in the colour of its term, or of the node to which the term belongs; or a place left empty."""
+    """Return SVG for one log entry, colored by its term, or for an empty slot."""
     dashes = "" if known else ' stroke-dasharray="3 3"'
     term = entry.get("term")
     fill = "#fff" if term is None else _term_ink(term, protocol)

@@ -1,4 +1,4 @@
-"""What a step is in the specification: raft.tla's actions, in the order in which they happen."""
+"""Translation of an atomic step's events into an ordered list of raft.tla actions."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ SPECIFIED: Sequence[str] = (
     "DuplicateMessage",
     "DropMessage",
 )
-"""The actions of raft.tla."""
+"""The names of the actions that raft.tla defines."""
 
 OWN: Mapping[str, str] = {
     "AskPreVote": "asks whether it could win an election (dissertation §9.6)",
@@ -55,7 +55,7 @@ OWN: Mapping[str, str] = {
     "Restore": "its disk is set back to that copy, which Raft does not tolerate",
     "Inject": "somebody makes a message by hand",
 }
-"""Actions that raft.tla has no words for, and what each is."""
+"""Actions that raft.tla does not model, each with a description."""
 
 APPEND_REQUEST = "AppendEntriesRequest"
 APPEND = "HandleAppendEntriesRequest"
@@ -63,36 +63,38 @@ RESPONSES = ("RequestVoteResponse", "AppendEntriesResponse", "InstallSnapshotRes
 
 
 class Reading:
-    """Reads the events of one step, one after the other, beside the state that each finds."""
+    """Builder of the raft.tla actions for one step, which reads each event along with the state
+    before it.
+    """
 
     def __init__(self, step: AtomicStep, view: View) -> None:
         self.step = step
         self.view = view
         self.actions: list[TlaRecord] = []
         self.taken: TlaRecord | None = None
-        """The message being handled, until the action that handles it has been told."""
+        """The received message whose handling action has not been emitted yet."""
         self.reason = ""
-        """Why its answer is what it is."""
+        """The reason for the reply to that message."""
 
-    # Telling.
+    # Emitting actions.
 
     def tell(self, name: str, i: str | None, **more: Any) -> None:
-        """An action of server `i`, after the handling that it follows from."""
+        """Emit an action of node `i`, after first finishing the handling of any pending message."""
         self.handled()
         self.add(name, i, **more)
 
     def add(self, name: str, i: str | None, **more: Any) -> None:
-        """The next action."""
+        """Append an action to `actions`."""
         self.actions.append({"name": name, **({} if i is None else {"i": i}), **more})
 
     def part(self, name: str, **more: Any) -> None:
-        """A part of handling the message taken, which goes on."""
+        """Emit one action for the pending message, if there is one, and leave the message pending."""
         if self.taken is not None:
             taken = self.taken
             self.add(name, taken["mdest"], j=taken["msource"], m=taken, **more)
 
     def handled(self, **more: Any) -> None:
-        """Tell of the message taken, if there is one: all of it that can be told now."""
+        """Emit the final action for the pending message, if there is one, and clear it."""
         taken = self.taken
         if taken is None:
             return
@@ -104,7 +106,7 @@ class Reading:
         self.taken = None
 
     def _handling(self, taken: TlaRecord, more: dict[str, Any]) -> tuple[str, dict[str, Any]]:
-        """By what action a message is taken, and what else there is to say of it."""
+        """Return the name and extra fields of the action that handles the received message `taken`."""
         kind = taken["mtype"]
         receiver = server(self.view["nodes"][taken["mdest"]])
         if kind == "RequestVoteRequest" and self.reason == "refused_leader_stickiness":
@@ -119,23 +121,23 @@ class Reading:
             return "DropMessage", more
         return f"Handle{kind}", more
 
-    # Reading.
+    # Reading events.
 
     def read(self, event: Event) -> None:
-        """Read an event; the view still stands as it was before."""
+        """Translate one event into actions. `view` must still hold the state from before the event."""
         reader = READERS.get(event.kind)
         if reader is not None:
             reader(self, event, event.data)
 
     def role(self, node: str | None) -> str:
-        """A node's role, in the wire's words."""
+        """Return the current role of `node`, using its wire name."""
         assert node is not None
         role: str = self.view["nodes"][node]["state"]
         return role
 
 
 def _would_move(receiver: TlaRecord, answer: TlaRecord) -> bool:
-    """Whether raft.tla would move nextIndex or matchIndex of the leader that takes this answer."""
+    """Return whether raft.tla would change the receiver's nextIndex or matchIndex on this reply."""
     if receiver["state"] != "Leader":
         return False
     peer = answer["msource"]
@@ -219,7 +221,7 @@ def _index_changed(reading: Reading, event: Event, data: EventData) -> None:
         sent = [action for action in reading.actions if action.get("j") == data["peer"]]
         if sent:
             sent[-1]["nextIndex"] = data["to"]
-        else:  # an answer has ended the probing while the probe was under way
+        else:  # A reply ended probing while the probe was still in flight.
             reading.handled(nextIndex=data["to"])
 
 
@@ -242,7 +244,9 @@ def _sent(reading: Reading, event: Event, data: EventData) -> None:
 
 
 def _lacks_entries(shown: Mapping[str, Any], record: TlaRecord) -> bool:
-    """Whether a message could carry entries and does not."""
+    """Return whether `record` is an empty AppendEntries request although the leader has entries to
+    send.
+    """
     if record["mtype"] != APPEND_REQUEST or record["mentries"]:
         return False
     last_index = shown["log"][-1]["index"] if shown["log"] else 0

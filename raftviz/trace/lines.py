@@ -1,4 +1,4 @@
-"""The trace: a step's actions beside the state that they lead to."""
+"""Assembly of trace records, each holding a step's actions and the resulting state."""
 
 from __future__ import annotations
 
@@ -19,16 +19,17 @@ TO_BE_DURABLE = (
     "snapshot_taken",
     "snapshot_installed",
 )
-"""Kinds of events after which a server writes to its disk."""
+"""Event kinds after which a node writes to its disk."""
 
 LEFT = ("persisted", "message_sent", "message_duplicated")
-"""Kinds of events before which everything has been written that had to be."""
+"""Event kinds that imply that all earlier changes have been persisted."""
 
 
 def trace(events: Iterable[Event]) -> Iterator[dict[str, Any]]:
-    """One mapping for each atomic step of a run, from its start on; `events` is its journal.
+    """Yield one raft.tla trace record per atomic step, given all of a run's `events` from its
+    start.
 
-    What did not change from one line to the next is one object in both: copy before you alter it.
+    Consecutive records share the objects that did not change, so copy a record before modifying it.
     """
     teller = TraceWriter()
     for number, step in enumerate(steps(events), start=1):
@@ -47,22 +48,22 @@ def trace(events: Iterable[Event]) -> Iterator[dict[str, Any]]:
 
 
 class TraceWriter:
-    """Follows a run, step by step.
+    """State tracker that converts a run's atomic steps to raft.tla actions, one step at a time.
 
-    What a server has taken in while its disk stands still has no effect on anybody until it is
-    written, so it is told when that has happened: until then the message is in flight, and if the
-    server crashes, never arrived.
+    Input that a node receives while its disk is stalled has no external effect until it is
+    persisted, so its actions are deferred. Until then, the message counts as in flight. If the node
+    crashes, it counts as dropped.
     """
 
     def __init__(self) -> None:
         self.view: View = empty_view()
         self._waiting: dict[str, tuple[Reading, tuple[Event, ...]]] = {}
-        """What each server has taken in and not written yet, and how far it has been told."""
+        """Each node's partly built actions and its events that have not been persisted yet."""
         self._servers: dict[str, TlaRecord] = {}
         self._messages: dict[str, TlaRecord] = {}
 
     def tell(self, step: AtomicStep) -> list[TlaRecord]:
-        """Bring everything to the end of a step; the actions that this was."""
+        """Apply the events of `step` to the tracked state, and return the step's raft.tla actions."""
         node = step.node or ""
         reading, events = Reading(step, self.view), step.events
         if step.is_start:
@@ -84,7 +85,7 @@ class TraceWriter:
         return reading.actions
 
     def _forget(self, node: str, reading: Reading) -> None:
-        """A server crashes before its disk has what it took in."""
+        """Report a crashed node's unpersisted message deliveries as dropped."""
         _, waited = self._waiting.pop(node)
         for event in waited:
             if event.kind == "message_delivered":
@@ -99,14 +100,14 @@ class TraceWriter:
                 kept.pop(str(path[1]), None)
 
     def servers(self) -> dict[str, TlaRecord]:
-        """Every server's variables."""
+        """Return the raft.tla variables of every node, keyed by name."""
         for name, shown in self.view["nodes"].items():
             if name not in self._servers:
                 self._servers[name] = server(shown)
         return {name: self._servers[name] for name in self.view["nodes"]}
 
     def messages(self) -> list[TlaRecord]:
-        """The messages in flight, in the order in which they were sent."""
+        """Return the in-flight messages as raft.tla records, in the order in which they were sent."""
         for number, shown in self.view["messages"].items():
             if number not in self._messages:
                 self._messages[number] = message(shown)
@@ -114,7 +115,7 @@ class TraceWriter:
 
 
 def _finished(events: Sequence[Event]) -> int:
-    """How many of a step's events are told at once: all, if all that they change is written."""
+    """Return how many of a step's leading events can be reported, deferring unpersisted changes."""
     written = 0
     for place, event in enumerate(events, start=1):
         if event.kind in LEFT:
@@ -125,12 +126,12 @@ def _finished(events: Sequence[Event]) -> int:
 
 
 def _changes(event: Event) -> bool:
-    """Whether it changed the visible state: a vote that is refused does not."""
+    """Return whether `event` changed the visible state. A denied vote, for example, does not."""
     return bool(event.changes)
 
 
 def _nodes(step: AtomicStep, actions: list[TlaRecord]) -> list[str]:
-    """Who acted, then with whom."""
+    """Return the nodes involved in a step, starting with the acting node."""
     named: list[str | None] = [step.node]
     for action in actions:
         m = action.get("m", {})

@@ -1,4 +1,4 @@
-"""The specification's variables, read off the visible state."""
+"""Conversion of the visible cluster state to raft.tla variables."""
 
 from __future__ import annotations
 
@@ -9,22 +9,22 @@ TlaRecord = dict[str, Any]
 
 APART = ("type", "reply", "term", "reason")
 ON_THE_WAY = ("id", "message", "copy", "from", "to", "sent", "arrives", "lost", "why", "by")
-"""Fields that say how a message travels, in the visible state and in events."""
+"""Transport fields of a message, in the visible state and in events."""
 
 
 def node_name(ordinal: int | str | None) -> str | None:
-    """The node that a votedFor of the visible state means, which shows nodeN as N."""
+    """Convert a visible `votedFor` value, which abbreviates nodeN as N, to a node name."""
     return f"node{ordinal}" if isinstance(ordinal, int) else ordinal
 
 
 def entry(shown: Mapping[str, Any]) -> TlaRecord:
-    """A log entry: its term, and what it tells the state machine."""
+    """Convert a log entry to a raft.tla record with its term and value."""
     value = {name: part for name, part in shown.items() if name not in ("index", "term")}
     return {"term": shown["term"], "value": value}
 
 
 def message(shown: Mapping[str, Any]) -> TlaRecord:
-    """A message as raft.tla's record, from its visible form or an event's data."""
+    """Convert a message, from the visible state or an event's data, to a raft.tla record."""
     kind, reply = shown["type"], shown["reply"]
     name = message_type(kind, reply)
     record: TlaRecord = {"mtype": name, "mterm": shown["term"]}
@@ -49,12 +49,12 @@ def message(shown: Mapping[str, Any]) -> TlaRecord:
 
 
 def message_type(kind: str, reply: bool) -> str:
-    """Its mtype."""
+    """Return the raft.tla `mtype` of a message, such as "RequestVoteResponse"."""
     return kind + ("Response" if reply else "Request")
 
 
 def server(shown: Mapping[str, Any]) -> TlaRecord:
-    """One server's variables."""
+    """Convert one node's visible state to its raft.tla variables."""
     role = shown["state"]
     campaigns, leads = role == "candidate", role == "leader"
     granted = list(shown["votesGranted"]) if campaigns else []

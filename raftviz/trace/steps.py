@@ -1,4 +1,4 @@
-"""The journal's events in groups: which of them are one atomic step."""
+"""Grouping of a run's events into atomic steps."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ OPENING = (
     "cluster_forced",
     "checked",
 )
-"""Kinds of events that begin something new: an input to a node, or an act of the world."""
+"""Event kinds that start a step: inputs to a node and actions of the environment."""
 
 LEADS_TO_NOTHING = (
     "message_sent",
@@ -39,51 +39,52 @@ LEADS_TO_NOTHING = (
     "client_reply",
     "persisted",
 )
-"""Kinds that no later event of the same step has for a cause, but for the copy of a message sent."""
+"""Event kinds that cause no later event in the same step, except the duplicate of a sent message.
+"""
 
 CONTINUES = "persisted"
-"""What goes on with something that was begun before: a server whose disk has stood still."""
+"""The event kind that starts a step in which a node resumes work after a disk stall."""
 
 
 @dataclass(frozen=True, slots=True)
 class AtomicStep:
-    """Events that happen together, the first of them numbered `first`."""
+    """A group of consecutive events that happen atomically."""
 
     events: tuple[Event, ...]
 
     @property
     def first(self) -> int:
-        """The number of its first event."""
+        """The sequence number of the step's first event."""
         return self.events[0].seq
 
     @property
     def last(self) -> int:
-        """The number of its last event."""
+        """The sequence number of the step's last event."""
         return self.events[-1].seq
 
     @property
     def is_start(self) -> bool:
-        """Whether it is the start of the run."""
+        """Whether this step is the start of the run."""
         return _is_command(self.events[0], "start")
 
     @property
     def is_by_hand(self) -> bool:
-        """Whether somebody makes a message."""
+        """Whether this step is a user injecting a message."""
         return _is_command(self.events[0], "inject")
 
     @property
     def opening(self) -> Event:
-        """The event that began it: a command's first own act, or else the command."""
+        """The event that began the step. For a command, this is its first effect, if it has one."""
         return _opening(self.events)
 
     @property
     def goes_on(self) -> bool:
-        """Whether it is the rest of what a server had taken in before its disk stood still."""
+        """Whether this step finishes work that a node began before its disk stalled."""
         return self.events[0].kind == CONTINUES
 
     @property
     def node(self) -> str | None:
-        """Whom it concerns."""
+        """The node that the step's opening event concerns, if any."""
         return self.opening.node
 
 
@@ -96,7 +97,7 @@ def _is_command(event: Event, name: str) -> bool:
 
 
 def steps(events: Iterable[Event]) -> Iterator[AtomicStep]:
-    """All events, in order, each in one step."""
+    """Group `events` into consecutive atomic steps."""
     open_: list[Event] = []
     for event in events:
         if open_ and _begins(event, open_):
@@ -108,7 +109,7 @@ def steps(events: Iterable[Event]) -> Iterator[AtomicStep]:
 
 
 def _begins(event: Event, open_: list[Event]) -> bool:
-    """Whether an event begins a step, those of the one before it being `open_`."""
+    """Return whether `event` starts a new step, given the events `open_` of the current one."""
     first = open_[0]
     if event.kind == "invariant_violated":
         return False
@@ -117,16 +118,18 @@ def _begins(event: Event, open_: list[Event]) -> bool:
     if _is_command(first, "start"):
         return event.kind in OPENING
     if first.kind == "command" and len(open_) == 1:
-        return event.cause != first.seq  # a command and its first act are one step
+        return event.cause != first.seq  # A command and its first effect form one step.
     if event.kind in OPENING:
         return True
     return event.node != _opening(open_).node or _is_of_another_input(event, open_)
 
 
 def _is_of_another_input(event: Event, open_: list[Event]) -> bool:
-    """Whether it follows from something else than what began the step: a request that had waited
-    at a node that stood still is handed over, and what waited for a disk goes on, without an event
-    of its own.
+    """Return whether `event` results from a different input than the one that began the current
+    step.
+
+    Two inputs have no event of their own: a queued request reaching a resumed node, and work
+    continuing after a disk stall.
     """
     if event.kind == "client_reply" or event.cause is None:
         return False
@@ -136,5 +139,5 @@ def _is_of_another_input(event: Event, open_: list[Event]) -> bool:
         return not same or event.kind == "message_duplicated"
     cause = open_[event.cause - opening.seq].kind
     if event.kind == "message_duplicated":
-        return cause != "message_sent"  # each copy that somebody asks for is a step
+        return cause != "message_sent"  # Each duplicate that a user requests is a step.
     return cause in LEADS_TO_NOTHING
