@@ -1,6 +1,6 @@
 # raftviz: `make run` and look; `make test` and trust; `make help` lists the rest.
 .DEFAULT_GOAL := help
-.PHONY: help setup run test check format bench vendor clean
+.PHONY: help setup run test check format build bench vendor clean
 
 HOST ?= $(or $(RAFTVIZ_HOST),127.0.0.1)
 PORT ?= $(or $(RAFTVIZ_PORT),5000)
@@ -33,7 +33,7 @@ check: ## Lint and type-check everything, and run the JavaScript unit tests (nee
 	@scripts/node_modules.sh required
 	@scripts/check.sh
 
-format: ## Rewrite Python files and scripts in the house style (scripts need Node)
+format: ## Format the Python and JavaScript code (needs Node)
 	@scripts/environment.sh dev
 	$(BIN)/ruff check --fix .
 	$(BIN)/ruff format .
@@ -46,9 +46,14 @@ bench: ## Measure speed and size, and print them beside what is aimed at
 	@$(BIN)/python scripts/find_redis.py --install
 	@$(BIN)/python -m bench $(ARGS)
 
-vendor: ## Copy the pinned npm packages that the page uses into static/vendor
+build: ## Bundle the browser code into static/dist (needs Node)
+	@scripts/node_modules.sh required
+	node scripts/build.mjs
+
+vendor: ## Regenerate the font subsets in static/vendor, then build (needs Node)
 	@scripts/node_modules.sh required
 	node scripts/vendor.mjs
+	node scripts/build.mjs
 
 clean: ## Remove everything that these commands made
 	rm -rf .venv node_modules .mypy_cache .pytest_cache .ruff_cache .hypothesis test-output

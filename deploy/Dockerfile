@@ -1,4 +1,4 @@
-# One process of raftviz. In the root of the repository: docker build --file deploy/Dockerfile --tag raftviz .
+# A single raftviz process. From the repository root: docker build --file deploy/Dockerfile --tag raftviz .
 FROM python:3.11.13-slim-bookworm
 
 WORKDIR /srv/raftviz

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Lint, type-check and run the JavaScript unit tests: every check, even after one that fails, which are named at the end.
-# Those of Python and those of the page run side by side.
+# Lint, type-check, verify that static/dist is current, and run the JavaScript unit tests.
+# Every check runs even if another fails, and the failures are listed at the end. Python and JavaScript run in parallel.
 set -u
 cd "$(dirname "$0")/.."
 bin=.venv/bin
@@ -27,6 +27,7 @@ end() {
 (
     run "prettier" node_modules/.bin/prettier --log-level warn --check static/js tests/js scripts/*.mjs
     run "tsc" node_modules/.bin/tsc --project tsconfig.json
+    run "static/dist" node scripts/build.mjs --check
     run "node --test" scripts/test_js.sh
     end
 ) &

@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, sync_playwright
 
+from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
 from tests.browser.proxy import Proxy
 from tests.browser.room import Room
 from tests.server.log_report import pytest_runtest_makereport, pytest_runtest_setup  # noqa: F401

@@ -17,7 +17,7 @@ from tests.server.process import Server
 pytestmark = pytest.mark.usefixtures("regulars")
 
 Open = Callable[..., Room]
-AXE = (Path(__file__).parents[1] / "vendor/axe.min.js").read_text("utf-8")
+AXE = (Path(__file__).parents[2] / "node_modules/axe-core/axe.min.js").read_text("utf-8")
 PHONE = {"width": 390, "height": 844}
 
 RUN = """async ([where, rules, colours]) => {

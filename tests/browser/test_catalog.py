@@ -74,7 +74,7 @@ def test_lessons_are_found(context: Contexts, server: Server) -> None:
     expect(page.get_by_role("searchbox", name="搜索课程")).to_have_value("split")
     expect(page.get_by_role("radio", name="入门")).to_be_checked()
     expect(page.get_by_role("link", name="选票被瓜分").first).to_be_visible()
-    assert [url for url in asked if "/js/" in url and "/js/home.js?" not in url] == []
+    assert [url for url in asked if re.search(r"\.js\b", url) and "/home-" not in url] == []
     assert [url for url in asked if "socket.io" in url] == []
 
 

@@ -1,4 +1,4 @@
-"""What a browser fetches until a lesson is drawn, and what comes after that."""
+"""Which files the browser fetches before a lesson is first drawn, and which it fetches later."""
 
 from __future__ import annotations
 
@@ -8,49 +8,49 @@ from playwright.sync_api import BrowserContext, Page, Route, expect
 
 from tests.server.process import Server
 
-LATER = "**/main.js?later=*"
-"""The scripts that the first picture does not need."""
+LAZY_CHUNK = "**/main-lazy-*"
+"""The code that the first paint does not need."""
 
 
-def drawn(page: Page, address: str) -> None:
-    page.goto(address)
+def open_lesson(page: Page, url: str) -> None:
+    page.goto(url)
     expect(page.locator("#stage [data-node]")).not_to_have_count(0)
 
 
-def test_a_lesson_is_drawn_before_its_later_scripts_are_asked_for(
+def test_lesson_is_drawn_before_the_lazy_chunk_is_requested(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:
     page = context().new_page()
-    drawn_then: list[bool] = []
+    was_drawn: list[bool] = []
 
-    def look(route: Route) -> None:
-        drawn_then.append(page.locator("#stage [data-node]").count() > 0)
+    def record(route: Route) -> None:
+        was_drawn.append(page.locator("#stage [data-node]").count() > 0)
         route.continue_()
 
-    page.route(LATER, look)
-    drawn(page, f"{server.url}/lesson/election")
+    page.route(LAZY_CHUNK, record)
+    open_lesson(page, f"{server.url}/lesson/election")
     page.get_by_role("button", name="Share").click()
     expect(page.get_by_role("dialog", name="Share")).to_be_visible()
-    assert drawn_then == [True]
+    assert was_drawn == [True]
 
 
-def test_a_click_before_the_later_scripts_have_come_is_not_lost(
+def test_key_press_before_the_lazy_chunk_arrives_is_not_lost(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:
     page = context().new_page()
     held: list[Route] = []
-    page.route(LATER, lambda route: held.extend([route]))
-    drawn(page, f"{server.url}/lesson/election")
+    page.route(LAZY_CHUNK, lambda route: held.extend([route]))
+    open_lesson(page, f"{server.url}/lesson/election")
     page.keyboard.press("s")
     dialog = page.get_by_role("dialog", name="Take away")
     expect(dialog).to_have_count(0)
     while not held:
-        page.wait_for_timeout(10)
+        page.evaluate("new Promise(requestAnimationFrame)")
     held[0].continue_()
     expect(dialog).to_be_visible()
 
 
-def test_later_scripts_that_could_not_be_fetched_are_asked_for_again(
+def test_lazy_chunk_is_requested_again_after_a_failure(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:
     page = context().new_page()
@@ -63,16 +63,27 @@ def test_later_scripts_that_could_not_be_fetched_are_asked_for_again(
         else:
             route.continue_()
 
-    page.route(LATER, fail_once)
+    page.route(LAZY_CHUNK, fail_once)
     with page.expect_event("requestfailed"):
-        drawn(page, f"{server.url}/lesson/election")
-    page.wait_for_timeout(50)
+        open_lesson(page, f"{server.url}/lesson/election")
+    page.wait_for_function("() => Object.keys($chunks).length === 1")  # Only the counter is left.
     page.keyboard.press("s")
     expect(page.get_by_role("dialog", name="Take away")).to_be_visible()
     assert len(tries) == 2
 
 
-def test_the_large_fonts_come_only_for_letters_that_the_basic_ones_lack(
+def test_lazy_parts_work_after_the_server_is_gone(
+    context: Callable[..., BrowserContext], server: Server
+) -> None:
+    page = context().new_page()
+    with page.expect_request_finished(lambda request: "main-lazy-" in request.url):
+        open_lesson(page, f"{server.url}/lesson/election")
+    page.route("**/static/**/*.js*", lambda route: route.abort())
+    page.keyboard.press("s")
+    expect(page.get_by_role("dialog", name="Take away")).to_be_visible()
+
+
+def test_complete_fonts_load_only_for_characters_outside_the_subsets(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:
     page = context().new_page()
@@ -80,13 +91,13 @@ def test_the_large_fonts_come_only_for_letters_that_the_basic_ones_lack(
     page.on(
         "request",
         lambda request: (
-            fonts.append(request.url.rpartition("/")[2].partition("?")[0])
+            fonts.append(request.url.rpartition("/")[2].rpartition("-")[0])
             if request.resource_type == "font"
             else None
         ),
     )
-    drawn(page, f"{server.url}/lesson/election")
+    open_lesson(page, f"{server.url}/lesson/election")
     page.evaluate("document.fonts.ready.then(() => true)")
-    assert set(fonts) == {"inter-basic.woff2", "jetbrains-mono-basic.woff2"}
-    with page.expect_request("**/inter-latin-wght-normal.woff2*"):
+    assert set(fonts) == {"inter-basic", "jetbrains-mono-basic"}
+    with page.expect_request("**/inter-latin-wght-normal-*.woff2"):
         page.evaluate("document.querySelector('.skip').append('Ångström')")

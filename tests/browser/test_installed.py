@@ -1,4 +1,4 @@
-"""raftviz as it is installed: without a checkout, in an empty folder."""
+"""An installed copy of raftviz, run in an empty folder without a checkout."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def run(*command: str | Path, folder: Path = ROOT) -> None:
 
 @pytest.fixture(scope="module")
 def built(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The folder of the wheel and the sdist, both made of the checkout."""
+    """Build the wheel and the sdist from the checkout, and return their folder."""
     folder = tmp_path_factory.mktemp("built")
     run(sys.executable, "-m", "hatchling", "build", "--directory", folder)
     return folder
@@ -33,7 +33,7 @@ def built(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="module")
 def home(built: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """An environment in which the sdist is installed, which sees the other packages of this one."""
+    """Return a virtual environment with the sdist installed. It shares our other packages."""
     home = tmp_path_factory.mktemp("environment")
     venv.create(home, with_pip=False, symlinks=True)
     (packages,) = home.glob("lib/python*/site-packages")
@@ -53,9 +53,10 @@ def test_wheel_and_sdist_install_the_same(built: Path, home: Path) -> None:
         name: wheel.read(name) for name in wheel.namelist() if name.startswith("raftviz/")
     }
     assert {"raftviz/py.typed", "raftviz/web/app.py"} <= installed.keys()
+    assert "raftviz/web/static/dist/LICENSES.txt" in installed
 
 
-def test_raftviz_alone_serves_lessons_and_opens_the_page(
+def test_installed_copy_serves_lessons_and_opens_the_page(
     home: Path, context: Callable[..., BrowserContext], tmp_path: Path
 ) -> None:
     program = str(home / "bin" / "raftviz")

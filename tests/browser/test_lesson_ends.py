@@ -18,7 +18,7 @@ from tests.server.process import Server
 pytestmark = pytest.mark.usefixtures("regulars")
 
 Open = Callable[..., Room]
-AXE = Path(__file__).parents[1] / "vendor" / "axe.min.js"
+AXE = Path(__file__).parents[2] / "node_modules/axe-core/axe.min.js"
 PHONE: dict[str, Any] = {
     "viewport": {"width": 390, "height": 844},
     "has_touch": True,

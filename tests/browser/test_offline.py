@@ -1,4 +1,4 @@
-"""A lesson as one file: opened from the disk, without a server, it plays, steps and explains."""
+"""Exported HTML files, opened from disk without a server."""
 
 from __future__ import annotations
 
@@ -13,15 +13,15 @@ from raftviz.session import Line, Moment, Session, dumps
 from tests.browser.room import Room
 
 
-def test_a_page_from_the_disk_plays_without_a_network(
+def test_exported_lesson_plays_without_a_network(
     context: Callable[..., BrowserContext], tmp_path: Path
 ) -> None:
     file = tmp_path / "election.html"
     assert main(["export", "election", "-o", str(file)]) == 0
-    made = context(offline=True)
-    asked: list[str] = []
-    made.on("request", lambda request: asked.append(request.url))
-    page = made.new_page()
+    offline = context(offline=True)
+    requested: list[str] = []
+    offline.on("request", lambda request: requested.append(request.url))
+    page = offline.new_page()
     page.goto(file.as_uri())
     room = Room(page)
     expect(page.get_by_text("Recording", exact=True)).to_be_visible()
@@ -37,20 +37,20 @@ def test_a_page_from_the_disk_plays_without_a_network(
     page.get_by_role("button", name="Nothing happens. Why?").click()
     expect(page.get_by_role("tabpanel")).to_contain_text("node1 is trying to win an election")
     expect(page.get_by_role("toolbar", name="Tools")).to_be_hidden()
-    # What only a server could answer is not offered.
+    # Features that need a server are hidden.
     expect(page.get_by_role("button", name="Compare")).to_have_count(0)
     page.keyboard.press("?")
-    help_of_keys = page.locator(".help")
-    expect(help_of_keys).to_contain_text("One event forward")
-    expect(help_of_keys).not_to_contain_text("Compare with a branch")
+    shortcuts = page.locator(".help")
+    expect(shortcuts).to_contain_text("One event forward")
+    expect(shortcuts).not_to_contain_text("Compare with a branch")
     expect(page.locator("a[href^='/']:visible")).to_have_count(0)
     page.keyboard.press("Escape")
     page.get_by_role("button", name="Take away").click()
     expect(page.get_by_role("dialog", name="Take away")).to_be_visible()
-    assert [url for url in asked if not url.startswith(("data:", "blob:", "file:"))] == []
+    assert [url for url in requested if not url.startswith(("data:", "blob:", "file:"))] == []
 
 
-def test_a_recorded_run_has_neither_presenter_nor_present(
+def test_exported_session_has_no_presenter_or_live_position(
     context: Callable[..., BrowserContext], tmp_path: Path
 ) -> None:
     simulation = Simulation(nodes=3, seed=1, timers="auto")

@@ -18,10 +18,6 @@ from raftviz.session import Line, Moment, Session, dumps
 
 Capture = pytest.CaptureFixture[str]
 
-IMPORT = re.compile(
-    r"""(?:^(?:import|export)\b[^'"();]*?\bfrom\s*|^import\s*|\bimport\()['"]([^'"]+)['"]""", re.M
-)
-
 LESSON = """
 id: sly
 title: "A </script> in a title"
@@ -88,15 +84,10 @@ def test_a_page_holds_what_waits_at_every_event(capsys: Capture) -> None:
 def test_every_import_of_its_scripts_is_in_the_page() -> None:
     assert main(["export", "election"]) == 0
     page = Path("election.html").read_text("utf-8")
-    found = re.search(r'<script type="importmap">(.*?)</script>', page)
-    assert found
-    held = json.loads(found[1])["imports"]
-    assert "raftviz/js/pages/main.js" in held and "raftviz/js/export/dialog.js" in held
-    for name, address in held.items():
-        script = base64.b64decode(address.partition(",")[2]).decode()
-        code = re.sub(r"/\*.*?\*/", "", script, flags=re.DOTALL)
-        imports = IMPORT.findall(code)
-        assert set(imports) <= held.keys(), name
+    (encoded,) = re.findall(r'<script type="module" src="data:text/javascript;base64,(.*?)"', page)
+    script = base64.b64decode(encoded).decode()
+    assert "GIF89a" in script, "the lazily loaded export dialog is included"
+    assert not re.search(r'\bimport\(|\b(from|import)"\.', script)
 
 
 def test_a_session_goes_along_with_its_branches_and_its_moment() -> None:

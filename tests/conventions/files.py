@@ -26,6 +26,11 @@ def tracked() -> list[Path]:
     return [path for path in paths if path.is_file()]
 
 
+def is_generated(path: Path) -> bool:
+    """Return whether `make build` or `make vendor` wrote the file."""
+    return any(path.is_relative_to(ROOT / "static" / name) for name in ("dist", "vendor"))
+
+
 def written_here() -> list[Path]:
     """The text files that were written for this repository, not copied into it."""
     kinds = {".py", ".js", ".mjs", ".css", ".html", ".md", ".yaml", ".toml", ".sh", ".txt", ".cfg"}
@@ -33,7 +38,7 @@ def written_here() -> list[Path]:
     return [
         path
         for path in tracked()
-        if (path.suffix in kinds or path.name in names) and "vendor" not in path.parts
+        if (path.suffix in kinds or path.name in names) and not is_generated(path)
     ]
 
 

@@ -5,34 +5,37 @@ A file of the page is known by its path below static/js; `room` is its first fol
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Iterator
 from functools import cache
+from graphlib import TopologicalSorter
 from pathlib import Path, PurePosixPath
 
-from tests.conventions.files import ROOT, hold, matches, named, tracked, written_here
+from tests.conventions.files import ROOT, hold, is_generated, matches, named, tracked, written_here
 
 STATIC = ROOT / "static"
 SCRIPTS = STATIC / "js"
+NODE_MODULES = ROOT / "node_modules"
 
 # Room → the rooms that it may import; every room may import types.js, which holds no code.
 MAY_IMPORT: dict[str, list[str]] = {
     "lib": [],
     "geometry": ["lib"],
-    "net": ["lib", "vendor"],
+    "net": ["lib", "npm"],
     "store": ["lib"],
     "views": ["geometry", "lib"],
     "ui": ["lib"],
-    "catalog": ["lib", "ui", "vendor"],
+    "catalog": ["lib", "npm", "ui"],
     "classroom": ["lib", "ui"],
     "compare": ["geometry", "lib", "store", "export", "ui", "views"],
-    "editor": ["lib", "vendor"],
-    "export": ["geometry", "lib", "store", "ui", "vendor", "views"],
+    "editor": ["lib", "npm"],
+    "export": ["geometry", "lib", "npm", "store", "ui", "views"],
     "controllers": [
         "classroom", "compare", "export", "geometry", "lib", "net", "store", "ui", "views",
     ],
     "pages": [
-        "catalog", "controllers", "editor", "export", "lib", "net", "store", "ui", "vendor", "views",
+        "catalog", "controllers", "editor", "export", "lib", "net", "npm", "store", "ui", "views",
     ],
 }  # fmt: skip
 
@@ -62,8 +65,8 @@ def imports_of(path: Path) -> Iterator[tuple[int, Path]]:
     code = code_of(path)
     for found in IMPORT.finditer(code):
         line = code.count("\n", 0, found.start(1)) + 1
-        assert found[1].startswith("."), named(path, line, f"{found[1]} is not a path")
-        yield line, (path.parent / found[1]).resolve()
+        folder = path.parent if found[1].startswith(".") else NODE_MODULES
+        yield line, Path(os.path.normpath(folder / found[1]))
 
 
 def uses(pattern: str, files: list[Path], law: str) -> list[str]:
@@ -101,17 +104,26 @@ def test_no_script_imports_what_it_may_not() -> None:
     for path in in_rooms(*MAY_IMPORT):
         room = room_of(path)
         for line, target in imports_of(path):
-            if not target.is_file():
+            if target.is_relative_to(NODE_MODULES):
+                if "npm" not in MAY_IMPORT[room]:
+                    broken.append(named(path, line, f"{room} may not import npm packages"))
+            elif not target.is_file():
                 broken.append(named(path, line, f"there is no {target.name}"))
-            elif target.is_relative_to(STATIC / "vendor"):
-                if "vendor" not in MAY_IMPORT[room]:
-                    broken.append(named(path, line, f"{room} may not import from vendor"))
             elif target != SCRIPTS / "types.js" and room_of(target) not in (
                 room,
                 *MAY_IMPORT[room],
             ):
                 broken.append(named(path, line, f"{room} may not import {room_of(target)}"))
     hold(broken)
+
+
+def test_scripts_have_no_import_cycles() -> None:
+    static_import = re.compile(r"^(?:import|export)\s[^'();]*'(\.[^']+)';", re.MULTILINE)
+    graph = {
+        path: [(path.parent / target).resolve() for target in static_import.findall(code_of(path))]
+        for path in scripts()
+    }
+    TopologicalSorter(graph).prepare()  # Raises CycleError.
 
 
 def view_of(path: Path) -> str:
@@ -209,7 +221,7 @@ def page_files() -> list[Path]:
         for path in tracked()
         if path.suffix in kinds
         and (path.is_relative_to(STATIC) or path.is_relative_to(ROOT / "templates"))
-        and "vendor" not in path.parts
+        and not is_generated(path)
     ]
 
 

@@ -84,19 +84,19 @@ def test_npm_packages_are_pinned_and_name_no_registry() -> None:
     packages = json.loads((ROOT / "package.json").read_text(encoding="utf-8"))
     loose = [name for name, pin in packages["devDependencies"].items() if not pin[0].isdigit()]
     hold(loose)
-    assert "dependencies" not in packages, "the page takes its libraries from static/vendor"
+    assert "dependencies" not in packages, "libraries ship bundled in static/dist"
     lock = (ROOT / "package-lock.json").read_text(encoding="utf-8")
     assert '"resolved"' not in lock
     assert "://" not in lock.replace('"url": "https://', "")
 
 
-def test_vendored_files_are_as_they_were_copied() -> None:
+def test_vendored_files_match_their_checksums() -> None:
     row = re.compile(r"^\| `([^`]+)` \|.*\| `([0-9a-f]{16})` \|$", re.MULTILINE)
-    for folder in (ROOT / "static" / "vendor", ROOT / "tests" / "vendor"):
-        rows = row.findall((folder / "README.md").read_text(encoding="utf-8"))
-        assert rows
-        for name, digest in rows:
-            assert sha256((folder / name).read_bytes()).hexdigest()[:16] == digest, name
+    folder = ROOT / "static" / "vendor"
+    rows = row.findall((folder / "README.md").read_text(encoding="utf-8"))
+    assert rows
+    for name, digest in rows:
+        assert sha256((folder / name).read_bytes()).hexdigest()[:16] == digest, name
 
 
 def test_documents_name_files_that_there_are() -> None:

@@ -1,7 +1,7 @@
 /**
- * The page only uses what its oldest browsers support (`browserslist` in package.json). MDN's tables say since which
- * version a browser supports each feature of style sheets and scripts. tsc checks the newer methods of JavaScript
- * itself.
+ * Checks the sources against MDN's compatibility data for the oldest supported browsers (`browserslist` in
+ * package.json). esbuild lowers syntax, but it does not polyfill CSS features or web APIs. tsc checks JavaScript's own
+ * methods.
  */
 
 import assert from 'node:assert/strict';
@@ -10,7 +10,7 @@ import { createRequire } from 'node:module';
 import test from 'node:test';
 
 const load = createRequire(import.meta.url);
-const known = load('@mdn/browser-compat-data');
+const compat = load('@mdn/browser-compat-data');
 const STATIC = new URL('../../static/', import.meta.url);
 
 /** The oldest version of each browser. @type {[string, number][]} */
@@ -19,29 +19,29 @@ const OLDEST = load('../../package.json')
   .map((/** @type {string[]} */ [name, version]) => [name, Number(version)]);
 
 /** Features that may be missing, and what the page does without them. */
-const MAY_LACK = Object.freeze({
-  'color-mix()': 'tokens.css has plain colours',
+const OPTIONAL = Object.freeze({
+  'color-mix()': 'tokens.css has fallback colors',
   'text-wrap': 'lines break elsewhere',
   'content-visibility': 'lists are drawn whole',
   'contain-intrinsic-size': 'as above',
   'scrollbar-width': 'scroll bars are as wide as usual',
-  'scrollbar-color': 'and as grey',
-  'mask-image': 'has a prefix there',
-  'forced-color-adjust': 'the system has no forced colours there',
-  'text-size-adjust': 'has a prefix there',
-  'user-select': 'has a prefix there',
-  'print-color-adjust': 'has a prefix there',
-  '-webkit-tap-highlight-color': 'touch alone',
-  'break-after: avoid': 'paper alone',
-  'break-before: avoid': 'paper alone',
-  '@page': 'paper alone',
-  'line-clamp': 'has a prefix there',
-  VideoEncoder: 'films are recorded while they play',
+  'scrollbar-color': 'scroll bars keep their default color',
+  'mask-image': 'prefixed in those browsers',
+  'forced-color-adjust': 'the system has no forced colors',
+  'text-size-adjust': 'prefixed in those browsers',
+  'user-select': 'prefixed in those browsers',
+  'print-color-adjust': 'prefixed in those browsers',
+  '-webkit-tap-highlight-color': 'affects only touch screens',
+  'break-after: avoid': 'affects only printing',
+  'break-before: avoid': 'affects only printing',
+  '@page': 'affects only printing',
+  'line-clamp': 'prefixed in those browsers',
+  VideoEncoder: 'videos are recorded while they play',
   VideoFrame: 'as above',
 });
 
 /** @param {any} support @returns {number} The version since which a browser supports it, completely or partly. */
-function since(support) {
+function supportedSince(support) {
   const versions = [support]
     .flat()
     .filter((each) => each?.version_added && !each.flags && !each.prefix && !each.alternative_name)
@@ -50,28 +50,30 @@ function since(support) {
 }
 
 /** @param {any} entry @returns {string[]} The browsers whose oldest version does not support it. */
-function lacks(entry) {
+function unsupportedIn(entry) {
   const support = entry?.__compat?.support;
   return support
-    ? OLDEST.filter(([name, version]) => since(support[name]) > version).map(([name, version]) => `${name} ${version}`)
+    ? OLDEST.filter(([name, version]) => supportedSince(support[name]) > version).map(
+        ([name, version]) => `${name} ${version}`,
+      )
     : [];
 }
 
 /** CSS functions by name, for all properties. @type {Record<string, any>} */
 const functions = {};
-(function gather(/** @type {Record<string, any>} */ types) {
+(function collect(/** @type {Record<string, any>} */ types) {
   for (const [name, entry] of Object.entries(types)) {
     if (name === '__compat') continue;
     functions[name] ??= entry;
-    gather(entry);
+    collect(entry);
   }
-})(known.css.types);
+})(compat.css.types);
 
 /**
  * @param {string} line A line of a style sheet: a declaration, or a part of a selector.
  * @returns {[string, any][]} The features that it uses.
  */
-function used(line) {
+function cssFeatures(line) {
   const [, property, value = ''] = /^\s*([\w-]+):\s+([^{]*);$/.exec(line) ?? [];
   /** @type {[string, any][]} */
   const found = [...(property ? value : line).matchAll(/(?<![\w-])([a-z][a-z-]*)\(/g)].map(([, name]) => [
@@ -79,7 +81,7 @@ function used(line) {
     functions[name],
   ]);
   if (property) {
-    const entry = known.css.properties[property];
+    const entry = compat.css.properties[property];
     found.push(
       [property, entry],
       ...[...value.matchAll(/[a-z][a-z-]+/g)].map(
@@ -89,12 +91,12 @@ function used(line) {
   } else {
     found.push(
       ...[...line.matchAll(/::?([a-z][a-z-]+)/g)].map(
-        ([all, name]) => /** @type {[string, any]} */ ([all, known.css.selectors[name]]),
+        ([all, name]) => /** @type {[string, any]} */ ([all, compat.css.selectors[name]]),
       ),
     );
     found.push(
       ...[...line.matchAll(/@([a-z-]+)/g)].map(
-        ([all, name]) => /** @type {[string, any]} */ ([all, known.css['at-rules'][name]]),
+        ([all, name]) => /** @type {[string, any]} */ ([all, compat.css['at-rules'][name]]),
       ),
     );
   }
@@ -103,43 +105,42 @@ function used(line) {
 
 /**
  * @param {string} text
- * @returns {string} The text without comments and without what is only used if a browser supports it. Lines keep their
- *   numbers.
+ * @returns {string} The text without comments and `@supports` blocks. Line numbers are preserved.
  */
-const bare = (text) =>
+const stripOptional = (text) =>
   text.replace(/\/\*[\s\S]*?\*\/|^@supports [^{]*\{[\s\S]*?^\}/gm, (part) => part.replace(/[^\n]/g, ' '));
 
 /**
  * @param {string} folder
- * @param {string} ending
+ * @param {string} extension
  * @param {(line: string) => [string, any][]} find
- * @returns {string[]} The places that use something which a browser does not support.
+ * @returns {string[]} The locations that use something which a browser does not support.
  */
-function missing(folder, ending, find) {
+function findUnsupported(folder, extension, find) {
   const files = readdirSync(new URL(folder, STATIC), { recursive: true })
     .map(String)
-    .filter((name) => name.endsWith(ending));
+    .filter((name) => name.endsWith(extension));
   assert.ok(files.length > 20);
   return files.flatMap((name) =>
-    bare(readFileSync(new URL(folder + name, STATIC), 'utf8'))
+    stripOptional(readFileSync(new URL(folder + name, STATIC), 'utf8'))
       .split('\n')
       .flatMap((line, i) =>
         find(line)
-          .filter(([what]) => !(what in MAY_LACK || what.split(':')[0] in MAY_LACK))
+          .filter(([what]) => !(what in OPTIONAL || what.split(':')[0] in OPTIONAL))
           .flatMap(([what, entry]) =>
-            lacks(entry).map((browser) => `${folder}${name}:${i + 1}: ${browser} has no ${what}`),
+            unsupportedIn(entry).map((browser) => `${folder}${name}:${i + 1}: ${browser} has no ${what}`),
           ),
       ),
   );
 }
 
-test('the oldest browsers know what the style sheets use', () => {
-  assert.deepEqual(lacks(functions['light-dark']), ['chrome 110', 'safari 16.4']);
-  assert.deepEqual(missing('css/', '.css', used), []);
+test('the oldest browsers support the CSS features in use', () => {
+  assert.deepEqual(unsupportedIn(functions['light-dark']), ['chrome 110', 'safari 16.4']);
+  assert.deepEqual(findUnsupported('css/', '.css', cssFeatures), []);
 });
 
-test('the oldest browsers have what the scripts name', () => {
-  const named = (/** @type {string} */ line) =>
-    [...line.matchAll(/(?<![.\w'])[A-Z]\w+/g)].map(([name]) => /** @type {[string, any]} */ ([name, known.api[name]]));
-  assert.deepEqual(missing('js/', '.js', named), []);
+test('the oldest browsers support the web APIs in use', () => {
+  const apiFeatures = (/** @type {string} */ line) =>
+    [...line.matchAll(/(?<![.\w'])[A-Z]\w+/g)].map(([name]) => /** @type {[string, any]} */ ([name, compat.api[name]]));
+  assert.deepEqual(findUnsupported('js/', '.js', apiFeatures), []);
 });

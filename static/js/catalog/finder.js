@@ -49,7 +49,7 @@ export function createFinder(cards, { form, found, nothing }) {
   function fetchNear() {
     if (asked) return;
     asked = true;
-    Promise.all([import('./spelling.js'), import('../../vendor/minisearch.esm.min.js')])
+    Promise.all([import('./spelling.js'), import('minisearch')])
       .then(([{ createSpelling }, { default: MiniSearch }]) => {
         near = createSpelling(
           MiniSearch,

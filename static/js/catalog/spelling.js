@@ -11,7 +11,7 @@ const LEAST = 4;
 const LONG = 6;
 
 /**
- * @param {typeof import('../../vendor/minisearch.esm.min.js').default} MiniSearch
+ * @param {typeof import('minisearch').default} MiniSearch
  * @param {string[]} texts The texts to search, folded.
  * @returns {(typed: string) => string[]} The words of the texts that resemble the one that was typed, the most similar
  *   first.

@@ -5,35 +5,30 @@
  * @module editor/code_editor
  */
 
+import { autocompletion, closeBrackets, closeBracketsKeymap, completionKeymap } from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
+import { yaml } from '@codemirror/lang-yaml';
 import {
-  EditorState,
-  EditorView,
   HighlightStyle,
-  autocompletion,
   bracketMatching,
-  closeBrackets,
-  closeBracketsKeymap,
-  completionKeymap,
-  defaultKeymap,
-  drawSelection,
   foldGutter,
   foldKeymap,
+  indentOnInput,
+  indentUnit,
+  syntaxHighlighting,
+} from '@codemirror/language';
+import { lintGutter, lintKeymap, setDiagnostics } from '@codemirror/lint';
+import { EditorState } from '@codemirror/state';
+import {
+  EditorView,
+  drawSelection,
   highlightActiveLine,
   highlightActiveLineGutter,
   highlightSpecialChars,
-  history,
-  historyKeymap,
-  indentOnInput,
-  indentUnit,
   keymap,
   lineNumbers,
-  lintGutter,
-  lintKeymap,
-  setDiagnostics,
-  syntaxHighlighting,
-  tags,
-  yaml,
-} from '../../vendor/codemirror.esm.min.js';
+} from '@codemirror/view';
+import { tags } from '@lezer/highlight';
 import { t } from '../lib/i18n.js';
 import { anotherCommand, enterInList, hasDash } from './command_list.js';
 import { nodesOf, placeAt, suggestions, usualValue } from './completion.js';

@@ -5,13 +5,12 @@
  */
 
 import { isHeldInPage } from '../lib/fetching.js';
-import { urlOf } from '../lib/urls.js';
 
 /** @typedef {import('./figure.js').Figure} Figure */
 
 const FONTS = /** @type {const} */ ([
-  ['Inter', '100 900', '/static/vendor/fonts/inter-latin-wght-normal.woff2'],
-  ['JetBrains Mono', '100 800', '/static/vendor/fonts/jetbrains-mono-latin-wght-normal.woff2'],
+  ['Inter', '100 900'],
+  ['JetBrains Mono', '100 800'],
 ]);
 
 /** @param {Blob} blob @returns {Promise<string>} A data: address. */
@@ -45,9 +44,10 @@ export function fontStyle() {
   // A page that was opened from a disk may not fetch neighbouring files.
   if (isHeldInPage('recording')) return Promise.resolve('');
   faces ??= Promise.all(
-    FONTS.map(async ([name, weights, address]) => {
-      const answer = await fetch(urlOf(address));
-      if (!answer.ok) throw new Error(address);
+    FONTS.map(async ([name, weights]) => {
+      const { fontUrl } = await import('./font_urls.js');
+      const answer = await fetch(fontUrl(name));
+      if (!answer.ok) throw new Error(answer.url);
       const source = `url(${await dataAddress(await answer.blob())}) format('woff2')`;
       return `@font-face{font-family:'${name}';font-weight:${weights};src:${source}}`;
     }),

@@ -5,7 +5,7 @@
  * @module export/video
  */
 
-import { GIFEncoder, applyPalette, quantize } from '../../vendor/gifenc.esm.js';
+import gifenc from 'gifenc';
 import { paintFigure } from './raster.js';
 
 /** @typedef {import('./figure.js').Figure} Figure */
@@ -93,7 +93,7 @@ async function palette({ frames, figure, scale, signal }) {
     all.set(each, at);
     at += each.length;
   }
-  return quantize(all, COLOURS);
+  return gifenc.quantize(all, COLOURS);
 }
 
 /**
@@ -103,12 +103,12 @@ async function palette({ frames, figure, scale, signal }) {
 export async function encodeGif(making) {
   const { frames, figure, scale, progress, signal } = making;
   const colours = await palette(making);
-  const encoder = GIFEncoder();
+  const encoder = gifenc.GIFEncoder();
   const canvas = document.createElement('canvas');
   for (let index = 0; index < frames; index += 1) {
     signal.throwIfAborted();
     await paintFigure(figure(index), scale, canvas);
-    const indexed = applyPalette(pixels(canvas), colours);
+    const indexed = gifenc.applyPalette(pixels(canvas), colours);
     const delay = index === frames - 1 ? LAST : FRAME;
     encoder.writeFrame(indexed, canvas.width, canvas.height, {
       palette: index === 0 ? colours : undefined,

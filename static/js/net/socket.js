@@ -4,7 +4,7 @@
  * @module net/socket
  */
 
-import { io } from '../../vendor/socket.io.esm.min.js';
+import { io } from 'socket.io-client';
 import { describe } from '../lib/error_text.js';
 import { readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js';
 import { urlOf } from '../lib/urls.js';

@@ -60,7 +60,7 @@ const page = document.body.dataset;
 const [words, lessonTexts] = await Promise.all([
   fetchWords(urlOf(`/static/words/${tongue}.json`)),
   fetchTexts(page.texts),
-  'popover' in document.body || import('../../vendor/popover.min.js'),
+  'popover' in document.body || import('@oddbird/popover-polyfill'),
 ]);
 setLanguage(tongue, words);
 

@@ -3,7 +3,7 @@ import test from 'node:test';
 import { countDone, recommended, progressIn } from '../../../static/js/catalog/next_lesson.js';
 import { createSpelling } from '../../../static/js/catalog/spelling.js';
 import { addressOf, matches, suggestionsFor, fold, queryIn, wordsOf } from '../../../static/js/catalog/search.js';
-import MiniSearch from '../../../static/vendor/minisearch.esm.min.js';
+import MiniSearch from 'minisearch';
 
 const LEVELS = ['beginner', 'advanced'];
 

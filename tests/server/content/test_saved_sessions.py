@@ -317,7 +317,7 @@ def test_only_the_embedded_page_may_be_framed(server: Server, path: str, status:
     assert "X-Frame-Options" not in answer.headers
     assert answer.headers["Cross-Origin-Resource-Policy"] == "cross-origin"
     assert "Set-Cookie" not in answer.headers
-    assert "/static/css/embed.css" in answer.text
+    assert "/static/dist/embed-" in answer.text
 
 
 @pytest.mark.parametrize(

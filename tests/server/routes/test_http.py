@@ -14,9 +14,7 @@ from websocket import WebSocketBadStatusException, create_connection
 
 from raftviz.lessons.loader import ORDER
 from raftviz.raft.options import Options
-from raftviz.server.http.lean_scripts import INLINE_TYPE, lean
 from raftviz.server.http.middleware import content_security_policy
-from raftviz.server.http.script_imports import imports
 from tests.server.process import DEADLINE, Client, Server
 
 STATIC = Path(__file__).resolve().parents[3] / "static"
@@ -129,6 +127,7 @@ def test_a_room_to_watch(server: Server, join: Callable[..., Client]) -> None:
         ("/sandbox?prevote=1", 400, "did you mean “pre_vote”"),
         ("/static/../app.py", 404, "/app.py"),
         ("/static/%2e%2e/app.py", 404, "app.py"),
+        ("/static/dist/%2e%2e/%2e%2e/app.py", 404, "app.py"),
         ("/api/phrases/xx.json", 404, "phrases"),
         ("/api/phrases/..%2f..%2fen.json", 404, ""),
     ],
@@ -166,11 +165,11 @@ def test_addresses_for_programs(server: Server) -> None:
     assert get(server, "/healthz").json()["ok"] is True
 
 
-def test_static_files_are_kept_and_compressed(server: Server) -> None:
+def test_static_files_are_cached_and_compressed(server: Server) -> None:
     for accepted, coding in (("gzip, deflate, br", "br"), ("gzip", "gzip"), ("identity", None)):
         answer = get(server, "/static/js/pages/main.js", **{"Accept-Encoding": accepted})
         assert answer.headers.get("Content-Encoding") == coding
-        assert answer.text.startswith("\n")  # where its docs were
+        assert answer.content == (STATIC / "js/pages/main.js").read_bytes()
         assert "Accept-Encoding" in answer.headers["Vary"]
     own = get(server, "/static/css/tokens.css")
     assert own.headers["Cache-Control"] == "public, max-age=60"
@@ -184,59 +183,43 @@ def test_static_files_are_kept_and_compressed(server: Server) -> None:
     script = get(server, "/static/js/pages/home.js")
     again = get(server, "/static/js/pages/home.js", **{"If-None-Match": script.headers["ETag"]})
     assert (again.status_code, again.content) == (304, b"")
-    font = get(server, "/static/vendor/fonts/inter-latin-wght-normal.woff2")
+    font = get(server, "/static/vendor/fonts/inter-basic.woff2")
+    assert font.status_code == 200
     assert "Content-Encoding" not in font.headers
     assert "Cache-Control" not in get(server, "/static/nothing.js").headers
 
 
-def test_vendored_files_are_kept_for_good_under_the_address_of_their_version(
-    server: Server,
-) -> None:
-    named = set()
-    for path in ("/", "/lesson/election", "/edit", "/embed?lesson=election"):
-        page = get(server, path).text
-        found = re.findall(r"""(?:src|href)="(/static/[^"]+)""", page)
-        for script in [address for address in found if address.endswith("?all=")]:
-            text = get(server, script).text
-            for later in re.findall(r"`\./(\w+\.js\?later=\w+)", text):
-                text += get(server, f"/static/js/{later}").text
-            found += [f"/static/{each}" for each in re.findall(r"""/(vendor/[^"'\s]+)["']""", text)]
-        named |= {address for address in found if "/vendor/" in address}
-    sheet = next(address for address in named if "fonts.css" in address)
-    fonts = re.findall(r'url\("([^"]+)"\)', get(server, sheet).text)
-    named |= {f"/static/vendor/{font}" for font in fonts}
-    assert len(fonts) == 4
-    assert {address.partition("?")[0].rpartition("/")[2] for address in named} == {
-        file.name
-        for file in (STATIC / "vendor").rglob("*")
-        if file.suffix in (".css", ".js", ".woff2")
-    }
-    for address in named:
-        plain, _, version = address.partition("?v=")
-        assert "immutable" in get(server, address).headers["Cache-Control"], address
-        for other in (plain, f"{plain}?v={'0' * len(version)}"):
-            assert get(server, other).headers["Cache-Control"] == "public, max-age=60"
-
-
-def test_all_modules_of_a_page_are_named(tmp_path: Path) -> None:
-    static = tmp_path / "static"
-    js = static / "js"
-    (js / "views").mkdir(parents=True)
-    (static / "vendor").mkdir()
-    (tmp_path / "secret.js").write_text("")
-    (js / "main.js").write_text(
-        "import { a } from './a.js';\nimport './views/b.js';\n// import './no.js'\n"
-        "export {\n  c,\n} from '../vendor/c.js';\n/** @typedef {import('./types.js').X} X */\n"
-    )
-    (js / "a.js").write_text("import { b } from './views/b.js';\nimport gone from './gone.js';\n")
-    (js / "views/b.js").write_text("import { a } from '../a.js';\nimport '../../../secret.js';\n")
-    (static / "vendor/c.js").write_text("")
-    assert imports(static, "main.js") == [
-        "js/pages/main.js",
-        "js/a.js",
-        "js/views/b.js",
-        "vendor/c.js",
+def test_files_that_pages_load_are_hashed_compressed_and_immutable(server: Server) -> None:
+    pending = [
+        name
+        for path in ("/", "/lesson/election", "/edit", "/embed?lesson=election")
+        for name in re.findall(r'(?:src|href)="/static/dist/([^"]+)', get(server, path).text)
     ]
+    reached = set()
+    while pending:
+        name = pending.pop()
+        if name in reached:
+            continue
+        reached.add(name)
+        response = get(server, f"/static/dist/{name}", **{"Accept-Encoding": "gzip"})
+        assert response.headers["Cache-Control"] == "public, max-age=31536000, immutable", name
+        if name.endswith((".js", ".css")):
+            assert response.headers["Content-Encoding"] == "gzip", name
+            pending += re.findall(r'"\./([\w-]+\.\w+)"', response.text)
+    assert len([name for name in reached if name.endswith(".woff2")]) == 4
+    scripts = {path.name for path in STATIC.glob("dist/*.js")}
+    assert [name.partition("-")[0] for name in scripts - reached] == ["offline"]
+    for path in ("dist/manifest.json", "vendor/fonts.css", "words/en.json"):
+        assert get(server, f"/static/{path}").headers["Cache-Control"] == "public, max-age=60"
+
+
+def test_pages_preload_the_chunks_that_their_script_imports(server: Server) -> None:
+    for path in ("/", "/lesson/election"):
+        page = get(server, path).text
+        (script,) = re.findall(r'<script type="module" src="([^"]+)', page)
+        imported = set(re.findall(r'from"\./([^"]+)"', get(server, script).text))
+        preloaded = set(re.findall(r'"modulepreload" href="/static/dist/([^"]+)', page))
+        assert imported and preloaded == imported
 
 
 def test_other_sites_are_kept_out(server: Server) -> None:
@@ -275,24 +258,3 @@ def test_raw_garbage_over_http(server: Server, data: bytes) -> None:
     assert b"Traceback" not in answer
     assert not answer.startswith(b"HTTP/1.1 200")
     assert get(server, "/healthz").status_code == 200
-
-
-def test_scripts_come_without_comments_and_with_their_lines(server: Server) -> None:
-    answer = get(server, "/static/js/store/store.js")
-    script = (STATIC / "js" / "store" / "store.js").read_text("utf-8")
-    assert "/**\n" in script
-    assert "/**\n" not in answer.text
-    assert answer.text.count("\n") == script.count("\n")
-    for number, line in enumerate(script.splitlines()):
-        if line.strip() and not line.lstrip().startswith(("/**", "*", "//")):
-            assert answer.text.splitlines()[number] == line.lstrip()
-
-
-def test_no_text_in_a_script_can_look_like_docs() -> None:
-    """What runs over several lines and holds comment signs would be sent without them."""
-    for path in (STATIC / "js").rglob("*.js"):
-        code = lean(path.read_bytes()).decode()
-        for number, line in enumerate(code.splitlines(), 1):
-            assert line.count("`") % 2 == 0, f"{path}:{number}: keep a template on one line"
-        for found in INLINE_TYPE.findall(code):
-            assert found.startswith(" @"), f"{path}: `/**{found}*/` would be left out as a type"

@@ -1,0 +1,73 @@
+/** Tests scripts/build.mjs on copies of the sources, so that the checkout is never modified. */
+
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+const SOURCES = ['package.json', 'scripts/build.mjs', 'static/js', 'static/css', 'static/cursors', 'static/vendor'];
+const temporary = fs.mkdtempSync(join(tmpdir(), 'raftviz-build-'));
+const reference = join(temporary, 'reference');
+
+/** @param {string} checkout @param {string[]} args */
+const build = (checkout, ...args) =>
+  spawnSync(process.execPath, [join(checkout, 'scripts/build.mjs'), ...args], { encoding: 'utf8' });
+
+/** @param {string} checkout @param {string} from @param {string[]} paths @returns {string} `checkout`. */
+function copyCheckout(checkout, from, paths) {
+  for (const path of paths) fs.cpSync(join(from, path), join(checkout, path), { recursive: true });
+  fs.symlinkSync(fs.realpathSync(join(ROOT, 'node_modules')), join(checkout, 'node_modules'), 'junction');
+  return checkout;
+}
+
+/** @param {string} name @returns {string} A new checkout with an up-to-date static/dist. */
+const builtCheckout = (name) => copyCheckout(join(temporary, name), reference, [...SOURCES, 'static/dist']);
+
+/** @param {string} checkout @returns {Record<string, number>} The modification time of each built file. */
+function builtFiles(checkout) {
+  const dist = join(checkout, 'static/dist');
+  return Object.fromEntries(fs.readdirSync(dist).map((name) => [name, fs.statSync(join(dist, name)).mtimeMs]));
+}
+
+before(() => {
+  const { status, stderr } = build(copyCheckout(reference, ROOT, SOURCES));
+  assert.equal(status, 0, stderr);
+});
+
+after(() => fs.rmSync(temporary, { recursive: true }));
+
+test('the build is the same at another path', () => {
+  const { status, stderr } = build(builtCheckout('at/another path'), '--check');
+  assert.equal(status, 0, stderr);
+});
+
+test('the check reports stale files, and the build replaces only those', () => {
+  const checkout = builtCheckout('stale');
+  const original = builtFiles(checkout);
+  fs.appendFileSync(join(checkout, 'static/css/error.css'), 'p { color: red; }\n');
+
+  const { status, stderr } = build(checkout, '--check');
+  assert.equal(status, 1);
+  assert.match(stderr, /static\/dist is stale\. Run `make build`.*\n {2}error-\w+\.css/);
+  assert.deepEqual(builtFiles(checkout), original);
+
+  assert.equal(build(checkout).status, 0);
+  const rebuilt = builtFiles(checkout);
+  const written = Object.keys(rebuilt).filter((name) => rebuilt[name] !== original[name]);
+  assert.match(written.sort().join(' '), /^error-\w+\.css manifest\.json$/);
+  assert.equal(Object.keys(rebuilt).length, Object.keys(original).length, 'the old sheet is removed');
+});
+
+test('the build rejects lazy modules that export the same name', () => {
+  const checkout = builtCheckout('clash');
+  const pages = join(checkout, 'static/js/pages');
+  for (const name of ['a', 'b']) fs.writeFileSync(join(pages, `${name}.js`), 'export const same = 1;\n');
+  fs.writeFileSync(join(pages, 'embed.js'), "import('./a.js');\nimport('./b.js');\n");
+  const { status, stderr } = build(checkout);
+  assert.equal(status, 1);
+  assert.match(stderr, /shares a lazy chunk with .*: rename its export "same"/);
+});
