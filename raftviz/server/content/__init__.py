@@ -1,1 +1,1 @@
-"""What a room can start from (lessons, sandboxes, saved sessions, drafts), and views of lessons."""
+"""Sources for new rooms (lessons, sandboxes, saved sessions, drafts), and views of lessons."""

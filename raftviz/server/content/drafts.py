@@ -14,8 +14,7 @@ from raftviz import lessons
 from raftviz.errors import Error, LessonError
 from raftviz.lessons import Lesson, Run
 from raftviz.server.content.library import ServedLessons
-from raftviz.server.core.errors import Code, Refusal, failure
-from raftviz.server.core.errors import told as told_of
+from raftviz.server.core.errors import Code, Refusal, failure, told
 from raftviz.server.core.limits import Limits, check_command_size, check_command_span
 from raftviz.server.core.time_slicing import in_turns
 from raftviz.server.http.visitors import Allowances, Rate, Visitor
@@ -110,8 +109,8 @@ class DraftRunner:
             run = self._run(text)
         except Error as error:
             line = error.line if isinstance(error, LessonError) else None
-            told = failure(error, placed=False)
-            return {**told, "error": {**told["error"], "line": line}}
+            response = failure(error, placed=False)
+            return {**response, "error": {**response["error"], "line": line}}
         start = begun(run)
         return {
             "ok": True,
@@ -123,7 +122,7 @@ class DraftRunner:
                 for each in run.failures
             ],
             "warnings": [
-                {"line": each.line, **told_of(each, placed=False)} for each in run.lesson.warnings
+                {"line": each.line, **told(each, placed=False)} for each in run.lesson.warnings
             ],
         }
 

@@ -19,20 +19,20 @@ from raftviz.server.core.logs import one_line
 FORMAT = 1
 
 _FORMAT_1 = """
--- How rooms begin. A lesson is the same in every room, so it is kept once.
+-- Initial room states. Rooms of the same lesson share one row.
 CREATE TABLE beginnings (
     digest TEXT PRIMARY KEY,
-    session BLOB NOT NULL,   -- what the browser is told of it: JSON, deflated
-    log BLOB                 -- what a lesson does: JSON, deflated; NULL where the first branch has a log of its own
+    session BLOB NOT NULL,   -- session description: JSON, deflated
+    log BLOB                 -- the lesson's command log: JSON, deflated; NULL if the room is not a lesson
 ) WITHOUT ROWID;
 
 CREATE TABLE rooms (
     id TEXT PRIMARY KEY,
     beginning TEXT NOT NULL REFERENCES beginnings (digest),
     key TEXT NOT NULL,       -- the hash of the presenter's token, never the token
-    code TEXT UNIQUE,        -- what a class types to get here
-    active TEXT NOT NULL,    -- the branch that is shown
-    branches INTEGER NOT NULL,  -- how many were made, those that are gone included
+    code TEXT UNIQUE,        -- join code
+    active TEXT NOT NULL,    -- id of the active branch
+    branches INTEGER NOT NULL,  -- forks ever created, including removed ones
     playing TEXT NOT NULL,   -- JSON
     class TEXT NOT NULL,     -- JSON
     visited REAL NOT NULL    -- seconds since 1970
@@ -43,15 +43,15 @@ CREATE INDEX rooms_by_visit ON rooms (visited);
 CREATE TABLE branches (
     room TEXT NOT NULL REFERENCES rooms (id) ON DELETE CASCADE,
     id TEXT NOT NULL,
-    place INTEGER NOT NULL,  -- parents come before their branches
+    place INTEGER NOT NULL,  -- sort order: parents precede their children
     name TEXT NOT NULL,
     parent TEXT,
-    at INTEGER,              -- the event after which it left its parent
+    at INTEGER,              -- event number of the fork point
     events INTEGER NOT NULL,
     PRIMARY KEY (room, id)
 ) WITHOUT ROWID;
 
--- The command log of each branch, from where it left its parent.
+-- The command log of each branch, from its fork point on.
 CREATE TABLE log (
     room TEXT NOT NULL,
     branch TEXT NOT NULL,
@@ -71,7 +71,7 @@ CREATE TABLE questions (
 CREATE TABLE answers (
     room TEXT NOT NULL,
     question INTEGER NOT NULL,
-    who TEXT NOT NULL,       -- a number that means nothing in any other room
+    who TEXT NOT NULL,       -- anonymous, room-specific voter id
     choice INTEGER NOT NULL,
     PRIMARY KEY (room, question, who),
     FOREIGN KEY (room, question) REFERENCES questions (room, id) ON DELETE CASCADE
