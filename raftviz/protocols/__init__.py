@@ -1,6 +1,6 @@
-"""What a simulation and a protocol say to each other, and nothing else.
+"""Interface between the simulator and the consensus protocols, and code that the protocols share.
 
-Two laws: a protocol never sees time, chance or another node, it only answers an input with
-effects; and a simulation never looks inside a protocol's state, it only shows what the protocol
-says of it.
+Two rules hold across this boundary. A protocol never sees the clock, the RNG or another node: it
+only returns effects for each input. The simulator never inspects a protocol's state: it only
+displays the view that the protocol provides.
 """

@@ -1,8 +1,8 @@
-"""Effects, and the face of a node.
+"""Node interface and effect types.
 
-An *input* is a call of a node (`receive`, `timer`, `request`, `start`). Its answer is a list of
-*effects*, performed by the simulation strictly in order: a `Persist` before a `Send` has reached
-the disk before the message leaves.
+An *input* is a call to a node (`receive`, `timer`, `request`, `start`). It returns a list of
+*effects*, which the simulator performs strictly in order: a `Persist` that precedes a `Send`
+reaches the disk before the message leaves.
 """
 
 from __future__ import annotations
@@ -15,11 +15,11 @@ from raftviz.utils.immutable import immutable
 NodeId = str
 Value = str | int | float | bool
 Change = tuple[tuple[str | int, ...], Any, Any]
-"""A change of visible state: (path, old, new)."""
+"""A change to visible state, as (path, old value, new value)."""
 
 
 class Message(Protocol):
-    """A protocol's message, immutable. `TYPE` is its name in the paper, `REPLY` tells an answer."""
+    """Immutable protocol message. `TYPE` is its name in the paper, and `REPLY` is true for replies."""
 
     TYPE: ClassVar[str]
     REPLY: ClassVar[bool]
@@ -30,13 +30,13 @@ class Message(Protocol):
         ...
 
     def fields(self) -> dict[str, Any]:
-        """All its fields but the term, in the wire's names."""
+        """Return all message fields except the term, in wire format."""
         ...
 
 
 @immutable
 class Send:
-    """Send `message` to `target` over the network."""
+    """Effect that sends `message` to `target` over the network."""
 
     target: NodeId
     message: Message
@@ -44,10 +44,11 @@ class Send:
 
 @immutable
 class SetTimer:
-    """Arm (or arm anew) the timer `name` for a time drawn from `low_us`..`high_us`.
+    """Effect that starts or restarts a timer, with a timeout drawn from `low_us`..`high_us`.
 
-    A passive timer only marks that time has passed ("a leader was heard of recently"); it makes
-    nothing happen by itself and so runs out by virtual time even where timers are manual.
+    A passive timer only records that time has passed (for example, since the last contact with a
+    leader). It triggers no action of its own, so it expires in virtual time even when timers are
+    manual.
     """
 
     name: str
@@ -55,28 +56,28 @@ class SetTimer:
     high_us: int
     passive: bool = False
     awaited: bool = False
-    """Of a passive timer: something happens when it runs out, so a cluster has not settled before."""
+    """Whether a passive timer's expiry has an effect, so the cluster is unsettled until then."""
 
 
 @immutable
 class CancelTimer:
-    """Disarm the timer `name`."""
+    """Effect that cancels the timer `name`."""
 
     name: str
 
 
 @immutable
 class Persist:
-    """Write `durable` to the disk, whole, before anything that follows."""
+    """Effect that atomically writes `durable` to disk before any later effect is performed."""
 
     durable: Any
 
 
 @immutable
 class Note:
-    """Something visible happened in the node. `state` is the node's state after it.
+    """Effect that reports a visible event in a node, with the node's `state` after that event.
 
-    `kind` and `data` become an event's kind and data (wire names).
+    `kind` and `data` become the event's kind and data, in wire format.
     """
 
     kind: str
@@ -86,7 +87,10 @@ class Note:
 
 @immutable
 class Reply:
-    """Answer a client: outcome "ok", "failed" (it did not happen) or "unknown" (it may have)."""
+    """Effect that replies to a client.
+
+    `outcome` is "ok", "failed" (the request did not take effect) or "unknown" (it may have).
+    """
 
     client: str
     serial: int
@@ -95,7 +99,7 @@ class Reply:
     why: str | None = None
     hint: NodeId | None = None
     index: int | None = None
-    """For a read: how many entries the state machine had applied that it was answered from."""
+    """For a read, the last index applied to the state machine that served it."""
 
 
 Effect = Send | SetTimer | CancelTimer | Persist | Note | Reply
@@ -103,7 +107,7 @@ Effect = Send | SetTimer | CancelTimer | Persist | Note | Reply
 
 @immutable
 class ClientRequest:
-    """A client's request: `operation` as a command's body, e.g. {"op": "set", "key": …}."""
+    """A client request. `operation` is the command body, e.g. {"op": "set", "key": …}."""
 
     client: str
     serial: int
@@ -111,27 +115,30 @@ class ClientRequest:
 
 
 class Node(Protocol):
-    """A sans-IO state machine. `state` is immutable and replaced whole."""
+    """A protocol node as a sans-IO state machine. `state` is immutable and replaced as a whole."""
 
     id: NodeId
     state: Any
 
     def start(self) -> list[Effect]:
-        """What it does when its process starts: arm its timers."""
+        """Start the node's process and return the effects that set its initial timers."""
         ...
 
     def receive(self, source: NodeId, message: Any) -> list[Effect]:
-        """A message from `source` arrives."""
+        """Handle a message from `source` and return the resulting effects."""
         ...
 
     def timer(self, name: str) -> list[Effect]:
-        """A timer that it had armed fires."""
+        """Handle the expiry of the timer `name` and return the resulting effects."""
         ...
 
     def request(self, request: ClientRequest) -> list[Effect]:
-        """A client asks."""
+        """Handle a client request and return the resulting effects."""
         ...
 
     def order(self, name: str, argument: Any) -> list[Effect]:
-        """An administrator asks, e.g. for a transfer of leadership. Raises CommandError."""
+        """Run an admin command, such as a leadership transfer, and return the resulting effects.
+
+        Raises CommandError if the node rejects the command.
+        """
         ...

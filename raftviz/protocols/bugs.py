@@ -1,4 +1,4 @@
-"""The option `bugs`, which every protocol has: mistakes to make on purpose, by their names."""
+"""The `bugs` option, which every protocol has: a list of bugs to inject, by name."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import Any
 from raftviz.errors import OptionError, meant, named, shown
 
 Mistakes = Mapping[str, tuple[str, str]]
-"""Name: (the promise that it breaks, what is done wrong)."""
+"""Mapping from bug name to (the property it violates, a description of the bug)."""
 
 OPTION = "bugs"
 
@@ -23,17 +23,18 @@ HARMLESS = frozenset(
         "empty-log-never-joins",
     }
 )
-"""They spoil only what clients are told, or end all progress. What the rules say of servers still holds."""
+"""Bugs that only corrupt client replies or stop progress. Node invariants still hold under them."""
 
 
 def do_harm(names: Iterable[str]) -> bool:
-    """Whether some of these mistakes may make false what the rules say of servers."""
+    """Return whether any of the named bugs can violate a node invariant."""
     return not HARMLESS.issuperset(names)
 
 
 def parse(value: Any, known: Mistakes, protocol: str = "") -> tuple[str, ...]:
-    """The named mistakes, in the order of those that are `known`. Raises OptionError, which names the protocol if
-    it is given.
+    """Validate a `bugs` option value and return the bug names in the order of `known`.
+
+    Raises OptionError for an invalid list or an unknown name. The error names `protocol` if given.
     """
     where = f"options.{OPTION}"
     if not isinstance(value, Sequence) or isinstance(value, str):

@@ -1,5 +1,6 @@
-"""Who runs and who hears whom, as nobody in a cluster sees it, and what would bring them together. Every
-protocol whose rules say why something waits builds on this.
+"""Global view of which nodes are running and reachable, and the commands that reconnect them.
+
+Each protocol's `waiting` package builds on this module to explain why something is blocked.
 """
 
 from __future__ import annotations
@@ -23,11 +24,11 @@ from raftviz.protocols.waits import (
 )
 
 Letter = tuple[NodeId, NodeId, Any]
-"""From whom, to whom, and what it says."""
+"""A message with its endpoints, as (source, target, message)."""
 
 
 class Connections:
-    """The nodes of a situation, and what lies between them."""
+    """Node availability and link connectivity in a `Situation`."""
 
     def __init__(self, situation: Situation) -> None:
         self.situation = situation
@@ -39,25 +40,28 @@ class Connections:
 
     @property
     def is_under_way(self) -> bool:
-        """Whether any message will arrive by itself."""
+        """Whether any in-flight message will be delivered."""
         return bool(self._under_way)
 
     def is_up(self, server: NodeId) -> bool:
-        """Whether a server runs, though it may stand still."""
+        """Return whether a node has not crashed. A paused node counts as up."""
         return self.still(server) != "down"
 
     def still(self, server: NodeId) -> str | None:
-        """Why a server does not go on; None where it does."""
+        """Return why a node is stalled ("down", "paused" or "disk"), or None if it is running."""
         why = self.situation.still.get(server)
         return why[0] if why else None
 
     def reaches(self, source: NodeId, target: NodeId) -> bool:
-        """Whether what one sends now gets to the other, and is taken in."""
+        """Return whether `target` would receive and process a message that `source` sent now."""
         return target not in self.situation.still and (source, target) not in self._cuts
 
     def obstacle(self, asker: NodeId, peer: NodeId) -> str:
-        """Why the asker has not heard from a peer: that is "down" or "paused", or its "disk" stands still; a
-        message is "sent" or "answered"; a link is "cut" on the way to it, or "back"; or what `refusal` says.
+        """Return a code for why `asker` has not heard from `peer`.
+
+        The code is "down", "paused" or "disk" if the peer is stalled, "sent" or "answered" if a
+        request or reply is in flight, and "cut" or "back" if the outbound or return link is cut.
+        Otherwise it is the result of `refusal`.
         """
         still = self.still(peer)
         if still is not None:
@@ -73,13 +77,14 @@ class Connections:
         return self.refusal(asker, peer)
 
     def refusal(self, asker: NodeId, peer: NodeId) -> str:
-        """Why a peer that hears the asker refuses whatever it sends, as the protocol has it; "silent" where
-        there is nothing between them.
+        """Return a code for why a reachable peer rejects `asker`, or "silent" if it does not.
+
+        Protocols override this method.
         """
         return "silent"
 
     def obstacles(self, asker: NodeId, peers: Iterable[NodeId]) -> tuple[Said, ...]:
-        """What stands between the asker and each of these, told together where it is the same."""
+        """Return phrases that explain why `asker` has not heard from each peer, grouped by cause."""
         found: dict[str, list[NodeId]] = {}
         for peer in peers:
             if peer != asker:
@@ -89,7 +94,7 @@ class Connections:
     def forgotten(
         self, asker: NodeId, counted: Sequence[Count], holds: Callable[[NodeId], bool]
     ) -> tuple[Said, ...]:
-        """Whom the asker still counts although they have lost their copy since, with their disk."""
+        """Return a phrase naming peers that `asker` still counts although their disk was lost."""
         members = {each: stands for count in counted for each, stands in count.members.items()}
         gone = [
             member
@@ -99,7 +104,7 @@ class Connections:
         return (said("peer.forgot", peers=gone, node=asker),) if gone else ()
 
     def next_election(self) -> tuple[Said, ...]:
-        """Whose election timer runs out next; or that a person has to let it."""
+        """Return a phrase saying whose election timer expires next, or that timers are manual."""
         if self.situation.by_hand:
             return (said("timer.hand"),)
         due = {
@@ -113,7 +118,7 @@ class Connections:
         return (said("timer.election", node=first, ms=milliseconds(due[first])),)
 
     def next_heartbeat(self, sender: NodeId) -> tuple[Said, ...]:
-        """When a server sends again what others lack; or that a person has to let it."""
+        """Return a phrase saying when `sender` sends its next heartbeat, or that timers are manual."""
         if self.situation.by_hand:
             return (said("timer.heartbeat.hand", node=sender),)
         due = self.situation.due_us.get((sender, HEARTBEAT))
@@ -122,21 +127,21 @@ class Connections:
         return (said("timer.heartbeat", node=sender, ms=milliseconds(due)),)
 
     def unanswered(self, why: Callable[[Asking], Reason]) -> Iterator[Wait]:
-        """Every client that waits, and why."""
+        """Yield a `Wait` for each client that awaits a reply, with the reason that `why` returns."""
         for name, asking in self.situation.clients.items():
             if asking.outcome == "waiting":
                 yield Wait(("client", name), why(asking), is_answered(name), main=True)
 
-    # What helps.
+    # Suggested commands.
 
     def revival(self, server: NodeId) -> Way:
-        """What lets a server go on that does not."""
+        """Return the commands that restart or resume a stalled node."""
         how = {"down": {"restart": server}, "paused": {"resume": server}}
         why = self.situation.still.get(server, ())
         return tuple(how.get(each, {"resume": {"disk": server}}) for each in why)
 
     def repairs(self, asker: NodeId, peer: NodeId) -> Way:
-        """What lets the asker and a peer hear each other again."""
+        """Return the commands that let `asker` and `peer` exchange messages again (cached)."""
         found = self._repairs.get((asker, peer))
         if found is None:
             found = self._repairs[asker, peer] = self._mended(asker, peer)
@@ -156,8 +161,10 @@ class Connections:
         return (*self.revival(asker), *self.revival(peer), *mended)
 
     def reunion(self, asker: NodeId, counted: Sequence[Count], yes: str, also: str = "") -> Way:
-        """What brings the asker, itself running, together with enough members of each half: those for
-        whom it takes the least, and of these first who stands to the matter as in `also`, or is up.
+        """Return the commands that revive `asker` and connect it to a quorum of each member set.
+
+        Members whose status is `yes` already count. Of the others, those that need the fewest
+        commands are chosen. Ties go to members whose status is `also`, then to members that are up.
         """
         commands = list(self.revival(asker))
         for count in counted:
@@ -177,15 +184,15 @@ class Connections:
         return tuple(commands)
 
     def write(self, to: NodeId | None = None) -> WrittenCommand:
-        """A write by a client that waits for nothing else: who asks again gives up what it asked."""
+        """Return a write command from an idle client. A busy one would abandon its request."""
         return {"write": {"key": "more", "value": 1, **self._asker(to)}}
 
     def read(self, to: NodeId) -> WrittenCommand:
-        """A read by such a client."""
+        """Return a read command from an idle client."""
         return {"read": {"key": "more", **self._asker(to)}}
 
     def _asker(self, to: NodeId | None) -> dict[str, str]:
-        """Who asks, if it is not the usual client, and whom, if it matters."""
+        """Return the non-default `client` and `to` arguments for an idle client's request."""
         clients = self.situation.clients
         free = ("client", *(f"client{number}" for number in range(2, len(clients) + 3)))
         name = next(
@@ -196,12 +203,12 @@ class Connections:
 
 
 def milliseconds(time_us: int) -> str:
-    """A virtual time as it is shown."""
+    """Format a virtual time in microseconds as milliseconds, with at most one decimal."""
     return f"{time_us / 1000:.1f}".removesuffix(".0")
 
 
 def sent(source: NodeId, effects: Iterable[Effect]) -> Iterator[Letter]:
-    """The messages among what a node does."""
+    """Return a (source, target, message) tuple for each `Send` among a node's effects."""
     return ((source, each.target, each.message) for each in effects if isinstance(each, Send))
 
 
@@ -210,8 +217,10 @@ def talk(
     first: Iterable[Letter],
     reaches: Callable[[NodeId, NodeId], bool],
 ) -> Iterator[Letter]:
-    """Let copies of nodes answer each other, as far as they hear each other. Each message is told before it
-    arrives; who has heard enough asks for no more.
+    """Simulate a message exchange between copies of nodes, starting with the messages in `first`.
+
+    Messages to unreachable nodes are dropped. Every other message is yielded before it is
+    delivered, so the caller can stop the exchange early.
     """
     under_way = deque(first)
     while under_way:
@@ -222,22 +231,22 @@ def talk(
 
 
 def of_peers(why: str, peers: Sequence[NodeId], asker: NodeId) -> Said:
-    """A sentence about one or many others, as the asker finds them."""
+    """Return the singular or plural phrase that reports the condition `why` of `peers`."""
     return said(f"peer.{why}.{'one' if len(peers) == 1 else 'many'}", peers=peers, node=asker)
 
 
 def beat(leader: NodeId) -> WrittenCommand:
-    """A leader sends heartbeats."""
+    """Return the command that makes `leader` send heartbeats."""
     return {"heartbeat": leader}
 
 
 def have(count: Count, yes: str) -> int:
-    """How many of the members stand so."""
+    """Return the number of members in `count` whose status is `yes`."""
     return sum(stands == yes for stands in count.members.values())
 
 
 def lacking(counted: Sequence[Count], yes: str) -> list[NodeId]:
-    """Who does not stand so, of the halves that are not decided yet; each once."""
+    """Return the members whose status is not `yes`, from the member sets that lack a quorum."""
     undecided = [count for count in counted if have(count, yes) < count.needed]
     return list(
         dict.fromkeys(
@@ -250,10 +259,10 @@ def lacking(counted: Sequence[Count], yes: str) -> list[NodeId]:
 
 
 def has_arrived(then: Situation) -> bool:
-    """Whether no message is on its way any more."""
+    """Return whether no message that will be delivered is still in flight."""
     return all(each.lost is not None for each in then.travelling)
 
 
 def is_answered(client: str) -> Callable[[Situation], bool]:
-    """Whether a client that waits has its answer in a later situation."""
+    """Return a predicate that tests whether `client` has received its reply in a later situation."""
     return lambda then: then.clients[client].outcome not in ("waiting", "gave_up")

@@ -1,6 +1,4 @@
-"""Rules that are the same for every protocol whose servers start with nothing and apply what is committed in
-order: what is asked of a cluster of them, and how its options change.
-"""
+"""Default `Rules` implementation for protocols whose nodes start empty and apply commits in order."""
 
 from __future__ import annotations
 
@@ -19,7 +17,7 @@ from raftviz.protocols.waits import Situation, Wait
 
 
 class UsualRules(ABC):
-    """A protocol set up for one cluster (protocols.rules.Rules)."""
+    """Base class for a protocol configured for one cluster (see `protocols.rules.Rules`)."""
 
     NAME: ClassVar[str]
     OPTIONS: ClassVar[Sequence[str]]
@@ -46,90 +44,91 @@ class UsualRules(ABC):
         options: Mapping[str, Any],
         timing: Timing,
     ) -> UsualRules:
-        """The rules of a cluster (protocols.description.MakeRules)."""
+        """Create the rules for a cluster from wire-format options (see `MakeRules`)."""
         changed = Options().changed(options, cls.OPTIONS, cls.MISTAKES, cls.NAME)
         return cls(members, ordinals, changed, timing)
 
     @staticmethod
     @abstractmethod
     def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row]:
-        """The table of what is visible; `ordinals` say how votes show nodes."""
+        """Return the visible node fields. `ordinals` maps nodes to their numbers in votes."""
 
     @abstractmethod
     def node(self, node_id: NodeId, durable: Any = None) -> Node:
-        """A fresh node, or one that restarts with what its disk held."""
+        """Create a fresh node, or a node that restarts from the disk contents `durable`."""
 
     @abstractmethod
     def newcomer(self) -> Any:
-        """An empty disk. Nobody joins as yet: no order for that is described."""
+        """Return the contents of an empty disk. These protocols have no command for adding a node."""
 
     @abstractmethod
     def resume(self, node_id: NodeId, state: Any) -> Node:
-        """A node standing at `state`."""
+        """Create a node whose current state is `state`."""
 
     @abstractmethod
     def disk_view(self, durable: Any) -> dict[str, Any]:
-        """What a disk holds, in short."""
+        """Return a summary of a node's disk contents, in wire format."""
 
     @abstractmethod
     def term(self, state: Any) -> int:
-        """What the protocol has for a term."""
+        """Return the protocol's equivalent of a Raft term, such as a ballot or an epoch."""
 
     @abstractmethod
     def waits(self, situation: Situation) -> Iterable[Wait]:
-        """All that waits in a cluster that stands so."""
+        """Return everything that is blocked in `situation`, with the reason for each."""
 
     def given(self, given: Mapping[NodeId, Mapping[str, Any]]) -> dict[NodeId, list[Effect]]:
-        """Nodes start with nothing. Raises ClusterError where they are to start with something."""
+        """Return no effects, or raise ClusterError if `given` is set: nodes must start empty."""
         if given:
             protocol = named("protocol", self.NAME)
             raise ClusterError(kind="protocol.given", where="given", protocol=protocol)
         return {}
 
     def view(self, state: Any) -> dict[str, Any]:
-        """A node's visible state in wire names."""
+        """Return a node's visible state in wire format."""
         return table.view(self._rows, state)
 
     def changes(self, node_id: NodeId, old: Any, new: Any) -> tuple[Change, ...]:
-        """What differs visibly between two states."""
+        """Return the visible differences between two states of a node."""
         return table.changes(self._rows, node_id, old, new)
 
     def role(self, state: Any) -> str:
-        """The node's role in wire names."""
+        """Return the node's role in wire format."""
         role: str = state.role.value
         return role
 
     def commit_index(self, state: Any) -> int:
-        """Up to where the node knows all to be committed."""
+        """Return the highest index up to which the node knows every entry is committed."""
         index: int = state.volatile.commit_index
         return index
 
     def serves(self, state: Any) -> bool:
-        """A client that has nobody in mind asks the leader."""
+        """Return whether the node is a leader, and so a default target for client requests."""
         return self.role(state) == LEADER
 
     def held_back(self, state: Any, request: ClientRequest) -> str | None:
-        """No request waits for more than the answers of other nodes."""
+        """Return None, because a request never waits for anything but replies from other nodes."""
         return None
 
     def parse_message(self, fields: Mapping[str, Any]) -> NoReturn:
-        """Messages cannot be made by hand yet. Raises CommandError."""
+        """Raise CommandError, because this protocol does not support injected messages."""
         protocol = named("protocol", self.NAME)
         raise CommandError(kind="protocol.inject", where="inject", protocol=protocol)
 
     def options(self) -> dict[str, Any]:
-        """The options in force."""
+        """Return the current options in wire format."""
         options = {name: getattr(self._options, name) for name in self.OPTIONS}
         return {**options, OPTION: list(self._options.bugs)} if OPTION in options else options
 
     def with_options(self, options: Mapping[str, Any], states: Sequence[Any]) -> UsualRules:
-        """The same rules with some options changed. Raises OptionError."""
+        """Return a copy of these rules with some options changed, or raise OptionError."""
         changed = self._options.changed(options, self.OPTIONS, self.MISTAKES, self.NAME)
         return type(self)(self._members, self._ordinals, changed, self._timing)
 
     def with_own(self, options: Mapping[str, Any]) -> UsualRules:
-        """One node may make mistakes of its own. All else must be alike at all nodes, or their state machines
-        would come to differ. Raises OptionError.
+        """Return a copy of these rules with per-node options, of which only `bugs` is allowed.
+
+        Any other option raises OptionError: state machines would diverge if nodes disagreed on it.
         """
         changed = self.with_options(options, ())
         for name in options:

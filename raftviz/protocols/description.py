@@ -1,7 +1,6 @@
-"""A protocol's description: its words, as data, and how a cluster of it is made.
+"""Protocol metadata: role, message and option names, and a factory for the protocol's rules.
 
-Whoever must know what a protocol calls its roles, messages or options reads it here, and so serves every
-protocol alike.
+Code that reads these names from a `Description` works with every protocol.
 """
 
 from __future__ import annotations
@@ -17,24 +16,24 @@ from raftviz.protocols.fields import Field
 from raftviz.protocols.rules import Rules
 
 LEADER = "leader"
-"""The one role that has the same name in every protocol that has it: its node takes writes."""
+"""Name of the role that accepts writes. It is the same in every protocol that has a leader."""
 
 
 class RoleKind(Enum):
-    """What a node in a role does, whatever the protocol calls it."""
+    """Protocol-independent category of a role."""
 
     LISTENING = "listening"
     ASKING = "asking"
-    """It asks the others for something that it needs to lead, or to have its value chosen."""
+    """The node is seeking the support it needs to become leader or to get its value chosen."""
     LEADING = "leading"
 
 
 @dataclass(frozen=True, slots=True)
 class Role:
-    """A role, by its name on the wire.
+    """A node role, identified by its wire name.
 
-    `only_with` is the option without which no node gets it. A role that is `tentative` only sounds out
-    what it might ask. `counts` is the field that tells who has agreed to what the node asks.
+    `only_with` is the option that enables the role. A `tentative` role only tests whether a real
+    request would succeed. `counts` is the node field that lists who has granted the node's request.
     """
 
     name: str
@@ -45,23 +44,23 @@ class Role:
 
 
 class Purpose(Enum):
-    """What a message is for, whatever the protocol calls it."""
+    """Protocol-independent category of a message type."""
 
     ASKS = "asks"
-    """For what its sender needs to lead, or to have its value chosen."""
+    """Requests the support the sender needs to become leader or to get its value chosen."""
     SOUNDS_OUT = "sounds out"
-    """Whether asking would succeed."""
+    """Tests whether such a request would succeed."""
     TELLS = "tells"
-    """Entries, or just that its sender is there."""
+    """Carries entries, or serves as a heartbeat."""
     REPAIRS = "repairs"
-    """It brings all at once what its receiver lacks."""
+    """Transfers everything the receiver is missing in one message."""
     HANDS_OVER = "hands over"
-    """The leadership."""
+    """Transfers leadership."""
 
 
 @dataclass(frozen=True, slots=True)
 class Timing:
-    """How long a node waits, in microseconds of virtual time."""
+    """Election timeout range and heartbeat interval, in microseconds of virtual time."""
 
     election_timeout_us_min: int
     election_timeout_us_max: int
@@ -69,10 +68,10 @@ class Timing:
 
 
 class Moment(Enum):
-    """What a person may go to in a run, in the order in which it is offered."""
+    """Kinds of event that a user can jump to in a run, in the order they are offered."""
 
     ROLE = "role"
-    """An election, or its end."""
+    """The start or end of an election."""
     VOTE = "vote"
     TERM = "term"
     BALLOT = "ballot"
@@ -83,64 +82,70 @@ class Moment(Enum):
 
 
 COMMON_MOMENTS = (Moment.COMMIT, Moment.CLIENT, Moment.COMMAND, Moment.VIOLATION)
-"""Those of every protocol."""
+"""The kinds of event that every protocol has."""
 
 
 MakeRules = Callable[
     [tuple[NodeId, ...], Mapping[NodeId, int | str], Mapping[str, Any], Timing], Rules
 ]
-"""Makes the rules of a cluster: of its members, the numbers by which votes show them, its options in wire
-form, and its timing. Raises raftviz.errors.OptionError."""
+"""Factory for a cluster's rules.
+
+It takes the members, the number shown for each node in a vote, the options in wire format and the
+timing. It raises `raftviz.errors.OptionError` for invalid options.
+"""
 
 
 @dataclass(frozen=True, slots=True)
 class Description:
-    """What there is to know of a protocol, whatever cluster runs it."""
+    """Metadata about a protocol that does not depend on the cluster running it."""
 
     name: str
-    """As commands, lessons and saved runs have it."""
+    """Protocol name used in commands, lessons and saved runs."""
     roles: Sequence[Role]
     messages: Mapping[str, Purpose]
-    """Types of messages that are no answers (protocols.message_types)."""
+    """Request message types and their purposes (see `protocols.message_types`)."""
     answers: Sequence[str]
-    """Those of them to which there is an answer, of the same type."""
+    """Request types that have a reply, which uses the same type name."""
     timers: Sequence[str]
-    """Timers that a person may fire; passive ones are not among them."""
+    """Timers that a user can fire manually. Passive timers are excluded."""
     orders: Sequence[str]
-    """What an administrator may order of a node: names of commands (Node.order)."""
+    """Names of the admin commands that a node accepts (see `Node.order`)."""
     read_modes: Sequence[str]
-    """How a client may read; the first is usual where no option says it."""
+    """Read modes available to clients. The first is the default unless an option overrides it."""
     options: Sequence[str]
-    """The names of all its options."""
+    """Names of all the protocol's options."""
     fields: Sequence[Field]
-    """What is visible of a node, in the order in which it is shown."""
+    """Visible node fields, in display order."""
     disk: Sequence[Field]
-    """What is visible of a node's disk."""
+    """Visible fields of a node's disk."""
     mistakes: Mistakes
-    """Deliberate mistakes, by name: the promise that each breaks, and what is done wrong."""
+    """Injectable bugs by name, each with the property it violates and a description."""
     corrected: Sequence[str]
-    """Mistakes that its rules once made without being asked to."""
+    """Bugs that earlier versions of the rules had unintentionally."""
     explains: bool
-    """Whether its rules tell why something waits (Rules.waits)."""
+    """Whether the rules can explain why something is blocked (see `Rules.waits`)."""
     moments: Sequence[Moment]
-    """What there is to go to in its runs."""
+    """Kinds of event that a user can jump to in this protocol's runs."""
     judged_by: str
-    """The rule book that judges its runs (raftviz.checks.RULE_BOOKS)."""
+    """Key of the check suite for this protocol's runs (see `raftviz.checks.RULE_BOOKS`)."""
     rules: MakeRules
     owned_terms: bool = False
-    """Whether each term belongs to one node, whose place in the ring is its last digit."""
+    """Whether each term belongs to one node, whose position in the ring is the term's last digit.
+    """
     shared_rounds: bool = False
-    """Whether an election has a number of its own, which all who take part share, and not that of a term."""
+    """Whether elections have round numbers, shared by all participants and separate from terms."""
     log_matching: bool = False
-    """Whether two logs that have the same term at an index are equal up to there (Raft §5.3)."""
+    """Whether two logs with the same term at an index are identical up to that index (Raft §5.3).
+    """
     heartbeat: str = ""
-    """The type of message that, without entries, just tells that its sender leads; empty where there is none."""
+    """Message type that serves as a heartbeat when it carries no entries, or "" if there is none.
+    """
     one_decision: bool = False
-    """Whether its logs have one place: a cluster decides once."""
+    """Whether the log has a single slot, so that the cluster decides only once."""
     phrases: str = ""
-    """What the keys of its own phrases begin with, of those that every protocol has."""
+    """Catalog key prefix for this protocol's versions of the phrases common to all protocols."""
     offered: Sequence[str] = ()
-    """Options that are offered to whoever begins, by switches: each has words in the page's catalogue."""
+    """Options offered as switches for a new cluster. Each has a label in the UI catalog."""
 
     def __call__(
         self,
@@ -149,24 +154,24 @@ class Description:
         options: Any,
         timing: Timing,
     ) -> Rules:
-        """Its rules for a cluster: programs may call what `simulation.PROTOCOLS` holds."""
+        """Create the rules for a cluster, so that values of `simulation.PROTOCOLS` are callable."""
         return self.rules(members, ordinals, options, timing)
 
     @property
     def requests(self) -> tuple[str, ...]:
-        """Types of messages that are no answers."""
+        """The request message types."""
         return tuple(self.messages)
 
     @property
     def has_leader(self) -> bool:
-        """Whether one node serves all clients."""
+        """Whether the protocol has a leader that serves all clients."""
         return any(role.kind is RoleKind.LEADING for role in self.roles)
 
     @property
     def role_names(self) -> tuple[str, ...]:
-        """Its roles, as they are written."""
+        """The wire names of the protocol's roles."""
         return tuple(role.name for role in self.roles)
 
     def role(self, name: str) -> Role:
-        """The role of this name."""
+        """Return the role with the given name."""
         return next(role for role in self.roles if role.name == name)

@@ -1,7 +1,8 @@
-"""What is visible of a node, field by field, as data: whoever must know the fields reads them here.
+"""Metadata types that describe a node's visible fields.
 
-Each protocol has a table of its own, and so has the simulation for what every server has. From them come
-a node's view and its changes, what lessons may give and expect, and a node's line in the document's notation.
+Each protocol has its own table of fields, and the simulator has one for the fields common to all
+nodes. The tables define a node's view and its changes, the fields that lessons can set and expect,
+and a node's one-line text summary.
 """
 
 from __future__ import annotations
@@ -12,60 +13,62 @@ from typing import Literal
 
 
 class Holds(Enum):
-    """What sort of value a field has. It says how lessons write and compare it."""
+    """Value type of a field, which determines how lessons write and compare it."""
 
     ROLE = "role"
     WORD = "word"
-    """One of a few words."""
+    """One of a fixed set of strings."""
     NUMBER = "number"
-    """A whole number from 0."""
+    """A non-negative integer."""
     RATE = "rate"
     FLAG = "flag"
     NODE = "node"
-    """The name of a node, or null."""
+    """A node name, or null."""
     VOTE = "vote"
-    """The same, but a node that is called node1 is written as 1."""
+    """Like `NODE`, but a name such as node1 is written as 1."""
     NODES = "nodes"
-    """A list of nodes, whose order says nothing."""
+    """An unordered list of nodes."""
     INDEXES = "indexes"
-    """An index for each node."""
+    """A mapping from node to log index."""
     HOLDERS = "holders"
-    """For an index, the nodes that hold its entry."""
+    """A mapping from log index to the nodes that hold that entry."""
     LOG = "log"
     SNAPSHOT = "snapshot"
-    """The index and term of its last entry, or null."""
+    """The index and term of the snapshot's last entry, or null."""
     VALUES = "values"
     """The keys and values of a state machine."""
     SERIALS = "serials"
-    """The number of each client's latest command."""
+    """A mapping from client to the serial number of its latest command."""
     DISK = "disk"
     OPTIONS = "options"
     TIMERS = "timers"
 
 
 BY_KEY = (Holds.INDEXES, Holds.HOLDERS, Holds.VALUES, Holds.SERIALS)
-"""What is held by key, and may change for one key alone."""
+"""Mapping types, whose keys can change individually."""
 
 
 @dataclass(frozen=True, slots=True)
 class Field:
-    """A field of a node, by its name on the wire."""
+    """A visible node field, identified by its wire name."""
 
     name: str
     holds: Holds
     _: KW_ONLY
     given: bool = False
-    """Whether a lesson may say it of a node at the start."""
+    """Whether a lesson can set the field in a node's initial state."""
     expected: bool = True
-    """Whether a lesson may expect it."""
+    """Whether a lesson can use the field in an expectation."""
     rare: bool = False
-    """Whether a node has it only while there is something to say."""
+    """Whether the field is present only while it has a value to report."""
     line: Literal["always", "committed"] | None = None
-    """When it is in the node's line of the document's notation: always, or once something is committed."""
+    """When the field appears in the node's one-line summary: always, or once an entry is committed.
+    """
     label: str = ""
-    """What it is called there and in pictures, if not by its name: a term may be a ballot."""
+    """Display name in the summary and in images, if it differs from `name` ("ballot" for "term").
+    """
 
     @property
     def shown_as(self) -> str:
-        """What a person reads."""
+        """The field's display name: its label if it has one, otherwise its name."""
         return self.label or self.name

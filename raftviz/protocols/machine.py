@@ -1,4 +1,4 @@
-"""The state machine that every protocol keeps alike: keys and values, and the commands that change them."""
+"""Key-value state machine shared by all protocols, and the commands that modify it."""
 
 from __future__ import annotations
 
@@ -11,51 +11,51 @@ from raftviz.utils.immutable import immutable
 
 @immutable
 class Set:
-    """Set a key."""
+    """Command that sets a key to a value."""
 
     key: str
     value: Value
 
     def view(self) -> dict[str, Any]:
-        """The command in wire names."""
+        """Return the command in wire format."""
         return {"set": {self.key: self.value}}
 
 
 @immutable
 class Delete:
-    """Remove a key; no matter if it was there."""
+    """Command that removes a key if it is present."""
 
     key: str
 
     def view(self) -> dict[str, Any]:
-        """The command in wire names."""
+        """Return the command in wire format."""
         return {"delete": self.key}
 
 
 @immutable
 class Cas:
-    """Compare and set: set `key` to `value` if it holds `expected` (None: if it is absent)."""
+    """Compare-and-set command: sets `key` to `value` if it holds `expected` (None means absent)."""
 
     key: str
     expected: Value | None
     value: Value
 
     def view(self) -> dict[str, Any]:
-        """The command in wire names."""
+        """Return the command in wire format."""
         return {"cas": {"key": self.key, "expected": self.expected, "value": self.value}}
 
 
 @immutable
 class Noop:
-    """A blank entry, which changes nothing (Raft §8)."""
+    """No-op command, which leaves the state machine unchanged (Raft §8)."""
 
     def view(self) -> dict[str, Any]:
-        """The command in wire names."""
+        """Return the command in wire format."""
         return {"noop": True}
 
 
 def command_of(operation: Mapping[str, Any]) -> Set | Delete | Cas:
-    """A client's write as a command."""
+    """Convert a client's write operation to a state machine command."""
     match operation["op"]:
         case "set":
             return Set(operation["key"], operation["value"])
@@ -68,7 +68,7 @@ def command_of(operation: Mapping[str, Any]) -> Set | Delete | Cas:
 
 @immutable
 class ClientSession:
-    """What a client's latest command came to, kept with the state machine (dissertation §6.3)."""
+    """The result of a client's latest command, stored with the state machine (dissertation §6.3)."""
 
     serial: int
     done: bool
@@ -76,15 +76,16 @@ class ClientSession:
 
 
 def same_value(left: Value | None, right: Value | None) -> bool:
-    """Equality that keeps true apart from 1, and 1 from 1.0, as the clients' values are."""
+    """Return whether two values are equal and of the same type, so True, 1 and 1.0 all differ."""
     return type(left) is type(right) and left == right
 
 
 def execute(
     command: object, state_machine: Mapping[str, Value]
 ) -> tuple[Mapping[str, Value], bool, Value | None]:
-    """Apply a command: (new state machine, whether it took effect, value to answer). What is none of the
-    commands above, such as a change of members, changes nothing.
+    """Apply a command and return (new state machine, whether it succeeded, result for the client).
+
+    Commands other than set, delete and compare-and-set, such as membership changes, have no effect.
     """
     if isinstance(command, Set):
         return {**state_machine, command.key: command.value}, True, command.value

@@ -1,8 +1,7 @@
-"""The types of messages that a command may name, of all protocols.
+"""Message types that a command can name, across all protocols.
 
-Commands have one shape for every cluster, and are often checked before anybody knows for which one they
-are: in a file, in an editor, on the socket. Which of these types a cluster's own messages have stands in
-its protocol's description.
+Commands have one schema for every cluster, and are often validated before the protocol is known: in
+a file, in an editor or on the socket. Each protocol's description lists the types it actually uses.
 """
 
 MESSAGE_TYPES = (

@@ -1,4 +1,4 @@
-"""What can be chosen about a run, in protocols that have few options."""
+"""Run options for Paxos and ZAB, which have only a few."""
 
 from __future__ import annotations
 
@@ -13,10 +13,11 @@ from raftviz.protocols.bugs import Mistakes
 
 @dataclass(frozen=True, slots=True)
 class Options:
-    """Variants of the algorithm.
+    """Options that select variants of the algorithm.
 
-    client_sessions: a client's command is executed once, however often it is sent.
-    bugs: deliberate mistakes (protocols.mistakes).
+    client_sessions: execute a client's command only once, however often it is sent.
+
+    bugs: names of the injected bugs (see `protocols.bugs`).
     """
 
     client_sessions: bool = False
@@ -25,7 +26,10 @@ class Options:
     def changed(
         self, options: Mapping[str, Any], known: Sequence[str], bugs: Mistakes, protocol: str
     ) -> Options:
-        """These options with some changed, of those that are `known` in a protocol. Raises OptionError."""
+        """Return a copy with `options` applied.
+
+        Raises OptionError for an invalid value or a name that is not in `known`.
+        """
         changes = dict(options)
         for name, value in options.items():
             if name not in known:

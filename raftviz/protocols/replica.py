@@ -1,4 +1,4 @@
-"""A state machine to which a server applies what is committed, in order and each client's command once."""
+"""Base class for nodes that apply committed entries in order, executing each client command once."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ from raftviz.utils.immutable import immutable
 Index = int
 
 MAJORITY_MINUS_ONE: Final = "majority-minus-one"
-"""A deliberate mistake: one server less than a majority is taken for one."""
+"""Injected bug: one node fewer than a majority counts as a quorum."""
 
 
 @immutable
 class Applied:
-    """What is committed and applied. It is lost in a crash, and found out again."""
+    """Volatile commit and state machine state. It is lost in a crash and rebuilt afterward."""
 
     commit_index: Index = 0
     last_applied: Index = 0
@@ -35,7 +35,7 @@ class Applied:
 
 
 def _changed_values(path: Path, old: Any, new: Any) -> list[Change]:
-    """The keys of a state machine whose values differ."""
+    """Return a change for each state machine key whose value differs between two node states."""
     was, now = old.volatile.state_machine, new.volatile.state_machine
     if was is now:
         return []
@@ -72,55 +72,55 @@ ROWS = (
     ),
     Row("leader", Holds.NODE, "volatile", lambda state: state.volatile.leader_id),
 )
-"""What is visible of that."""
+"""The visible fields of `Applied`."""
 
 
 class Entry(Protocol):
-    """A committed command, whose it is, and which of its client's commands."""
+    """A committed log entry: a command, with the client and serial number that identify it."""
 
     @property
     def index(self) -> Index:
-        """Its place in the log."""
+        """The entry's position in the log."""
         ...
 
     @property
     def command(self) -> object:
-        """What is to be applied."""
+        """The command to apply to the state machine."""
         ...
 
     @property
     def client(self) -> str | None:
-        """Whose command it is, where clients have sessions."""
+        """The client that sent the command, if client sessions are enabled."""
         ...
 
     @property
     def serial(self) -> int:
-        """Which of the client's commands."""
+        """The command's sequence number within its client's session."""
         ...
 
     def view(self) -> dict[str, Any]:
-        """The entry in wire names."""
+        """Return the entry in wire format."""
         ...
 
 
 class State(Protocol):
-    """A server's state, with a part that holds what is applied."""
+    """The parts of a node's state that `Replica` requires."""
 
     __dataclass_fields__: ClassVar[dict[str, Any]]
 
     @property
     def persistent(self) -> Any:
-        """What a crash spares."""
+        """The state that survives a crash."""
         ...
 
     @property
     def volatile(self) -> Applied:
-        """What is committed and applied."""
+        """The commit index, state machine and client sessions."""
         ...
 
     @property
     def waiting(self) -> tuple[Any, ...]:
-        """Clients without an answer: `client`, `serial`, the `index` of the entry, and the `key` of who reads."""
+        """Pending client requests, with `client`, `serial`, log `index` and, for reads, `key`."""
         ...
 
 
@@ -128,7 +128,7 @@ S = TypeVar("S", bound=State)
 
 
 class Replica(Server[S], ABC):
-    """A server that applies a log, one of `members` of which a majority decides."""
+    """A node that applies a replicated log, in a fixed set of `members` with majority quorums."""
 
     __slots__ = ("members", "options")
 
@@ -145,37 +145,45 @@ class Replica(Server[S], ABC):
         self.options = options
 
     def note(self, kind: str, data: Mapping[str, Any], state: S) -> None:
-        """Move to `state`, and tell why. Who makes mistakes on purpose says so, as a reason may not hold then."""
+        """Switch to `state` and emit an event.
+
+        The event lists any injected bugs, because its stated reason may not hold under them.
+        """
         if self.bugs:
-            idle = MAJORITY_MINUS_ONE if self.needed == self.majority else ""  # alone
+            # no effect in a one-node cluster
+            idle = MAJORITY_MINUS_ONE if self.needed == self.majority else ""
             data = {**data, OPTION: [bug for bug in self.bugs if bug != idle]}
         super().note(kind, data, state)
 
     @property
     def peers(self) -> tuple[NodeId, ...]:
-        """All other servers."""
+        """All other members of the cluster."""
         return tuple(member for member in self.members if member != self.id)
 
     @property
     def majority(self) -> int:
-        """How many servers are a majority."""
+        """The number of nodes in a majority."""
         return len(self.members) // 2 + 1
 
     @property
     def needed(self) -> int:
-        """How many servers it takes for a majority."""
+        """The quorum size: a majority, or one fewer under the `majority-minus-one` bug."""
         return max(1, self.majority - (MAJORITY_MINUS_ONE in self.bugs))
 
     def is_majority(self, servers: Sized) -> bool:
-        """Whether these are more than half of all servers."""
+        """Return whether the given nodes are enough for a quorum."""
         return len(servers) >= self.needed
 
     @abstractmethod
     def entry(self, index: Index) -> Entry | None:
-        """What the log has at `index`."""
+        """Return the log entry at `index`, or None if there is none."""
 
     def answer_clients(self, entry: Any, result: ClientSession) -> None:
-        """An entry has been applied: tell who waits for it. While a server leads, nobody else's can be at its index."""
+        """Reply to the clients that are waiting for an entry that was just applied.
+
+        Matching by index is enough: while a node is leader, no other node's entry can be at that
+        index.
+        """
         for each in self.state.waiting:
             if each.index == entry.index:
                 rest = tuple(other for other in self.state.waiting if other is not each)
@@ -186,15 +194,15 @@ class Replica(Server[S], ABC):
                     self.answer_read(each.client, each.serial, each.key, "log")
 
     def know_leader(self, leader_id: NodeId | None) -> None:
-        """Remember who leads."""
+        """Record the current leader, and emit an event if it changed."""
         volatile = self.state.volatile
         if volatile.leader_id != leader_id:
             volatile = replace(volatile, leader_id=leader_id)
             self.note("leader_known", {"leader": leader_id}, replace(self.state, volatile=volatile))
 
     def set_commit_index(self, index: Index, why: str) -> None:
-        """All up to `index` is known to be committed: apply it in order."""
-        self.persist()  # what is committed here is durable here
+        """Advance the commit index to `index` and apply the newly committed entries in order."""
+        self.persist()  # entries must be durable before they are committed locally
         volatile = self.state.volatile
         data = {"what": "commitIndex", "peer": None, "from": volatile.commit_index, "to": index}
         state = replace(self.state, volatile=replace(volatile, commit_index=index))
@@ -203,7 +211,7 @@ class Replica(Server[S], ABC):
             self._apply(self.state.volatile.last_applied + 1)
 
     def _apply(self, index: Index) -> None:
-        """Apply an entry. One that its client's session has seen before is not executed again."""
+        """Apply the entry at `index`, unless it is a duplicate, and reply to its client."""
         entry = self.entry(index)
         assert entry is not None
         volatile = self.state.volatile
@@ -224,12 +232,14 @@ class Replica(Server[S], ABC):
         self.answer_clients(entry, result)
 
     def is_repeated(self, entry: Entry, known: ClientSession) -> bool:
-        """Whether a client's command has been executed before."""
+        """Return whether the client's session shows that the entry's command was already executed."""
         return known.serial >= entry.serial
 
     def install(self, source: NodeId, term: int, applied: Applied, kept: int, state: S) -> None:
-        """Take over a snapshot, which covers all up to `applied.last_applied`, and is of `term` there; so much of
-        the log is `kept` after it. `state` has it on disk.
+        """Install a snapshot from `source` that covers the log up to `applied.last_applied`.
+
+        `term` is the term of the last entry covered, and `kept` is the number of entries retained
+        after it. `state` must already contain the snapshot in its persistent part.
         """
         index = applied.last_applied
         machine = dict(applied.state_machine)
@@ -240,7 +250,7 @@ class Replica(Server[S], ABC):
         )
 
     def answer_read(self, client: str, serial: int, key: str, why: str) -> None:
-        """Answer from what is applied here."""
+        """Reply to a client's read with the value in the local state machine."""
         volatile = self.state.volatile
         value = volatile.state_machine.get(key)
         self.reply(client, serial, "ok", value, why=why, index=volatile.last_applied)

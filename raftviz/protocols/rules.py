@@ -1,4 +1,4 @@
-"""The face of a protocol: its rules for one cluster."""
+"""The interface that a protocol implements for the simulator."""
 
 from __future__ import annotations
 
@@ -10,85 +10,88 @@ from raftviz.protocols.waits import Situation, Wait
 
 
 class Rules(Protocol):
-    """A protocol set up for one cluster: makes nodes, and puts their state into wire names."""
+    """A protocol configured for one cluster. It creates nodes and serializes their state."""
 
     def node(self, node_id: NodeId, durable: Any = None) -> Node:
-        """A fresh node, or one that restarts with what its disk held."""
+        """Create a fresh node, or a node that restarts from the disk contents `durable`."""
         ...
 
     def newcomer(self) -> Any:
-        """The durable state of a server that is to join: a member of nothing yet."""
+        """Return the initial durable state of a joining node, which has no configuration yet."""
         ...
 
     def resume(self, node_id: NodeId, state: Any) -> Node:
-        """A node standing at `state`, as an earlier node held it."""
+        """Create a node whose current state is `state`, taken from an earlier node."""
         ...
 
     def given(self, given: Mapping[NodeId, Mapping[str, Any]]) -> dict[NodeId, list[Effect]]:
-        """Effects that bring fresh nodes to the state described by a lesson's `given`.
+        """Return the effects that bring fresh nodes to the initial states in a lesson's `given`.
 
-        Raises raftviz.errors.ClusterError where the description contradicts itself.
+        Raises `raftviz.errors.ClusterError` if those states are inconsistent.
         """
         ...
 
     def disk_view(self, durable: Any) -> dict[str, Any]:
-        """What a disk holds, in wire names; None is an empty one."""
+        """Return a summary of a node's disk contents in wire format. None stands for an empty disk."""
         ...
 
     def view(self, state: Any) -> dict[str, Any]:
-        """A node's visible state in wire names."""
+        """Return a node's visible state in wire format."""
         ...
 
     def changes(self, node_id: NodeId, old: Any, new: Any) -> tuple[Change, ...]:
-        """What differs visibly between two states of a node."""
+        """Return the visible differences between two states of a node."""
         ...
 
     def role(self, state: Any) -> str:
-        """The node's role in wire names, e.g. "leader"."""
+        """Return the node's role in wire format, e.g. "leader"."""
         ...
 
     def term(self, state: Any) -> int:
-        """The node's term."""
+        """Return the node's current term."""
         ...
 
     def commit_index(self, state: Any) -> int:
-        """The highest index that the node knows to be committed."""
+        """Return the highest index that the node knows is committed."""
         ...
 
     def serves(self, state: Any) -> bool:
-        """Whether a client that has nobody in mind may ask the node; of several that of the highest term."""
+        """Return whether the node is a default target for client requests.
+
+        If several nodes are, a client picks the one with the highest term.
+        """
         ...
 
     def held_back(self, state: Any, request: ClientRequest) -> str | None:
-        """For what a request waits that the node has just taken in, where that is more than other nodes'
-        answers; None where it is not, or has its answer.
+        """Return a code for what blocks a request that the node has just accepted.
+
+        Return None if the request is already answered or waits only for replies from other nodes.
         """
         ...
 
     def waits(self, situation: Situation) -> Iterable[Wait]:
-        """All that waits in a cluster that stands so, by the rules themselves. Asked only when somebody
-        wants to know.
-        """
+        """Return everything that is blocked in `situation`, and why. Called only on demand."""
         ...
 
     def parse_message(self, fields: Mapping[str, Any]) -> Message:
-        """A message from its wire form. Raises raftviz.errors.CommandError."""
+        """Parse a message from wire format. Raises `raftviz.errors.CommandError` if it is invalid."""
         ...
 
     def options(self) -> dict[str, Any]:
-        """The options in force, in wire form."""
+        """Return the current options in wire format."""
         ...
 
     def with_options(self, options: Mapping[str, Any], states: Sequence[Any]) -> Rules:
-        """The same rules with some options changed, nodes standing at `states`.
+        """Return a copy of these rules with some options changed, for nodes currently in `states`.
 
-        Raises raftviz.errors.OptionError.
+        Raises `raftviz.errors.OptionError` if the change is not allowed.
         """
         ...
 
     def with_own(self, options: Mapping[str, Any]) -> Rules:
-        """The same rules with some options changed that one node has of its own.
+        """Return a copy of these rules with options that apply to a single node.
 
-        Raises raftviz.errors.OptionError, also for an option that all nodes must share.
+        Raises `raftviz.errors.OptionError` if an option is invalid or must be the same on all
+        nodes.
         """
         ...

@@ -1,7 +1,7 @@
-"""What a server of any protocol works with: its state, and the effects of the input being handled.
+"""Base class for the nodes of every protocol: holds the state and collects the effects of an input.
 
-`note` is the only way to a new visible state. `send` and `reply` put a `Persist` first when the
-persistent state has changed since the last one, so that no rule can forget to.
+Visible state changes only through `note`. `send` and `reply` first emit a `Persist` if the
+persistent state has changed since the last one, so no handler can forget to persist.
 """
 
 from __future__ import annotations
@@ -29,11 +29,11 @@ HEARTBEAT = "heartbeat"
 
 
 class State(Protocol):
-    """A server's state, immutable and replaced whole."""
+    """A node's state, which is immutable and replaced as a whole."""
 
     @property
     def persistent(self) -> Any:
-        """What a crash spares."""
+        """The state that survives a crash."""
         ...
 
 
@@ -41,7 +41,7 @@ S = TypeVar("S", bound=State)
 
 
 class Server(Generic[S]):
-    """A server's identity, state and outbox. `bugs` are the mistakes that it makes on purpose."""
+    """A node's identity, state and pending effects. `bugs` names the bugs injected into it."""
 
     __slots__ = (
         "_election_timer",
@@ -63,26 +63,26 @@ class Server(Generic[S]):
         self._election_timer = SetTimer(ELECTION, low, high)
         self._heartbeat_timer = SetTimer(HEARTBEAT, timing.heartbeat_us, timing.heartbeat_us)
 
-    # What a rule does to the outside.
+    # Effects.
 
     def note(self, kind: str, data: Mapping[str, Any], state: S) -> None:
-        """Move to `state`, and tell why."""
+        """Switch to `state` and emit an event that describes the change."""
         self.state = state
         self.effects.append(Note(kind, data, state))
 
     def persist(self) -> None:
-        """Write the persistent state if it has changed."""
+        """Write the persistent state to disk if it has changed."""
         persistent = self.state.persistent
         if persistent is not self._persisted:
             self._persisted = persistent
             self.effects.append(Persist(self.on_disk(persistent) if self.bugs else persistent))
 
     def on_disk(self, persistent: Any) -> Any:
-        """What reaches the disk: everything, but for a deliberate mistake."""
+        """Return the state to write to disk. Subclasses drop parts of it to inject bugs."""
         return persistent
 
     def send(self, target: NodeId, message: Message) -> None:
-        """Send a message, what it promises being durable first."""
+        """Send a message to another node, after persisting any unsaved state."""
         if self.state.persistent is not self._persisted:
             self.persist()
         self.effects.append(Send(target, message))
@@ -97,19 +97,22 @@ class Server(Generic[S]):
         hint: NodeId | None = None,
         index: int | None = None,
     ) -> None:
-        """Answer a client; `index` says how far the state machine was that a read was answered from."""
+        """Reply to a client, after persisting any unsaved state.
+
+        For a read, `index` is the last index applied to the state machine that served it.
+        """
         self.persist()
         self.effects.append(Reply(client, serial, outcome, value, why, hint, index))
 
     def answer_result(self, client: str, serial: int, result: ClientSession) -> None:
-        """Tell a client what its command came to."""
+        """Reply to a client with the result of its executed command."""
         if result.done:
             self.reply(client, serial, "ok", result.value)
         else:
             self.reply(client, serial, "failed", result.value, why="cas_mismatch")
 
     def take_effects(self) -> list[Effect]:
-        """End the handling of an input: everything it asked for, in order."""
+        """Persist unsaved state, then return and clear the effects of the current input."""
         self.persist()
         effects = self.effects
         self.effects = []
@@ -118,13 +121,13 @@ class Server(Generic[S]):
     # Timers.
 
     def restart_election_timer(self) -> None:
-        """A new wait from the whole range, so that two servers do not keep in step."""
+        """Restart the election timer with a new random timeout, to keep nodes out of lockstep."""
         self.effects.append(self._election_timer)
 
     def restart_heartbeat_timer(self) -> None:
-        """When to be heard next, and to repeat what somebody may have missed."""
+        """Restart the timer that triggers heartbeats and retransmissions."""
         self.effects.append(self._heartbeat_timer)
 
     def cancel_timer(self, name: str) -> None:
-        """Disarm a timer, if it is armed."""
+        """Cancel a timer if it is running."""
         self.effects.append(CancelTimer(name))

@@ -1,7 +1,6 @@
-"""A table of fields that says how to read each from a state: from it come a node's view, and what differs
-between two states.
+"""Table-driven construction of a node's view and of the differences between two states.
 
-Parts of a state that did not change are the same objects, so only fields of other parts are compared.
+Unchanged parts of a state keep their identity, so only the fields of replaced parts are compared.
 """
 
 from __future__ import annotations
@@ -18,22 +17,23 @@ Path = tuple[str, NodeId, str]
 
 @dataclass(frozen=True, slots=True)
 class Row(Field):
-    """A field, and how a state tells it."""
+    """A visible field, with a function that reads it from a node's state."""
 
     part: str
-    """The part of the state: it cannot change without that."""
+    """The state attribute that contains the field. The field changes only if that part is replaced.
+    """
     read: Callable[[Any], Any]
     compare: Callable[[Path, Any, Any], list[Change]] | None = None
-    """Finds what has changed within the field; without this it changes as a whole."""
+    """Function that finds changes within the field. If None, the field is compared as a whole."""
 
 
 def view(rows: Sequence[Row], state: object) -> dict[str, Any]:
-    """The whole visible state."""
+    """Return the value of every visible field of `state`, by name."""
     return {row.name: row.read(state) for row in rows}
 
 
 def changes(rows: Sequence[Row], node_id: NodeId, old: object, new: object) -> tuple[Change, ...]:
-    """The changes that turn the view of `old` into the view of `new`."""
+    """Return the changes that turn the view of `old` into the view of `new`."""
     found: list[Change] = []
     for row in rows:
         if getattr(old, row.part) is getattr(new, row.part):

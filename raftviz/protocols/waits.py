@@ -1,7 +1,7 @@
-"""What waits, as facts: for what, who could end it, and what might help.
+"""Data types that describe what is blocked in a cluster, why, and which commands might unblock it.
 
-A protocol is shown the whole cluster as it stands, and answers with a list. It says each thing by the
-key of a phrase and what fills its places, so that whoever tells it does so in a language of theirs.
+A protocol receives the state of the whole cluster and returns a list of waits. Explanations are
+catalog keys with parameters, so the caller can render them in any language.
 """
 
 from __future__ import annotations
@@ -13,38 +13,41 @@ from typing import Any, Protocol
 from raftviz.protocols.base import Message, NodeId
 
 Topic = tuple[str | int, ...]
-"""What waits: ("entry", node, first, last), ("client", name), ("node", id), ("members",), ("link",
-from, to), or ("cluster",) for what concerns all."""
+"""The subject of a wait.
+
+It is ("entry", node, first, last), ("client", name), ("node", id), ("members",), ("link", from,
+to), or ("cluster",) for the cluster as a whole.
+"""
 
 WrittenCommand = Mapping[str, Any]
-"""A command as a person gives it: one name with its argument."""
+"""A command as a user writes it: a mapping from one command name to its argument."""
 
 
 Fact = str | int | Sequence[str]
 
 Way = tuple[WrittenCommand, ...]
-"""Commands in order, each given once what the one before has sent has arrived."""
+"""A sequence of commands. Each runs after the messages sent by the previous one have arrived."""
 
 
 @dataclass(frozen=True, slots=True)
 class Said:
-    """A sentence: its key among the phrases, and what fills its places."""
+    """An untranslated phrase: a catalog key and the values of its placeholders."""
 
     key: str
     facts: Mapping[str, Fact] = field(default_factory=dict)
 
 
 def said(key: str, /, **facts: Fact) -> Said:
-    """A sentence of these facts."""
+    """Create a phrase from a catalog key and placeholder values."""
     return Said(key, facts)
 
 
 @dataclass(frozen=True, slots=True)
 class Count:
-    """How many of some members must agree, and how each stands to it.
+    """A quorum tally: the number of members needed, and the status of each member.
 
-    Of a copy: "counted", "there" (but nobody has counted it) or "none". Of a vote: "granted",
-    "refused" or "open".
+    A replica's status is "counted", "there" (stored but not yet counted) or "none". A vote's status
+    is "granted", "refused" or "open".
     """
 
     needed: int
@@ -53,10 +56,10 @@ class Count:
 
 @dataclass(frozen=True, slots=True)
 class Reason:
-    """Why something waits: in words, and as counts where a majority decides.
+    """The explanation of a wait: phrases, and tallies if a quorum is involved.
 
-    `ways` might end it, the best one first. `terms` are those of an entry and of the leader, where the
-    rule compares them.
+    `ways` are command sequences that might end the wait, best first. `terms` are the entry's term
+    and the leader's term, if the rule compares them.
     """
 
     said: tuple[Said, ...]
@@ -67,8 +70,10 @@ class Reason:
 
 @dataclass(frozen=True, slots=True)
 class Wait:
-    """Something that waits. `over` tells of a later situation whether it still does. It is `main` where it
-    answers, too, why nothing goes on at all.
+    """Something that is blocked, and why.
+
+    `over` tests whether the wait has ended in a later situation. A `main` wait also explains why
+    the cluster as a whole makes no progress.
     """
 
     about: Topic
@@ -78,34 +83,36 @@ class Wait:
 
 
 class Travelling(Protocol):
-    """A message on its way; `lost` says by what it will be lost, if it will."""
+    """An in-flight message."""
 
     @property
     def source(self) -> NodeId:
-        """Who sent it."""
+        """The sending node."""
         ...
 
     @property
     def target(self) -> NodeId:
-        """To whom."""
+        """The receiving node."""
         ...
 
     @property
     def message(self) -> Message:
-        """What it says."""
+        """The protocol message being carried."""
         ...
 
     @property
     def lost(self) -> str | None:
-        """By what it will be lost; None if it will arrive."""
+        """The reason the message will be lost, or None if it will arrive."""
         ...
 
 
 @dataclass(frozen=True, slots=True)
 class Asking:
-    """A client's last request. `outcome` is "waiting" until there is an answer, or "gave_up" where it waits
-    for none any more. `place` says where a request is that waits: "there", at the "door" of a node that
-    stands still, or "away", to be sent again.
+    """A client's most recent request.
+
+    `outcome` is "waiting" until a reply arrives, or "gave_up" if the client stopped waiting.
+    `place` locates a pending request: "there" (received by the node), "door" (queued at a stalled
+    node) or "away" (due to be resent).
     """
 
     client: str
@@ -118,8 +125,9 @@ class Asking:
 
 @dataclass(frozen=True, slots=True)
 class Confirmed:
-    """An entry that is committed for good: its term, and which node was the first to commit it, in which term.
-    In Paxos it is so once a majority has accepted it, even if nobody knows.
+    """A permanently committed entry: its term, and the node and term that first committed it.
+
+    In Paxos an entry is committed once a majority has accepted it, even if no node knows that.
     """
 
     term: int
@@ -129,13 +137,15 @@ class Confirmed:
 
 @dataclass(frozen=True, slots=True)
 class Situation:
-    """A cluster as it stands: the nodes' states, and what no node can know.
+    """The state of a whole cluster: every node's state, plus global facts that no node can know.
 
-    `own` are the rules of nodes that have options of their own. `still` tells who does not go on and why,
-    the most important first: "down", "paused", or "disk" where that stands still, which a node needs for
-    most of what it does. `cuts` are the links on which nothing arrives. `due_us` is when an armed timer
-    runs out, None where a person must let it. `confirmed` gives what was ever committed at an index,
-    up to `last_confirmed`, though all may have forgotten.
+    - `own`: the rules of nodes that have per-node options.
+    - `still`: why each stalled node is stalled, most important first: "down", "paused" or "disk".
+      A stalled disk blocks most of what a node does.
+    - `cuts`: the links that deliver nothing.
+    - `due_us`: when each running timer expires, or None if a user must fire it.
+    - `confirmed`: the entry committed at an index up to `last_confirmed`, even if no node remembers
+      it.
     """
 
     states: Mapping[NodeId, Any]
