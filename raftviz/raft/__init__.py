@@ -1,16 +1,19 @@
-"""The Raft algorithm alone: Figure 2 of the paper as a sans-IO state machine.
+"""The Raft algorithm: Figure 2 of the paper as a sans-IO state machine.
 
-The laws of this room:
+Design rules for this package:
 
-1. Inputs in, effects out. No time, chance, IO, or knowledge of the simulator: a node asks for a
-   timer by a *range* and is told when it fires.
-2. A node holds one immutable state and replaces it whole, so a change is found by identity and a
-   copy costs nothing. What a crash spares (`PersistentState`) and what it takes are different types.
-3. A higher term is dealt with in one place, before any rule of the message's own (Raft §5.1).
-4. Nothing that promises durability leaves before it is durable: `Core.send` and `Core.reply` put a
-   `Persist` first whenever the persistent state has changed (dissertation §3.8).
+1. Nodes take inputs and return effects. They have no clock, RNG, IO or knowledge of the simulator:
+   a node requests a timer with a timeout *range* and is notified when it fires.
 
-Names are the paper's. Rule numbers in docstrings are those of Figure 2.
+2. A node holds one immutable state and replaces it as a whole, so changes are detected by identity
+   and copies are free. Persistent state (`PersistentState`) and volatile state have separate types.
+
+3. A higher term is handled in one place, before the message's own handler runs (Raft §5.1).
+
+4. State is persisted before any message that depends on it is sent: `Core.send` and `Core.reply`
+   first emit a `Persist` whenever the persistent state has changed (dissertation §3.8).
+
+Names follow the paper. Rule numbers in docstrings refer to Figure 2.
 """
 
 from raftviz.raft.description import RAFT

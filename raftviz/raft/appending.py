@@ -1,4 +1,4 @@
-"""The log grows and shrinks, and with it the configuration in force (Raft §5.3; dissertation §4.1)."""
+"""Log appends, truncation and the resulting configuration changes (Raft §5.3; dissertation §4.1)."""
 
 from __future__ import annotations
 
@@ -16,8 +16,9 @@ from raftviz.raft.types import Configure, Index, LogCommand, LogEntry
 def append_as_leader(
     node: Core, command: LogCommand, why: str, author: str | None = None, serial: int = 0
 ) -> LogEntry:
-    """Append an entry of the leader's term to its own log (Fig. 2, Leaders 2). `author` is the
-    client whose session it belongs to, if there are sessions.
+    """Append a command to the leader's log and return the new entry (Fig. 2, Leaders 2).
+
+    `author` is the client that sent the command, if client sessions are enabled.
     """
     persistent = node.state.persistent
     index = persistent.log.last_index + 1
@@ -27,7 +28,7 @@ def append_as_leader(
 
 
 def append(node: Core, entry: LogEntry, why: str) -> None:
-    """The log grows by one entry."""
+    """Append an entry to the node's log. A configuration entry takes effect immediately."""
     persistent = node.state.persistent
     node.note(
         "log_appended",
@@ -45,8 +46,9 @@ def append(node: Core, entry: LogEntry, why: str) -> None:
 
 
 def truncate(node: Core, index: Index, why: str) -> None:
-    """The log loses the entry at `index` and all that follow it; a configuration among them is no
-    longer in force (dissertation §4.1).
+    """Delete the log entry at `index` and all that follow it.
+
+    A deleted configuration entry ceases to be in effect (dissertation §4.1).
     """
     persistent = node.state.persistent
     log = persistent.log
@@ -63,7 +65,7 @@ def truncate(node: Core, index: Index, why: str) -> None:
 
 
 def configuration_changed(node: Core, why: str) -> None:
-    """Another configuration is in force: tell of it, and let a leader follow other servers."""
+    """Emit an event for the node's new configuration and, on a leader, update its set of followers."""
     configuration = node.configuration
     state = node.state
     if state.leader is not None:
@@ -73,7 +75,10 @@ def configuration_changed(node: Core, why: str) -> None:
 
 
 def following(node: Core, leader: LeaderState) -> LeaderState:
-    """The leader's part of the state with all the servers, and no others, that it sends entries to."""
+    """Return the leader state updated to track exactly the current peers and learners.
+
+    New followers get initial values.
+    """
     followers = [*node.peers, *(peer for peer in leader.learners if peer not in node.peers)]
     last_index = node.state.persistent.log.last_index
 

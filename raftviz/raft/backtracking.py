@@ -1,10 +1,10 @@
-"""Leaders 3, the second half: a follower has refused AppendEntries, so nextIndex moves back until
-the logs agree (Raft §5.3; Fig. 2).
+"""Log backtracking: after a rejected AppendEntries, nextIndex moves back until the logs match.
 
-A refusal may come late. One that a later answer has overtaken is told by its place: nextIndex no
-longer stands right behind it. Where a follower refuses what it has acknowledged before, the leader
-asks once more, in a new round: only the answer to that can tell a late refusal from a disk that has
-lost its entries.
+This is the second half of Leaders 3 (Raft §5.3; Fig. 2).
+
+Rejections can arrive late. A superseded one is recognized by its index, which is no longer just
+before nextIndex. If a follower rejects an entry it has already acknowledged, the leader probes
+again in a new round, because only that reply can distinguish a stale rejection from a lost disk.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from raftviz.raft.types import Index
 def receive_refusal(
     node: Core, leader: LeaderState, peer: NodeId, reply: AppendEntriesReply
 ) -> None:
-    """Move nextIndex back and send again from there. A late refusal changes nothing."""
+    """Move nextIndex back and resend after a rejected AppendEntries, unless the reply is stale."""
     refused, next_index = reply.prev_log_index, leader.next_index[peer]
     doubt = leader.doubts.get(peer)
     if refused >= next_index or (doubt is not None and reply.round < doubt.since):
@@ -41,7 +41,7 @@ def receive_refusal(
 
 
 def _ask_again(node: Core, leader: LeaderState, peer: NodeId) -> None:
-    """The follower has acknowledged what it refuses now: is that an old refusal?"""
+    """Probe a follower in a new round, to learn whether it really lost acknowledged entries."""
     round_ = leader.round + 1
     doubts = {**leader.doubts, peer: Doubt(round_)}
     node.state = node.state.with_leader(replace(leader, round=round_, doubts=doubts))
@@ -51,7 +51,10 @@ def _ask_again(node: Core, leader: LeaderState, peer: NodeId) -> None:
 def _back_up(
     node: Core, leader: LeaderState, peer: NodeId, reply: AppendEntriesReply, least: Index
 ) -> None:
-    """To the refused index, or as far as the follower's hint allows, but not below `least`."""
+    """Move nextIndex back to the rejected index or to the follower's conflict hint, and resend.
+
+    nextIndex never drops below `least`.
+    """
     new = reply.prev_log_index
     if reply.conflict_index is not None:
         new = reply.conflict_index
@@ -74,8 +77,9 @@ def _back_up(
 
 
 def agrees_again(node: Core, leader: LeaderState, peer: NodeId, index: Index, round_: int) -> bool:
-    """A follower in doubt agrees up to `index`, which is no news to matchIndex; whether nextIndex
-    follows.
+    """Handle an acknowledgment from a follower that is suspected of having lost its log.
+
+    `index` is at most the follower's matchIndex. Return whether nextIndex advanced.
     """
     doubt = leader.doubts.get(peer)
     if doubt is None or round_ < doubt.since:
@@ -99,6 +103,6 @@ def agrees_again(node: Core, leader: LeaderState, peer: NodeId, index: Index, ro
 
 
 def trusted(leader: LeaderState, peer: NodeId) -> LeaderState:
-    """The leader's part of the state without a doubt about this follower."""
+    """Return the leader state with `peer` no longer suspected of log loss."""
     doubts = {other: doubt for other, doubt in leader.doubts.items() if other != peer}
     return replace(leader, doubts=doubts)

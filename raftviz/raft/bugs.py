@@ -1,8 +1,8 @@
-"""Deliberate mistakes, each one that real implementations have made, and the promise that it breaks.
+"""Injectable Raft bugs, all seen in real implementations, and the property that each violates.
 
-The option `bugs` switches them on, by name, for lessons in which a safety property falls. The rules ask
-for them where they would go wrong; without any the algorithm is Raft's. So everything around a mistake is
-the algorithm that the checks and the other tests have shown to be right.
+The `bugs` option enables them by name, for lessons that demonstrate a safety violation. Each is a
+branch at the point where the algorithm would go wrong, so the surrounding code is the same Raft
+that the checks and tests verify.
 """
 
 from __future__ import annotations
@@ -122,11 +122,12 @@ BUGS: Final[Mistakes] = {
         "(dissertation §4.2.1).",
     ),
 }
-"""The mistakes that there are.
+"""All injectable Raft bugs.
 
-Of Figure 3, and of what clients see, that promise is the first to fall in the mistake's story
-(tests/bugs). Laws of a single server may fall before it; other promises follow. A mistake that does
-no harm but stops the cluster breaks one of the promises of checks.liveness.
+Among the properties of Figure 3 and those visible to clients, the listed one is the first violated
+in the bug's scenario (tests/bugs). Single-node invariants may be violated earlier, and other
+properties later. A bug that is safe but stalls the cluster violates a property in
+`checks.liveness`.
 """
 
 CORRECTED: Final = (
@@ -136,6 +137,8 @@ CORRECTED: Final = (
     REFUSAL_HIDES_VOTE,
     EMPTY_LOG_NEVER_JOINS,
 )
-"""Mistakes that earlier versions made without being asked to. What they saved is carried out with
-them, so that the same comes of it: a saved session names those that had been corrected by then.
+"""Bugs that earlier versions had unintentionally.
+
+A saved session lists those that were already fixed when it was saved. It is replayed with the
+others enabled, so that it produces the same run.
 """

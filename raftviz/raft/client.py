@@ -1,4 +1,4 @@
-"""Client interaction (Raft §8; dissertation §6): writes through the log, reads without it."""
+"""Client interaction (Raft §8; dissertation §6). Writes go through the log, and reads bypass it."""
 
 from __future__ import annotations
 
@@ -13,14 +13,16 @@ from raftviz.raft.types import Role
 
 
 def receive_request(node: Core, request: ClientRequest) -> None:
-    """Leaders 2: append the command to the log, respond after it is applied. Any other server
-    refuses and names the leader it knows of (dissertation §6.2).
+    """Handle a client's read or write request (Fig. 2, Leaders 2).
+
+    Except for local reads, a node that is not the leader rejects the request and names the leader
+    it knows (dissertation §6.2).
     """
     operation = request.operation
     reads = operation["op"] == "read"
     mode = operation.get("mode") or node.options.read_mode
     if reads and mode == "local":
-        # Deliberately not linearizable: whatever this server has applied so far.
+        # Deliberately not linearizable: returns what this node has applied so far.
         reading.answer_read(node, request.client, request.serial, operation["key"], "local")
         return
     leader = node.state.leader
@@ -41,8 +43,10 @@ def receive_request(node: Core, request: ClientRequest) -> None:
 
 
 def write(node: Core, leader: LeaderState, request: ClientRequest) -> None:
-    """Append the client's command and replicate it (Raft §5.3); one that its session knows to have
-    been executed is answered at once (dissertation §6.3).
+    """Append a client's command to the leader's log and replicate it (Raft §5.3).
+
+    A command that the client's session shows as executed is answered immediately (dissertation
+    §6.3).
     """
     author = request.client if node.options.client_sessions else None
     known = node.state.volatile.sessions.get(request.client) if author else None
@@ -50,7 +54,7 @@ def write(node: Core, leader: LeaderState, request: ClientRequest) -> None:
         node.answer_result(request.client, request.serial, known)
         return
     command = command_of(request.operation)
-    # Who waits is known before the entry is there, as one that is alone commits it at once.
+    # Register the pending write first, because a one-node cluster commits the entry immediately.
     index = node.state.persistent.log.last_index + 1
     term = node.state.persistent.current_term
     pending = PendingWrite(index, term, request.client, request.serial)

@@ -1,5 +1,6 @@
-"""What is committed, and what follows from it: entries are applied, reads that waited go on, and a
-change of members takes its next step (Fig. 2, Leaders 4; Raft §5.4.2; dissertation §4.2.2, §4.3).
+"""Commitment on the leader (Fig. 2, Leaders 4; Raft §5.4.2; dissertation §4.2.2, §4.3).
+
+A commit applies entries, unblocks pending reads and advances a membership change.
 """
 
 from __future__ import annotations
@@ -11,16 +12,18 @@ from raftviz.raft.types import Configuration, Configure, Index, LogCommand
 
 
 def agreed_index(node: Core, leader: LeaderState) -> Index:
-    """Up to where the leader knows a majority to hold its log, of both configurations where two are
-    joint.
+    """Return the highest index that the leader knows a quorum has replicated.
+
+    Joint consensus requires a majority of both configurations.
     """
     held = {**leader.match_index, node.id: node.state.persistent.log.last_index}
     return node.configuration.agreed_index(held, node.missing)
 
 
 def is_of_own_term(node: Core, index: Index) -> bool:
-    """Whether the entry at `index` may be committed by counting its copies: one of an older term may
-    not (Raft §5.4.2, Fig. 8).
+    """Return whether the entry at `index` is from the current term.
+
+    Only such entries may be committed by counting replicas (Raft §5.4.2, Fig. 8).
     """
     persistent = node.state.persistent
     return (
@@ -30,14 +33,19 @@ def is_of_own_term(node: Core, index: Index) -> bool:
 
 
 def committing(node: Core, index: Index) -> Index | None:
-    """Copies of which entry of the leader's log commit the one at `index`: its own, or those of the first
-    entry after it that is of the leader's term. None where only a new entry can (Raft §5.4.2).
+    """Return the index that a quorum must replicate to commit the leader's entry at `index`.
+
+    That is `index` itself if the entry is from the leader's term, otherwise the first entry from
+    that term (Raft §5.4.2). Return None if the leader has no such entry yet.
     """
     return index if is_of_own_term(node, index) else first_of_own_term(node)
 
 
 def first_of_own_term(node: Core) -> Index | None:
-    """The first entry of the leader's log that is of its own term, as far as the log can tell; None for none."""
+    """Return the index of the first uncompacted entry from the leader's term, or None.
+
+    If the snapshot covers all entries from that term, return the snapshot's last index.
+    """
     persistent = node.state.persistent
     if persistent.log.last_term != persistent.current_term:
         return None
@@ -45,8 +53,10 @@ def first_of_own_term(node: Core) -> Index | None:
 
 
 def advance_commit_index(node: Core) -> None:
-    """Leaders 4: if there is an N > commitIndex, a majority of matchIndex[i] >= N, and
-    log[N].term == currentTerm: set commitIndex = N. What lies below commits with it.
+    """Advance the leader's commitIndex as far as replication allows (Fig. 2, Leaders 4).
+
+    If there is an N > commitIndex such that a majority of matchIndex[i] >= N and log[N].term ==
+    currentTerm, set commitIndex = N. This also commits all earlier entries.
     """
     leader = node.state.leader
     if leader is None:
@@ -55,22 +65,24 @@ def advance_commit_index(node: Core) -> None:
     if index > node.state.volatile.commit_index and is_of_own_term(node, index):
         node.set_commit_index(index, "majority")
         reading.begin_waiting_reads(node)
-        reading.answer_reads(node)  # a configuration may ask for fewer than the one before
+        reading.answer_reads(node)  # a new configuration may have a smaller quorum
         go_on(node)
 
 
 def propose(
     node: Core, command: LogCommand, why: str, author: str | None = None, serial: int = 0
 ) -> None:
-    """A leader appends a command and replicates it; one that is alone commits it at once."""
+    """Append a command to the leader's log and replicate it. A lone node commits it at once."""
     appending.append_as_leader(node, command, why, author, serial)
     sending.replicate_to_all(node)
     advance_commit_index(node)
 
 
 def go_on(node: Core) -> None:
-    """Leave a joint configuration once it is committed (§4.3); a leader that is no member steps
-    down once that is committed (§4.2.2).
+    """Take the next step of a membership change once the latest configuration is committed.
+
+    The leader moves from a joint configuration to the new one (§4.3), or steps down if it was
+    removed (§4.2.2).
     """
     leader = node.state.leader
     log = node.state.persistent.log
@@ -81,6 +93,6 @@ def go_on(node: Core) -> None:
     if configuration.old:
         propose(node, Configure(Configuration(configuration.members)), "configuration")
     elif node.id not in configuration.members:
-        sending.send_to_all(node)  # so that the others learn of it
+        sending.send_to_all(node)  # so that followers learn of the commit
         node.become_follower("removed")
         node.forget_leader()

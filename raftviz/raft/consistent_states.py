@@ -1,4 +1,4 @@
-"""Whether the states that a lesson gives its nodes can be reached together."""
+"""Validation that the initial node states in a lesson are consistent with each other."""
 
 from __future__ import annotations
 
@@ -11,11 +11,12 @@ from raftviz.raft.types import LogEntry, Role
 
 
 def check_together(states: Mapping[NodeId, NodeState], mistakes: bool = False) -> None:
-    """Refuse states that no run can reach together: two leaders of a term, an entry with two
-    values, equal entries after different ones. A cluster that makes `mistakes` may come to the last.
+    """Raise ClusterError if no run could produce these node states together.
 
-    What else a run cannot come to, such as two committed entries at one index, the safety checks
-    find once the nodes stand there.
+    This rejects two leaders in one term, different entries with the same index and term, and Log
+    Matching violations. The last are allowed if `mistakes` is true, because injected bugs can cause
+    them. Other impossible states, such as two committed entries at one index, are left to the
+    safety checks.
     """
     leaders: dict[int, NodeId] = {}
     entries: dict[tuple[int, int], tuple[NodeId, LogEntry]] = {}
@@ -46,7 +47,7 @@ def check_together(states: Mapping[NodeId, NodeState], mistakes: bool = False) -
 
 
 def _check_matching(states: Mapping[NodeId, NodeState]) -> None:
-    """Log Matching: logs with an equal entry at an index are equal up to there (Raft §5.3)."""
+    """Raise ClusterError if two logs share an entry but differ before it (Log Matching, Raft §5.3)."""
     before: dict[tuple[int, int], tuple[NodeId, int]] = {}
     for node_id, state in states.items():
         log = state.persistent.log

@@ -1,4 +1,4 @@
-"""What every rule of Raft works with: the server's state, who decides, and changes of term and role."""
+"""Operations shared by all Raft handlers: quorums, timers, terms, roles and applying entries."""
 
 from __future__ import annotations
 
@@ -18,16 +18,19 @@ CHECK_QUORUM = "check_quorum"
 TRANSFER = "transfer"
 CATCH_UP = "catch_up"
 LEASES = ("lease_a", "lease_b")
-"""The timers of two lease rounds: one that is held, and one that is being won."""
+"""Names of the two lease timers: one for the lease being held, one for the round being acquired."""
 LEADERS_TIMERS = (HEARTBEAT, CHECK_QUORUM, TRANSFER, CATCH_UP, *LEASES)
 
 CLOCK_DRIFT_BOUND = 0.9
-"""A lease lasts this share of an election timeout, so that it is over in time even where the
-leader's clock is up to a tenth slower than another server's (dissertation §6.4.1)."""
+"""Lease duration as a fraction of the election timeout.
+
+The lease expires in time even if the leader's clock is up to 10% slower than another node's
+(dissertation §6.4.1).
+"""
 
 
 class Core(Server[NodeState]):
-    """A server of Raft; the rules are functions over it."""
+    """A Raft node's state and basic operations. The handlers are functions that take a `Core`."""
 
     __slots__ = (
         "_catch_up_timer",
@@ -59,28 +62,29 @@ class Core(Server[NodeState]):
         self._lease_us = int(low * CLOCK_DRIFT_BOUND)
         self._leader_contact_timer = SetTimer(LEADER_CONTACT, low, low, passive=True)
 
-    # Who decides.
+    # Membership and quorums.
 
     @property
     def configuration(self) -> Configuration:
-        """The latest configuration in the log, committed or not (dissertation §4.1); before there
-        is any, the servers that the cluster was started with.
+        """The latest configuration in the log, committed or not (dissertation §4.1).
+
+        If the log has none, this is the cluster's initial membership.
         """
         return self.state.persistent.log.configuration or self.bootstrap
 
     @property
     def peers(self) -> tuple[NodeId, ...]:
-        """All other servers that vote."""
+        """All other voting members."""
         return tuple(voter for voter in self.configuration.voters if voter != self.id)
 
     def is_quorum(self, servers: Collection[NodeId]) -> bool:
-        """Whether these servers are a majority, of both configurations where two are joint."""
+        """Return whether the given nodes are a majority (of both configurations, if joint)."""
         return self.configuration.has_quorum(servers, self.missing)
 
-    # What a rule does to the outside.
+    # Effects.
 
     def on_disk(self, persistent: PersistentState) -> PersistentState:
-        """What reaches the disk: everything, but for a deliberate mistake."""
+        """Return the state to write to disk, minus any vote or entry that a bug drops."""
         voted_for, log = persistent.voted_for, persistent.log
         if bugs.FORGET_VOTE in self.bugs:
             voted_for = None
@@ -89,29 +93,29 @@ class Core(Server[NodeState]):
         return PersistentState(persistent.current_term, voted_for, log)
 
     def has_sent(self, target: NodeId) -> bool:
-        """Whether a message to `target` is among the effects of the input being handled."""
+        """Return whether a message was already sent to `target` while handling the current input."""
         return any(isinstance(effect, Send) and effect.target == target for effect in self.effects)
 
     # Timers.
 
     def restart_check_quorum_timer(self) -> None:
-        """The next look at who has answered (dissertation §6.2)."""
+        """Restart the timer for the leader's next CheckQuorum test (dissertation §6.2)."""
         self.effects.append(self._check_quorum_timer)
 
     def start_transfer_timer(self) -> None:
-        """When to give a transfer up: after about an election timeout (dissertation §3.10)."""
+        """Start the timer that aborts an unfinished leadership transfer (dissertation §3.10)."""
         self.effects.append(self._transfer_timer)
 
     def start_catch_up_timer(self) -> None:
-        """How long a round of a new server's catching up may take (dissertation §4.2.1)."""
+        """Start the timer that limits one catch-up round for a joining node (dissertation §4.2.1)."""
         self.effects.append(self._catch_up_timer)
 
     def start_lease_timer(self, name: str) -> None:
-        """A lease, if this round is acknowledged, lasts from now (dissertation §6.4.1)."""
+        """Start a lease timer, which runs from the start of its round (dissertation §6.4.1)."""
         self.effects.append(SetTimer(name, self._lease_us, self._lease_us, passive=True))
 
     def hear_leader(self, leader_id: NodeId) -> None:
-        """Remember that a current leader was heard just now, and who it is."""
+        """Record contact with the current leader, and its identity."""
         volatile = self.state.volatile
         if volatile.leader_id != leader_id:
             volatile = replace(volatile, leader_id=leader_id)
@@ -120,22 +124,20 @@ class Core(Server[NodeState]):
             self.keep_from_voting()
 
     def keep_from_voting(self) -> None:
-        """Count a leader as heard of until the minimum election timeout has passed."""
+        """Mark a leader as recently heard, which blocks voting for the minimum election timeout."""
         volatile = self.state.volatile
         if not volatile.leader_heard:
             self.state = self.state.with_volatile(volatile.heard(True))
         self.effects.append(self._leader_contact_timer)
 
     def leader_contact_lapsed(self) -> None:
-        """The minimum election timeout has passed since a leader was heard."""
+        """Clear the recent-leader flag after a minimum election timeout without contact."""
         self.state = self.state.with_volatile(self.state.volatile.heard(False))
 
-    # Changes of term and role.
+    # Term and role changes.
 
     def adopt_term(self, term: Term, seen_from: NodeId) -> None:
-        """RPC request or response contains term T > currentTerm: set currentTerm = T, convert to
-        follower (Fig. 2, All Servers 2).
-        """
+        """Adopt a higher term seen in an RPC and convert to follower (Fig. 2, All Servers 2)."""
         state = self.state
         persistent = replace(state.persistent, current_term=term, voted_for=None)
         self.note(
@@ -153,8 +155,10 @@ class Core(Server[NodeState]):
         self.forget_leader(keeps_word=self.options.keeps_lease)
 
     def forget_leader(self, keeps_word: bool = False) -> None:
-        """A new term has no known leader yet. A server that `keeps_word` goes on refusing its vote
-        for the time that it promised the old one, which may hold a lease (dissertation §6.4.1).
+        """Clear the node's record of the current leader.
+
+        If `keeps_word` is true, the node keeps denying votes until its leader contact timer
+        expires, because the old leader may hold a lease (dissertation §6.4.1).
         """
         volatile = self.state.volatile
         if volatile.leader_id is None:
@@ -166,8 +170,10 @@ class Core(Server[NodeState]):
         self.note("leader_known", {"leader": None}, self.state.with_volatile(volatile))
 
     def become_follower(self, why: str) -> None:
-        """Step down to follower. A leader's waiting clients learn that the outcome is unknown:
-        their entries may still be committed by a later leader (dissertation §6.2).
+        """Step down to follower.
+
+        A leader fails its pending reads and reports an unknown outcome for its pending writes,
+        which a later leader may still commit (dissertation §6.2).
         """
         if self.state.leader is not None and self.state.leader.lease.held is not None:
             self.set_lease_held(self.state.leader, None, "stepped_down")
@@ -193,7 +199,7 @@ class Core(Server[NodeState]):
             self.restart_election_timer()
 
     def set_lease_held(self, leader: LeaderState, held: str | None, why: str) -> None:
-        """Get, go on with, or lose a lease."""
+        """Acquire, renew or drop the leader's lease. `held` names the lease timer, or is None."""
         state = self.state.with_leader(replace(leader, lease=replace(leader.lease, held=held)))
         if (held is None) == (leader.lease.held is None):
             self.state = state
@@ -203,8 +209,8 @@ class Core(Server[NodeState]):
     # Committing and applying.
 
     def set_commit_index(self, index: Index, why: str) -> None:
-        """commitIndex rises to `index`; apply what that commits (Fig. 2, All Servers 1)."""
-        self.persist()  # what is committed here is durable here
+        """Advance commitIndex to `index` and apply the new entries (Fig. 2, All Servers 1)."""
+        self.persist()  # entries must be durable before they are committed locally
         state = self.state
         volatile = state.volatile
         self.note(
@@ -221,8 +227,9 @@ class Core(Server[NodeState]):
         self.apply_up_to(index)
 
     def apply_up_to(self, last: Index) -> None:
-        """If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to the state
-        machine (Fig. 2, All Servers 1; Raft §5.3), and answer the client that waits for it.
+        """Apply log entries to the state machine up to index `last`, and reply to waiting clients.
+
+        See Fig. 2, All Servers 1, and Raft §5.3.
         """
         while self.state.volatile.last_applied < last:
             volatile = self.state.volatile
@@ -240,10 +247,10 @@ class Core(Server[NodeState]):
     def _execute(
         self, entry: LogEntry, volatile: VolatileState
     ) -> tuple[Mapping[str, Value], Mapping[str, ClientSession], ClientSession, bool]:
-        """State machine, sessions, the command's result, and whether it is a repetition: one that
-        its session has seen before is answered and not executed again (dissertation §6.3).
+        """Execute an entry's command and return (state machine, sessions, result, is duplicate).
 
-        Sessions do not expire, as a simulation has a bounded number of clients.
+        A duplicate gets its stored result and is not executed again (dissertation §6.3). Sessions
+        never expire, because a simulation has a bounded number of clients.
         """
         sessions = volatile.sessions
         known = sessions.get(entry.client) if entry.client is not None else None
@@ -256,7 +263,7 @@ class Core(Server[NodeState]):
         return state_machine, sessions, result, False
 
     def _answer_write(self, leader: LeaderState, entry: LogEntry, result: ClientSession) -> None:
-        """Respond after the entry is applied, and only if it is still the one submitted."""
+        """Reply to the client waiting on an applied entry ("unknown" if it was overwritten)."""
         for write in leader.writes:
             if write.index == entry.index:
                 rest = tuple(other for other in leader.writes if other is not write)

@@ -1,4 +1,4 @@
-"""Raft's words as data, for whoever shows, commands or judges a cluster (protocols.description)."""
+"""Protocol metadata for Raft (see `protocols.description`)."""
 
 from __future__ import annotations
 

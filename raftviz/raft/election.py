@@ -14,8 +14,10 @@ from raftviz.raft.types import Noop, Role
 
 
 def campaign(node: Core, why: str, transfer: bool = False) -> None:
-    """Candidates 1: increment currentTerm, vote for self, reset the election timer, send
-    RequestVote to all other servers.
+    """Start an election (Fig. 2, Candidates 1).
+
+    Increment currentTerm, vote for self, reset the election timer and send RequestVote to all
+    peers.
     """
     stand(node, why)
     log = node.state.persistent.log
@@ -27,7 +29,7 @@ def campaign(node: Core, why: str, transfer: bool = False) -> None:
 
 
 def stand(node: Core, why: str) -> None:
-    """Be a candidate of the next term, with a vote of its own."""
+    """Become a candidate in the next term and vote for self, without sending any requests."""
     role = node.state.role
     if role is not Role.CANDIDATE:
         node.note(
@@ -65,9 +67,10 @@ def stand(node: Core, why: str) -> None:
 
 
 def refuses_for_stickiness(node: Core, request: RequestVote) -> bool:
-    """Whether the server disregards the request because it believes a current leader exists
-    (dissertation §4.2.3): it neither updates its term nor grants its vote. A leader counts as
-    having heard from itself.
+    """Return whether the node disregards a RequestVote because it believes a current leader exists.
+
+    Such a node neither updates its term nor grants its vote (dissertation §4.2.3). A leader counts
+    as having heard from itself.
     """
     return (
         node.options.leader_stickiness
@@ -78,7 +81,10 @@ def refuses_for_stickiness(node: Core, request: RequestVote) -> bool:
 
 
 def receive_request_vote(node: Core, source: NodeId, request: RequestVote) -> None:
-    """RequestVote receiver 1 and 2. The term rule has been applied, except under stickiness."""
+    """Grant or deny a vote and reply to the candidate (Fig. 2, RequestVote receiver 1 and 2).
+
+    A higher term has already been adopted, unless leader stickiness applies.
+    """
     persistent = node.state.persistent
     if request.term < persistent.current_term:
         why = "refused_stale_term"
@@ -90,7 +96,7 @@ def receive_request_vote(node: Core, source: NodeId, request: RequestVote) -> No
     ):
         why = "refused_already_voted"
     elif node.state.role in (Role.CANDIDATE, Role.LEADER):
-        # Only a forged request reaches this: the candidate of this very term that is not us.
+        # Only a forged request gets here: it names another candidate in this node's own term.
         why = "refused_already_voted"
     elif not is_up_to_date(node, request):
         why = "refused_log_behind"
@@ -111,8 +117,9 @@ def receive_request_vote(node: Core, source: NodeId, request: RequestVote) -> No
 
 
 def is_up_to_date(node: Core, request: RequestVote | PreVote) -> bool:
-    """Whether the candidate's log is at least as up-to-date as the receiver's: the later last
-    term wins, then the longer log (Raft §5.4.1).
+    """Return whether the candidate's log is at least as up-to-date as the receiver's.
+
+    The later last term wins, then the longer log (Raft §5.4.1).
     """
     log = node.state.persistent.log
     if node.bugs:
@@ -124,9 +131,9 @@ def is_up_to_date(node: Core, request: RequestVote | PreVote) -> bool:
 
 
 def receive_vote(node: Core, source: NodeId, reply: RequestVoteReply) -> None:
-    """Candidates 2: votes received from a majority of servers: become leader.
+    """Count a RequestVote reply, and become leader on reaching a majority (Fig. 2, Candidates 2).
 
-    An answer of another term, or to a server that is no candidate any more, is stale.
+    The reply is ignored as stale if it is from another term or the node is no longer a candidate.
     """
     state = node.state
     candidate = state.candidate
@@ -141,9 +148,9 @@ def receive_vote(node: Core, source: NodeId, reply: RequestVoteReply) -> None:
 
 
 def count_vote(node: Core, candidate: CandidateState, source: NodeId, granted: bool) -> bool:
-    """Count an answer, each server's once; whether there was anything to count.
+    """Record a node's vote or denial, and return whether it changed the tally.
 
-    A refusal may answer an older request, so a vote counts whatever came before it.
+    A denial may answer an older request, so a granted vote overrides an earlier denial.
     """
     if source in candidate.votes_granted:
         return False
@@ -171,9 +178,10 @@ def count_vote(node: Core, candidate: CandidateState, source: NodeId, granted: b
 
 
 def become_leader_with_majority(node: Core) -> None:
-    """Candidates 2 and Leaders 1: become leader, and say so at once by AppendEntries to all.
+    """Become leader and send AppendEntries to all peers, if the candidate has a majority of votes.
 
-    nextIndex starts at the leader's last index + 1, matchIndex at 0 (Fig. 2, State).
+    See Fig. 2, Candidates 2 and Leaders 1. nextIndex starts at the leader's last index + 1, and
+    matchIndex at 0 (Fig. 2, State).
     """
     state = node.state
     candidate = state.candidate

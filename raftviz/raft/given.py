@@ -1,7 +1,7 @@
-"""Where a lesson's nodes start: `given` as durable state and, for leaders and candidates, roles.
+"""Parser for the initial node states in a lesson's `given` section.
 
-What is given must be a state that Raft can be in as far as one node shows it; a description that
-contradicts itself is refused by name.
+Each node's state must be one that Raft can reach, judged on that node alone. An inconsistent state
+is rejected with an error that names the field.
 """
 
 from __future__ import annotations
@@ -44,16 +44,16 @@ GIVEN = fields(
     },
     words=Part("given.state"),
 )
-"""What may be given of a node. Whom it names, and how far its log goes, is looked at afterwards."""
+"""Schema for a node's initial state. Node names and log bounds are validated separately."""
 
 SET_TEXT = re.compile(r"^\(set, ([^=]+)=(.*)\)$")
 
 
 def parse_log(value: Sequence[Any], where: str, snapshot: Snapshot = NOTHING) -> Log:
-    """A log from `[{term, set: {k: v}}, …]`, `["(set, k=v)", …]` or terms alone `[1, 1, 4]`, after
-    a snapshot if there is one.
+    """Parse the log of a lesson's initial state, or raise ClusterError.
 
-    Entries given by term alone are blank. Raises ClusterError.
+    The entries follow `snapshot`. The accepted forms are `[{term, set: {k: v}}, …]`, `["(set,
+    k=v)", …]` and bare terms such as `[1, 1, 4]`, which become no-op entries.
     """
     log = Log(snapshot=snapshot)
     for position, item in enumerate(value):
@@ -71,7 +71,7 @@ def parse_log(value: Sequence[Any], where: str, snapshot: Snapshot = NOTHING) ->
 
 
 def _entry(item: Any, log: Log, where: str) -> LogEntry:
-    """The next entry of a log, however it is written."""
+    """Parse the next entry of `log` from a mapping, a "(set, k=v)" string or a bare term."""
     index = log.last_index + 1
     if isinstance(item, str):
         match = SET_TEXT.match(item)
@@ -101,7 +101,7 @@ def _with_command(item: Mapping[str, Any]) -> dict[str, Any]:
 
 
 class _Reader:
-    """Reads what is given of one node, whose cluster has these members."""
+    """Validating reader for the fields of one node's initial state."""
 
     def __init__(
         self, node_id: NodeId, given: Mapping[str, Any], members: Sequence[NodeId]
@@ -111,7 +111,7 @@ class _Reader:
         self.members = members
 
     def between(self, name: str, usual: int, low: int, high: int) -> int:
-        """A number that the rest of the state puts bounds to."""
+        """Return the integer field `name` (default `usual`), checked against `low`..`high`."""
         return self._within(self.given.get(name, usual), name, low, high)
 
     def _within(self, value: int, place: str, low: int, high: int) -> int:
@@ -119,7 +119,7 @@ class _Reader:
         return found
 
     def node(self, name: str) -> NodeId | None:
-        """A node, by its name or its number."""
+        """Return the node that the field `name` gives by name or number, or None if absent."""
         value = self.given.get(name)
         if value is None or value in self.members:
             return value
@@ -133,7 +133,7 @@ class _Reader:
         )
 
     def configuration(self) -> Configuration | None:
-        """The members that it knows of from before its log, if they are given."""
+        """Return the configuration that precedes the node's log, or None if no members are given."""
         value = self.given.get("members")
         if value is None:
             return None
@@ -148,7 +148,7 @@ class _Reader:
         return Configuration(tuple(value))
 
     def snapshot(self) -> Snapshot:
-        """The log's beginning: members and, if given, {index, term, stateMachine}."""
+        """Return the log's initial snapshot, built from the `members` and `snapshot` fields."""
         configuration, value = self.configuration(), self.given.get("snapshot")
         if value is not None:
             pairs = dict(value.get("stateMachine", {}))
@@ -158,7 +158,7 @@ class _Reader:
     def indexes(
         self, name: str, peers: Sequence[NodeId], usual: int, low: int, high: int
     ) -> dict[NodeId, int]:
-        """An index for each of the other nodes."""
+        """Return the field `name` as a bounds-checked index for each peer, defaulting to `usual`."""
         value = self.given.get(name, {})
         for peer, index in value.items():
             if peer not in peers:
@@ -173,9 +173,9 @@ class _Reader:
 
 
 def given_state(node_id: NodeId, given: Mapping[str, Any], members: Sequence[NodeId]) -> NodeState:
-    """The state of one node as a lesson gives it; what is not given is fresh.
+    """Build a node's state from a lesson's `given` section, with initial values for omitted fields.
 
-    Raises ClusterError where it contradicts itself.
+    Raises ClusterError if the fields are inconsistent.
     """
     read = _Reader(node_id, given, members)
     snapshot = read.snapshot()

@@ -1,6 +1,4 @@
-"""Giving leadership up: because nobody answers (dissertation §6.2), or to a server of one's choice
-(dissertation §3.10).
-"""
+"""CheckQuorum (dissertation §6.2) and leadership transfer (dissertation §3.10)."""
 
 from __future__ import annotations
 
@@ -16,8 +14,10 @@ from raftviz.raft.types import Role
 
 
 def check_quorum(node: Core) -> None:
-    """CheckQuorum: a leader that no majority has answered within an election timeout steps down,
-    in the same term, so that its clients turn to another (dissertation §6.2).
+    """Step down as leader if a majority has not replied within an election timeout.
+
+    The term does not change. Stepping down lets clients try another node (CheckQuorum, dissertation
+    §6.2).
     """
     leader = node.state.leader
     if leader is None:
@@ -31,16 +31,16 @@ def check_quorum(node: Core) -> None:
 
 
 def note_answer(node: Core, source: NodeId) -> None:
-    """Remember who has answered since the last check."""
+    """Record that `source` has replied to the leader since the last CheckQuorum test."""
     leader = node.state.leader
     if leader is not None and source not in leader.active:
         node.state = node.state.with_leader(replace(leader, active=(*leader.active, source)))
 
 
 def begin_transfer(node: Core, target: NodeId) -> None:
-    """Stop taking requests, bring the target up to date, then tell it to campaign at once.
+    """Start transferring leadership to `target`. Raises CommandError if it cannot take over.
 
-    Raises CommandError where the target cannot take over.
+    The leader stops accepting requests, brings the target up to date, then sends it TimeoutNow.
     """
     leader = node.state.leader
     members = node.configuration.members
@@ -69,7 +69,7 @@ def begin_transfer(node: Core, target: NodeId) -> None:
 
 
 def change_transfer(node: Core, leader: LeaderState, target: NodeId | None, why: str) -> None:
-    """Begin or end a transfer."""
+    """Set the target of a leadership transfer, or clear it with None, and emit an event."""
     node.note(
         "transfer_changed",
         {"to": target, "why": why},
@@ -78,27 +78,27 @@ def change_transfer(node: Core, leader: LeaderState, target: NodeId | None, why:
 
 
 def hand_over_if_ready(node: Core, source: NodeId) -> None:
-    """Send TimeoutNow once the target's log matches the leader's own."""
+    """Send TimeoutNow to `source` if it is the transfer target and its log matches the leader's."""
     leader = node.state.leader
     if (
         leader is not None
         and leader.transfer_to == source
         and leader.match_index[source] == node.state.persistent.log.last_index
     ):
-        # From now on an election may come that no lease holds back (dissertation §6.4.1).
+        # The election that follows ignores the lease (dissertation §6.4.1).
         lease.give_up(node, "handed_over")
         node.send(source, TimeoutNow(node.state.persistent.current_term, node.id))
 
 
 def transfer_timeout(node: Core) -> None:
-    """The target has not taken over within an election timeout: go on leading."""
+    """Abort a leadership transfer that did not finish within an election timeout."""
     leader = node.state.leader
     if leader is not None and leader.transfer_to is not None:
         change_transfer(node, leader, None, "timed_out")
 
 
 def receive_timeout_now(node: Core, source: NodeId, request: TimeoutNow) -> None:
-    """Campaign at once, without asking first; voters are told that their leader wants it."""
+    """Handle TimeoutNow: start an election immediately, bypassing PreVote and leader stickiness."""
     if (
         request.term == node.state.persistent.current_term
         and node.state.role is not Role.LEADER

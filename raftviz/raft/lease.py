@@ -1,8 +1,9 @@
-"""Leases: reading without a round of messages (dissertation §6.4.1).
+"""Leader leases, which allow reads without a round of messages (dissertation §6.4.1).
 
-A majority that has acknowledged a heartbeat will not vote for anyone within an election timeout of
-hearing it (leader stickiness, §4.2.3), so until that time after the heartbeat was *sent* there is no
-other leader. The time is measured by a passive timer that each round starts when it begins.
+A node that acknowledges a heartbeat does not vote for an election timeout afterward (leader
+stickiness, §4.2.3). Once a majority has acknowledged it, no other leader can exist until an
+election timeout after the heartbeat was *sent*. Each round measures that interval with a passive
+timer.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from raftviz.raft.state import LeaderState
 
 
 def begin_round(node: Core) -> None:
-    """A round of heartbeats goes out: time it, unless one that is being timed may still be won."""
+    """Start a lease round and its timer for outgoing heartbeats, unless a round is already pending."""
     leader = node.state.leader
     if leader is None or not node.options.keeps_lease or leader.handed_over:
         return
@@ -31,7 +32,7 @@ def begin_round(node: Core) -> None:
 
 
 def win_round(node: Core) -> None:
-    """Hold the lease of the round being timed once a majority has acknowledged it."""
+    """Acquire the lease for the pending round if a majority has acknowledged that round."""
     leader = node.state.leader
     if leader is None or leader.lease.trying is None:
         return
@@ -46,7 +47,7 @@ def win_round(node: Core) -> None:
 
 
 def lapse(node: Core, slot: str) -> None:
-    """The time of a round is over, won or not."""
+    """Handle an expired lease timer: drop the lease or the pending round that it was timing."""
     leader = node.state.leader
     if leader is None:
         return
@@ -59,7 +60,7 @@ def lapse(node: Core, slot: str) -> None:
 
 
 def give_up(node: Core, why: str) -> None:
-    """No lease for the rest of this term."""
+    """Drop the leader's lease, and acquire no other for the rest of the term."""
     leader = node.state.leader
     if leader is None or leader.handed_over:
         return
@@ -71,5 +72,5 @@ def give_up(node: Core, why: str) -> None:
 
 
 def is_held(leader: LeaderState) -> bool:
-    """Whether the leader may answer a read by itself."""
+    """Return whether the leader holds a lease, and so may serve reads without contacting followers."""
     return leader.lease.held is not None and not leader.handed_over

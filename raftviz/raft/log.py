@@ -1,12 +1,11 @@
-"""The replicated log: 1-based and immutable from outside, its beginning perhaps a snapshot.
+"""The replicated log: 1-based, immutable to callers, and optionally starting with a snapshot.
 
-Versions of a log share one list of entries. Appending to the newest version extends the shared list in
-place; appending to an older version (after a truncation, or in a fork) copies first. So appending costs
-O(1), keeping an old version costs nothing, and no version ever changes.
+Versions of a log share one list of entries. Appending to the newest version extends that list in
+place. Appending to an older version (after a truncation, or in a fork) copies it first. Appends are
+therefore O(1), old versions are free to keep, and no version ever changes.
 
-A log also knows the configurations in it. So a change of members is in force once it is appended, no
-longer in force once it is truncated, and part of the snapshot once its entry is gone, and no rule has to
-keep track of it.
+A log also tracks its configuration entries, so that no handler has to. A membership change takes
+effect when appended, is undone when truncated, and moves into the snapshot when compacted.
 """
 
 from __future__ import annotations
@@ -21,10 +20,10 @@ from raftviz.utils.immutable import immutable
 
 @immutable
 class Snapshot:
-    """What the entries up to `last_included_index` came to (Raft §7; dissertation §5.1).
+    """The state after applying the log up to `last_included_index` (Raft §7; dissertation §5.1).
 
-    `configuration` is the latest in them; None before a first one, where the servers that the
-    cluster was started with are its members.
+    `configuration` is the latest one in those entries, or None if the initial membership still
+    applies.
     """
 
     last_included_index: Index = 0
@@ -44,10 +43,10 @@ def _latest(found: Configurations, snapshot: Snapshot) -> Configuration | None:
 
 
 class Log:
-    """A snapshot, and the entries snapshot.last_included_index + 1 .. last_index after it.
+    """A snapshot and the entries that follow it, up to `last_index`.
 
-    Equal logs hold equal entries. `configurations` are those in the entries, with their indexes;
-    `configuration` is the latest one, None where the log has none yet.
+    Logs compare by value. `configurations` lists the configuration entries with their indexes.
+    `configuration` is the latest configuration, or None if the log has none.
     """
 
     __slots__ = (
@@ -109,17 +108,17 @@ class Log:
         return f"Log({before}{[entry.term for entry in self]})"
 
     def shares_with(self, other: Log) -> bool:
-        """Whether both are versions of one list, so that one is a prefix of the other."""
+        """Return whether both logs share one entry list, so that one is a prefix of the other."""
         return self._entries is other._entries
 
     @property
     def configuration_index(self) -> Index:
-        """Where the latest configuration stands; at or before the snapshot, the snapshot's end."""
+        """The index of the latest configuration entry, or else the snapshot's last index."""
         found = self.configurations
         return found[-1][0] if found else self._first - 1
 
     def configuration_at(self, index: Index) -> Configuration | None:
-        """The latest configuration in the entries up to `index`."""
+        """Return the latest configuration at or before `index`, or None if there is none."""
         latest = self.snapshot.configuration
         for place, configuration in self.configurations:
             if place <= index:
@@ -127,22 +126,20 @@ class Log:
         return latest
 
     def entry(self, index: Index) -> LogEntry:
-        """The entry at `index`. Raises IndexError where there is none, or only a snapshot."""
+        """Return the entry at `index`. Raise IndexError if it does not exist or was compacted."""
         if not self._first <= index <= self.last_index:
             raise IndexError(index)
         return self._entries[index - self._first]
 
     def term_at(self, index: Index) -> Term | None:
-        """The term of the entry at `index`; 0 at index 0; None where the log cannot tell."""
+        """Return the term of the entry at `index`: 0 for index 0, or None if the term is unknown."""
         first = self._first
         if first <= index <= self.last_index:
             return self._entries[index - first].term
         return self.snapshot.last_included_term if index == first - 1 else None
 
     def since(self, index: Index, limit: int | None = None) -> tuple[LogEntry, ...]:
-        """The entries from `index` on, at most `limit` of them. Raises IndexError where they begin
-        in the snapshot.
-        """
+        """Return up to `limit` entries from `index` on. Raise IndexError if it was compacted."""
         if index > self.last_index:
             return ()
         begin = index - self._first
@@ -152,7 +149,7 @@ class Log:
         return tuple(self._entries[begin : end if limit is None else min(end, begin + limit)])
 
     def append(self, entry: LogEntry) -> Log:
-        """The log with one more entry, whose index must be the next one."""
+        """Return a new log with `entry` appended. The entry must have the next index."""
         if entry.index != self.last_index + 1:
             raise ValueError(f"entry {entry.index} does not follow {self.last_index}")
         entries = self._entries
@@ -166,23 +163,27 @@ class Log:
         return self._version(entries, self.last_index + 1, found)
 
     def truncate(self, index: Index) -> Log:
-        """The log without the entry at `index` and all that follow it."""
+        """Return a new log without the entry at `index` and all that follow it."""
         if not self._first <= index <= self.last_index:
             raise IndexError(index)
         found = tuple(each for each in self.configurations if each[0] < index)
         return self._version(self._entries, index - 1, found)
 
     def compact(self, snapshot: Snapshot) -> Log:
-        """The log with `snapshot` in place of its beginning. What follows stays if the log holds
-        the snapshot's last entry, else all of it goes (dissertation Fig. 5.3, rules 5 to 7).
+        """Return a new log in which `snapshot` replaces the entries it covers.
+
+        Later entries are retained only if the log contains the snapshot's last entry (dissertation
+        Fig. 5.3, rules 5 to 7).
         """
         index = snapshot.last_included_index
         keeps = self.term_at(index) == snapshot.last_included_term
         return Log(self.since(index + 1) if keeps else (), snapshot)
 
     def first_index_of_term_at(self, index: Index) -> Index:
-        """The first index whose entry has the same term as the one at `index`, as far as the log can
-        tell; at the end of the snapshot that index itself. Raises IndexError where it cannot.
+        """Return the first uncompacted index whose entry has the same term as the entry at `index`.
+
+        The snapshot's last index is returned unchanged. Raises IndexError if the term at `index` is
+        unknown.
         """
         term = self.term_at(index)
         if term is None:
@@ -192,7 +193,7 @@ class Log:
         return index
 
     def last_index_of_term(self, term: Term) -> Index | None:
-        """The last index whose entry has `term`, or None."""
+        """Return the index of the last entry from `term`, or None if there is none."""
         index = self.last_index
         while index >= self._first and self._entries[index - self._first].term > term:
             index -= 1

@@ -1,8 +1,7 @@
-"""Changes of members: one server at a time (dissertation §4.1, §4.2), or through a joint
-configuration (§4.3).
+"""Membership changes: one node at a time (dissertation §4.1, §4.2) or by joint consensus (§4.3).
 
-A configuration is in force on a server from the moment it is in its log, and gone again if it is
-truncated from it. New servers catch up first, as learners that do not vote (§4.2.1).
+A configuration takes effect on a node as soon as it is in that node's log, and is undone if it is
+truncated. New nodes first catch up as non-voting learners (§4.2.1).
 """
 
 from __future__ import annotations
@@ -19,12 +18,14 @@ from raftviz.raft.state import LeaderState, MembershipChange, NodeState
 from raftviz.raft.types import Configuration, Configure, Index
 
 ROUNDS_MAX = 10
-"""A server that has not caught up after so many rounds is too slow to join (dissertation §4.2.1)."""
+"""Number of catch-up rounds after which a node is too slow to join (dissertation §4.2.1)."""
 
 
 def may_campaign(node: Core) -> bool:
-    """Whether the server may start an election: as a voter, or as one that has been removed by a
-    change that is not committed yet and may still be needed for that (dissertation §4.2.2).
+    """Return whether the node may start an election.
+
+    Voters may. So may a removed node while its removal is uncommitted, because it may be needed to
+    commit the change (dissertation §4.2.2).
     """
     if node.id in node.configuration.voters:
         return True
@@ -33,17 +34,17 @@ def may_campaign(node: Core) -> bool:
 
 
 def is_settled(state: NodeState) -> bool:
-    """Whether a server knows its latest configuration to be committed, and no two are joint."""
+    """Return whether the node's latest configuration is committed and is not joint."""
     log = state.persistent.log
     joint = log.configuration is not None and bool(log.configuration.old)
     return log.configuration_index <= state.volatile.commit_index and not joint
 
 
-# Orders. Each raises CommandError where the change cannot be made; nothing has happened then.
+# Admin commands. Each raises CommandError, without side effects, if the change is not allowed.
 
 
 def add_node(node: Core, server: NodeId) -> None:
-    """One more member."""
+    """Start a membership change that adds one node."""
     members = node.configuration.members
     if server in members:
         raise CommandError(
@@ -55,7 +56,7 @@ def add_node(node: Core, server: NodeId) -> None:
 
 
 def remove_node(node: Core, server: NodeId) -> None:
-    """One member less; it may be the leader itself (dissertation §4.2.2)."""
+    """Start a membership change that removes one node, possibly the leader (dissertation §4.2.2)."""
     members = node.configuration.members
     if server not in members:
         raise CommandError(
@@ -74,7 +75,7 @@ def remove_node(node: Core, server: NodeId) -> None:
 
 
 def reconfigure(node: Core, members: Sequence[NodeId]) -> None:
-    """These members and no others."""
+    """Start a membership change to exactly the given members."""
     now = node.configuration.members
     differing = [each for each in (*now, *members) if (each in now) != (each in members)]
     if not differing:
@@ -93,7 +94,11 @@ def reconfigure(node: Core, members: Sequence[NodeId]) -> None:
 
 
 def _begin(node: Core, members: tuple[NodeId, ...], where: str) -> None:
-    """Begin a change, if none is under way and what the leader has committed is its own."""
+    """Start a membership change, with a catch-up phase if it adds nodes.
+
+    Raises CommandError if the node is not the leader, if another change is in progress, or if a
+    single-node change is requested before an entry from the leader's term is committed.
+    """
     leader = node.state.leader
     if leader is None:
         raise CommandError(kind="leads.not", where=where, node=node.id)
@@ -109,7 +114,7 @@ def _begin(node: Core, members: tuple[NodeId, ...], where: str) -> None:
             raise _uncommitted(node, log.configuration_index, where)
         if node.options.membership == "single" and not reading.committed_in_own_term(node):
             raise _nothing_of_term(node, where)
-    known = (*node.configuration.voters, node.id)  # a leader has no need to catch up
+    known = (*node.configuration.voters, node.id)  # the leader never needs to catch up
     joining = tuple(member for member in members if member not in known)
     if not joining:
         _enter(node, members)
@@ -123,8 +128,10 @@ def _begin(node: Core, members: tuple[NodeId, ...], where: str) -> None:
 
 
 def _uncommitted(node: Core, index: Index, where: str) -> CommandError:
-    """One change at a time. One that an earlier leader began is committed only with an entry of this one's
-    term, and so it may be that waiting does not help.
+    """Return the error for a membership change requested while the previous one is uncommitted.
+
+    A change inherited from an earlier leader commits only with an entry from the current term, so
+    waiting may not help. That case gets its own message.
     """
     if commitment.committing(node, index) is not None:
         return CommandError(
@@ -142,7 +149,7 @@ def _uncommitted(node: Core, index: Index, where: str) -> CommandError:
 
 
 def under_way(node: Core) -> OptionError:
-    """How members change cannot be changed while they do."""
+    """Return the error for changing the `membership` option during a membership change."""
     leader, index = node.state.leader, node.state.persistent.log.configuration_index
     waits = (leader is not None and leader.change) or commitment.committing(node, index)
     return OptionError(
@@ -152,7 +159,10 @@ def under_way(node: Core) -> OptionError:
 
 
 def _nothing_of_term(node: Core, where: str) -> CommandError:
-    """A leader changes the members once it knows what is committed (dissertation §4.1, corrected in 2015)."""
+    """Return the error for a membership change requested before the term's first commit.
+
+    Until then the leader does not know what is committed (dissertation §4.1, corrected in 2015).
+    """
     persistent = node.state.persistent
     first = commitment.first_of_own_term(node)
     if first is None:
@@ -175,7 +185,7 @@ def _tell(node: Core, change: MembershipChange, why: str) -> None:
 
 
 def _enter(node: Core, members: tuple[NodeId, ...]) -> None:
-    """Append the new configuration, or with joint consensus the joint one first (§4.3)."""
+    """Propose the new configuration or, under joint consensus, the joint configuration (§4.3)."""
     leader = node.state.leader
     if leader is None:
         return
@@ -186,11 +196,14 @@ def _enter(node: Core, members: tuple[NodeId, ...]) -> None:
     commitment.propose(node, Configure(Configuration(members, old)), "configuration")
 
 
-# New servers catch up (dissertation §4.2.1).
+# Catching up new nodes (dissertation §4.2.1).
 
 
 def caught_up(node: Core) -> None:
-    """A follower holds more: perhaps the round is over, and with it the change can be made."""
+    """Check whether all learners have finished the current catch-up round, and act on the result.
+
+    The leader then proposes the new configuration, starts another round or aborts the change.
+    """
     leader = node.state.leader
     if leader is None or leader.change is None:
         return
@@ -212,9 +225,7 @@ def caught_up(node: Core) -> None:
 
 
 def catch_up_timeout(node: Core) -> None:
-    """An election timeout has passed in one round: it was a slow one; after two, the new server is
-    not available and the change is given up.
-    """
+    """Mark the catch-up round as slow after one election timeout, and abort the change after two."""
     leader = node.state.leader
     if leader is None or leader.change is None:
         return
@@ -232,9 +243,6 @@ def _abandon(node: Core, leader: LeaderState) -> None:
     node.cancel_timer(CATCH_UP)
     node.state = node.state.with_leader(appending.following(node, replace(leader, change=None)))
     _tell(node, change, "gave_up")
-
-
-# What follows from a commitment.
 
 
 ORDERS: Mapping[str, Callable[[Core, Any], None]] = {

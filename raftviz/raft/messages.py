@@ -1,7 +1,7 @@
-"""The RPCs, their fields in the paper's order.
+"""Raft's RPC messages, with fields in the paper's order.
 
-What Figure 2 leaves to the implementation is marked as such: with messages that may be lost,
-repeated and reordered, an answer must say which question it answers.
+Fields that Figure 2 leaves to the implementation are documented. Most exist because messages can be
+lost, duplicated and reordered, so a reply must identify its request.
 """
 
 from __future__ import annotations
@@ -26,11 +26,11 @@ class RequestVote:
     last_log_index: Index
     last_log_term: Term
     leadership_transfer: bool = False
-    """Whether the leader itself asked for this election, so that stickiness does not apply
-    (dissertation §4.2.3)."""
+    """Whether the leader requested this election, which overrides stickiness (dissertation §4.2.3).
+    """
 
     def fields(self) -> dict[str, Any]:
-        """All but the term, in wire names."""
+        """Return all fields except the term, in wire format."""
         fields = {
             "candidateId": self.candidate_id,
             "lastLogIndex": self.last_log_index,
@@ -41,7 +41,7 @@ class RequestVote:
 
 @immutable
 class RequestVoteReply:
-    """Results of RequestVote. `reason` is for the reader: "granted" or why not."""
+    """Reply to RequestVote. `reason` is for display: "granted", or why the vote was denied."""
 
     TYPE: ClassVar[str] = "RequestVote"
     REPLY: ClassVar[bool] = True
@@ -50,15 +50,15 @@ class RequestVoteReply:
     reason: str = ""
 
     def fields(self) -> dict[str, Any]:
-        """All but the term, in wire names."""
+        """Return all fields except the term, in wire format."""
         return {"voteGranted": self.vote_granted, "reason": self.reason}
 
 
 @immutable
 class AppendEntries:
-    """Invoked by the leader to replicate, and as heartbeat (Raft §5.3; Fig. 2, AppendEntries RPC).
+    """Invoked by the leader to replicate entries, and as a heartbeat (Raft §5.3; Fig. 2).
 
-    `round` is the leader's latest read round (dissertation §6.4), echoed by the answer.
+    `round` is the leader's latest read round (dissertation §6.4), which the reply echoes.
     """
 
     TYPE: ClassVar[str] = "AppendEntries"
@@ -72,7 +72,7 @@ class AppendEntries:
     round: int = 0
 
     def fields(self) -> dict[str, Any]:
-        """All but the term, in wire names."""
+        """Return all fields except the term, in wire format."""
         return {
             "leaderId": self.leader_id,
             "prevLogIndex": self.prev_log_index,
@@ -85,12 +85,12 @@ class AppendEntries:
 
 @immutable
 class AppendEntriesReply:
-    """Results of AppendEntries.
+    """Reply to AppendEntries.
 
-    `match_index` is how far the follower's log is known to agree (raft.tla, mmatchIndex).
-    `request_term` and `prev_log_index` say which request is answered. `conflict_index` and
-    `conflict_term` are the hints of §5.3, sent only with the option `conflict_hints`. `reason` is
-    for the reader.
+    `match_index` is the last index at which the follower's log is known to match (raft.tla,
+    mmatchIndex). `request_term` and `prev_log_index` identify the request. `conflict_index` and
+    `conflict_term` are the hints of §5.3, sent only with the `conflict_hints` option. `reason` is
+    for display.
     """
 
     TYPE: ClassVar[str] = "AppendEntries"
@@ -106,7 +106,7 @@ class AppendEntriesReply:
     reason: str = ""
 
     def fields(self) -> dict[str, Any]:
-        """All but the term, in wire names."""
+        """Return all fields except the term, in wire format."""
         return {
             "success": self.success,
             "matchIndex": self.match_index,
@@ -121,8 +121,9 @@ class AppendEntriesReply:
 
 @immutable
 class PreVote:
-    """Would you vote for me in `term`, the one after mine? Nothing changes by asking, or by
-    answering (dissertation §9.6).
+    """Asks whether the receiver would vote for the sender in `term`, the sender's next term.
+
+    Neither the request nor its reply changes any vote (dissertation §9.6).
     """
 
     TYPE: ClassVar[str] = "PreVote"
@@ -133,7 +134,7 @@ class PreVote:
     last_log_term: Term
 
     def fields(self) -> dict[str, Any]:
-        """All but the term, in wire names."""
+        """Return all fields except the term, in wire format."""
         return {
             "candidateId": self.candidate_id,
             "lastLogIndex": self.last_log_index,
@@ -143,8 +144,10 @@ class PreVote:
 
 @immutable
 class PreVoteReply:
-    """Results of PreVote. A grant carries the term asked for, which nobody is in yet; a refusal
-    carries the receiver's own, so that a server left behind learns of it.
+    """Reply to PreVote.
+
+    A grant carries the proposed term, which has not started yet. A denial carries the receiver's
+    own term, so that a lagging node learns it.
     """
 
     TYPE: ClassVar[str] = "PreVote"
@@ -154,13 +157,13 @@ class PreVoteReply:
     reason: str = ""
 
     def fields(self) -> dict[str, Any]:
-        """All but the term, in wire names."""
+        """Return all fields except the term, in wire format."""
         return {"voteGranted": self.vote_granted, "reason": self.reason}
 
 
 @immutable
 class TimeoutNow:
-    """Start an election at once: the leader hands over (dissertation §3.10)."""
+    """Makes the target of a leadership transfer start an election at once (dissertation §3.10)."""
 
     TYPE: ClassVar[str] = "TimeoutNow"
     REPLY: ClassVar[bool] = False
@@ -168,14 +171,15 @@ class TimeoutNow:
     leader_id: NodeId
 
     def fields(self) -> dict[str, Any]:
-        """All but the term, in wire names."""
+        """Return all fields except the term, in wire format."""
         return {"leaderId": self.leader_id}
 
 
 @immutable
 class InstallSnapshot:
-    """Sent by a leader to a follower that needs entries which only a snapshot covers (Raft Fig. 13;
-    dissertation Fig. 5.3). The snapshot travels whole: one chunk at offset 0, and it is done.
+    """Sent by a leader to a follower that needs compacted entries.
+
+    The whole snapshot is sent as a single chunk (Raft Fig. 13; dissertation Fig. 5.3).
     """
 
     TYPE: ClassVar[str] = "InstallSnapshot"
@@ -186,7 +190,7 @@ class InstallSnapshot:
     round: int = 0
 
     def fields(self) -> dict[str, Any]:
-        """All but the term, in wire names."""
+        """Return all fields except the term, in wire format."""
         snapshot = self.snapshot
         configuration = snapshot.configuration
         return {
@@ -202,7 +206,7 @@ class InstallSnapshot:
 
 @immutable
 class InstallSnapshotReply:
-    """Results of InstallSnapshot: the term, and which snapshot of which term is answered."""
+    """Reply to InstallSnapshot. `last_included_index` and `request_term` identify the request."""
 
     TYPE: ClassVar[str] = "InstallSnapshot"
     REPLY: ClassVar[bool] = True
@@ -212,7 +216,7 @@ class InstallSnapshotReply:
     round: int = 0
 
     def fields(self) -> dict[str, Any]:
-        """All but the term, in wire names."""
+        """Return all fields except the term, in wire format."""
         return {
             "lastIncludedIndex": self.last_included_index,
             "requestTerm": self.request_term,
@@ -221,7 +225,7 @@ class InstallSnapshotReply:
 
 
 def sessions_view(sessions: Mapping[str, ClientSession]) -> dict[str, Any]:
-    """Sessions in wire names: {client: {"serial", "done", "value"}}."""
+    """Return client sessions in wire format: {client: {"serial", "done", "value"}}."""
     return {
         client: {"serial": session.serial, "done": session.done, "value": session.value}
         for client, session in sessions.items()

@@ -1,4 +1,4 @@
-"""A Raft server: the term rule, then the rule for the input."""
+"""The Raft node, which adopts higher terms and dispatches each input to its handler."""
 
 from __future__ import annotations
 
@@ -65,8 +65,10 @@ ORDERS: dict[str, Callable[[Core, Any], None]] = {
 
 
 def leaves_term_alone(node: Core, message: RaftMessage) -> bool:
-    """Whether a message's term is not one that anybody has to adopt: a question about a term to
-    come and its grant (dissertation §9.6), or a request disregarded (dissertation §4.2.3).
+    """Return whether the receiver must not adopt the message's term.
+
+    This holds for a PreVote request or grant (dissertation §9.6), and for a RequestVote disregarded
+    under leader stickiness (dissertation §4.2.3).
     """
     if isinstance(message, PreVote):
         return True
@@ -76,16 +78,16 @@ def leaves_term_alone(node: Core, message: RaftMessage) -> bool:
 
 
 class RaftNode(Core):
-    """The face that a simulation drives. Each call returns the effects, in order."""
+    """The Raft node that the simulator drives. Each method returns its effects in order."""
 
     __slots__ = ()
 
     def start(self) -> list[Effect]:
-        """A server starts as a follower and waits for a leader (Raft §5.2); one that is a member of
-        nothing yet waits to be spoken to.
+        """Start the node's timers and return the effects.
 
-        One that restarts under leases may have told a leader before that it will not vote, which
-        it no longer knows: so it keeps to it (dissertation §6.4.1).
+        A follower waits for a leader (Raft §5.2). A node with no configuration yet sets no election
+        timer. With leases enabled, a restarted node withholds its vote for an election timeout,
+        because it may have acknowledged a lease before the crash (dissertation §6.4.1).
         """
         if self.state.role is Role.LEADER:
             self.restart_heartbeat_timer()
@@ -98,8 +100,9 @@ class RaftNode(Core):
         return self.take_effects()
 
     def receive(self, source: NodeId, message: RaftMessage) -> list[Effect]:
-        """Any RPC request or response: a newer term first (Fig. 2, All Servers 2; Raft §5.1),
-        then the receiver's own rules.
+        """Handle an RPC request or reply and return the resulting effects.
+
+        A higher term is adopted first (Fig. 2, All Servers 2; Raft §5.1).
         """
         if message.term > self.state.persistent.current_term and not leaves_term_alone(
             self, message
@@ -109,22 +112,22 @@ class RaftNode(Core):
         return self._compacted()
 
     def timer(self, name: str) -> list[Effect]:
-        """A timer that this node had set has run out."""
+        """Handle the expiry of the timer `name` and return the resulting effects."""
         TIMEOUT[name](self)
         return self.take_effects()
 
     def request(self, request: ClientRequest) -> list[Effect]:
-        """A client's request arrives."""
+        """Handle a client request and return the resulting effects."""
         client.receive_request(self, request)
         return self._compacted()
 
     def _compacted(self) -> list[Effect]:
-        """The effects of an input that may have led to a commitment, and of the snapshot it makes due."""
+        """Take a snapshot if one is due, then return the effects of the current input."""
         if self.options.snapshot_threshold is not None:
             snapshot.take_if_due(self)
         return self.take_effects()
 
     def order(self, name: str, argument: Any) -> list[Effect]:
-        """An administrator's order, one of ORDERS. Raises CommandError; then nothing has changed."""
+        """Run an admin command from `ORDERS`. Raises CommandError, changing nothing, if rejected."""
         ORDERS[name](self, argument)
         return self.take_effects()

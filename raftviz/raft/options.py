@@ -1,4 +1,4 @@
-"""Protocol options, with the section that each comes from. The defaults are the paper's Figure 2."""
+"""Raft options, each with the section that describes it. The defaults match Figure 2 of the paper."""
 
 from __future__ import annotations
 
@@ -23,32 +23,33 @@ SHARED = {
     "read_mode": "a lease rests on what all servers promise",
     "membership": "each new leader would change the members in another way",
 }
-"""Options that all servers must have alike, and why."""
+"""Options that must be the same on all nodes, with the reason for each."""
 _CHOICES = {"read_mode": READ_MODES, "membership": MEMBERSHIPS}
 
 
 @dataclass(frozen=True, slots=True)
 class Options:
-    """Variants of the algorithm.
+    """Options that select variants of the algorithm.
 
-    leader_stickiness: a server that heard from a leader within the minimum election timeout
+    leader_stickiness: a node that has heard from a leader within the minimum election timeout
         neither adopts a RequestVote's term nor votes (dissertation §4.2.3).
-    pre_vote: a server asks whether it could win before it starts an election (§9.6).
-    check_quorum: a leader steps down when an election timeout passes without answers from a
+    pre_vote: a node checks that it could win before it starts an election (§9.6).
+    check_quorum: a leader steps down after an election timeout without replies from a
         majority (§6.2).
-    noop_on_election: a new leader appends a blank entry of its term (Raft §8).
-    conflict_hints: who refuses an AppendEntries says where the term of its own entry begins (Raft §5.3).
+    noop_on_election: a new leader appends a no-op entry (Raft §8).
+    conflict_hints: a follower that rejects AppendEntries reports the first index of the
+        conflicting term (Raft §5.3).
     client_sessions: a client's command is executed once, however often it is sent (§6.3).
-    read_mode: how a read is answered that does not say how: after a round of heartbeats
-        (linearizable, §6.4), by lease (§6.4.1), or at once with what is applied (local).
-    membership: servers are added and removed one at a time (single, §4.1), or in any number through
+    read_mode: the default way to serve a read: after a round of heartbeats (linearizable, §6.4),
+        under a lease (§6.4.1), or immediately from the local state machine (local).
+    membership: nodes are added and removed one at a time (single, §4.1), or in any number by
         joint consensus (joint, §4.3).
-    max_entries_per_append: entries in one AppendEntries at most; None for no limit.
-    snapshot_threshold: a server compacts its log once it has applied so many entries since its
-        last snapshot (§5.1); None for only when asked to.
-    max_inflight: AppendEntries that may follow each other to a server without an answer (§10.2.2);
-        None for sending anew what is not acknowledged.
-    bugs: deliberate mistakes (raft.bugs).
+    max_entries_per_append: the maximum number of entries per AppendEntries; None for no limit.
+    snapshot_threshold: a node compacts its log after applying this many entries since its last
+        snapshot (§5.1); None to compact only on request.
+    max_inflight: the maximum number of unacknowledged AppendEntries per follower (§10.2.2);
+        None disables pipelining, so that each request resends all unacknowledged entries.
+    bugs: names of the injected bugs (see `raft.bugs`).
     """
 
     leader_stickiness: bool = False
@@ -66,11 +67,11 @@ class Options:
 
     @classmethod
     def parse(cls, options: Mapping[str, Any]) -> Options:
-        """Options from wire form. Raises OptionError for an unknown name or a wrong value."""
+        """Parse options from wire format. Raise OptionError for an invalid name or value."""
         return cls().changed(options)
 
     def changed(self, options: Mapping[str, Any]) -> Options:
-        """These options with some changed. Raises OptionError, also where they contradict each other."""
+        """Return a copy with `options` applied. Raise OptionError if they are invalid or conflict."""
         changes = {name: _checked(name, value) for name, value in options.items()}
         changed = replace(self, **changes)
         if changed.read_mode == "lease":
@@ -84,8 +85,9 @@ class Options:
         return changed
 
     def changed_for_one(self, options: Mapping[str, Any]) -> Options:
-        """These options with some that one server has of its own. Raises OptionError, also for one
-        that all servers must share.
+        """Return a copy with per-node `options` applied.
+
+        Raises OptionError if an option is invalid or must be the same on all nodes.
         """
         for name in options:
             if name in SHARED:
@@ -100,22 +102,22 @@ class Options:
 
     @property
     def heeds_leader(self) -> bool:
-        """Whether servers remember if a leader was heard of recently."""
+        """Whether nodes track recent contact with a leader, as stickiness and PreVote require."""
         return self.leader_stickiness or self.pre_vote
 
     @property
     def keeps_lease(self) -> bool:
-        """Whether leaders keep track of a lease."""
+        """Whether leaders maintain a lease."""
         return self.read_mode == "lease"
 
     def view(self) -> dict[str, Any]:
-        """All options and their values."""
+        """Return all options and their values in wire format."""
         view = {field.name: getattr(self, field.name) for field in fields(self)}
         return {**view, "bugs": list(self.bugs)}
 
 
 def _checked(name: str, value: Any) -> Any:
-    """The value of one option as `Options` holds it. Raises OptionError."""
+    """Return one option's value as `Options` stores it. Raise OptionError if it is invalid."""
     known = [field.name for field in fields(Options)]
     if name not in known:
         raise OptionError(

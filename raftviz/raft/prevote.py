@@ -1,5 +1,6 @@
-"""PreVote (dissertation §9.6): a server asks a majority whether it could win an election before it
-starts one, so that one that was cut off comes back without disturbing a leader.
+"""PreVote (dissertation §9.6): a node checks that it could win before it starts an election.
+
+This keeps a node that rejoins after a partition from disrupting the leader.
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ from raftviz.raft.types import Role
 
 
 def ask(node: Core) -> None:
-    """The election timeout elapsed: ask all others; neither term nor vote changes."""
+    """Become a pre-candidate and send PreVote to all peers, without changing the term or vote."""
     role = node.state.role
     term = node.state.persistent.current_term + 1
     if role is not Role.PRECANDIDATE:
@@ -43,8 +44,10 @@ def ask(node: Core) -> None:
 
 
 def receive_pre_vote(node: Core, source: NodeId, request: PreVote) -> None:
-    """Say yes if the real vote would be given and no leader was heard of within the minimum
-    election timeout. A leader has heard from itself.
+    """Reply to a PreVote request.
+
+    Grant it if a real vote would be granted and the node has not heard from a leader within the
+    minimum election timeout. A leader counts as having heard from itself.
     """
     state = node.state
     persistent = state.persistent
@@ -66,14 +69,14 @@ def receive_pre_vote(node: Core, source: NodeId, request: PreVote) -> None:
     granted = why == "granted"
     data = {"for": request.candidate_id, "granted": granted, "term": request.term, "why": why}
     if granted and not node.options.heeds_leader:
-        data["heeds_leader"] = False  # only others have PreVote: it cannot say whether it heard one
+        data["heeds_leader"] = False  # PreVote is off on this node, so it does not track contact
     node.note("pre_voted", data, state)
     term = request.term if granted else persistent.current_term
     node.send(source, PreVoteReply(term, granted, why))
 
 
 def receive_pre_vote_reply(node: Core, source: NodeId, reply: PreVoteReply) -> None:
-    """Count it if it answers the question now open; with a majority, campaign."""
+    """Count a reply to the current PreVote round, and start an election on reaching a majority."""
     state = node.state
     if state.role is not Role.PRECANDIDATE or state.candidate is None:
         return
@@ -85,15 +88,16 @@ def receive_pre_vote_reply(node: Core, source: NodeId, reply: PreVoteReply) -> N
 
 
 def campaign_with_majority(node: Core) -> None:
-    """A majority would vote for it: start the election."""
+    """Start an election if a majority has granted the node's PreVote."""
     candidate = node.state.candidate
     if candidate is not None and node.is_quorum(candidate.votes_granted):
         election.campaign(node, "pre_vote_majority")
 
 
 def election_timeout(node: Core) -> None:
-    """Followers 2 and Candidates 4: the election timeout elapsed, start an election, or under
-    PreVote ask first whether it could be won.
+    """Handle an election timeout by starting an election, or a PreVote round if that option is on.
+
+    See Fig. 2, Followers 2 and Candidates 4.
     """
     if node.state.role is Role.LEADER or not membership.may_campaign(node):
         return

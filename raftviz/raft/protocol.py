@@ -1,4 +1,4 @@
-"""Raft as the simulation drives it: makes nodes, and puts their state into wire names."""
+"""Raft's implementation of `Rules`, which creates nodes and converts their state to wire format."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from raftviz.raft.view import FIELDS, Viewer
 
 
 class RaftRules:
-    """Raft for one cluster: its members, options and timing (protocols.rules.Rules)."""
+    """Raft configured with one cluster's members, options and timing (see `protocols.rules.Rules`)."""
 
     fields: Sequence[Field] = FIELDS
     actor_timers: Sequence[str] = (ELECTION, HEARTBEAT, CHECK_QUORUM, TRANSFER, CATCH_UP)
@@ -42,20 +42,22 @@ class RaftRules:
         self._viewer = Viewer(ordinals, Configuration(members))
 
     def node(self, node_id: NodeId, durable: PersistentState | None = None) -> RaftNode:
-        """A fresh node, or one that restarts with what its disk held."""
+        """Create a fresh node, or a node that restarts from the disk contents `durable`."""
         return self.resume(node_id, restarted(durable or PersistentState()))
 
     def newcomer(self) -> PersistentState:
-        """What is on the disk of a server that is to join: that it is a member of nothing yet."""
+        """Return the initial durable state of a joining node: no entries and no members."""
         return PersistentState(log=Log(snapshot=Snapshot(configuration=Configuration(()))))
 
     def resume(self, node_id: NodeId, state: NodeState) -> RaftNode:
-        """A node standing at `state`."""
+        """Create a node whose current state is `state`."""
         return RaftNode(node_id, self._members, self._options, self._timing, state)
 
     def given(self, given: Mapping[NodeId, Mapping[str, Any]]) -> dict[NodeId, list[Effect]]:
-        """A lesson's starting states, as effects on fresh nodes: one note for each fact, so that
-        whoever follows the events learns of the log entries and roles too.
+        """Return the effects that bring fresh nodes to a lesson's initial states.
+
+        Each term, vote, entry and role gets its own event, so that event consumers see the full
+        state.
         """
         members = next(
             (
@@ -66,7 +68,7 @@ class RaftRules:
             None,
         )
         if members is not None:
-            # Said of one, it holds for all that do not say otherwise.
+            # Members given for one node are the default for all nodes.
             said = {node_id: given.get(node_id, {}) for node_id in self._members}
             given = {
                 node_id: {"members": members, **fields} if isinstance(fields, Mapping) else fields
@@ -80,7 +82,7 @@ class RaftRules:
         return {node_id: _effects(state) for node_id, state in states.items()}
 
     def disk_view(self, durable: PersistentState | None) -> dict[str, Any]:
-        """What a disk holds, in short; the vote as a name."""
+        """Return a summary of a node's disk contents, with the vote as a node name."""
         durable = durable or PersistentState()
         return {
             "term": durable.current_term,
@@ -91,35 +93,35 @@ class RaftRules:
         }
 
     def view(self, state: NodeState) -> dict[str, Any]:
-        """A node's visible state in wire names."""
+        """Return a node's visible state in wire format."""
         return self._viewer.view(state)
 
     def changes(self, node_id: NodeId, old: NodeState, new: NodeState) -> tuple[Change, ...]:
-        """What differs visibly between two states."""
+        """Return the visible differences between two states of a node."""
         return self._viewer.changes(node_id, old, new)
 
     def role(self, state: NodeState) -> str:
-        """One of follower, precandidate, candidate, leader."""
+        """Return the node's role: "follower", "precandidate", "candidate" or "leader"."""
         return state.role.value
 
     def term(self, state: NodeState) -> int:
-        """The node's current term."""
+        """Return the node's current term."""
         return state.persistent.current_term
 
     def commit_index(self, state: NodeState) -> int:
-        """The node's commit index."""
+        """Return the node's commit index."""
         return state.volatile.commit_index
 
     def serves(self, state: NodeState) -> bool:
-        """Only a leader takes requests (Raft §8)."""
+        """Return whether the node accepts client requests, which only a leader does (Raft §8)."""
         return state.role is Role.LEADER
 
     def held_back(self, state: NodeState, request: ClientRequest) -> str | None:
-        """A read may wait for the first commitment of its leader's term."""
+        """Return "term" for a read that awaits the leader's first commit, otherwise None."""
         return "term" if reading.waits_for_term(state, request) else None
 
     def waits(self, situation: Situation) -> Iterator[Wait]:
-        """All that waits in a cluster that stands so."""
+        """Return everything that is blocked in `situation`, with the reason for each."""
 
         def resume(node_id: NodeId, state: NodeState) -> RaftNode:
             rules = situation.own.get(node_id, self)
@@ -129,16 +131,18 @@ class RaftRules:
         return waiting.waits(resume, situation)
 
     def parse_message(self, fields: Mapping[str, Any]) -> RaftMessage:
-        """A message from its wire form."""
+        """Parse a Raft message from wire format."""
         return wire.parse_message(fields)
 
     def options(self) -> dict[str, Any]:
-        """The options in force."""
+        """Return the current options in wire format."""
         return self._options.view()
 
     def with_options(self, options: Mapping[str, Any], states: Sequence[NodeState]) -> RaftRules:
-        """The same rules with some options changed. How members change cannot be changed while
-        they do. Raises OptionError.
+        """Return a copy of these rules with some options changed.
+
+        Raises OptionError for invalid options, or if `membership` is changed during a membership
+        change.
         """
         changed = self._options.changed(options)
         if changed.membership != self._options.membership:
@@ -150,13 +154,13 @@ class RaftRules:
         return RaftRules(self._members, self._ordinals, changed, self._timing)
 
     def with_own(self, options: Mapping[str, Any]) -> RaftRules:
-        """The same rules with options that one server has of its own. Raises OptionError."""
+        """Return a copy of these rules with per-node options, or raise OptionError."""
         changed = self._options.changed_for_one(options)
         return RaftRules(self._members, self._ordinals, changed, self._timing)
 
 
 def _effects(target: NodeState) -> list[Effect]:
-    """Notes that lead from a fresh state to `target`, one fact at a time."""
+    """Return the effects that take a fresh node to the state `target`, with one event per change."""
     effects: list[Effect] = []
     persistent = target.persistent
     snapshot = persistent.log.snapshot

@@ -1,4 +1,4 @@
-"""Majorities: of votes, and of copies; of one configuration, or of two at once."""
+"""Quorum arithmetic for votes and replicas, in simple and joint configurations."""
 
 from __future__ import annotations
 
@@ -9,28 +9,28 @@ from raftviz.protocols.base import NodeId
 from raftviz.utils.immutable import immutable
 
 Index = int
-"""A log index: 1-based, 0 means "before the first entry"."""
+"""A 1-based log index. 0 means "before the first entry"."""
 
 
 def majority(size: int) -> int:
-    """How many of `size` servers are a majority."""
+    """Return the number of nodes that form a majority of `size` nodes."""
     return size // 2 + 1
 
 
 def replicated_index(match_indexes: Iterable[Index], size: int, missing: int = 0) -> Index:
-    """The highest index that a majority of `size` servers hold, given what each holds.
+    """Return the highest index that a majority of `size` nodes hold, given each node's match index.
 
-    The majority-th largest value: that many servers hold at least that index. `missing` is how
-    many less than a majority are taken for one, by mistake.
+    `missing` reduces the quorum size, to inject the `majority-minus-one` bug.
     """
     return sorted(match_indexes, reverse=True)[max(majority(size) - missing, 1) - 1]
 
 
 @immutable
 class Configuration:
-    """Who votes (dissertation §4.1). While two configurations are joint, `old` is the one that is
-    left (C_old) and `members` the one that is entered (C_new); whatever is decided needs a majority
-    of each (§4.3).
+    """The set of voting members (dissertation §4.1).
+
+    Under joint consensus, `old` is C_old and `members` is C_new, and every decision needs a
+    majority of each (§4.3).
     """
 
     members: tuple[NodeId, ...]
@@ -38,23 +38,23 @@ class Configuration:
 
     @property
     def voters(self) -> tuple[NodeId, ...]:
-        """All who vote, each once."""
+        """All voting members, old and new, without duplicates."""
         if not self.old:
             return self.members
         return (*self.old, *(member for member in self.members if member not in self.old))
 
     @property
     def halves(self) -> tuple[tuple[NodeId, ...], ...]:
-        """The sets of servers of each of which a decision needs a majority."""
+        """The member sets that must each supply a majority: one, or two under joint consensus."""
         return (self.members, self.old) if self.old else (self.members,)
 
     @property
     def needed(self) -> int:
-        """How many of the members are a majority of them."""
+        """The size of a majority of `members`."""
         return majority(len(self.members))
 
     def has_quorum(self, servers: Collection[NodeId], missing: int = 0) -> bool:
-        """Whether `servers` are enough to decide. Nobody decides for no members at all."""
+        """Return whether the given nodes form a quorum. An empty configuration has no quorum."""
         for half in self.halves:
             if not half:
                 return False
@@ -67,7 +67,7 @@ class Configuration:
         return True
 
     def agreed_index(self, held: Mapping[NodeId, Index], missing: int = 0) -> Index:
-        """The highest index that is held widely enough to be decided; `held` lacks who holds nothing."""
+        """Return the highest index that a quorum holds. Nodes absent from `held` count as 0."""
         members = self.members
         if not members:
             return 0
@@ -78,5 +78,5 @@ class Configuration:
         return index
 
     def view(self) -> dict[str, Any]:
-        """The configuration in wire names."""
+        """Return the configuration in wire format."""
         return {"members": list(self.members), "old": list(self.old)}

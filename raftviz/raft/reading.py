@@ -1,4 +1,4 @@
-"""Reads without the log: confirmed by a round of heartbeats, or by a lease (dissertation §6.4)."""
+"""Reads that bypass the log, confirmed by a heartbeat round or a lease (dissertation §6.4)."""
 
 from __future__ import annotations
 
@@ -11,15 +11,17 @@ from raftviz.raft.state import LeaderState, NodeState, PendingRead
 
 
 def answer_read(node: Core, name: str, serial: int, key: str, why: str) -> None:
-    """Answer from what is applied here."""
+    """Reply to a client's read with the value in the local state machine."""
     volatile = node.state.volatile
     value = volatile.state_machine.get(key)
     node.reply(name, serial, "ok", value, why=why, index=volatile.last_applied)
 
 
 def begin_read(node: Core, leader: LeaderState, request: ClientRequest) -> None:
-    """A linearizable read: note the commit index, then make sure by a round of heartbeats begun
-    now that no newer leader exists (dissertation §6.4).
+    """Start a linearizable read (dissertation §6.4).
+
+    The leader records its commit index, then starts a heartbeat round to confirm that no newer
+    leader exists.
     """
     volatile = node.state.volatile
     ready = committed_in_own_term(node)
@@ -39,23 +41,24 @@ def begin_read(node: Core, leader: LeaderState, request: ClientRequest) -> None:
 
 
 def committed_in_own_term(node: Core) -> bool:
-    """Whether an entry of the leader's term is committed; until then it does not know which
-    entries are (dissertation §6.4, step 1). An empty log has nothing to be unsure of only if no
-    other server can hold anything, so even then the rule applies.
+    """Return whether the leader has committed an entry from its current term.
+
+    Until then it does not know which entries are committed (dissertation §6.4, step 1). This
+    applies even with an empty log, because other nodes may hold entries.
     """
     persistent = node.state.persistent
     return persistent.log.term_at(node.state.volatile.commit_index) == persistent.current_term
 
 
 def waits_for_term(state: NodeState, request: ClientRequest) -> bool:
-    """Whether the leader keeps a read until an entry of its term is committed (dissertation §6.4, step 1)."""
+    """Return whether a read awaits the first commit of the term (dissertation §6.4, step 1)."""
     reads = state.leader.reads if state.leader else ()
     asked = (request.client, request.serial)
     return any((read.client, read.serial) == asked and read.read_index is None for read in reads)
 
 
 def begin_waiting_reads(node: Core) -> None:
-    """Reads that waited for the term's first commit get their read index and a new round."""
+    """Assign a read index and a heartbeat round to reads that awaited the term's first commit."""
     leader = node.state.leader
     if leader is None or all(read.read_index is not None for read in leader.reads):
         return
@@ -71,14 +74,15 @@ def begin_waiting_reads(node: Core) -> None:
 
 
 def confirming(node: Core, leader: LeaderState, read: PendingRead) -> tuple[NodeId, ...]:
-    """Who has acknowledged the leader since the read began, the leader itself among them."""
+    """Return the leader and the followers that have acknowledged it since the read began."""
     acked = (peer for peer, latest in leader.acked_round.items() if latest >= read.round)
     return (node.id, *acked)
 
 
 def answer_reads(node: Core) -> None:
-    """Answer the reads whose round a majority has acknowledged and whose index is applied
-    (dissertation §6.4, steps 3 to 5).
+    """Reply to each pending read that a majority has confirmed and whose index is applied.
+
+    See dissertation §6.4, steps 3 to 5.
     """
     leader = node.state.leader
     if leader is None:

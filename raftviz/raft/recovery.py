@@ -1,7 +1,8 @@
-"""A new cluster from what is left, when a majority is gone for good.
+"""Disaster recovery: forming a new cluster after a majority is permanently lost.
 
-Raft has no such rule, as no rule could keep its promises then. Implementations let an administrator do
-it: a configuration of one server alone is written into that server's log, and its majority is itself.
+Raft has no such operation, because it cannot be made safe. Implementations offer it to
+administrators: a single-member configuration is written to one node's log, making that node its own
+majority.
 """
 
 from __future__ import annotations
@@ -13,9 +14,9 @@ from raftviz.raft.types import Configuration, Configure, Role
 
 
 def force_new_cluster(node: Core, _: None) -> None:
-    """Go on alone, with the log as it is: all of it becomes committed.
+    """Make the node the leader of a new one-node cluster, which commits its entire log.
 
-    Raises CommandError for a server that belongs to no cluster, or is one by itself.
+    Raises CommandError if the node belongs to no cluster or is already the only member.
     """
     alone = Configuration((node.id,))
     if not node.configuration.voters:

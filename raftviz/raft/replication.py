@@ -1,5 +1,6 @@
-"""AppendEntries: how a follower answers it, and what a leader makes of the answers (Raft §5.3; Fig. 2,
-AppendEntries RPC, Leaders 1 and 3).
+"""Log replication: handlers for AppendEntries and its replies.
+
+See Raft §5.3, and Fig. 2, AppendEntries RPC and Leaders 1 and 3.
 """
 
 from __future__ import annotations
@@ -25,7 +26,7 @@ from raftviz.raft.types import Index, LogEntry, Role
 
 
 def heartbeat_timeout(node: Core) -> None:
-    """Leaders 1: repeat during idle periods to prevent election timeouts (Raft §5.2)."""
+    """Send the leader's heartbeats, which prevent election timeouts (Leaders 1; Raft §5.2)."""
     if node.state.role is Role.LEADER:
         node.restart_heartbeat_timer()
         lease.begin_round(node)
@@ -33,7 +34,10 @@ def heartbeat_timeout(node: Core) -> None:
 
 
 def receive_append_entries(node: Core, source: NodeId, request: AppendEntries) -> None:
-    """AppendEntries receiver 1 to 5. The term rule has been applied."""
+    """Handle an AppendEntries request and reply to the leader (Fig. 2, receiver 1 to 5).
+
+    A higher term has already been adopted.
+    """
     state = node.state
     term = state.persistent.current_term
     stale = request.term < term
@@ -41,8 +45,8 @@ def receive_append_entries(node: Core, source: NodeId, request: AppendEntries) -
         refuse(node, source, request, "stale_term")
         return
     if state.role is Role.LEADER and not stale:
-        # Two leaders of one term: Election Safety (Raft §5.2) excludes it; only a forged message
-        # comes here, and a leader never overwrites its log (Leader Append-Only, §5.3).
+        # Election Safety (Raft §5.2) rules out two leaders in one term, so only a forged message
+        # gets here. A leader never overwrites its log (Leader Append-Only, §5.3).
         refuse(node, source, request, "is_leader")
         return
     if not stale:
@@ -54,9 +58,9 @@ def receive_append_entries(node: Core, source: NodeId, request: AppendEntries) -
     previous = request.prev_log_index
     log = node.state.persistent.log
     previous_term = log.term_at(previous)
-    # What a snapshot covers is committed, so that the logs agree there.
+    # Entries covered by the snapshot are committed, so the logs match there.
     covered = previous < log.snapshot.last_included_index
-    if previous_term is None and not covered:  # receiver 2, nor could entries leave a hole
+    if previous_term is None and not covered:  # receiver 2; also prevents gaps in the log
         refuse(node, source, request, "prev_missing")
         return
     if (
@@ -90,8 +94,9 @@ def receive_append_entries(node: Core, source: NodeId, request: AppendEntries) -
 
 
 def store(node: Core, entries: tuple[LogEntry, ...]) -> None:
-    """Receiver 3 and 4: on the first conflict delete that entry and all that follow it; appending.append
-    what is not there yet. Entries that agree stay, and so does what follows them.
+    """Append the entries that the follower lacks, truncating its log at the first conflict.
+
+    Matching entries never cause a truncation (receiver 3 and 4).
     """
     for entry in entries:
         log = node.state.persistent.log
@@ -104,8 +109,10 @@ def store(node: Core, entries: tuple[LogEntry, ...]) -> None:
 
 
 def refuse(node: Core, source: NodeId, request: AppendEntries, why: str) -> None:
-    """Reply false (receiver 1 and 2), with the hints of §5.3 where the option is on: the term of
-    the conflicting entry and the first index that the follower holds of that term.
+    """Reject an AppendEntries request (receiver 1 and 2).
+
+    With `conflict_hints`, the reply includes the term of the conflicting entry and the follower's
+    first index in that term (§5.3).
     """
     persistent = node.state.persistent
     log = persistent.log
@@ -133,11 +140,11 @@ def refuse(node: Core, source: NodeId, request: AppendEntries, why: str) -> None
 
 
 def receive_append_reply(node: Core, source: NodeId, reply: AppendEntriesReply) -> None:
-    """Leaders 3: on success update nextIndex and matchIndex; on a failed consistency check
-    decrement nextIndex and retry.
+    """Handle an AppendEntries reply on the leader (Fig. 2, Leaders 3).
 
-    An answer to a request of another term says nothing about this one; a refusal for a stale
-    term must not touch nextIndex.
+    On success, update nextIndex and matchIndex. After a failed consistency check, decrement
+    nextIndex and retry. Replies to requests from another term are ignored, so a rejection for a
+    stale term never moves nextIndex.
     """
     leader = contact(node, source, reply)
     if leader is None:
@@ -155,8 +162,9 @@ def receive_append_reply(node: Core, source: NodeId, reply: AppendEntriesReply) 
 def contact(
     node: Core, source: NodeId, reply: AppendEntriesReply | InstallSnapshotReply
 ) -> LeaderState | None:
-    """A follower has answered: for CheckQuorum, and as an acknowledgement of the round that its
-    answer names. None where it is no answer to this leader in this term.
+    """Record that a follower replied, and to which round, then return the leader state.
+
+    Return None if the reply is not from a follower of this leader in its current term.
     """
     leader = node.state.leader
     term = node.state.persistent.current_term
@@ -174,7 +182,7 @@ def contact(
 
 
 def conclude_round(node: Core) -> None:
-    """What an acknowledgement may have decided: a lease, and reads that wait for a majority."""
+    """Acquire the lease and serve pending reads if a majority has acknowledged their round."""
     lease.win_round(node)
     if node.state.leader is not None and node.state.leader.reads:
         reading.answer_reads(node)
@@ -183,29 +191,30 @@ def conclude_round(node: Core) -> None:
 def receive_agreement(
     node: Core, leader: LeaderState, peer: NodeId, index: Index, round_: int
 ) -> bool:
-    """The follower holds everything up to `index`; whether the leader did not know that."""
+    """Record that a follower's log matches up to `index`, and return whether its indexes advanced."""
     if index > leader.match_index[peer]:
         advance_match_index(node, leader, peer, index)
         return True
     moved = backtracking.agrees_again(node, leader, peer, index, round_)
     sending.acknowledge(node, peer, index)
     if peer in leader.learners and bugs.EMPTY_LOG_NEVER_JOINS not in node.bugs:
-        membership.caught_up(node)  # before the first entry there is nothing to catch up with
+        membership.caught_up(node)  # with an empty log, a learner is caught up at index 0
     return moved
 
 
 def go_on_with(node: Core, peer: NodeId, rest_is_under_way: bool) -> None:
-    """A follower agrees: send it what it still lacks, or the leadership if it waits for that.
+    """After an acknowledgment, send the remaining entries, or TimeoutNow to a transfer target.
 
-    Without pipelining a request carries all that the follower lacks, and each new entry sends one,
-    so the rest is under way unless the last request was cut short by `max_entries_per_append`.
+    Without pipelining, each new entry triggers a request with everything the follower lacks. The
+    remaining entries are then already in flight, unless `max_entries_per_append` cut the request
+    short.
     """
     leader = node.state.leader
     if leader is None or peer not in leader.next_index:
         return
     if leader.next_index[peer] <= node.state.persistent.log.last_index:
         due = not rest_is_under_way or bugs.RESEND_ON_EVERY_ANSWER in node.bugs
-        # What this answer led to (a commitment, a change of members) may have sent it already.
+        # A commit or membership change caused by this reply may already have sent the entries.
         if node.options.max_inflight is not None or (due and not node.has_sent(peer)):
             sending.replicate(node, peer)
     elif leader.transfer_to == peer:
@@ -213,8 +222,9 @@ def go_on_with(node: Core, peer: NodeId, rest_is_under_way: bool) -> None:
 
 
 def advance_match_index(node: Core, leader: LeaderState, peer: NodeId, index: Index) -> None:
-    """The follower holds everything up to `index`. matchIndex never falls, as an older answer may
-    come later.
+    """Raise a follower's matchIndex to `index`, then try to advance the commit index.
+
+    matchIndex never decreases, because replies can arrive out of order.
     """
     if peer in leader.doubts:
         leader = backtracking.trusted(leader, peer)

@@ -1,9 +1,9 @@
-"""What a leader sends to a server that follows (Fig. 2, Leaders 3), and how fast.
+"""Sending AppendEntries and snapshots to followers, with flow control (Fig. 2, Leaders 3).
 
-Under the option `max_inflight` requests are pipelined (dissertation §10.2.2): one at a time probes where
-a follower's log agrees; after that nextIndex runs ahead of the answers, and at most `max_inflight`
-requests with entries are unanswered. A refusal, which tells that one of them was lost, goes back to
-probing.
+The `max_inflight` option enables pipelining (dissertation §10.2.2). The leader probes with one
+request at a time until it finds where the follower's log matches. Then nextIndex advances ahead of
+the replies, with at most `max_inflight` non-empty requests outstanding. A rejection, which means a
+request was lost, returns the follower to probing.
 """
 
 from __future__ import annotations
@@ -20,8 +20,9 @@ from raftviz.raft.types import Index
 
 
 def send_to_all(node: Core, empty: bool = False) -> None:
-    """AppendEntries to every server that follows, whether there are entries for it or not; those
-    that it lacks go along, unless they are to be `empty`.
+    """Send AppendEntries to every follower, even one that is up to date.
+
+    Each request carries the follower's missing entries unless `empty` is true.
     """
     leader = node.state.leader
     if leader is None:
@@ -34,7 +35,7 @@ def send_to_all(node: Core, empty: bool = False) -> None:
 
 
 def replicate_to_all(node: Core) -> None:
-    """There is a new entry: AppendEntries to every server that follows."""
+    """Send newly appended entries to every follower."""
     leader = node.state.leader
     if leader is None:
         return
@@ -46,7 +47,7 @@ def replicate_to_all(node: Core) -> None:
 
 
 def replicate(node: Core, peer: NodeId) -> None:
-    """AppendEntries to one server that lacks entries, as fast as may be."""
+    """Send a follower its missing entries, as far as the pipelining window allows."""
     if node.options.max_inflight is None:
         send_append(node, peer)
     else:
@@ -54,7 +55,7 @@ def replicate(node: Core, peer: NodeId) -> None:
 
 
 def send_append(node: Core, peer: NodeId, empty: bool = False) -> None:
-    """AppendEntries to one server."""
+    """Send one AppendEntries request to one follower."""
     leader = node.state.leader
     if leader is not None:
         send_appends(node, leader, (peer,), empty)
@@ -63,9 +64,11 @@ def send_append(node: Core, peer: NodeId, empty: bool = False) -> None:
 def send_appends(
     node: Core, leader: LeaderState, peers: Iterable[NodeId], empty: bool = False
 ) -> None:
-    """Leaders 3: AppendEntries with the entries from nextIndex on, the same for all whose nextIndex is
-    the same; without any entries it is a heartbeat, and passes the same consistency check. What is
-    only in the snapshot is sent as that.
+    """Send each peer an AppendEntries with the entries from its nextIndex on (Leaders 3).
+
+    Peers with the same nextIndex share one request. A request without entries is a heartbeat, and
+    undergoes the same consistency check. A peer that needs compacted entries gets the snapshot
+    instead.
     """
     covered = node.state.persistent.log.snapshot.last_included_index
     requests: dict[Index, AppendEntries] = {}
@@ -109,8 +112,10 @@ def _set(node: Core, peer: NodeId, progress: PeerProgress) -> None:
 
 
 def beat(node: Core, peer: NodeId) -> None:
-    """A heartbeat, or a new entry: a probe again, in case the last one was lost; else what the
-    window has room for, or at least a sign of life.
+    """Send a heartbeat to a follower under pipelining.
+
+    Repeat an outstanding probe in case it was lost. Otherwise send the entries that fit in the
+    window, or an empty request if none do.
     """
     leader = node.state.leader
     if leader is None:
@@ -123,7 +128,7 @@ def beat(node: Core, peer: NodeId) -> None:
 
 
 def fill(node: Core, peer: NodeId) -> bool:
-    """Send entries while there are any and the window has room; whether any request went out."""
+    """Send entries to a follower until its window is full, and return whether any request was sent."""
     went_out = False
     while True:
         leader, limit = node.state.leader, node.options.max_inflight
@@ -147,7 +152,7 @@ def fill(node: Core, peer: NodeId) -> bool:
 
 
 def _run_ahead(node: Core, peer: NodeId, next_index: Index) -> None:
-    """nextIndex counts on what was sent."""
+    """Advance a follower's nextIndex optimistically, past entries that are not yet acknowledged."""
     leader = node.state.leader
     assert leader is not None
     old = leader.next_index[peer]
@@ -161,10 +166,10 @@ def _run_ahead(node: Core, peer: NodeId, next_index: Index) -> None:
 
 
 def acknowledge(node: Core, peer: NodeId, index: Index) -> None:
-    """The logs agree up to `index`: requests up to it are answered, and there is no more probing.
+    """Remove the requests acknowledged up to `index` from a follower's window, and stop probing.
 
-    A probe that is still under way becomes the first request of the flow: nextIndex counts on it,
-    so that the next heartbeat finds out if it was lost.
+    An outstanding probe becomes the first pipelined request. nextIndex advances past it, so the
+    next heartbeat detects whether it was lost.
     """
     leader = node.state.leader
     if leader is None or node.options.max_inflight is None or peer not in leader.next_index:
@@ -177,13 +182,13 @@ def acknowledge(node: Core, peer: NodeId, index: Index) -> None:
 
 
 def probe(node: Core, peer: NodeId) -> None:
-    """A request was refused: what followed it will be refused too."""
+    """Return a follower to probing after a rejection, since it will also reject the later requests."""
     if node.options.max_inflight is not None and node.state.leader is not None:
         _set(node, peer, PROBING)
 
 
 def send_snapshot(node: Core, peer: NodeId) -> None:
-    """The follower needs entries that are only in the snapshot: send that (Raft §7)."""
+    """Send InstallSnapshot to a follower that needs compacted entries (Raft §7)."""
     leader = node.state.leader
     assert leader is not None
     persistent = node.state.persistent

@@ -1,6 +1,4 @@
-"""Log compaction (Raft §7; dissertation §5): a snapshot in place of the log's beginning, and
-InstallSnapshot for a follower that needs entries which are gone.
-"""
+"""Log compaction and the InstallSnapshot RPC (Raft §7; dissertation §5)."""
 
 from __future__ import annotations
 
@@ -17,7 +15,7 @@ from raftviz.raft.types import Index, Role
 
 
 def order(node: Core, _: Any) -> None:
-    """Compact the log now, whatever the threshold. Raises CommandError where nothing is to be gained."""
+    """Take a snapshot on request. Raise CommandError if there is nothing to compact."""
     log = node.state.persistent.log
     if _compactable(node) <= log.snapshot.last_included_index:
         raise CommandError(
@@ -29,7 +27,7 @@ def order(node: Core, _: Any) -> None:
 
 
 def take_if_due(node: Core) -> None:
-    """Compact the log if enough has been applied since the last snapshot (§5.1.3)."""
+    """Take a snapshot if `snapshot_threshold` entries were applied since the last one (§5.1.3)."""
     threshold = node.options.snapshot_threshold
     if threshold is None:
         return
@@ -39,13 +37,13 @@ def take_if_due(node: Core) -> None:
 
 
 def _compactable(node: Core) -> Index:
-    """Up to where a snapshot may reach: what is applied, and is in the log."""
+    """Return the highest index that a snapshot can cover: the last applied entry still in the log."""
     state = node.state
     return min(state.volatile.last_applied, state.persistent.log.last_index)
 
 
 def take(node: Core, why: str) -> None:
-    """Write the state of the state machine, and discard the entries that led to it."""
+    """Snapshot the state machine and discard the log entries that the snapshot covers."""
     persistent, volatile = node.state.persistent, node.state.volatile
     log = persistent.log
     index = _compactable(node)
@@ -64,8 +62,9 @@ def take(node: Core, why: str) -> None:
 
 
 def receive_install_snapshot(node: Core, source: NodeId, request: InstallSnapshot) -> None:
-    """InstallSnapshot receiver 1 to 8 (Raft Fig. 13; dissertation Fig. 5.3), the whole of it in one
-    message. One that tells nothing new is acknowledged and otherwise ignored.
+    """Handle InstallSnapshot and reply (receiver 1 to 8 in Raft Fig. 13; dissertation Fig. 5.3).
+
+    A snapshot that covers only entries known to be committed is acknowledged and otherwise ignored.
     """
     term = node.state.persistent.current_term
     snapshot = request.snapshot
@@ -86,9 +85,10 @@ def receive_install_snapshot(node: Core, source: NodeId, request: InstallSnapsho
 
 
 def install(node: Core, source: NodeId, snapshot: Snapshot) -> None:
-    """Take the snapshot for the log's beginning; keep what follows it where the log agrees with its
-    last entry, discard all of the log where it does not (receiver 6 and 7); reset the state
-    machine to it (receiver 8).
+    """Install a snapshot from the leader and reset the state machine to it (receiver 8).
+
+    Later entries are retained if the log contains the snapshot's last entry. Otherwise the whole
+    log is discarded (receiver 6 and 7).
     """
     persistent, volatile = node.state.persistent, node.state.volatile
     index = snapshot.last_included_index
@@ -114,7 +114,7 @@ def install(node: Core, source: NodeId, snapshot: Snapshot) -> None:
 
 
 def receive_reply(node: Core, source: NodeId, reply: InstallSnapshotReply) -> None:
-    """The follower has what the snapshot covers: go on with the entries after it."""
+    """Record a follower's InstallSnapshot reply and send it the entries after the snapshot."""
     leader = replication.contact(node, source, reply)
     if leader is None:
         return

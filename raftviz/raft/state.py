@@ -1,8 +1,8 @@
-"""A server's state as Figure 2 groups it: what survives a crash, and what does not.
+"""A Raft node's persistent and volatile state, grouped as in Figure 2.
 
-It is one immutable value, replaced whole. So what changed is found by identity, a copy costs nothing, and
-a fork of a running cluster takes microseconds. What survives a crash has a type of its own, so no rule can
-forget a part of it.
+The state is one immutable value that is replaced as a whole. Changes are detected by identity,
+copies are free, and forking a running cluster takes microseconds. Persistent state has its own
+type, so no handler can forget to persist part of it.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from raftviz.utils.immutable import immutable
 
 @immutable
 class PersistentState:
-    """On disk before the server answers any RPC (Fig. 2, Persistent state on all servers)."""
+    """State written to disk before responding to RPCs (Fig. 2, Persistent state on all servers)."""
 
     current_term: Term = 0
     voted_for: NodeId | None = None
@@ -27,23 +27,27 @@ class PersistentState:
 
 @immutable
 class VolatileState:
-    """Lost in a crash (Fig. 2, Volatile state on all servers), with what is derived from it."""
+    """State lost in a crash (Fig. 2, Volatile state on all servers), and data derived from it."""
 
     commit_index: Index = 0
     last_applied: Index = 0
     state_machine: Mapping[str, Value] = field(default_factory=dict)
     leader_id: NodeId | None = None
     leader_heard: bool = False
-    """Whether a current leader was heard within the minimum election timeout (dissertation
-    §4.2.3); kept only under leader stickiness and PreVote."""
-    sessions: Mapping[str, ClientSession] = field(default_factory=dict)
-    """Each client's latest command and its answer, part of the state machine (dissertation §6.3);
-    kept only under client sessions."""
+    """Whether the node heard from a current leader within the minimum election timeout.
 
-    # Copies with other values. They name every field, as `dataclasses.replace` costs three times as much.
+    Tracked only with leader stickiness or PreVote (dissertation §4.2.3).
+    """
+    sessions: Mapping[str, ClientSession] = field(default_factory=dict)
+    """Each client's latest command and result, as part of the state machine (dissertation §6.3).
+
+    Tracked only with client sessions.
+    """
+
+    # These copy methods list every field because `dataclasses.replace` is three times slower.
 
     def committed(self, commit_index: Index) -> VolatileState:
-        """The same with another commit index."""
+        """Return a copy with a new commit index."""
         return VolatileState(
             commit_index,
             self.last_applied,
@@ -59,7 +63,7 @@ class VolatileState:
         state_machine: Mapping[str, Value],
         sessions: Mapping[str, ClientSession],
     ) -> VolatileState:
-        """The same after one more entry has been applied."""
+        """Return a copy with a new last applied index, state machine and sessions."""
         return VolatileState(
             self.commit_index,
             last_applied,
@@ -70,7 +74,7 @@ class VolatileState:
         )
 
     def heard(self, leader_heard: bool) -> VolatileState:
-        """The same, with or without a leader heard of."""
+        """Return a copy with a new `leader_heard` flag."""
         return VolatileState(
             self.commit_index,
             self.last_applied,
@@ -83,7 +87,7 @@ class VolatileState:
 
 @immutable
 class CandidateState:
-    """The votes that a candidate has, in the order in which they came."""
+    """The nodes that granted or denied a candidate their vote, in order of arrival."""
 
     votes_granted: tuple[NodeId, ...] = ()
     votes_refused: tuple[NodeId, ...] = ()
@@ -91,7 +95,7 @@ class CandidateState:
 
 @immutable
 class PendingWrite:
-    """A client's command that waits in the leader's log to be committed and applied."""
+    """A client write in the leader's log that has not been applied yet."""
 
     index: Index
     term: Term
@@ -101,11 +105,11 @@ class PendingWrite:
 
 @immutable
 class PendingRead:
-    """A linearizable read under way (dissertation §6.4).
+    """A linearizable read in progress (dissertation §6.4).
 
-    `read_index` is None until an entry of the leader's term is committed (step 1), then the commit
-    index of that moment (step 2). `round` is the heartbeat round that must be acknowledged by a
-    majority (step 3).
+    `read_index` is None until an entry from the leader's term is committed (step 1), and then the
+    commit index at that moment (step 2). `round` is the heartbeat round that a majority must
+    acknowledge (step 3).
     """
 
     client: str
@@ -117,10 +121,10 @@ class PendingRead:
 
 @immutable
 class PeerProgress:
-    """How AppendEntries flow to one follower under pipelining (dissertation §10.2.2).
+    """Pipelining state for one follower (dissertation §10.2.2).
 
-    While `probing`, one request at a time finds out where the logs agree; after that requests
-    follow each other without waiting. `sent` holds the last index of each that is unanswered.
+    While `probing`, the leader sends one request at a time to find where the logs match. Afterward
+    it sends without waiting for replies. `sent` holds the last index of each outstanding request.
     """
 
     probing: bool = True
@@ -129,10 +133,11 @@ class PeerProgress:
 
 @immutable
 class Doubt:
-    """A follower has refused what it had acknowledged: a late refusal, or has it lost its disk?
+    """The leader's suspicion that a follower lost its log, after it rejected an acknowledged entry.
 
-    Only answers to requests since the round `since` tell. Once they tell that it is gone, `agreed` is
-    how far the logs are known to agree anew; until then it is None.
+    The rejection may just be stale, so only replies from round `since` onward count. `agreed` is
+    None until the loss is confirmed, and then the index up to which the logs are known to match
+    again.
     """
 
     since: int
@@ -141,12 +146,11 @@ class Doubt:
 
 @immutable
 class Lease:
-    """A leader's right to read without asking anybody (dissertation §6.4.1).
+    """State of the lease that lets a leader serve reads locally (dissertation §6.4.1).
 
-    A heartbeat round that a majority acknowledges proves that no other leader can be elected for
-    an election timeout *from its start*. So each round begins a timer of its own, one of two:
-    `trying` is the round that waits for a majority and its timer, `held` the timer of the one that
-    has it.
+    A heartbeat round acknowledged by a majority proves that no other leader can be elected for an
+    election timeout *from the start of the round*. Each round therefore starts one of two timers.
+    `trying` names the timer of the pending `round`, and `held` the timer of the current lease.
     """
 
     round: int = 0
@@ -156,10 +160,10 @@ class Lease:
 
 @immutable
 class MembershipChange:
-    """A change whose new servers catch up before they count (dissertation §4.2.1).
+    """A membership change whose new nodes are still catching up (dissertation §4.2.1).
 
-    A round brings them up to `target`; `slow` tells that the present one has lasted longer than
-    an election timeout.
+    The current round ends when they reach index `target`. `slow` is true once that round has lasted
+    longer than an election timeout.
     """
 
     members: tuple[NodeId, ...]
@@ -171,10 +175,10 @@ class MembershipChange:
 
 @immutable
 class LeaderState:
-    """Reinitialized after election (Fig. 2, Volatile state on leaders), and the clients' waiting list.
+    """Per-term leader state (Fig. 2, Volatile state on leaders) and pending client requests.
 
-    `next_index` is a guess, `match_index` a fact. `round` counts the heartbeat rounds that reads
-    have begun; `acked_round` is the latest of them that each follower has answered.
+    `next_index` is an estimate, while `match_index` is confirmed. `round` numbers the heartbeat
+    rounds, and `acked_round` is the latest round that each follower has acknowledged.
     """
 
     next_index: Mapping[NodeId, Index]
@@ -184,23 +188,23 @@ class LeaderState:
     writes: tuple[PendingWrite, ...] = ()
     reads: tuple[PendingRead, ...] = ()
     active: tuple[NodeId, ...] = ()
-    """Who has answered since the last check of the quorum (§6.2), under that option."""
+    """Followers that have replied since the last CheckQuorum test (§6.2), if that option is on."""
     transfer_to: NodeId | None = None
-    """To whom leadership is being handed over (§3.10)."""
+    """The target of the leadership transfer in progress (§3.10)."""
     progress: Mapping[NodeId, PeerProgress] = field(default_factory=dict)
-    """Under pipelining; whoever is not in it is being probed."""
+    """Pipelining state by follower. A follower without an entry is being probed."""
     lease: Lease = Lease()
     handed_over: bool = False
-    """Whether a TimeoutNow is out: an election may come at any time then, lease or not."""
+    """Whether TimeoutNow was sent, after which an election can start regardless of the lease."""
     change: MembershipChange | None = None
-    """A change of members that waits for its new servers."""
+    """The membership change that is waiting for its new nodes to catch up."""
     doubts: Mapping[NodeId, Doubt] = field(default_factory=dict)
-    """Followers that may have lost what they had acknowledged."""
+    """Followers that may have lost entries they acknowledged."""
 
     def with_indexes(
         self, next_index: Mapping[NodeId, Index], match_index: Mapping[NodeId, Index]
     ) -> LeaderState:
-        """This state with other indexes (`dataclasses.replace` costs three times as much)."""
+        """Return a copy with new nextIndex and matchIndex maps, three times faster than `replace`."""
         return LeaderState(
             next_index,
             match_index,
@@ -219,13 +223,13 @@ class LeaderState:
 
     @property
     def learners(self) -> tuple[NodeId, ...]:
-        """The servers that catch up and do not vote yet."""
+        """The joining nodes that are catching up and cannot vote yet."""
         return self.change.joining if self.change else ()
 
 
 @immutable
 class NodeState:
-    """All of a server's state. Parts that did not change keep their identity."""
+    """The complete state of a Raft node. Unchanged parts keep their identity across updates."""
 
     role: Role = Role.FOLLOWER
     persistent: PersistentState = field(default_factory=PersistentState)
@@ -234,21 +238,22 @@ class NodeState:
     leader: LeaderState | None = None
 
     def with_persistent(self, persistent: PersistentState) -> NodeState:
-        """This state with another persistent part (`dataclasses.replace` costs three times as much)."""
+        """Return a copy with new persistent state, three times faster than `dataclasses.replace`."""
         return NodeState(self.role, persistent, self.volatile, self.candidate, self.leader)
 
     def with_volatile(self, volatile: VolatileState) -> NodeState:
-        """This state with another volatile part."""
+        """Return a copy with new volatile state."""
         return NodeState(self.role, self.persistent, volatile, self.candidate, self.leader)
 
     def with_leader(self, leader: LeaderState) -> NodeState:
-        """This state with another part of a leader."""
+        """Return a copy with new leader state."""
         return NodeState(self.role, self.persistent, self.volatile, self.candidate, leader)
 
 
 def restarted(persistent: PersistentState) -> NodeState:
-    """The state of a server that starts with what its disk held (raft.tla, Restart): what its
-    snapshot covers is known to be committed and applied (dissertation §5.1).
+    """Return the state of a node that restarts from its persistent state (raft.tla, Restart).
+
+    Entries covered by the snapshot count as committed and applied (dissertation §5.1).
     """
     snapshot = persistent.log.snapshot
     index = snapshot.last_included_index

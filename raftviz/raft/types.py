@@ -1,4 +1,4 @@
-"""The small words of the algorithm: roles, entries, and what a log entry may say."""
+"""Basic Raft types: roles, log entries and log commands."""
 
 from __future__ import annotations
 
@@ -22,23 +22,23 @@ Term = int
 
 
 class Role(Enum):
-    """A server's state (Raft §5.1, Fig. 4)."""
+    """A node's role, which the paper calls its state (Raft §5.1, Fig. 4)."""
 
     FOLLOWER = "follower"
     PRECANDIDATE = "precandidate"
-    """Asks whether an election could be won before it starts one (dissertation §9.6)."""
+    """A node that is checking whether it could win an election (dissertation §9.6)."""
     CANDIDATE = "candidate"
     LEADER = "leader"
 
 
 @immutable
 class Configure:
-    """A change of members; a server obeys it from the moment it is in its log (dissertation §4.1)."""
+    """Membership change command, effective as soon as it is in a node's log (dissertation §4.1)."""
 
     configuration: Configuration
 
     def view(self) -> dict[str, Any]:
-        """The command in wire names."""
+        """Return the command in wire format."""
         return {"configuration": self.configuration.view()}
 
 
@@ -47,10 +47,10 @@ LogCommand = Set | Delete | Cas | Noop | Configure
 
 @immutable
 class LogEntry:
-    """One entry of a log: created by the leader of `term` at `index`.
+    """A log entry, created at `index` by the leader of `term`.
 
-    Under `client_sessions` a client's command says whose it is and which of its commands, so that
-    every server can tell a repetition (dissertation §6.3).
+    With `client_sessions`, `client` and `serial` identify the command, so that every node can
+    detect a duplicate (dissertation §6.3).
     """
 
     term: Term
@@ -60,7 +60,7 @@ class LogEntry:
     serial: int = 0
 
     def view(self) -> dict[str, Any]:
-        """The entry in wire names: {"index", "term", "set": {key: value}} and the like."""
+        """Return the entry in wire format, e.g. {"index", "term", "set": {key: value}}."""
         view = {"index": self.index, "term": self.term, **self.command.view()}
         return (
             view if self.client is None else {**view, "client": self.client, "serial": self.serial}

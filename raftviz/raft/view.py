@@ -1,7 +1,7 @@
-"""What a person sees of a server's state, in wire names, and what differs between two states.
+"""Conversion of a Raft node's state to wire format, and diffs between two states.
 
-FIELDS is the one table of it. Parts of a state that did not change are the same objects, so comparing
-costs what changed.
+`FIELDS` defines the visible fields. Unchanged parts of a state keep their identity, so the cost of
+a diff is proportional to what changed.
 """
 
 from __future__ import annotations
@@ -21,8 +21,10 @@ Path = tuple[str, NodeId, str]
 
 
 class Viewer:
-    """Puts states into wire names. `ordinals` says how each node appears in votedFor; `bootstrap` are
-    the members where a log names none.
+    """Converter from node states to wire format.
+
+    `ordinals` gives the value shown for each node in votedFor. `bootstrap` is the configuration
+    shown if a log contains none.
     """
 
     __slots__ = ("_paths", "bootstrap", "ordinals")
@@ -33,7 +35,7 @@ class Viewer:
         self._paths: dict[NodeId, dict[str, Path]] = {}
 
     def view(self, state: NodeState) -> dict[str, Any]:
-        """The whole state."""
+        """Return all visible fields of a node's state in wire format."""
         shown: dict[str, Any] = {}
         for row, held in zip(FIELDS, _HELD):
             value = held(getattr(state, row.part) or _ABSENT[row.part])
@@ -41,7 +43,7 @@ class Viewer:
         return shown
 
     def changes(self, node_id: NodeId, old: NodeState, new: NodeState) -> tuple[Change, ...]:
-        """The changes that turn the view of `old` into the view of `new`."""
+        """Return the changes that turn the view of `old` into the view of `new`."""
         found: list[Change] = []
         paths = self._paths.get(node_id) or self._paths_of(node_id)
         for part, was, now in (
@@ -67,12 +69,12 @@ class Viewer:
         return tuple(found)
 
     def _paths_of(self, node_id: NodeId) -> dict[str, Path]:
-        """Where each field of a node stands, made once for all changes of it."""
+        """Build, cache and return the change path of each of a node's fields."""
         self._paths[node_id] = {row.name: ("nodes", node_id, row.name) for row in FIELDS}
         return self._paths[node_id]
 
 
-# How fields are put into wire names.
+# Converters to wire format.
 
 
 def _listed(nodes: Sequence[NodeId], viewer: Viewer) -> list[NodeId]:
@@ -113,12 +115,14 @@ def _is_held(timer: str | None, viewer: Viewer) -> bool:
     return timer is not None
 
 
-# Changes within a field.
+# Diffs within a field.
 
 
 def _log_changes(path: Path, old_state: NodeState, new_state: NodeState) -> list[Change]:
-    """Removals from the tail, then additions; where a snapshot takes entries' place, the whole log.
-    Positions are 0-based and count from the snapshot on.
+    """Return the differences between two logs: removals from the tail, then additions.
+
+    Positions are 0-based and start after the snapshot. If the snapshot changed, the whole log is
+    replaced.
     """
     old, new = old_state.persistent.log, new_state.persistent.log
     first = old.snapshot.last_included_index + 1
@@ -142,7 +146,7 @@ def _log_changes(path: Path, old_state: NodeState, new_state: NodeState) -> list
 
 
 def _changed_values(path: Path, old: NodeState, new: NodeState) -> list[Change]:
-    """Where exactly one entry was applied, only its key can differ."""
+    """Return the changed state machine keys. If exactly one entry was applied, check only its key."""
     was, now = old.volatile, new.volatile
     one = now.last_applied == was.last_applied + 1
     if one and old.persistent.log is new.persistent.log:
@@ -181,20 +185,20 @@ def _changed_indexes(
     ]
 
 
-# The table.
+# Field table.
 
 
 @dataclass(frozen=True, slots=True)
 class Row(Field):
-    """A field, and where a state has it."""
+    """A visible field and its location in `NodeState`."""
 
     part: str
-    """The part of NodeState: it cannot change without that."""
+    """The `NodeState` attribute that contains the field, and is replaced when the field changes."""
     name_there: str
     wire: Callable[[Any, Viewer], Any] | None = None
-    """Puts what stands there into wire names, where it is not so already."""
+    """Function that converts the stored value to wire format, if it needs converting."""
     compare: Callable[[Path, NodeState, NodeState], list[Change]] | None = None
-    """Finds what has changed within the field; without this it changes as a whole."""
+    """Function that finds changes within the field. If None, the field is compared as a whole."""
 
 
 FIELDS = (
@@ -226,7 +230,7 @@ FIELDS = (
     Row("learners", Holds.NODES, "leader", "learners", _listed),
     Row("lease", Holds.FLAG, "leader", "lease.held", _is_held),
 )
-"""What is visible of a server of Raft, in the order in which it is shown."""
+"""The visible fields of a Raft node, in display order."""
 
 DISK = (
     Field("term", Holds.NUMBER),
@@ -235,18 +239,19 @@ DISK = (
     Field("lastTerm", Holds.NUMBER),
     Field("snapshotIndex", Holds.NUMBER),
 )
-"""What is visible of its disk."""
+"""The visible fields of a Raft node's disk."""
 
 _ABSENT = {"candidate": CandidateState(), "leader": LeaderState({}, {})}
-"""What a server that is no candidate, or does not lead, has in place of that part."""
+"""Empty defaults for the candidate and leader state of nodes in other roles."""
 
 
 _HELD = tuple(attrgetter(row.name_there) for row in FIELDS)
 
 
 def _rows_of(part: str) -> tuple[Any, Callable[[Any], tuple[Any, ...]], Sequence[Row]]:
-    """What stands for the part where it is absent, how to read all its fields at once, and their rows.
-    What is held by key comes last in an event's changes.
+    """Return (default value, getter for all fields, rows) for one part of `NodeState`.
+
+    Mapping fields are sorted last, which is their order in an event's changes.
     """
     rows = sorted((row for row in FIELDS if row.part == part), key=lambda row: row.holds in BY_KEY)
     read = attrgetter(*(row.name_there for row in rows))

@@ -1,4 +1,4 @@
-"""Messages from their wire form, for authors who hand a node one of their own making."""
+"""Parser for wire-format Raft messages, used to inject handwritten messages into a node."""
 
 from __future__ import annotations
 
@@ -70,8 +70,10 @@ _Fields = Mapping[str, Any]
 
 
 def parse_entry(value: Any, where: str) -> LogEntry:
-    """A log entry: {"index", "term", and one of "set", "delete", "cas", "configuration", "noop"};
-    under client sessions also "client" and "serial". Raises CommandError.
+    """Parse a log entry from wire format. Raises CommandError if it is invalid.
+
+    An entry has "index", "term" and one of "set", "delete", "cas", "configuration" or "noop". With
+    client sessions it also has "client" and "serial".
     """
     entry = check(_known(value), ENTRY, where)
     does = next((name for name in _DOES if name in entry), None)
@@ -101,7 +103,7 @@ def _command(does: str, told: Any, where: str) -> LogCommand:
 
 
 def parse_configuration(value: Any, where: str) -> Configuration:
-    """Members, and the old ones while joint: {"members": […], "old": […]}."""
+    """Parse a configuration from {"members": […], "old": […]}, where "old" is for joint consensus."""
     told = check(_known(value), _CONFIGURATION, where)
     halves = tuple(told.get("members", ())), tuple(told.get("old", ()))
     for half in halves:
@@ -112,12 +114,12 @@ def parse_configuration(value: Any, where: str) -> Configuration:
 
 
 def parse_state_machine(value: Any, where: str) -> dict[str, Value]:
-    """The key-value store of a snapshot. Raises CommandError."""
+    """Parse the key-value store of a snapshot. Raises CommandError if it is invalid."""
     return {str(key): item for key, item in check(value, STATE_MACHINE, where).items()}
 
 
 def _known(value: Any) -> Any:
-    """What a mapping says; a field that is null says nothing. The `expected` of a cas may be null."""
+    """Return a mapping without its null fields, also within "cas". Other values pass through."""
     if not isinstance(value, dict):
         return value
     return {
@@ -127,8 +129,8 @@ def _known(value: Any) -> Any:
     }
 
 
-# Each message: the fields that it must have, those that may be left out, and what becomes of them. What is
-# left out is as in an empty cluster.
+# Builders and schemas for each message type. Omitted fields default to their values in an empty
+# cluster.
 
 
 def _append_entries(told: _Fields, source: str) -> RaftMessage:
@@ -195,7 +197,7 @@ def _session(value: Any, where: str) -> ClientSession:
 
 @dataclass(frozen=True, slots=True)
 class _Form:
-    """A message's own fields, those that it must have and those that may be left out, and how it is built."""
+    """The required and optional fields of one message type, and the function that builds it."""
 
     required: dict[str, Schema]
     optional: dict[str, Schema]
@@ -267,11 +269,11 @@ _FORMS = {
 }  # fmt: skip
 
 ANSWERED = tuple(kind for kind in TYPES if (kind, True) in _FORMS)
-"""Types of which there is a reply."""
+"""The message types that have a reply."""
 
 
 def _asked(told: _Fields, source: str) -> tuple[int, str, int, int]:
-    """What a candidate says of itself: its term, its name, and where its log ends."""
+    """Return the (term, candidate, last log index, last log term) of a RequestVote or PreVote."""
     return (
         told["term"],
         told.get("candidateId", source),
@@ -280,7 +282,7 @@ def _asked(told: _Fields, source: str) -> tuple[int, str, int, int]:
     )
 
 
-#: What stands on every message: its kind, and how it travels, which its receiver does not look at.
+#: Fields on every message: its type, and delivery metadata that the receiver ignores.
 _ENVELOPE: dict[str, Schema] = {
     "type": NAME, "reply": flag(), "id": {}, "from": {}, "to": {}, "sent": {}, "arrives": {}, "lost": {},
 }  # fmt: skip
@@ -289,13 +291,13 @@ MESSAGES: dict[tuple[str, bool], Schema] = {
     kind: fields({"term": COUNT, **form.required}, {**form.optional, **_ENVELOPE})
     for kind, form in _FORMS.items()
 }
-"""The shape of each message, and of its reply, by (type, whether it is the reply)."""
+"""The schema of each message, keyed by (type, whether it is a reply)."""
 
 _KIND = any_fields("{type, …}", {"type": NAME, "reply": flag()}) | {"required": ["type"]}
 
 
 def parse_message(message: Mapping[str, Any]) -> RaftMessage:
-    """A message from its wire form. Raises CommandError naming the field."""
+    """Parse a Raft message from wire format, or raise a CommandError that names the bad field."""
     told = check(_known(dict(message)), _KIND, "inject")
     kind, reply = told["type"], told.get("reply", False)
     if kind not in TYPES:

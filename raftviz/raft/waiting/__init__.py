@@ -1,9 +1,8 @@
-"""What waits in a cluster, and for what: asked of the rules' own functions and states, when somebody wants to
-know. Nothing here is part of the algorithm.
+"""Diagnosis of what is blocked in a Raft cluster, and why. This is not part of the algorithm.
 
-It gets the states of all nodes, and what no node can know: who is up, which links are cut, what is in
-flight, what was ever committed. A vote is not predicted; a copy of the voter is asked. It costs nothing
-until somebody asks.
+It runs only on demand, with every node's state and the global facts that no node can know: which
+nodes are up, which links are cut, what is in flight and what was ever committed. It reuses the real
+handlers: to predict a vote, it sends the request to a copy of the voter.
 """
 
 from __future__ import annotations
@@ -20,7 +19,7 @@ from raftviz.raft.waiting.cluster_view import Picture
 
 
 def waits(resume: Callable[[NodeId, NodeState], RaftNode], situation: Situation) -> Iterator[Wait]:
-    """All that waits; `resume` makes a node that stands at a state."""
+    """Yield everything that is blocked in a Raft cluster. `resume` creates a node from a state."""
     picture = Picture(resume, situation)
     rescue = picture.rescue()
     for wait in _all(picture):

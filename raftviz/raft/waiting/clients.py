@@ -1,4 +1,4 @@
-"""Why a client has no answer yet."""
+"""Explanations of why a Raft client has not received a reply."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from raftviz.raft.waiting.cluster_view import Picture, counts, term_of
 
 
 def of_clients(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
-    """Every client that waits."""
+    """Return a `Wait` for each client that awaits a reply."""
     return picture.unanswered(lambda asking: _reason(picture, asking, nobody))
 
 
@@ -47,8 +47,10 @@ def _reason(picture: Picture, asking: Asking, nobody: Reason | None) -> Reason:
 
 
 def _of_read(picture: Picture, node: Core, leader: LeaderState, read: PendingRead) -> Reason:
-    """A linearizable read waits for an entry of the leader's term to be committed (dissertation §6.4,
-    step 1), then for a majority to confirm that it still leads (step 3).
+    """Explain why a linearizable read is pending.
+
+    It waits for an entry from the leader's term to commit (dissertation §6.4, step 1), then for a
+    majority to confirm the leadership (step 3).
     """
     if not reading.committed_in_own_term(node):
         told = said("waits.read.term", client=read.client, node=node.id, term=term_of(node))

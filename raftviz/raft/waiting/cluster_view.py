@@ -1,4 +1,4 @@
-"""The whole cluster as nobody in it sees it: who leads, what keeps others from following, and what would."""
+"""Global view of a Raft cluster: the leader, what blocks its followers, and the commands that help."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ from raftviz.raft.state import NodeState
 from raftviz.raft.types import Index, Role, Term
 
 EXCHANGE_MAX = 2_000
-"""What two servers do to each other in so many steps, they go on doing."""
+"""An exchange between two nodes that lasts this many steps is treated as endless."""
 
 
 class Picture(Connections):
-    """A situation, its nodes as the rules work with them, and what follows for all questions."""
+    """A `Situation` with a Raft node for each state, and the queries that all diagnoses share."""
 
     def __init__(
         self, resume: Callable[[NodeId, NodeState], RaftNode], situation: Situation
@@ -33,16 +33,17 @@ class Picture(Connections):
             node for node in self.nodes.values() if node.state.leader and self.is_up(node.id)
         ]
         self.leader = max(leaders, key=term_of, default=None)
-        """Of those that lead, the one of the latest term."""
+        """The leader with the highest term among the nodes that are up, or None."""
 
     def refusal(self, asker: NodeId, peer: NodeId) -> str:
-        """It may be in a later "term"."""
+        """Return "term" if `peer` is in a later term than `asker`, otherwise "silent"."""
         later = asker in self.nodes and term_of(self.nodes[peer]) > term_of(self.nodes[asker])
         return "term" if later else "silent"
 
     def awaited(self, leader: NodeId, peers: Iterable[NodeId]) -> tuple[Said, ...]:
-        """What stands between a leader and each of these; and when it sends again, if that is all that
-        some of them wait for.
+        """Return phrases that explain why the leader is still waiting for each peer.
+
+        If some peers need only another heartbeat, also say when it is due.
         """
         others = [peer for peer in peers if peer != leader]
         silent = [peer for peer in others if self.obstacle(leader, peer) == "silent"]
@@ -56,8 +57,10 @@ class Picture(Connections):
         return (*told, *self.next_heartbeat(leader))
 
     def _outcome(self, leader: NodeId, peer: NodeId) -> str:
-        """What comes of heartbeats between two that hear each other, as copies of both try it: the logs
-        "agree"; or the peer "refuses" for ever; or it is "starved", as it gets nothing of what it lacks.
+        """Simulate heartbeats between copies of a leader and a peer, and return the outcome.
+
+        It is "agree" if the logs converge, "refuses" if the peer keeps rejecting, or "starved" if
+        the peer never receives its missing entries.
         """
         pair = {each: self.resume(each, self.nodes[each].state) for each in (leader, peer)}
         first = sent(leader, pair[leader].timer(HEARTBEAT))
@@ -72,7 +75,7 @@ class Picture(Connections):
         return "agree" if one == other else outcome
 
     def patience(self) -> Way:
-        """The time after which nobody thinks of having heard a leader lately, which keeps from voting."""
+        """Return the command that advances time until leader contact no longer blocks votes."""
         heard = [
             due - self.situation.now_us
             for (_, name), due in self.situation.due_us.items()
@@ -81,8 +84,10 @@ class Picture(Connections):
         return ({"advance": max(0, -(-max(heard) // 1000))},) if heard else ()
 
     def rescue(self) -> Way:
-        """What sets right all that may stand in the way of anything: everybody runs and hears everybody,
-        one of those with the latest log leads, and commits an entry of its term.
+        """Return a last-resort command sequence that clears every obstacle.
+
+        It revives all nodes, heals all links, elects a node with the most up-to-date log, and
+        commits an entry from that node's term.
         """
         best = max(self.nodes.values(), key=log_end, default=None)
         if best is None:
@@ -95,25 +100,26 @@ class Picture(Connections):
 
 
 def log_end(node: Core) -> tuple[int, int]:
-    """By what logs are compared: their last entry's term, then its index (Raft §5.4.1)."""
+    """Return a node's (last term, last index), the key by which logs are compared (Raft §5.4.1)."""
     log = node.state.persistent.log
     return log.last_term, log.last_index
 
 
 def term_of(node: Core) -> int:
-    """The term that a server is in."""
+    """Return a node's current term."""
     return node.state.persistent.current_term
 
 
 def confirmed_term(situation: Situation, index: Index) -> Term | None:
-    """The term of what was ever committed at an index; None where that is not known."""
+    """Return the term of the entry that was committed at `index`, or None if that is unknown."""
     found = situation.confirmed(index)
     return None if found is None else found.term
 
 
 def held_term(situation: Situation, log: Log, index: Index) -> Term | None:
-    """The term of a log's entry. Of one that only the snapshot covers no server knows it any more; but it is
-    committed, and so of the term that was committed there.
+    """Return the term of a log's entry at `index`, even if the entry was compacted.
+
+    A compacted entry is committed, so its term comes from the global commit record.
     """
     term = log.term_at(index)
     if term is None and index < log.snapshot.last_included_index:
@@ -122,13 +128,14 @@ def held_term(situation: Situation, log: Log, index: Index) -> Term | None:
 
 
 def leads(state: NodeState) -> bool:
-    """Whether a server takes itself for the leader."""
+    """Return whether a node considers itself the leader."""
     return state.role is Role.LEADER
 
 
 def counts(node: Core, standing: Mapping[NodeId, str], other: str = "none") -> tuple[Count, ...]:
-    """The members of each half of a server's configuration, how each stands to the matter, and how many
-    of them decide.
+    """Return a quorum tally for each member set of the node's configuration.
+
+    `standing` maps members to their status, and `other` is the status of the rest.
     """
     return tuple(
         Count(

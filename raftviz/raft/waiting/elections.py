@@ -1,5 +1,6 @@
-"""Who could lead, and what a candidate lacks. What each server would say is not worked out here: a copy
-of it is asked.
+"""Explanations of who could become leader and which votes a candidate lacks.
+
+Votes are predicted by sending requests to copies of the voters.
 """
 
 from __future__ import annotations
@@ -20,7 +21,8 @@ from raftviz.raft.types import Role
 from raftviz.raft.waiting.cluster_view import Picture, counts, leads, term_of
 
 TIMEOUTS_MAX = 3
-"""So often at most a server has to stand, as it may first have to learn of a later term."""
+"""Maximum number of election attempts to simulate. A node may first have to learn of a later term.
+"""
 
 REFUSALS = {
     "refused_log_behind": "ahead",
@@ -29,13 +31,15 @@ REFUSALS = {
     "refused_leader_alive": "loyal",
     "refused_stale_term": "term",
 }
-"""Why a vote is refused, as votes and as sentences name it."""
+"""Mapping from the reason for a denied vote to the name of its phrase."""
 
 
 @dataclass(frozen=True, slots=True)
 class Campaign:
-    """What would come of it if a server stood for election now: whether it `wins`, after how many
-    `timeouts`, and what each of the others who could be asked said last.
+    """The result of a simulated election.
+
+    It records whether the node `wins`, the number of `timeouts` needed, and each voter's last
+    reply.
     """
 
     node: Core
@@ -45,9 +49,7 @@ class Campaign:
 
 
 def campaign(picture: Picture, server: NodeId) -> Campaign:
-    """Let a copy of the server stand for election among copies of the others, as far as they hear
-    each other.
-    """
+    """Simulate an election for a node, using copies of all nodes and the current connectivity."""
     nodes: dict[NodeId, RaftNode] = {}
 
     def copy_of(each: NodeId) -> RaftNode:
@@ -75,7 +77,7 @@ def campaign(picture: Picture, server: NodeId) -> Campaign:
 
 
 def outlook(picture: Picture) -> Reason:
-    """Where nobody leads: who could, and what it takes."""
+    """Explain, for a cluster without a leader, which node could be elected and what that requires."""
     found = [
         campaign(picture, server)
         for server, node in picture.nodes.items()
@@ -103,8 +105,10 @@ def outlook(picture: Picture) -> Reason:
 
 
 def ways_to_a_majority(picture: Picture) -> list[Way]:
-    """For each server what it takes to reach enough others, and to stand for election then; the least
-    first. Who has heard a leader lately does not vote, so that has to be over.
+    """Return, for each eligible node, commands that connect it to a quorum and start an election.
+
+    The shortest sequence comes first. Each begins by waiting out recent leader contact, which
+    blocks voting.
     """
     ways = [
         (
@@ -119,7 +123,7 @@ def ways_to_a_majority(picture: Picture) -> list[Way]:
 
 
 def of_the_cluster(picture: Picture, nobody: Reason) -> Wait:
-    """Nobody leads, and nothing goes on without a leader."""
+    """Return the cluster-wide `Wait` for a cluster that has no leader."""
 
     def over(then: Situation) -> bool:
         return any(leads(state) and each not in then.still for each, state in then.states.items())
@@ -131,7 +135,7 @@ def of_the_cluster(picture: Picture, nobody: Reason) -> Wait:
 def _refusals(
     picture: Picture, node: Core, others: Sequence[NodeId], answers: Mapping[NodeId, str]
 ) -> tuple[Said, ...]:
-    """Why these do not vote for the server: what each said, or what stands between them."""
+    """Return phrases that explain why the nodes in `others` do not vote for `node`."""
     refused: dict[str, list[NodeId]] = {}
     for other in others:
         if answers.get(other) in REFUSALS:
@@ -145,8 +149,10 @@ def _refusals(
 
 
 def _loyalty(state: NodeState) -> str:
-    """Why a server votes for nobody now: it leads, has heard from a leader, or is "bound" by what it may have told
-    one before it restarted, or before the term that it is in.
+    """Return a code for why a node denies all votes.
+
+    It is "leads" for a leader, "loyal" after recent leader contact, or "bound" if the node may have
+    acknowledged a lease before it restarted or before its current term.
     """
     if leads(state):
         return "leads"
@@ -154,7 +160,7 @@ def _loyalty(state: NodeState) -> str:
 
 
 def of_candidates(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
-    """Who campaigns, or asks whether it could: the votes that it lacks."""
+    """Yield a `Wait` for each candidate or pre-candidate, explaining which votes it lacks."""
     for server, node in picture.nodes.items():
         votes = node.state.candidate
         if votes is None or not picture.is_up(server):
@@ -164,7 +170,7 @@ def of_candidates(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
         counted = counts(node, standing, "open")
         missing = lacking(counted, "granted")
         if not missing:
-            continue  # it has won, and is about to lead
+            continue  # it has won and is about to become leader
         silent = [each for each in missing if picture.obstacle(server, each) == "silent"]
         asked = [each for each in missing if each != server and (each in refused or each in silent)]
         answers = {each: _asked_again(picture, node, each) for each in asked}
@@ -186,7 +192,7 @@ def of_candidates(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
 
 
 def _asked_again(picture: Picture, node: Core, voter: NodeId) -> str:
-    """What a voter says to the candidate's present request."""
+    """Send the candidate's request to a copy of `voter`, and return the reason in the reply."""
     log, term = node.state.persistent.log, term_of(node)
     request: RequestVote | PreVote = RequestVote(term, node.id, log.last_index, log.last_term)
     if node.state.role is Role.PRECANDIDATE:
@@ -199,7 +205,7 @@ def _asked_again(picture: Picture, node: Core, voter: NodeId) -> str:
 
 
 def _votes(node: Core, counted: Sequence[Count]) -> Iterator[Said]:
-    """How many votes there are of how many; of two halves, those that lack some."""
+    """Yield a phrase with the votes received and needed, for each member set that lacks a majority."""
     stem = "waits.votes.pre" if node.state.role is Role.PRECANDIDATE else "waits.votes"
     halves = ("",) if len(counted) == 1 else (".new", ".old")
     for half, count in zip(halves, counted, strict=True):

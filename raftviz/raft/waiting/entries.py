@@ -1,4 +1,4 @@
-"""Why an entry is not committed, or its server does not know that it is."""
+"""Explanations of why a log entry is not committed, or why its node does not know that it is."""
 
 from __future__ import annotations
 
@@ -28,8 +28,9 @@ from raftviz.raft.waiting.elections import ways_to_a_majority
 
 
 def of_nodes(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
-    """All entries that their server does not know to be committed. Neighbours for which the same is so
-    are one wait.
+    """Yield a `Wait` for the entries that each node does not know are committed.
+
+    Adjacent entries with the same explanation share one wait.
     """
     for server, node in picture.nodes.items():
         log = node.state.persistent.log
@@ -48,8 +49,9 @@ def of_nodes(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
 def known(
     server: NodeId, index: Index, term: Term | None, or_gone: bool
 ) -> Callable[[Situation], bool]:
-    """Whether a server knows that very entry to be committed; or, where nothing better is to be had,
-    has it no more.
+    """Return a predicate that tests whether a node knows that the given entry is committed.
+
+    If the node no longer holds the entry, the predicate returns `or_gone`.
     """
 
     def over(then: Situation) -> bool:
@@ -64,7 +66,10 @@ def known(
 
 
 def _is_lost(picture: Picture, node: Core, index: Index) -> bool:
-    """Whether another entry is committed in its place, or the leader does not hold it."""
+    """Return whether the node's entry at `index` will be discarded.
+
+    That is the case if a different entry was committed there or the leader does not hold it.
+    """
     term = node.state.persistent.log.term_at(index)
     confirmed = picture.situation.confirmed(index)
     replaced = confirmed is not None and confirmed.term != term
@@ -74,13 +79,13 @@ def _is_lost(picture: Picture, node: Core, index: Index) -> bool:
 
 
 def _holds(picture: Picture, node: Core, index: Index, term: Term | None) -> bool:
-    """Whether a server's log has that very entry."""
+    """Return whether a node's log contains the entry with this index and term."""
     log = node.state.persistent.log
     return log.last_index >= index and held_term(picture.situation, log, index) in (term, None)
 
 
 def _ends(picture: Picture, log: Log) -> Iterator[Index]:
-    """After which entries of a log another answer may begin."""
+    """Yield the log indexes after which the explanation for an uncommitted entry may change."""
     situation = picture.situation
     yield situation.last_confirmed
     yield agreement(situation, log, partial(confirmed_term, situation), situation.last_confirmed)
@@ -98,8 +103,10 @@ def _ends(picture: Picture, log: Log) -> Iterator[Index]:
 def agreement(
     situation: Situation, log: Log, term_at: Callable[[Index], Term | None], last: Index
 ) -> Index:
-    """Up to which index a log agrees with another one: equal terms there mean equal logs up to there
-    (Log Matching, Raft §5.3). Where nobody knows a term, the logs are taken to agree.
+    """Return the last index at which `log` matches another log, whose terms `term_at` provides.
+
+    Equal terms at an index imply equal prefixes (Log Matching, Raft §5.3), which allows a binary
+    search. An unknown term counts as a match.
     """
     low, high = 0, min(last, log.last_index)
     while low < high:
@@ -113,12 +120,12 @@ def agreement(
 
 
 def agreement_with(situation: Situation, log: Log, leaders: Log) -> Index:
-    """Up to which index a log agrees with a leader's."""
+    """Return the last index at which `log` matches the leader's log."""
     return agreement(situation, log, partial(held_term, situation, leaders), leaders.last_index)
 
 
 def reason(picture: Picture, node: Core, index: Index, nobody: Reason | None) -> Reason:
-    """Why the entry of a server at `index` is not known there to be committed."""
+    """Explain why a node does not know that its entry at `index` is committed."""
     lost = _is_lost(picture, node, index)
     if nobody is not None:
         if lost:
@@ -141,7 +148,7 @@ def reason(picture: Picture, node: Core, index: Index, nobody: Reason | None) ->
 
 
 def _without_a_future(picture: Picture, node: Core, leader: Core, index: Index) -> Reason:
-    """The entry goes once the leader's reach its server."""
+    """Explain that a node's entry will be discarded once the leader's entries reach the node."""
     if picture.situation.confirmed(index) is not None:
         told = said("waits.entry.lost", node=node.id)
     else:
@@ -154,8 +161,10 @@ def _without_a_future(picture: Picture, node: Core, leader: Core, index: Index) 
 
 
 def _unknown_to_the_leader(picture: Picture, node: Core, leader: Core, index: Index) -> Reason:
-    """The entry is committed, and the only one that leads now does not hold it: it leads an earlier term than
-    the one in which that was found out, or a promise is broken.
+    """Explain a committed entry that the current leader does not hold.
+
+    Either the leader's term is older than the term that committed the entry, or safety was
+    violated.
     """
     confirmed = picture.situation.confirmed(index)
     assert confirmed is not None
@@ -170,7 +179,7 @@ def _unknown_to_the_leader(picture: Picture, node: Core, leader: Core, index: In
 
 
 def _without_leader(picture: Picture, node: Core, index: Index, nobody: Reason) -> Reason:
-    """The entry waits for a leader, and for what that does first."""
+    """Explain an entry that cannot be committed until a leader is elected."""
     confirmed = picture.situation.confirmed(index)
     term = node.state.persistent.log.term_at(index)
     knows = [
@@ -188,7 +197,7 @@ def _without_leader(picture: Picture, node: Core, index: Index, nobody: Reason) 
 
 
 def _elected(picture: Picture, node: Core, ways: Iterable[Way]) -> tuple[Way, ...]:
-    """After each of these ways to a leader, what lets that commit, and the server hear of it."""
+    """Extend each election command sequence so that the new leader commits and notifies `node`."""
     found = []
     for way in ways:
         leader = way[-1]["timeout"]
@@ -198,8 +207,10 @@ def _elected(picture: Picture, node: Core, ways: Iterable[Way]) -> tuple[Way, ..
 
 
 def at_leader(picture: Picture, leader: Core, index: Index, asked: NodeId) -> Reason:
-    """The leader holds the entry: what it lacks to commit it (Fig. 2, Leaders 4), so that the server that
-    was `asked` about hears of it. That one may lead an older term, and commit its own entry before.
+    """Explain what the leader needs to commit its entry at `index` (Fig. 2, Leaders 4).
+
+    `asked` is the node that should learn of the commit. It may itself be the leader of an older
+    term and able to commit the entry first.
     """
     target = commitment.committing(leader, index)
     if target is None and _can_still_commit(picture, picture.nodes[asked], index):
@@ -241,8 +252,10 @@ def at_leader(picture: Picture, leader: Core, index: Index, asked: NodeId) -> Re
 
 
 def _can_still_commit(picture: Picture, node: Core, index: Index) -> bool:
-    """Whether a server leads the term of that entry of its log, and can count a majority for it though a later
-    term has begun: of those that have not heard of that, or took the entry before (Raft §5.4.3).
+    """Return whether the leader of an older term can still commit its own entry at `index`.
+
+    It needs a majority of nodes that already hold the entry or have not seen the later term (Raft
+    §5.4.3).
     """
     term = term_of(node)
     if node.state.leader is None or node.state.persistent.log.term_at(index) != term:
@@ -270,7 +283,7 @@ def _can_still_commit(picture: Picture, node: Core, index: Index) -> bool:
 
 
 def _confirms(message: Message, term: Term, index: Index) -> bool:
-    """Whether a message says to the leader of a term that its sender holds the log up to an index."""
+    """Return whether a message is a successful AppendEntries reply in `term` that covers `index`."""
     return (
         isinstance(message, AppendEntriesReply)
         and (message.success, message.term) == (True, term)
@@ -279,7 +292,7 @@ def _confirms(message: Message, term: Term, index: Index) -> bool:
 
 
 def _known_once(confirmed: Confirmed, leader: Core) -> Said:
-    """The entry is committed, and this leader has yet to find out."""
+    """Return the phrase saying that an entry is committed without the leader knowing it yet."""
     node, term = confirmed.node, confirmed.found_in
     return said("waits.entry.known", node=node, term=term, leader=leader.id)
 
@@ -287,8 +300,10 @@ def _known_once(confirmed: Confirmed, leader: Core) -> Said:
 def _ways(
     picture: Picture, leader: Core, copies: tuple[Count, ...], target: Index | None, asked: NodeId
 ) -> tuple[Way, ...]:
-    """Bring enough servers together; then a heartbeat does it, or a write, and one more tells of it. Where
-    the others are in a later term, it takes an election first.
+    """Return command sequences that commit an entry and notify the node `asked`.
+
+    Each reconnects a quorum, commits with a heartbeat or a write, and announces the commit with
+    another heartbeat. The second holds an election first, in case other nodes are in a later term.
     """
     wanted = copies if target is not None else counts(leader, {leader.id: "counted"})
     first: WrittenCommand = beat(leader.id) if target is not None else picture.write()
@@ -303,7 +318,7 @@ def _ways(
 
 
 def _copies(picture: Picture, leader: Core, index: Index) -> tuple[Count, ...]:
-    """How each member stands to the leader's entry: its copy is counted, or only there, or it has none."""
+    """Return the replica tallies for the leader's entry at `index`: "counted", "there" or "none"."""
     state = leader.state
     assert state.leader is not None
     term = state.persistent.log.term_at(index)
@@ -317,14 +332,14 @@ def _copies(picture: Picture, leader: Core, index: Index) -> tuple[Count, ...]:
 
 
 def _is_held(leader: Core, copies: tuple[Count, ...]) -> bool:
-    """Whether enough members hold it, whatever the leader knows."""
+    """Return whether a quorum stores the entry, even if the leader has not counted those replicas."""
     return leader.is_quorum(
         [member for count in copies for member, stands in count.members.items() if stands != "none"]
     )
 
 
 def _missing_copies(copies: tuple[Count, ...]) -> Iterator[Said]:
-    """How many copies there are of how many; of two halves, those that lack some."""
+    """Yield a phrase with the replicas present and needed, for member sets without a majority."""
     there = [len(count.members) - have(count, "none") for count in copies]
     lacks = [held < count.needed for held, count in zip(there, copies, strict=True)]
     if lacks == [True, True]:

@@ -1,4 +1,4 @@
-"""What followers lack that their leader has, and what a cluster waits for that has nothing to do."""
+"""Explanations of why a follower lags behind, and of what an idle cluster is waiting for."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from raftviz.raft.waiting.entries import agreement_with
 
 
 def of_followers(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
-    """Those that have no leader, and those whose log is not as their leader's yet."""
+    """Yield a `Wait` for each running member, saying whether it is leaderless, lagging or idle."""
     for server, node in picture.nodes.items():
         if server in picture.situation.still or not node.configuration.members:
             continue
@@ -30,8 +30,9 @@ def of_followers(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
 
 
 def _has_a_leader(server: NodeId, term: Term = 0) -> Callable[[Situation], bool]:
-    """Whether a server follows one that leads, in a `term` or later: a last message of one that has gone
-    helps nobody.
+    """Return a predicate that tests whether a node follows a running leader of `term` or later.
+
+    A late message from a former leader does not count.
     """
 
     def over(then: Situation) -> bool:
@@ -45,7 +46,7 @@ def _has_a_leader(server: NodeId, term: Term = 0) -> Callable[[Situation], bool]
 
 
 def _of_follower(picture: Picture, node: Core) -> Iterator[Wait]:
-    """What the leader's log has, and this one's has not; or that the server follows another one, or nobody."""
+    """Yield a `Wait` saying whether a follower lags, does not follow the leader, or is idle."""
     leader = picture.leader
     if (
         leader is None
@@ -77,8 +78,9 @@ def _of_follower(picture: Picture, node: Core) -> Iterator[Wait]:
 
 
 def _astray(picture: Picture, node: Core, leader: Core, way: Way) -> Wait:
-    """The server has all that the leader has, but has yet to hear from it: it leads an earlier term itself,
-    follows another one, or nobody.
+    """Return the `Wait` for a node that has all the leader's entries but has not heard from it.
+
+    The node is the leader of an earlier term, follows another leader, or follows none.
     """
     term, follows = term_of(leader), node.state.volatile.leader_id
     if leads(node.state):
@@ -99,14 +101,14 @@ def _astray(picture: Picture, node: Core, leader: Core, way: Way) -> Wait:
 
 
 def _at_ease(picture: Picture, server: NodeId, key: str, leader: NodeId) -> Wait:
-    """Nothing is wrong with the server: it waits for a timer, as it always does."""
+    """Return the `Wait` for a healthy node, which is only waiting for its next timer."""
     hand = (said("timer.hand"),) if picture.situation.by_hand else ()
     why = Reason((said(key, node=server, leader=leader), *hand))
     return Wait(("node", server), why, lambda _: False)
 
 
 def _holds(server: NodeId, index: Index, term: int) -> Callable[[Situation], bool]:
-    """Whether a server has the entry that was its leader's last."""
+    """Return a predicate that tests whether a node holds the entry with this index and term."""
 
     def over(then: Situation) -> bool:
         log = then.states[server].persistent.log
@@ -116,7 +118,7 @@ def _holds(server: NodeId, index: Index, term: int) -> Callable[[Situation], boo
 
 
 def of_the_idle(picture: Picture) -> Wait:
-    """Somebody leads: then it goes on when a client asks, or a timer runs out."""
+    """Return the cluster-wide `Wait` for a cluster whose leader is blocked or idle."""
     leader = picture.leader
     assert leader is not None
     alone = counts(leader, {leader.id: "counted"})

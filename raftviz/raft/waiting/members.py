@@ -1,4 +1,4 @@
-"""What a change of members waits for, a server that joins, and one that leadership is handed to."""
+"""Explanations of what blocks a membership change, a joining node or a leadership transfer."""
 
 from __future__ import annotations
 
@@ -15,7 +15,11 @@ from raftviz.raft.waiting.cluster_view import Picture, leads, log_end
 
 
 def of_changes(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
-    """A change of members that is under way, by the leader; where nobody leads, by the latest log."""
+    """Yield a `Wait` for the membership change in progress, if any.
+
+    The change is read from the leader or, if there is none, from the node with the most up-to-date
+    log.
+    """
     running = [node for node in picture.nodes.values() if node.id not in picture.situation.still]
     node = picture.leader or max(running, key=log_end, default=None)
     if node is None:
@@ -28,7 +32,7 @@ def of_changes(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
     elif not membership.is_settled(node.state):
         index = node.state.persistent.log.configuration_index
         if nobody is not None and index <= picture.situation.last_confirmed:
-            return  # nothing is under way: it was committed, and all have forgotten
+            return  # the change was committed, but no node remembers that
         configuration = node.configuration
         joint = ".joint" if configuration.old else ""
         told = said(
@@ -38,7 +42,7 @@ def of_changes(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
             index=index,
         )
         found = entries.reason(picture, node, index, nobody)
-        more = (each for each in found.said if each.key != "waits.entry")  # which is told already
+        more = (each for each in found.said if each.key != "waits.entry")  # redundant here
         why = Reason((told, *more), found.ways, found.counts, found.terms)
     else:
         return
@@ -46,7 +50,7 @@ def of_changes(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
 
 
 def _are_in_force(members: Sequence[NodeId]) -> Callable[[Situation], bool]:
-    """Whether some server knows that these are the members, and no others."""
+    """Return a predicate that tests whether any node has committed exactly these members."""
 
     def knows(state: NodeState) -> bool:
         now = state.persistent.log.configuration
@@ -58,7 +62,7 @@ def _are_in_force(members: Sequence[NodeId]) -> Callable[[Situation], bool]:
 def _catching_up(
     picture: Picture, node: Core, leader: LeaderState, change: MembershipChange
 ) -> Reason:
-    """New servers vote once they have caught up (dissertation §4.2.1)."""
+    """Explain a membership change that waits for new nodes to catch up (dissertation §4.2.1)."""
     behind = [each for each in change.joining if leader.match_index[each] < change.target]
     told = said(
         "waits.members.joining",
@@ -73,7 +77,7 @@ def _catching_up(
 
 
 def of_outsiders(picture: Picture) -> Iterator[Wait]:
-    """Servers that the leader sends nothing to: members of nothing yet, or no more."""
+    """Yield a `Wait` for each node outside the leader's cluster: not yet added, or removed."""
     leader = picture.leader
     if leader is None or leader.state.leader is None:
         return
@@ -88,8 +92,10 @@ def of_outsiders(picture: Picture) -> Iterator[Wait]:
 
 
 def _follows(server: NodeId) -> Callable[[Situation], bool]:
-    """Whether the leader of the latest term sends to the server, and the two hear each other: one that a
-    leader cannot reach is given up again.
+    """Return a predicate that tests whether the latest leader can replicate to a node.
+
+    The node must be a reachable follower, because a leader gives up on a learner that does not
+    reply.
     """
 
     def over(then: Situation) -> bool:
@@ -111,7 +117,7 @@ def _term(then: Situation, server: NodeId) -> int:
 
 
 def of_transfers(picture: Picture) -> Iterator[Wait]:
-    """Leadership that is being handed over: to a server whose log is as the leader's (dissertation §3.10)."""
+    """Yield a `Wait` for the leadership transfer in progress, if any (dissertation §3.10)."""
     leader = picture.leader
     state = leader.state.leader if leader else None
     if leader is None or state is None or state.transfer_to is None:
