@@ -1,15 +1,17 @@
-"""Paxos as a sans-IO state machine: one decision as in "Paxos Made Simple", and a log of them.
+"""Single-decree Paxos and Multi-Paxos ("Paxos Made Simple") as sans-IO state machines.
 
-The laws of this room:
+Design rules for this package:
 
-1. Inputs in, effects out. No time, chance, IO, or knowledge of the simulator.
-2. A node holds one immutable state and replaces it whole.
-3. A higher ballot is dealt with in one place, before any rule of the message's own. So a proposer whose ballot
-   is open has promised nothing higher, and its ballot is the one that it promised last.
-4. Nothing that promises durability leaves before it is durable.
+1. Nodes take inputs and return effects. They have no clock, RNG, IO or knowledge of the simulator.
 
-Names are the paper's: ballots (its proposal numbers), promises, acceptances, chosen values. Slots are the
-instances of its section 3.
+2. A node holds one immutable state and replaces it as a whole.
+
+3. A higher ballot is handled in one place, before the message's own handler runs. An active
+   proposer has therefore promised nothing higher, and its ballot is the one it promised last.
+
+4. State is persisted before any message that depends on it is sent.
+
+Names follow the paper. Ballots are its proposal numbers, and slots are the instances of its §3.
 """
 
 from raftviz.paxos.description import MULTIPAXOS, PAXOS

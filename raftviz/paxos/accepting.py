@@ -1,4 +1,4 @@
-"""Phase 2: accept values, and count who did ("Paxos Made Simple" §2.2)."""
+"""Paxos phase 2: accepting values and counting acceptances ("Paxos Made Simple" §2.2)."""
 
 from __future__ import annotations
 
@@ -17,15 +17,19 @@ NOTHING: Final[Mapping[str, Any]] = {}
 
 
 def reported(promises: Iterable[Promise], index: Index) -> Entry | None:
-    """What must be proposed for a slot: the value of the highest ballot in which any of a majority has
-    accepted one (P2c). None where nobody has: then the proposer is free.
+    """Return the highest-ballot entry that the promises report for a slot (P2c).
+
+    The proposer must propose that value. None means that it is free to choose one.
     """
     found = (entry for promise in promises for entry in promise.entries if entry.index == index)
     return max(found, key=lambda entry: entry.ballot, default=None)
 
 
 def bound_to(node: Core, promises: Collection[Promise], index: Index) -> Entry | None:
-    """What a proposer takes for bound to be proposed: what is `reported`, but for a deliberate mistake."""
+    """Return the entry that the proposer adopts for a slot, or None if it is free to choose.
+
+    This is the highest-ballot entry in the promises, unless an injected bug picks another.
+    """
     if bugs.MOST_COPIES_WIN in node.bugs:
         found = [entry for promise in promises for entry in promise.entries if entry.index == index]
         values = [entry.value for entry in found]
@@ -37,13 +41,13 @@ def bound_to(node: Core, promises: Collection[Promise], index: Index) -> Entry |
 
 
 def unheeded(promises: Iterable[Promise], entry: Entry) -> dict[str, Any]:
-    """For an event: the value that had to be proposed in place of `entry`, and was not, by a deliberate mistake."""
+    """Return event data naming the value that P2c required, if a bug proposed `entry` instead."""
     right = reported(promises, entry.index)
     return {} if right is None or right.value == entry.value else {"reported": right.view()}
 
 
 def propose(node: Core, entry: Entry, why: str, unheeded: Mapping[str, Any] = NOTHING) -> None:
-    """Phase 2a begins at home: the proposer is the first to accept its value."""
+    """Start phase 2a for an entry by accepting it at the proposer itself."""
     proposer = node.state.proposer or Proposer()
     acceptances = {**proposer.acceptances, entry.index: (node.id,)}
     node.state = replace(node.state, proposer=replace(proposer, acceptances=acceptances))
@@ -55,8 +59,10 @@ def propose(node: Core, entry: Entry, why: str, unheeded: Mapping[str, Any] = NO
 
 
 def receive_accept(node: Core, source: NodeId, request: Accept) -> None:
-    """Phase 2b: accept unless a higher ballot was promised. What a snapshot covers is chosen, so it is this
-    very value.
+    """Handle Accept (phase 2b): accept the entries unless a higher ballot was promised.
+
+    Slots covered by the snapshot are acknowledged without being stored: they are chosen, so the
+    proposed value must be the same.
     """
     persistent = node.state.persistent
     if request.ballot < persistent.promised and bugs.ACCEPT_BELOW_PROMISE not in node.bugs:
@@ -76,12 +82,12 @@ def receive_accept(node: Core, source: NodeId, request: Accept) -> None:
 
 
 def counts(node: Core, reply: Accepted) -> bool:
-    """Whether values were accepted in the own open ballot."""
+    """Return whether a reply is an acceptance in the node's current ballot."""
     return reply.accepted and reply.ballot == node.ballot
 
 
 def count(node: Core, source: NodeId, reply: Accepted) -> None:
-    """Count who accepted the open slots in the own ballot. A majority in *one* ballot has chosen."""
+    """Count an Accepted reply. A value is chosen once a majority accepts it in one ballot."""
     proposer = node.state.proposer
     if proposer is None:
         return
@@ -106,7 +112,7 @@ def count(node: Core, source: NodeId, reply: Accepted) -> None:
 
 
 def tell_chosen(node: Core, index: Index) -> None:
-    """Note that a slot's value has its majority."""
+    """Emit the event that a majority has accepted the value in slot `index`."""
     proposer = node.state.proposer
     assert proposer is not None
     by = list(proposer.acceptances[index])

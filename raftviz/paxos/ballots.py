@@ -1,7 +1,7 @@
-"""Ballot numbers: 10 · round + the proposer's place in the ring, so 11, 12, 13, then 21, 22, 23.
+"""Ballot numbers: 10 · round + the proposer's position, so 11, 12, 13, then 21, 22, 23.
 
-They are ordered, and no two proposers ever have the same one, as "Paxos Made Simple" asks (§2.5): the
-last digit tells whose it is.
+Ballots are ordered and unique to their proposer, as "Paxos Made Simple" §2.5 requires. The last
+digit identifies the proposer.
 """
 
 from __future__ import annotations
@@ -12,11 +12,11 @@ PLACES = 10
 
 
 def place_of(ballot: Ballot) -> int:
-    """The place of the proposer whose ballot it is."""
+    """Return the 1-based position of the proposer that owns a ballot."""
     return ballot % PLACES
 
 
 def next_ballot(place: int, promised: Ballot) -> Ballot:
-    """The smallest ballot above `promised` of the proposer at `place`, which counts from 1."""
+    """Return the smallest ballot above `promised` for the proposer at the 1-based position `place`."""
     ballot = max(promised - promised % PLACES, PLACES) + place
     return ballot if ballot > promised else ballot + PLACES

@@ -1,7 +1,7 @@
-"""Deliberate mistakes that implementations and students make, and the promise that each breaks.
+"""Injectable Paxos bugs, common in implementations and coursework, and the property each violates.
 
-The option `bugs` switches them on, by name. The rules ask for them where they would go wrong; without any the
-algorithm is that of the paper.
+The `bugs` option enables them by name. Each is a branch at the point where the algorithm would go
+wrong. With none enabled, the algorithm is the paper's.
 """
 
 from __future__ import annotations
@@ -62,7 +62,7 @@ OF_A_DECISION: Final[Mistakes] = {
         "One server less than a majority is taken for one.",
     ),
 }
-"""Mistakes about a single value."""
+"""Injectable bugs for single-decree Paxos."""
 
 OF_A_LOG: Final[Mistakes] = {
     **OF_A_DECISION,
@@ -97,4 +97,4 @@ OF_A_LOG: Final[Mistakes] = {
         "A leader answers reads without asking whether it still leads.",
     ),
 }
-"""Mistakes about a log of decisions."""
+"""Injectable bugs for Multi-Paxos."""

@@ -1,4 +1,4 @@
-"""Compaction: a snapshot in place of slots that are chosen and applied."""
+"""Log compaction for Multi-Paxos: replaces chosen and applied slots with a snapshot."""
 
 from __future__ import annotations
 
@@ -8,8 +8,9 @@ from raftviz.paxos.slots import Snapshot
 
 
 def take(node: Core) -> None:
-    """Write the state of the state machine, and discard the slots that led to it. Raises CommandError where
-    nothing is to be gained.
+    """Snapshot the state machine and discard the slots that the snapshot covers.
+
+    Raises CommandError if there is nothing to compact.
     """
     slots, volatile = node.state.persistent.slots, node.state.volatile
     index = volatile.last_applied

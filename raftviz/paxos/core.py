@@ -1,6 +1,7 @@
-"""What every rule of Paxos works on: the server's state, what an acceptor remembers, what a learner does.
+"""Operations shared by all Paxos handlers: ballots, acceptor storage and role changes.
 
-An acceptor records its answer in stable storage before it sends it ("Paxos Made Simple" §2.5): `send` sees to that.
+An acceptor must record its response in stable storage before sending it ("Paxos Made Simple" §2.5).
+`send` ensures this.
 """
 
 from __future__ import annotations
@@ -20,50 +21,50 @@ from raftviz.protocols.replica import Replica
 
 
 class Core(Replica[NodeState]):
-    """A server of Paxos; the rules are functions over it.
+    """A Paxos node's state and basic operations. The handlers are functions that take a `Core`.
 
-    What one decision and a log of them do differently is a method here, and theirs to define.
+    The abstract methods are where single-decree Paxos and Multi-Paxos differ.
     """
 
     __slots__ = ()
 
     AT_REST: ClassVar[Role]
-    """The role of a server that has no ballot of its own open."""
+    """The role of a node that is not running a ballot of its own."""
 
     @abstractmethod
     def propose(self) -> None:
-        """A majority has promised: go on with phase 2."""
+        """Start phase 2, after a majority has promised the node's ballot."""
 
     @abstractmethod
     def give_up(self, why: str) -> None:
-        """The own ballot is closed, as a higher one was promised."""
+        """Abandon the node's own ballot, because it has promised a higher one."""
 
     @abstractmethod
     def heed(self, proposer: NodeId, leads: bool) -> None:
-        """Somebody else's ballot is under way. It `leads` once a majority has promised it."""
+        """Defer to another proposer's ballot. `leads` is true if a majority has promised it."""
 
-    # Who decides.
+    # Ballots.
 
     @property
     def place(self) -> int:
-        """The server's place in the ring, which is the last digit of its ballots."""
+        """The node's 1-based position among the members, which is the last digit of its ballots."""
         return 1 if bugs.SHARED_BALLOTS in self.bugs else self.members.index(self.id) + 1
 
     @property
     def ballot(self) -> Ballot:
-        """The own ballot while it is open: it is the one that was promised last."""
+        """The node's own active ballot, which is the last one it promised unless a bug is injected."""
         proposer = self.state.proposer
         return proposer.closed if proposer and proposer.closed else self.state.persistent.promised
 
     def owner(self, ballot: Ballot) -> dict[str, NodeId]:
-        """For an event: whose ballot it is, where that is not this server, by a deliberate mistake."""
+        """Return event data naming the ballot's owner, if a bug made this node borrow it."""
         owner = self.members[place_of(ballot) - 1]
         return {} if owner == self.id else {"owner": owner}
 
-    # What an acceptor remembers.
+    # Acceptor state.
 
     def on_disk(self, persistent: PersistentState) -> PersistentState:
-        """What reaches the disk: everything, but for a deliberate mistake."""
+        """Return the state to write to disk, minus any promise or acceptance that a bug drops."""
         promised, slots = persistent.promised, persistent.slots
         if bugs.FORGET_PROMISE in self.bugs:
             promised = max(
@@ -77,7 +78,7 @@ class Core(Replica[NodeState]):
         return PersistentState(promised, slots, left_out)
 
     def raise_promise(self, ballot: Ballot, by: NodeId) -> None:
-        """Promise a ballot that is higher than any before. Who leads in it is not known yet."""
+        """Promise a ballot higher than all earlier ones, and clear the known leader."""
         persistent = self.state.persistent
         self.note(
             "promised",
@@ -92,7 +93,7 @@ class Core(Replica[NodeState]):
         self.know_leader(None)
 
     def store(self, kind: str, entry: Entry, data: Mapping[str, Any]) -> None:
-        """Put an entry into its slot: it was "accepted", or "learned" to be chosen."""
+        """Store an entry in its slot and emit an event of `kind`, "accepted" or "learned"."""
         persistent = self.state.persistent
         slots = persistent.slots.with_entry(entry)
         if kind == "accepted" and entry.ballot < persistent.promised:
@@ -104,22 +105,22 @@ class Core(Replica[NodeState]):
         )
 
     def with_slots(self, slots: Slots) -> NodeState:
-        """The state with other slots."""
+        """Return a copy of the node's state with new slots."""
         promised = self.state.persistent.promised
         return replace(self.state, persistent=PersistentState(promised, slots))
 
-    # What a learner does.
+    # Learner state.
 
     def entry(self, index: Index) -> Entry | None:
-        """What was accepted for a slot."""
+        """Return the entry stored in slot `index`, or None if there is none."""
         return self.state.persistent.slots.entry(index)
 
     def is_repeated(self, entry: Any, known: ClientSession) -> bool:
-        """Whether a client's command has been executed before."""
+        """Return whether the client's session shows that the entry's command was already executed."""
         return bugs.RETRY_TWICE not in self.bugs and super().is_repeated(entry, known)
 
     def become(self, role: Role, why: str, state: NodeState) -> None:
-        """Move to `state` in another role."""
+        """Switch to `state` with the given role, and emit an event if the role changed."""
         if role is self.state.role:
             self.state = state
             return

@@ -1,7 +1,7 @@
-"""A server that takes part in one single decision ("Paxos Made Simple" §2): proposer, acceptor and learner.
+"""Single-decree Paxos, where each node is proposer, acceptor and learner ("Paxos Made Simple" §2).
 
-Nobody leads. A client's command is a proposal of the server that it asks, and it hears nothing before it is
-known what was chosen, be it its own command or another.
+There is no leader. The node that receives a client's command proposes it, and replies once it
+learns which value was chosen, whether that is the client's command or another.
 """
 
 from __future__ import annotations
@@ -20,22 +20,22 @@ from raftviz.protocols.machine import ClientSession, command_of, execute
 from raftviz.protocols.server import ELECTION, HEARTBEAT
 
 SLOT = 1
-"""The log has one place."""
+"""Index of the log's only slot."""
 
 
 class DecisionNode(PaxosNode):
-    """The face that a simulation drives. Each call returns the effects, in order."""
+    """The single-decree Paxos node that the simulator drives. Inputs return their effects in order."""
 
     __slots__ = ()
 
     AT_REST: ClassVar[Role] = Role.ACCEPTOR
 
     def start(self) -> list[Effect]:
-        """An acceptor waits to be spoken to."""
+        """Start the node. It sets no timers, because an acceptor only responds to messages."""
         return self.take_effects()
 
     def timer(self, name: str) -> list[Effect]:
-        """The open proposal got nowhere, or somebody may have missed what was chosen."""
+        """Handle a timeout: retry a stalled proposal, or resend the chosen value to learners."""
         if name == ELECTION and self.is_open:
             preparing.prepare(self, None, "again")
         elif name == HEARTBEAT:
@@ -44,11 +44,11 @@ class DecisionNode(PaxosNode):
 
     @property
     def is_open(self) -> bool:
-        """Whether a client waits for a decision."""
+        """Whether a client is waiting at this node for a value to be chosen."""
         return bool(self.state.waiting) and not self.state.volatile.commit_index
 
     def propose(self) -> None:
-        """Phase 2: the value of the highest ballot that was reported; only if there is none, a client's."""
+        """Start phase 2 with the highest-ballot value reported, or a client's value if none was."""
         proposer = self.state.proposer
         assert proposer is not None
         ballot = self.ballot
@@ -74,14 +74,15 @@ class DecisionNode(PaxosNode):
         self._conclude()
 
     def receive_accepted(self, source: NodeId, reply: Accepted) -> None:
-        """Count who accepted the own ballot."""
+        """Count an acceptance of the node's ballot, and finish if it completes a majority."""
         if self.state.role is Role.PROPOSING and accepting.counts(self, reply):
-            self.restart_election_timer()  # a proposer that gets on must not overtake itself
+            # a proposer that is making progress must not preempt itself
+            self.restart_election_timer()
             accepting.count(self, source, reply)
             self._conclude()
 
     def _conclude(self) -> None:
-        """A majority that accepted the same ballot has chosen: apply the value, and let all know."""
+        """Apply the value and announce it to all peers, if a majority has accepted it."""
         proposer = self.state.proposer
         if proposer is None or not self.is_majority(proposer.acceptances[SLOT]):
             return
@@ -90,7 +91,7 @@ class DecisionNode(PaxosNode):
         self._tell()
 
     def _tell(self) -> None:
-        """Say what was chosen to all who have not confirmed that they know it."""
+        """Send the chosen value to every peer that has not acknowledged it."""
         persistent = self.state.persistent
         for peer in self.state.untold:
             self.send(peer, Learn(persistent.promised, persistent.slots.since(SLOT)))
@@ -98,12 +99,12 @@ class DecisionNode(PaxosNode):
             self.restart_heartbeat_timer()
 
     def receive_learn(self, source: NodeId, message: Learn) -> None:
-        """Confirm it, as whoever found out what was chosen repeats it until then."""
+        """Learn the chosen value and acknowledge it, so that the sender stops retransmitting."""
         super().receive_learn(source, message)
         self.send(source, Learned(message.ballot))
 
     def receive_learned(self, source: NodeId) -> None:
-        """One less to be told."""
+        """Record that `source` knows the chosen value, and stop retransmitting once all peers do."""
         untold = tuple(peer for peer in self.state.untold if peer != source)
         if untold != self.state.untold:
             self.state = replace(self.state, untold=untold)
@@ -111,22 +112,25 @@ class DecisionNode(PaxosNode):
                 self.cancel_timer(HEARTBEAT)
 
     def _rest(self, why: str) -> None:
-        """Have no ballot open any more, and nothing to try again."""
+        """Return to the acceptor role and cancel the retry timer."""
         self.become(Role.ACCEPTOR, why, replace(self.state, proposer=None))
         self.cancel_timer(ELECTION)
 
     def give_up(self, why: str) -> None:
-        """Close the own ballot. Its clients go on waiting: try again after a random while."""
+        """Abandon the node's ballot and retry after a random timeout. Its clients keep waiting."""
         self.become(Role.ACCEPTOR, why, replace(self.state, proposer=None))
         self.restart_election_timer()
 
     def heed(self, proposer: NodeId, leads: bool) -> None:
-        """Leave the other proposer its time: two that overtake each other choose nothing."""
+        """Postpone the next retry while another proposer is active, to avoid dueling proposers."""
         if self.is_open:
             self.restart_election_timer()
 
     def request(self, request: ClientRequest) -> list[Effect]:
-        """A client asks. What was chosen is for good, so who knows it can answer at once."""
+        """Handle a client request, starting a ballot if necessary.
+
+        A chosen value never changes, so a node that knows it replies immediately.
+        """
         operation = request.operation
         client, serial = request.client, request.serial
         reads = operation["op"] == "read"
@@ -149,12 +153,12 @@ class DecisionNode(PaxosNode):
         return self.take_effects()
 
     def answer_clients(self, entry: Entry, result: ClientSession) -> None:
-        """The value is known now: there is nothing more to propose."""
+        """Stop proposing and reply to all waiting clients, now that the chosen value is applied."""
         self._rest("chosen")
         self._answer_all()
 
     def _answer_all(self) -> None:
-        """Tell all who wait what became of their commands."""
+        """Reply to every waiting client. A write succeeds only if its command is the chosen one."""
         waiting, self.state = self.state.waiting, replace(self.state, waiting=())
         chosen = self.state.persistent.slots.entry(SLOT)
         assert chosen is not None
@@ -168,8 +172,10 @@ class DecisionNode(PaxosNode):
                 self.reply(each.client, each.serial, "failed", why="different_value")
 
     def _answer_reads(self, ballot: Ballot) -> None:
-        """A majority has promised, and accepted nothing: so nothing was chosen when the ballot was opened.
-        Who asked later than that has to wait for the next one.
+        """Reply to pending reads that no value is chosen, after a majority reported no acceptances.
+
+        That only proves nothing was chosen when `ballot` started, so later reads wait for the next
+        ballot.
         """
         left = []
         for each in self.state.waiting:
@@ -180,5 +186,5 @@ class DecisionNode(PaxosNode):
         self.state = replace(self.state, waiting=tuple(left))
 
     def order(self, name: str, argument: Any) -> list[Effect]:
-        """There is nothing that an administrator could order."""
+        """Raise ValueError, because single-decree Paxos has no admin commands."""
         raise ValueError(name)

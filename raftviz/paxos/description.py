@@ -1,4 +1,4 @@
-"""The words of Paxos as data, for whoever shows, commands or judges a cluster (protocols.description)."""
+"""Protocol metadata for Paxos and Multi-Paxos (see `protocols.description`)."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ PAXOS = Description(
     judged_by="paxos",
     rules=PaxosRules.of,
 )
-"""One single decision."""
+"""Single-decree Paxos."""
 
 MULTIPAXOS = replace(
     PAXOS,
@@ -65,4 +65,4 @@ MULTIPAXOS = replace(
     mistakes=MultiPaxosRules.MISTAKES,
     rules=MultiPaxosRules.of,
 )
-"""A log of decisions under a leader."""
+"""Multi-Paxos: a log of decisions with a leader."""

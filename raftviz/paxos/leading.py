@@ -1,5 +1,6 @@
-"""The distinguished proposer of a log ("Paxos Made Simple" §3): phase 1 once for all open slots, then phase 2
-alone for each command.
+"""The Multi-Paxos leader, or distinguished proposer ("Paxos Made Simple" §3).
+
+It runs phase 1 once for all open slots, then only phase 2 for each command.
 """
 
 from __future__ import annotations
@@ -17,9 +18,11 @@ from raftviz.protocols.server import ELECTION
 
 
 def lead(node: Core) -> None:
-    """A majority has promised. Take over what any of them knows to be chosen; propose anew what any of them
-    has accepted after that, and a no-op where nobody has anything, so that what follows can be applied. Only
-    then come new commands.
+    """Become leader after a majority has promised, and recover the log.
+
+    The leader learns the values that any acceptor knows are chosen, re-proposes later accepted
+    values, and fills gaps with no-ops so that the slots after them can be applied. New commands
+    come after these.
     """
     proposer = node.state.proposer
     assert proposer is not None
@@ -56,14 +59,14 @@ def lead(node: Core) -> None:
 
 
 def repeat(node: Core) -> None:
-    """To each server what it has not accepted yet of the open slots; also a sign of life."""
+    """Send each peer a heartbeat with the open slots that it has not accepted yet."""
     for peer in node.peers:
         send_accept(node, peer, unaccepted(node, peer))
     node.restart_heartbeat_timer()
 
 
 def unaccepted(node: Core, peer: NodeId) -> tuple[Entry, ...]:
-    """The open slots that a server has not said to have accepted."""
+    """Return the entries in open slots whose acceptance `peer` has not acknowledged."""
     proposer = node.state.proposer
     acceptances = proposer.acceptances if proposer else {}
     entries = node.state.persistent.slots.since(node.state.volatile.commit_index + 1)
@@ -71,13 +74,13 @@ def unaccepted(node: Core, peer: NodeId) -> tuple[Entry, ...]:
 
 
 def send_accept(node: Core, peer: NodeId, entries: tuple[Entry, ...]) -> None:
-    """Phase 2a, and up to where all is chosen."""
+    """Send a peer an Accept (phase 2a) with the entries and the leader's commit index."""
     state = node.state
     node.send(peer, Accept(node.ballot, entries, state.volatile.commit_index))
 
 
 def next_free(node: Core) -> Index:
-    """The first slot after all that hold something."""
+    """Return the index of the slot after the last occupied one."""
     if bugs.DROP_GAP in node.bugs and node.state.proposer is not None:
         return max((node.state.volatile.commit_index, *node.state.proposer.acceptances)) + 1
     return node.state.persistent.slots.last_index + 1
@@ -86,7 +89,7 @@ def next_free(node: Core) -> Index:
 def propose(
     node: Core, command: Command, why: str, client: str | None = None, serial: int = 0
 ) -> None:
-    """Propose a command in the next free slot, without waiting for earlier ones."""
+    """Propose a command in the next free slot, without waiting for earlier slots to be chosen."""
     entry = Entry(node.ballot, next_free(node), command, client, serial)
     accepting.propose(node, entry, why)
     for peer in node.peers:
@@ -95,7 +98,7 @@ def propose(
 
 
 def receive_accepted(node: Core, source: NodeId, reply: Accepted) -> None:
-    """Count acceptances of the own ballot; bring what the acceptor says it lacks."""
+    """Count an acceptance of the leader's ballot, and send any chosen values the acceptor lacks."""
     if node.state.role is not Role.LEADER or not accepting.counts(node, reply):
         return
     accepting.count(node, source, reply)
@@ -105,7 +108,7 @@ def receive_accepted(node: Core, source: NodeId, reply: Accepted) -> None:
 
 
 def advance(node: Core) -> None:
-    """Chosen slots are called so without gaps, and applied in that order."""
+    """Advance the leader's commit index over consecutive chosen slots, and apply them in order."""
     proposer = node.state.proposer
     assert proposer is not None
     index = node.state.volatile.commit_index
@@ -123,7 +126,7 @@ def advance(node: Core) -> None:
 
 
 def teach(node: Core, source: NodeId, first: Index) -> None:
-    """Send what is chosen from a slot on."""
+    """Send a peer the chosen values from slot `first` onward, with the snapshot if needed."""
     persistent, chosen = node.state.persistent, node.state.volatile.commit_index
     slots = persistent.slots
     snapshot = slots.snapshot if first <= slots.snapshot.last_index else None

@@ -1,4 +1,4 @@
-"""Learning what was chosen ("Paxos Made Simple" §2.3)."""
+"""Learning chosen values ("Paxos Made Simple" §2.3)."""
 
 from __future__ import annotations
 
@@ -12,15 +12,17 @@ from raftviz.protocols.base import NodeId
 
 
 def is_the_chosen(entry: Entry | None, ballot: Ballot) -> bool:
-    """Whether a slot that the leader of `ballot` calls chosen holds the chosen value here. Only what was
-    accepted in this very ballot is surely that: an older value may have lost.
+    """Return whether a local entry is certain to hold the value that a leader reports chosen.
+
+    It is only if it was accepted in that leader's `ballot`, because an older value may have lost.
     """
     return entry is not None and entry.ballot == ballot
 
 
 def hear_chosen(node: Core, ballot: Ballot, chosen: Index) -> Index | None:
-    """The leader calls all slots up to `chosen` chosen. Take that over as far as the values are sure; the
-    answer is the first slot where they are not.
+    """Commit slots up to the leader's commit index `chosen`, while the local values are certain.
+
+    Return the first slot whose value is uncertain, or None if all were committed.
     """
     known = node.state.volatile.commit_index
     slots = node.state.persistent.slots
@@ -40,8 +42,9 @@ def hear_chosen(node: Core, ballot: Ballot, chosen: Index) -> Index | None:
 
 
 def heavier(held: Entry | None, learned: Entry) -> Entry:
-    """What a slot holds once its value was learned. It keeps the ballot that it came with, and an acceptance
-    in a higher one stays: a later phase 1 must not find anything here that weighs less than before.
+    """Return whichever of the stored and the learned entry has the higher ballot.
+
+    A slot's ballot must never decrease, because a later phase 1 compares it.
     """
     return learned if held is None or held.ballot < learned.ballot else held
 
@@ -49,9 +52,9 @@ def heavier(held: Entry | None, learned: Entry) -> Entry:
 def learn(
     node: Core, source: NodeId, entries: Iterable[Entry], snapshot: Snapshot | None = None
 ) -> None:
-    """Take over values that are chosen, in the order of their slots.
+    """Store chosen entries, given in slot order, and commit those that extend the chosen prefix.
 
-    That is no acceptance, so their ballots may lie below what is promised.
+    Learning is not accepting, so the entries' ballots may be below the promised ballot.
     """
     if snapshot is not None and snapshot.last_index > node.state.volatile.commit_index:
         install(node, source, snapshot)
@@ -70,7 +73,7 @@ def learn(
 
 
 def install(node: Core, source: NodeId, snapshot: Snapshot) -> None:
-    """Take a snapshot in place of the slots that it covers, and its state machine."""
+    """Install a snapshot, replacing the slots it covers and the state machine."""
     slots = node.state.persistent.slots.resting_on(snapshot)
     kept = slots.last_index - snapshot.last_index
     node.install(source, snapshot.last_ballot, snapshot.applied, kept, node.with_slots(slots))

@@ -1,8 +1,8 @@
-"""The messages of both phases ("Paxos Made Simple" §2.2), and the one by which values are learned (§2.3).
+"""Messages for both Paxos phases ("Paxos Made Simple" §2.2) and for learning (§2.3).
 
-A log needs no others than a single decision does: one Prepare stands for all slots from one on (§3), and one
-Accept may bring values for several. An answer names the ballot that it answers, or, where it refuses, the
-higher one that was promised.
+Multi-Paxos uses the same messages: one Prepare covers all slots from a given one onward (§3), and
+one Accept can carry several values. A reply carries the request's ballot or, if it is a rejection,
+the higher ballot that was promised.
 """
 
 from __future__ import annotations
@@ -26,44 +26,44 @@ def _chosen(index: Index | None) -> dict[str, Any]:
 
 @immutable
 class Prepare:
-    """Phase 1a: promise me not to accept anything in a lower ballot, and tell what you accepted."""
+    """Phase 1a: asks an acceptor to reject lower ballots and to report what it has accepted."""
 
     TYPE: ClassVar[str] = "Prepare"
     REPLY: ClassVar[bool] = False
     ballot: Ballot
     first: Index | None = None
-    """The first slot that the proposer does not know to be chosen; None where there is only one."""
+    """The first slot that the proposer does not know is chosen. None in single-decree Paxos."""
 
     @property
     def term(self) -> int:
-        """The ballot."""
+        """The ballot, under the name that all protocols share."""
         return self.ballot
 
     def fields(self) -> dict[str, Any]:
-        """All but the ballot, in wire names."""
+        """Return all fields except the ballot, in wire format."""
         return {} if self.first is None else {"firstSlot": self.first}
 
 
 @immutable
 class Promise:
-    """Phase 1b: a promise that brings along what was accepted from the slot asked for on, or a refusal."""
+    """Phase 1b: a promise with the entries accepted in the requested slots, or a rejection."""
 
     TYPE: ClassVar[str] = "Prepare"
     REPLY: ClassVar[bool] = True
     ballot: Ballot
     promised: bool
     chosen: Index | None = None
-    """Up to which slot its sender knows all to be chosen; None where there is only one slot."""
+    """The sender's commit index: all slots up to it are chosen. None in single-decree Paxos."""
     entries: tuple[Entry, ...] = ()
     snapshot: Snapshot | None = None
 
     @property
     def term(self) -> int:
-        """The ballot."""
+        """The ballot, under the name that all protocols share."""
         return self.ballot
 
     def fields(self) -> dict[str, Any]:
-        """All but the ballot, in wire names."""
+        """Return all fields except the ballot, in wire format."""
         if not self.promised:
             return {"promised": False}
         entries = [entry.view() for entry in self.entries]
@@ -77,28 +77,28 @@ class Promise:
 
 @immutable
 class Accept:
-    """Phase 2a: accept these values in this ballot. Without any it is a leader's heartbeat."""
+    """Phase 2a: asks an acceptor to accept entries in a ballot. With none, it is a heartbeat."""
 
     TYPE: ClassVar[str] = "Accept"
     REPLY: ClassVar[bool] = False
     ballot: Ballot
     entries: tuple[Entry, ...] = ()
     chosen: Index | None = None
-    """Up to which slot the leader knows all to be chosen; None where there is only one slot."""
+    """The leader's commit index: all slots up to it are chosen. None in single-decree Paxos."""
 
     @property
     def term(self) -> int:
-        """The ballot."""
+        """The ballot, under the name that all protocols share."""
         return self.ballot
 
     def fields(self) -> dict[str, Any]:
-        """All but the ballot, in wire names."""
+        """Return all fields except the ballot, in wire format."""
         return {"entries": [entry.view() for entry in self.entries], **_chosen(self.chosen)}
 
 
 @immutable
 class Accepted:
-    """Phase 2b: which slots were accepted, or a refusal."""
+    """Phase 2b: the slots that an acceptor accepted, or a rejection."""
 
     TYPE: ClassVar[str] = "Accept"
     REPLY: ClassVar[bool] = True
@@ -106,17 +106,17 @@ class Accepted:
     accepted: bool
     slots: tuple[Index, ...] = ()
     lacks: Index | None = None
-    """The first slot that the leader calls chosen, and whose value its sender cannot be sure of."""
+    """The first slot that the leader reports chosen but whose value the sender is unsure of."""
     broken: Ballot | None = None
-    """The higher ballot that was promised, where it accepts all the same, by a deliberate mistake."""
+    """The higher promised ballot, if an injected bug made the sender accept despite it."""
 
     @property
     def term(self) -> int:
-        """The ballot."""
+        """The ballot, under the name that all protocols share."""
         return self.ballot
 
     def fields(self) -> dict[str, Any]:
-        """All but the ballot, in wire names."""
+        """Return all fields except the ballot, in wire format."""
         if not self.accepted:
             return {"accepted": False}
         lacks = {} if self.lacks is None else {"lacks": self.lacks}
@@ -126,7 +126,7 @@ class Accepted:
 
 @immutable
 class Learn:
-    """These values are chosen; each comes with the ballot that it has at the sender."""
+    """Announces chosen values. Each entry carries the ballot that the sender has stored for it."""
 
     TYPE: ClassVar[str] = "Learn"
     REPLY: ClassVar[bool] = False
@@ -136,17 +136,17 @@ class Learn:
 
     @property
     def term(self) -> int:
-        """The ballot."""
+        """The ballot, under the name that all protocols share."""
         return self.ballot
 
     def fields(self) -> dict[str, Any]:
-        """All but the ballot, in wire names."""
+        """Return all fields except the ballot, in wire format."""
         return {"entries": [entry.view() for entry in self.entries], **_snapshot(self.snapshot)}
 
 
 @immutable
 class Learned:
-    """The sender knows what was chosen; only a single decision asks for that."""
+    """Acknowledges a Learn message. Used only in single-decree Paxos."""
 
     TYPE: ClassVar[str] = "Learn"
     REPLY: ClassVar[bool] = True
@@ -154,11 +154,11 @@ class Learned:
 
     @property
     def term(self) -> int:
-        """The ballot."""
+        """The ballot, under the name that all protocols share."""
         return self.ballot
 
     def fields(self) -> dict[str, Any]:
-        """It has no other field than the ballot."""
+        """Return an empty dict, because the ballot is the message's only field."""
         return {}
 
 

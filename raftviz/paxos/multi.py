@@ -1,4 +1,4 @@
-"""A server of Multi-Paxos: a log of decisions under a leader ("Paxos Made Simple" §3)."""
+"""The Multi-Paxos node: a log of decisions with a leader ("Paxos Made Simple" §3)."""
 
 from __future__ import annotations
 
@@ -19,23 +19,23 @@ ORDERS: Mapping[str, Callable[[Core], None]] = {"snapshot": compacting.take}
 
 
 class MultiPaxosNode(PaxosNode):
-    """The face that a simulation drives. Each call returns the effects, in order."""
+    """The Multi-Paxos node that the simulator drives. Inputs return their effects in order."""
 
     __slots__ = ()
 
     AT_REST: ClassVar[Role] = Role.FOLLOWER
 
     def start(self) -> list[Effect]:
-        """A server waits for a leader, and asks for promises itself when none is heard."""
+        """Start the election timer, so that the node runs phase 1 if it hears from no leader."""
         self.restart_election_timer()
         return self.take_effects()
 
     def receive_accepted(self, source: NodeId, reply: Accepted) -> None:
-        """Who has accepted which slots, and what it lacks."""
+        """Count an acceptor's phase 2b reply, and send it any chosen values that it lacks."""
         leading.receive_accepted(self, source, reply)
 
     def timer(self, name: str) -> list[Effect]:
-        """No leader was heard of, or it is time for the leader to be heard."""
+        """Handle a timeout: start phase 1 if no leader was heard, or send the leader's heartbeats."""
         if name == ELECTION:
             preparing.prepare(self, self.state.volatile.commit_index + 1, "no_leader")
         elif name == HEARTBEAT:
@@ -43,11 +43,15 @@ class MultiPaxosNode(PaxosNode):
         return self.take_effects()
 
     def propose(self) -> None:
-        """Phase 1 is over, for as long as this ballot lasts."""
+        """Become leader. Phase 1 is not repeated for as long as this ballot lasts."""
         leading.lead(self)
 
     def give_up(self, why: str) -> None:
-        """Be a follower again. What clients wait for may still be chosen by a later leader."""
+        """Step down to follower.
+
+        A leader fails its pending reads and reports an unknown outcome for its pending writes,
+        which a later leader may still get chosen.
+        """
         led = self.state.role is Role.LEADER
         waiting = self.state.waiting
         self.become(Role.FOLLOWER, why, replace(self.state, proposer=None, waiting=()))
@@ -59,15 +63,16 @@ class MultiPaxosNode(PaxosNode):
             self.restart_election_timer()
 
     def heed(self, proposer: NodeId, leads: bool) -> None:
-        """Leave the leader, or who is about to become it, its time."""
+        """Restart the election timer, and record `proposer` as the leader if `leads` is true."""
         if leads:
             self.know_leader(proposer)
         self.restart_election_timer()
 
     def request(self, request: ClientRequest) -> list[Effect]:
-        """A leader proposes what a client asks for; any other server names the leader that it knows of.
+        """Propose a client's request if this node is the leader, or reject it with a leader hint.
 
-        A read takes a slot of its own: once that is applied, so is all that was chosen before it.
+        A linearizable read takes a slot of its own. Once that slot is applied, so are all earlier
+        ones. Any node serves a local read.
         """
         operation = request.operation
         client, serial = request.client, request.serial
@@ -98,11 +103,11 @@ class MultiPaxosNode(PaxosNode):
         leading.propose(self, command, "client", author, request.serial if author else 0)
 
     def _wait(self, waiting: Waiting) -> None:
-        """Who waits is known before the slot is filled, as a server that is alone chooses at once."""
+        """Register a pending request before proposing it, since a one-node cluster chooses at once."""
         waiting = replace(waiting, index=leading.next_free(self))
         self.state = replace(self.state, waiting=(*self.state.waiting, waiting))
 
     def order(self, name: str, argument: Any) -> list[Effect]:
-        """An administrator's order, one of ORDERS. Raises CommandError; then nothing has changed."""
+        """Run an admin command from `ORDERS`. Raises CommandError, changing nothing, if rejected."""
         ORDERS[name](self)
         return self.take_effects()

@@ -1,4 +1,4 @@
-"""What both kinds of server do with an input: a higher ballot first, then the rule for the input."""
+"""Message dispatch shared by the single-decree and Multi-Paxos nodes."""
 
 from __future__ import annotations
 
@@ -15,40 +15,42 @@ from raftviz.protocols.base import ClientRequest, Effect, NodeId
 
 
 class PaxosNode(Core):
-    """A server of either kind."""
+    """Base class for the single-decree and Multi-Paxos nodes."""
 
     __slots__ = ()
 
     @abstractmethod
     def start(self) -> list[Effect]:
-        """What it does when its process starts."""
+        """Start the node's process and return the effects that set its initial timers."""
 
     @abstractmethod
     def timer(self, name: str) -> list[Effect]:
-        """A timer that it had armed fires."""
+        """Handle the expiry of the timer `name` and return the resulting effects."""
 
     @abstractmethod
     def request(self, request: ClientRequest) -> list[Effect]:
-        """A client asks."""
+        """Handle a client request and return the resulting effects."""
 
     @abstractmethod
     def order(self, name: str, argument: Any) -> list[Effect]:
-        """An administrator orders something that the protocol's description names."""
+        """Run one of the admin commands listed in the protocol's description."""
 
     @abstractmethod
     def receive_accepted(self, source: NodeId, reply: Accepted) -> None:
-        """Phase 2b comes to its end: an answer to what this server has proposed."""
+        """Handle an acceptor's phase 2b reply to this node's proposal."""
 
     def receive_learn(self, source: NodeId, message: Learn) -> None:
-        """Somebody says what was chosen."""
+        """Store and commit the chosen values announced in a Learn message."""
         learning.learn(self, source, message.entries, message.snapshot)
 
     def receive_learned(self, source: NodeId) -> None:
-        """Somebody confirms that it knows what was chosen."""
+        """Handle a peer's acknowledgment of a Learn message. The default does nothing."""
 
     def receive(self, source: NodeId, message: PaxosMessage) -> list[Effect]:
-        """A message arrives. Whatever it is, a higher ballot in it is promised, and so closes an own one that
-        is open: answers to that which still come do nothing.
+        """Dispatch a message to its handler and return the resulting effects.
+
+        A higher ballot in any message is promised first. That ends the node's own ballot, and late
+        replies to it are ignored.
         """
         if message.ballot > self.state.persistent.promised:
             own = self.ballot
@@ -71,7 +73,7 @@ class PaxosNode(Core):
         return self.take_effects()
 
     def _goes_on(self, ballot: Ballot) -> bool:
-        """Whether it goes on with its ballot though that is closed, by a deliberate mistake."""
+        """Return whether an injected bug makes the node keep using its superseded ballot."""
         proposer = self.state.proposer
         if self.state.role is Role.PREPARING and proposer and bugs.USE_CLOSED_BALLOT in self.bugs:
             self.state = replace(self.state, proposer=replace(proposer, closed=ballot))

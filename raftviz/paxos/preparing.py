@@ -1,6 +1,6 @@
-"""Phase 1: ask for promises ("Paxos Made Simple" §2.2).
+"""Paxos phase 1: collecting promises ("Paxos Made Simple" §2.2).
 
-It decides nothing about values. It closes lower ballots, and brings to light what they may have chosen.
+This phase chooses no value. It shuts out lower ballots and reveals what they may have chosen.
 """
 
 from __future__ import annotations
@@ -16,8 +16,10 @@ from raftviz.protocols.base import NodeId
 
 
 def prepare(node: Core, first: Index | None, why: str) -> None:
-    """Open the smallest own ballot above all that was promised. It is promised to oneself first, on disk:
-    after a crash the same ballot must not be opened again with another value.
+    """Start phase 1: send Prepare with the node's smallest ballot above all it has promised.
+
+    The node first persists its own promise, so that it cannot reuse the ballot for another value
+    after a crash.
     """
     ballot = next_ballot(node.place, node.state.persistent.promised)
     node.raise_promise(ballot, node.id)
@@ -31,7 +33,7 @@ def prepare(node: Core, first: Index | None, why: str) -> None:
 
 
 def promise(node: Core, first: Index | None) -> Promise:
-    """The promise that the node has given last, with what it holds from the slot `first` on."""
+    """Return a Promise for the node's promised ballot, with its entries from slot `first` onward."""
     persistent = node.state.persistent
     slots = persistent.slots
     if first is None:
@@ -42,8 +44,10 @@ def promise(node: Core, first: Index | None) -> Promise:
 
 
 def receive_prepare(node: Core, source: NodeId, request: Prepare) -> None:
-    """Phase 1b. A higher ballot has been promised on its arrival; the same one once more gets the same
-    answer, as the first may be lost.
+    """Reply to Prepare (phase 1b) with a promise, or a rejection if its ballot is too low.
+
+    A higher ballot was already promised on arrival. A repeated Prepare gets a promise again,
+    because the first may have been lost.
     """
     promised = node.state.persistent.promised
     if request.ballot < promised:
@@ -54,7 +58,7 @@ def receive_prepare(node: Core, source: NodeId, request: Prepare) -> None:
 
 
 def receive_promise(node: Core, source: NodeId, reply: Promise) -> None:
-    """Count each server's promise of the own open ballot once; go on with a majority."""
+    """Count a promise for the node's ballot, once per acceptor, and start phase 2 on a majority."""
     proposer = node.state.proposer
     if (
         node.state.role is not Role.PREPARING
@@ -70,6 +74,6 @@ def receive_promise(node: Core, source: NodeId, reply: Promise) -> None:
         {"from": source, "promises": len(promises), "needed": node.majority},
         replace(node.state, proposer=replace(proposer, promises=promises)),
     )
-    node.restart_election_timer()  # a proposer that gets on must not overtake itself
+    node.restart_election_timer()  # a proposer that is making progress must not preempt itself
     if node.is_majority(promises):
         node.propose()

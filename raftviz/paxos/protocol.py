@@ -1,4 +1,4 @@
-"""Paxos as the simulation drives it: makes nodes, and puts their state into wire names."""
+"""The Paxos implementations of `Rules`, which create nodes and convert state to wire format."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from raftviz.protocols.waits import Situation, Wait
 
 
 class MultiPaxosRules(UsualRules):
-    """A log of decisions for one cluster."""
+    """Multi-Paxos configured for one cluster."""
 
     NAME: ClassVar[str] = "multipaxos"
     NODE: ClassVar[type[PaxosNode]] = MultiPaxosNode
@@ -27,36 +27,36 @@ class MultiPaxosRules(UsualRules):
 
     @staticmethod
     def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row]:
-        """What is visible; nobody votes."""
+        """Return the table of visible node fields. Paxos has no votes, so `ordinals` is unused."""
         return view.FIELDS
 
     def node(self, node_id: NodeId, durable: PersistentState | None = None) -> PaxosNode:
-        """A fresh node, or one that restarts with what its disk held."""
+        """Create a fresh node, or a node that restarts from the disk contents `durable`."""
         return self.resume(node_id, restarted(self.NODE.AT_REST, durable or PersistentState()))
 
     def newcomer(self) -> PersistentState:
-        """An empty disk. Nobody joins as yet: no order for that is described."""
+        """Return the contents of an empty disk. Paxos has no command for adding a node."""
         return PersistentState()
 
     def resume(self, node_id: NodeId, state: NodeState) -> PaxosNode:
-        """A node standing at `state`."""
+        """Create a node whose current state is `state`."""
         return self.NODE(node_id, self._members, self._options, self._timing, state)
 
     def disk_view(self, durable: PersistentState | None) -> dict[str, Any]:
-        """What a disk holds, in short."""
+        """Return a summary of a node's disk contents, in wire format."""
         return view.disk_view(durable or PersistentState())
 
     def term(self, state: NodeState) -> int:
-        """The ballot that the node has promised."""
+        """Return the highest ballot that the node has promised."""
         return state.persistent.promised
 
     def waits(self, situation: Situation) -> Iterable[Wait]:
-        """All that waits in a cluster that stands so."""
+        """Return everything that is blocked in `situation`, with the reason for each."""
         return waiting.in_a_log(self.resume, situation)
 
 
 class PaxosRules(MultiPaxosRules):
-    """One single decision for one cluster."""
+    """Single-decree Paxos configured for one cluster."""
 
     NAME = "paxos"
     NODE = DecisionNode
@@ -64,9 +64,9 @@ class PaxosRules(MultiPaxosRules):
     MISTAKES = bugs.OF_A_DECISION
 
     def serves(self, state: NodeState) -> bool:
-        """Anybody proposes what a client asks for."""
+        """Return True, because any node can propose a client's command."""
         return True
 
     def waits(self, situation: Situation) -> Iterable[Wait]:
-        """All that waits in a cluster that stands so."""
+        """Return everything that is blocked in `situation`, with the reason for each."""
         return waiting.in_a_decision(self.resume, situation)

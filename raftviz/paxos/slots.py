@@ -1,7 +1,7 @@
-"""What an acceptor has accepted, slot by slot: a log that may have gaps, its beginning perhaps a snapshot.
+"""An acceptor's log: slots that may have gaps, optionally starting with a snapshot.
 
-Unlike Raft's log it is never cut; a slot is overwritten by a higher ballot. Versions share their blocks, so
-that keeping an old one costs little however long the log is.
+Unlike a Raft log it is never truncated. Instead, a higher ballot overwrites a slot. Versions share
+their blocks, so keeping an old version is cheap however long the log is.
 """
 
 from __future__ import annotations
@@ -24,9 +24,9 @@ BLOCK = 64
 
 @immutable
 class Entry:
-    """A value for a slot, and the ballot in which it was accepted last.
+    """A slot's value and the ballot in which it was last accepted.
 
-    Under `client_sessions` a client's command says whose it is and which of its commands.
+    With `client_sessions`, `client` and `serial` identify the command.
     """
 
     ballot: Ballot
@@ -37,15 +37,15 @@ class Entry:
 
     @property
     def value(self) -> tuple[Command, str | None, int]:
-        """What is proposed and chosen: all but the ballot and the slot."""
+        """The value that is proposed and chosen: the command, client and serial number."""
         return self.command, self.client, self.serial
 
     def under(self, ballot: Ballot) -> Entry:
-        """The same value in another ballot."""
+        """Return a copy of the entry with a different ballot."""
         return Entry(ballot, self.index, self.command, self.client, self.serial)
 
     def view(self) -> dict[str, Any]:
-        """The entry in wire names; its ballot is called `term` there, as in every protocol."""
+        """Return the entry in wire format, where the ballot is called `term` as in every protocol."""
         view = {"index": self.index, "term": self.ballot, **self.command.view()}
         return (
             view if self.client is None else {**view, "client": self.client, "serial": self.serial}
@@ -54,7 +54,7 @@ class Entry:
 
 @immutable
 class Snapshot:
-    """What the slots up to `last_index` came to, all of them chosen."""
+    """The state that results from applying the chosen slots up to `last_index`."""
 
     last_index: Index = 0
     last_ballot: Ballot = 0
@@ -63,7 +63,7 @@ class Snapshot:
 
     @property
     def applied(self) -> Applied:
-        """What a server has applied that has nothing but this."""
+        """The volatile state of a node that has applied exactly this snapshot."""
         return Applied(self.last_index, self.last_index, self.state_machine, self.sessions)
 
 
@@ -72,15 +72,15 @@ Block = tuple[Entry | None, ...]
 
 @immutable
 class Slots:
-    """A snapshot, and the slots after it up to the last one that holds something."""
+    """A snapshot and the slots that follow it, up to the last occupied one."""
 
     snapshot: Snapshot = field(default_factory=Snapshot)
     blocks: tuple[Block, ...] = ()
-    """All of them full but the last one."""
+    """The slots in fixed-size blocks. Only the last block can be shorter."""
 
     @property
     def last_index(self) -> Index:
-        """The last slot that holds something."""
+        """The index of the last occupied slot."""
         rest = (len(self.blocks) - 1) * BLOCK + len(self.blocks[-1]) if self.blocks else 0
         return self.snapshot.last_index + rest
 
@@ -88,20 +88,20 @@ class Slots:
         return (entry for block in self.blocks for entry in block)
 
     def entry(self, index: Index) -> Entry | None:
-        """What was accepted for a slot; None for a gap, and where only the snapshot knows."""
+        """Return the entry in slot `index`, or None if the slot is empty or was compacted."""
         place = index - self.snapshot.last_index - 1
         if place < 0 or index > self.last_index:
             return None
         return self.blocks[place // BLOCK][place % BLOCK]
 
     def since(self, index: Index) -> tuple[Entry, ...]:
-        """What the slots from `index` on hold, gaps left out."""
+        """Return the entries from slot `index` onward, skipping gaps."""
         first = max(index, self.snapshot.last_index + 1)
         found = (self.entry(each) for each in range(first, self.last_index + 1))
         return tuple(entry for entry in found if entry is not None)
 
     def with_entry(self, entry: Entry) -> Slots:
-        """The same with this entry in its slot."""
+        """Return a copy with `entry` stored in its slot."""
         number, place = divmod(entry.index - self.snapshot.last_index - 1, BLOCK)
         if number < 0:
             raise IndexError(entry.index)
@@ -117,12 +117,12 @@ class Slots:
         return Slots(self.snapshot, (*blocks[:number], block, *blocks[number + 1 :]))
 
     def resting_on(self, snapshot: Snapshot) -> Slots:
-        """The same with a snapshot in place of its beginning; later slots are as they were."""
+        """Return a copy in which `snapshot` replaces the slots it covers. Later slots are retained."""
         return filled(snapshot, self.since(snapshot.last_index + 1))
 
 
 def filled(snapshot: Snapshot, entries: Iterable[Entry]) -> Slots:
-    """Slots that hold these entries."""
+    """Build a `Slots` from a snapshot and the entries that follow it."""
     slots = Slots(snapshot)
     for entry in entries:
         slots = slots.with_entry(entry)

@@ -1,6 +1,6 @@
-"""A server's state: what an acceptor must remember in stable storage ("Paxos Made Simple" §2.5), and the rest.
+"""A Paxos node's stable storage ("Paxos Made Simple" §2.5) and volatile state.
 
-It is one immutable value, replaced whole, so what changed is found by identity.
+The state is one immutable value that is replaced as a whole, so changes are detected by identity.
 """
 
 from __future__ import annotations
@@ -18,59 +18,59 @@ from raftviz.utils.immutable import immutable
 
 
 class Role(Enum):
-    """What a server is busy with; it is an acceptor and a learner all the time."""
+    """A node's current activity. Every node is also always an acceptor and a learner."""
 
     FOLLOWER = "follower"
-    """In a log of decisions: waits for a leader."""
+    """Multi-Paxos: follows a leader or waits for one."""
     LEADER = "leader"
-    """In a log of decisions: the distinguished proposer ("Paxos Made Simple" §2.4)."""
+    """Multi-Paxos: the distinguished proposer ("Paxos Made Simple" §2.4)."""
     ACCEPTOR = "acceptor"
-    """In a single decision: has no ballot of its own open."""
+    """Single-decree Paxos: is not running a ballot of its own."""
     PROPOSING = "proposing"
-    """In a single decision: has proposed a value."""
+    """Single-decree Paxos: has proposed a value and is collecting acceptances."""
     PREPARING = "preparing"
-    """Asks for promises."""
+    """Is collecting promises in phase 1."""
 
 
 @immutable
 class PersistentState:
-    """On disk before anybody hears of it."""
+    """Acceptor state that is written to disk before any message reveals it."""
 
     promised: Ballot = 0
-    """No lower ballot is accepted or promised any more. Of a proposer it is the own one."""
+    """The highest ballot promised. Lower ones are rejected. For a proposer, this is its own."""
     slots: Slots = field(default_factory=Slots)
     left_out: str = ""
-    """On a disk: the deliberate mistake by which it does not hold all that it should."""
+    """On disk only: the name of the injected bug that left this state incomplete."""
 
 
 @immutable
 class Proposer:
-    """The answers to the own open ballot."""
+    """The replies that a proposer has collected for its current ballot."""
 
     promises: Mapping[NodeId, Promise] = field(default_factory=dict)
     acceptances: Mapping[Index, tuple[NodeId, ...]] = field(default_factory=dict)
-    """Who has accepted each open slot."""
+    """The acceptors that have accepted each open slot."""
     closed: Ballot = 0
-    """The own ballot where that is closed and used all the same, by a deliberate mistake."""
+    """The superseded ballot that an injected bug makes the proposer keep using, or 0."""
 
 
 @immutable
 class Waiting:
-    """A client that waits for its answer: for what it wrote, or for the value of `key`."""
+    """A pending client request: a write of `command` or a read of `key`."""
 
     client: str
     serial: int
     command: Command | None
     key: str | None = None
     index: Index = 0
-    """In a log: the slot that its command was proposed for."""
+    """Multi-Paxos: the slot in which the request was proposed."""
     since: Ballot = 0
-    """In a single decision: the highest ballot that was promised when it asked."""
+    """Single-decree Paxos: the highest promised ballot when the request arrived."""
 
 
 @immutable
 class NodeState:
-    """All of a server's state. Parts that did not change keep their identity."""
+    """The complete state of a Paxos node. Unchanged parts keep their identity across updates."""
 
     role: Role
     persistent: PersistentState = field(default_factory=PersistentState)
@@ -78,11 +78,12 @@ class NodeState:
     proposer: Proposer | None = None
     waiting: tuple[Waiting, ...] = ()
     untold: tuple[NodeId, ...] = ()
-    """In a single decision: who has not confirmed yet that it knows what was chosen."""
+    """Single-decree Paxos: the peers that have not yet acknowledged the chosen value."""
 
 
 def restarted(role: Role, persistent: PersistentState) -> NodeState:
-    """The state of a server that starts with what its disk held. That something is chosen it has to
-    learn again, but for what its snapshot covers.
+    """Return the state of a node that restarts from its persistent state.
+
+    The node must learn again which slots are chosen, except those that its snapshot covers.
     """
     return NodeState(role, persistent, persistent.slots.snapshot.applied)

@@ -1,7 +1,7 @@
-"""What a person sees of a server's state, in wire names, and what differs between two states.
+"""Conversion of a Paxos node's state to wire format, and diffs between two states.
 
-Wire names are those of every protocol: `term` is the ballot that was promised last, and an entry's `term` the one
-in which it was accepted last.
+All protocols share the wire names: a node's `term` is its promised ballot, and an entry's `term` is
+the ballot in which it was last accepted.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from raftviz.protocols.table import Path, Row
 
 
 def _slot(entry: Entry | None, index: Index) -> dict[str, Any]:
-    """A slot as it is shown. A gap stands in the list too, so that the log stays a list."""
+    """Return a slot in wire format. An empty slot gets a gap marker, so the log stays a list."""
     return {"index": index, "gap": True} if entry is None else entry.view()
 
 
@@ -34,8 +34,9 @@ def _snapshot(state: NodeState) -> dict[str, Any] | None:
 
 
 def _log_changes(path: Path, old_state: NodeState, new_state: NodeState) -> list[Change]:
-    """Slots that only the old log has, from its end; then those that were written over or are new. Where a
-    snapshot takes the place of some, the whole log.
+    """Return the differences between two logs: removals from the tail, overwrites, then additions.
+
+    If the snapshot changed, the whole log is replaced.
     """
     old, new = old_state.persistent.slots, new_state.persistent.slots
     if old is new:
@@ -114,7 +115,7 @@ FIELDS = (
         expected=False,
     ),
 )
-"""What is visible of a server of Paxos, in the order in which it is shown."""
+"""The visible fields of a Paxos node, in display order."""
 
 DISK = (
     Field("term", Holds.NUMBER, label="ballot"),
@@ -122,11 +123,11 @@ DISK = (
     Field("lastTerm", Holds.NUMBER, label="lastBallot"),
     Field("snapshotIndex", Holds.NUMBER),
 )
-"""What is visible of its disk."""
+"""The visible fields of a Paxos node's disk."""
 
 
 def disk_view(durable: PersistentState) -> dict[str, Any]:
-    """What a disk holds, in short."""
+    """Return a summary of a node's disk contents, in wire format."""
     slots = durable.slots
     last = slots.entry(slots.last_index)
     return {

@@ -1,7 +1,7 @@
-"""What waits in a cluster, and for what: asked of the rules' own functions and states, when somebody wants to
-know. Nothing here is part of the algorithm.
+"""Diagnosis of what is blocked in a Paxos cluster, and why. This is not part of the algorithm.
 
-What a server would answer is not predicted; a copy of it is asked.
+It runs only on demand and reuses the real handlers: to predict a reply, it sends the request to a
+copy of the node.
 """
 
 from __future__ import annotations
@@ -18,11 +18,11 @@ from raftviz.protocols.connections import beat
 from raftviz.protocols.waits import Reason, Said, Situation, Wait, Way, said
 
 Resume = Callable[[NodeId, NodeState], PaxosNode]
-"""Makes a node that stands at a state."""
+"""Function that creates a node from its id and state."""
 
 
 def in_a_log(resume: Resume, situation: Situation) -> Iterator[Wait]:
-    """All that waits in a cluster of Multi-Paxos."""
+    """Return everything that is blocked in a Multi-Paxos cluster."""
     picture = Picture(resume, situation)
     nobody = leaders.outlook(picture) if picture.leader is None else None
 
@@ -46,7 +46,7 @@ def in_a_log(resume: Resume, situation: Situation) -> Iterator[Wait]:
 
 
 def in_a_decision(resume: Resume, situation: Situation) -> Iterator[Wait]:
-    """All that waits in a cluster that decides once."""
+    """Return everything that is blocked in a single-decree Paxos cluster."""
     picture = Picture(resume, situation)
 
     def of_waiting(node: PaxosNode, waiting: Waiting) -> Reason:
@@ -70,7 +70,7 @@ def _after(told: Said, why: Reason) -> Reason:
 
 
 def _with(rescue: Way, waits: Iterable[Iterable[Wait]]) -> Iterator[Wait]:
-    """All these, with a last way where any helps: it sets right all that may stand in the way."""
+    """Yield all the waits, adding `rescue` as a last resort to each that has suggested commands."""
     for each in (wait for part in waits for wait in part):
         ways = (*each.reason.ways, rescue) if each.reason.ways else ()
         yield replace(each, reason=replace(each.reason, ways=ways))

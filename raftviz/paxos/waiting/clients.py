@@ -1,4 +1,4 @@
-"""Why a client has no answer yet."""
+"""Explanations of why a Paxos client has not received a reply."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from raftviz.protocols.connections import beat
 from raftviz.protocols.waits import Asking, Reason, Wait, said
 
 OfWaiting = Callable[[PaxosNode, Waiting], Reason]
-"""Why a server that has taken a request in does not answer it yet."""
+"""Function that explains why a node has not yet replied to a request it received."""
 
 
 def of_clients(picture: Picture, of_waiting: OfWaiting) -> Iterator[Wait]:
-    """Every client that waits."""
+    """Return a `Wait` for each client that awaits a reply."""
     return picture.unanswered(lambda asking: _reason(picture, asking, of_waiting))
 
 

@@ -1,4 +1,4 @@
-"""The whole cluster as nobody in it sees it: who has promised what, who leads, and what is chosen."""
+"""Global view of a Paxos cluster: its promises, its leader and its chosen values."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from raftviz.protocols.connections import Connections, beat, have, lacking, of_p
 from raftviz.protocols.waits import Count, Said, Situation, Way
 
 TIMEOUTS_MAX = 3
-"""So often at most a server has to ask for promises, as it may first have to hear of a higher ballot."""
+"""Maximum number of phase 1 attempts needed. A node may first have to learn of a higher ballot."""
 
 
 class Picture(Connections):
-    """A situation, its nodes as the rules work with them, and what follows for all questions."""
+    """A `Situation` with a Paxos node for each state, and the queries that all diagnoses share."""
 
     def __init__(
         self, resume: Callable[[NodeId, NodeState], PaxosNode], situation: Situation
@@ -31,35 +31,45 @@ class Picture(Connections):
             node for node in self.nodes.values() if leads(node.state) and self.is_up(node.id)
         ]
         self.leader = max(leaders, key=ballot_of, default=None)
-        """Of those that lead, the one of the highest ballot."""
+        """The leader with the highest ballot among the nodes that are up, or None."""
 
     @property
     def shares_ballots(self) -> bool:
-        """Whether a ballot's number does not tell whose it is, by a deliberate mistake."""
+        """Whether the `shared-ballots` bug is injected, so that ballots have no unique owner."""
         return any(bugs.SHARED_BALLOTS in node.bugs for node in self.nodes.values())
 
     def leader_of(self, node: PaxosNode, leader: PaxosNode) -> PaxosNode:
-        """Whose word counts for a server. By a mistake, a ballot may have two leaders: then its own."""
+        """Return the leader that is relevant to `node`.
+
+        This is `leader`, unless a bug gave its ballot a second leader that `node` is or follows.
+        """
         known = node.state.volatile.leader_id
         own = node if leads(node.state) or known is None else self.nodes[known]
         rivals = leads(own.state) and self.is_up(own.id) and ballot_of(own) == ballot_of(leader)
         return own if rivals else leader
 
     def refusal(self, asker: NodeId, peer: NodeId) -> str:
-        """It may have promised a higher "ballot"; what it would say to the asker's, a copy of it is asked."""
+        """Return "paxos.ballot" if a copy of `peer` rejects `asker`'s ballot, otherwise "silent"."""
         copy = self.resume(peer, self.nodes[peer].state)
         answers = sent(peer, copy.receive(asker, Prepare(ballot_of(self.nodes[asker]), 1)))
         refuses = any(isinstance(each, Promise) and not each.promised for *_, each in answers)
         return "paxos.ballot" if refuses else "silent"
 
     def between(self, server: NodeId) -> tuple[Said, ...]:
-        """What keeps a server from talking with the others; if it does not run itself, who else does not."""
+        """Return phrases that explain which peers a node cannot reach, and why.
+
+        If the node itself is stalled, they list all stalled nodes.
+        """
         if server in self.situation.still:
             return self.obstacles("", self.situation.still)
         return self.obstacles(server, [peer for peer in self.nodes if self.repairs(server, peer)])
 
     def missing(self, asker: NodeId, counted: Count, yes: str) -> tuple[Said, ...]:
-        """What stands between a proposer and those whose answer it lacks; it asks nobody twice in a ballot."""
+        """Return phrases that explain why a proposer lacks replies from some acceptors.
+
+        A proposer does not retransmit within a ballot, so silence from a reachable peer means a
+        lost message.
+        """
         others = lacking((counted,), yes)
         asked = (peer for peer in others if peer != asker)
         lost = [peer for peer in asked if self.obstacle(asker, peer) == "silent"]
@@ -67,15 +77,16 @@ class Picture(Connections):
         return (*told, of_peers("paxos.lost", lost, asker)) if lost else told
 
     def awaited(self, leader: NodeId, peers: list[NodeId]) -> tuple[Said, ...]:
-        """What stands between a leader and each of these; and when it sends again, if that is all that some of
-        them wait for.
+        """Return phrases that explain why the leader is still waiting for each peer.
+
+        If some peers need only another heartbeat, also say when it is due.
         """
         others = [peer for peer in peers if peer != leader]
         silent = any(self.obstacle(leader, peer) == "silent" for peer in others)
         return (*self.obstacles(leader, others), *(self.next_heartbeat(leader) if silent else ()))
 
     def who_knows(self, index: Index) -> list[NodeId]:
-        """Who knows the slots up to there to be chosen, and runs."""
+        """Return the nodes that are up and know that all slots up to `index` are chosen."""
         return [
             server
             for server, node in self.nodes.items()
@@ -83,8 +94,9 @@ class Picture(Connections):
         ]
 
     def has_lost(self, node: PaxosNode, index: Index) -> bool:
-        """Whether a server holds a value for a slot of which another one is chosen. From the ballot of the
-        choice on, all hold the chosen one (P2b).
+        """Return whether a node's entry in slot `index` differs from the chosen value.
+
+        Every entry from the choosing ballot or a later one holds the chosen value (P2b).
         """
         chosen = self.situation.confirmed(index)
         held = node.state.persistent.slots.entry(index)
@@ -97,36 +109,36 @@ class Picture(Connections):
         )
 
     def together(self, server: NodeId) -> Way:
-        """What lets a server talk with a majority."""
+        """Return the commands that let a node communicate with a majority."""
         return self.reunion(server, (count(self.nodes[server], {server: "yes"}),), "yes")
 
     def all_well(self) -> Way:
-        """Everybody runs, and hears everybody."""
+        """Return the commands that revive every node and heal every link."""
         revivals = (each for server in self.nodes for each in self.revival(server))
         return (*revivals, *(({"heal": True},) if self.situation.cuts else ()))
 
     def taught(self, leader: NodeId, peer: NodeId) -> Way:
-        """A leader tells a peer what is chosen, and what that lacks of it."""
+        """Return the commands that make a leader send a peer its commit index and missing values."""
         return (*self.repairs(leader, peer), beat(leader), beat(leader))
 
 
 def ballot_of(node: PaxosNode) -> Ballot:
-    """The highest ballot that a server has promised; of a proposer it is the own one."""
+    """Return the highest ballot that a node has promised. For a proposer, this is its own."""
     return node.state.persistent.promised
 
 
 def leads(state: NodeState) -> bool:
-    """Whether a server takes itself for the leader."""
+    """Return whether a node considers itself the leader."""
     return state.role is Role.LEADER
 
 
 def knows(node: PaxosNode, index: Index) -> bool:
-    """Whether a server knows all slots up to there to be chosen."""
+    """Return whether a node knows that all slots up to `index` are chosen."""
     return node.state.volatile.commit_index >= index
 
 
 def knows_later(server: NodeId, index: Index) -> Callable[[Situation], bool]:
-    """The same of a later situation."""
+    """Return a predicate that tests whether a node knows all slots up to `index` are chosen."""
 
     def over(then: Situation) -> bool:
         chosen: Index = then.states[server].volatile.commit_index
@@ -136,12 +148,12 @@ def knows_later(server: NodeId, index: Index) -> Callable[[Situation], bool]:
 
 
 def count(node: PaxosNode, standing: Mapping[NodeId, str], other: str = "none") -> Count:
-    """How each server stands to the matter, and how many decide."""
+    """Return a quorum tally with each member's status from `standing`, defaulting to `other`."""
     return Count(node.needed, {each: standing.get(each, other) for each in node.members})
 
 
 def promises(picture: Picture, node: PaxosNode) -> Count:
-    """Who has promised a proposer its open ballot, and who refuses."""
+    """Return the tally of promises for a proposer's ballot: "granted", "refused" or "open"."""
     proposer = node.state.proposer
     granted = proposer.promises if proposer else {}
     refused = [
@@ -154,8 +166,9 @@ def promises(picture: Picture, node: PaxosNode) -> Count:
 
 
 def acceptances(picture: Picture, node: PaxosNode, index: Index) -> Count:
-    """Who has accepted a proposer's value for a slot in its ballot: "counted", or "there" where the proposer
-    has not heard of it.
+    """Return the tally of acceptances for slot `index` in a proposer's ballot.
+
+    An acceptance is "counted" if the proposer has heard of it, and "there" if it has not.
     """
     proposer = node.state.proposer
     standing = {}
@@ -168,11 +181,11 @@ def acceptances(picture: Picture, node: PaxosNode, index: Index) -> Count:
 
 
 def forgotten(picture: Picture, node: PaxosNode, counted: Count, index: Index) -> tuple[Said, ...]:
-    """Whom a proposer still counts although they have lost since what they had accepted."""
+    """Return a phrase naming the acceptors that a proposer counts although they lost the entry."""
     slots = {server: other.state.persistent.slots for server, other in picture.nodes.items()}
     return picture.forgotten(node.id, (counted,), lambda peer: slots[peer].last_index >= index)
 
 
 def have_of(counted: Count, yes: str) -> dict[str, int]:
-    """How many there are, and how many it takes, as sentences name them."""
+    """Return a tally's `have` and `needed` counts as phrase parameters."""
     return {"have": have(counted, yes), "needed": counted.needed}

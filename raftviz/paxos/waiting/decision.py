@@ -1,4 +1,4 @@
-"""Why a single decision is not made, or not known yet."""
+"""Explanations of why single-decree Paxos has not chosen a value, or a node has not learned it."""
 
 from __future__ import annotations
 
@@ -26,12 +26,12 @@ from raftviz.protocols.waits import Reason, Said, Situation, Wait, Way, said
 
 
 def is_trying(node: PaxosNode) -> bool:
-    """Whether a server wants a value chosen, or wants to know of one, for a client."""
+    """Return whether a node has a client waiting for a value to be chosen or learned."""
     return isinstance(node, DecisionNode) and node.is_open
 
 
 def of_the_cluster(picture: Picture) -> Wait:
-    """Whether anything is chosen, who knows it, and who tries."""
+    """Return the cluster-wide `Wait`, which says whether a value is chosen and learned."""
     ignorant = [server for server, node in picture.nodes.items() if not knows(node, SLOT)]
     chosen = picture.situation.confirmed(SLOT)
     if not ignorant:
@@ -60,7 +60,7 @@ def _somebody_knows(then: Situation) -> bool:
 
 
 def undecided(picture: Picture) -> Reason:
-    """Why nothing is chosen: nobody asks for anything, proposers overtake each other, or one lacks answers."""
+    """Explain why no value is chosen: no requests, dueling proposers, or missing replies."""
     trying = _who_tries(picture)
     if not trying:
         best = min(picture.nodes, key=lambda each: len(picture.together(each)))
@@ -72,12 +72,12 @@ def undecided(picture: Picture) -> Reason:
     rivals = [node.id for node in trying if not picture.together(node.id)]
     if len(rivals) > 1:
         why = Reason((said("paxos.waits.duel", servers=rivals),), why.ways)
-    # Who only reads wants no value chosen, and so it may take a write, too.
+    # A read does not get a value chosen, so a write may be needed too.
     return replace(why, ways=tuple((*way, picture.write(first.id)) for way in why.ways))
 
 
 def _who_tries(picture: Picture) -> list[PaxosNode]:
-    """Who runs and wants a value chosen; first who lacks the least to do so."""
+    """Return the running nodes with waiting clients, those closest to reaching a majority first."""
     trying = [
         node
         for node in picture.nodes.values()
@@ -87,7 +87,7 @@ def _who_tries(picture: Picture) -> list[PaxosNode]:
 
 
 def of_proposer(picture: Picture, node: PaxosNode) -> Reason:
-    """What a server lacks that tries to get a value chosen."""
+    """Explain what a proposer still needs to get a value chosen."""
     again: Way = ({"timeout": node.id},)
     ways = (again, (*picture.together(node.id), *again * TIMEOUTS_MAX))
     ballot = ballot_of(node)
@@ -110,7 +110,7 @@ def of_proposer(picture: Picture, node: PaxosNode) -> Reason:
 
 
 def news(picture: Picture, node: PaxosNode) -> Reason:
-    """A value is chosen, and the server does not know it."""
+    """Explain why a node has not learned the chosen value."""
     chosen = picture.situation.confirmed(SLOT)
     tellers = [
         each.id
@@ -142,7 +142,7 @@ def news(picture: Picture, node: PaxosNode) -> Reason:
 
 
 def of_servers(picture: Picture) -> Iterator[Wait]:
-    """Each server that runs."""
+    """Yield a `Wait` for each running node."""
     for server, node in picture.nodes.items():
         if server not in picture.situation.still:
             yield _of_server(picture, node)
@@ -171,12 +171,12 @@ def _has_told_all(server: NodeId) -> Callable[[Situation], bool]:
 
 
 def _is_done(server: NodeId) -> Callable[[Situation], bool]:
-    """Whether a server has no client left that waits for the decision."""
+    """Return a predicate that tests whether a node has no waiting clients left."""
     return lambda then: not then.states[server].waiting
 
 
 def of_slots(picture: Picture) -> Iterator[Wait]:
-    """Every server that has accepted a value, and does not know whether that is chosen."""
+    """Yield a `Wait` for each node that has accepted a value but does not know if it is chosen."""
     for server, node in picture.nodes.items():
         if knows(node, SLOT) or node.state.persistent.slots.entry(SLOT) is None:
             continue

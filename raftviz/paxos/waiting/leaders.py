@@ -1,4 +1,4 @@
-"""Who could lead a log of decisions, what a server that asks for promises lacks, and what the others wait for."""
+"""Explanations of Multi-Paxos leader election, and of what each node is waiting for."""
 
 from __future__ import annotations
 
@@ -23,8 +23,9 @@ from raftviz.protocols.waits import Reason, Situation, Wait, Way, said
 
 
 def timeouts_to_lead(picture: Picture, server: NodeId) -> int | None:
-    """How often a server would have to ask for promises until it leads, as copies of all try it; None where
-    it would not.
+    """Return how many phase 1 attempts a node needs to become leader, or None if it cannot.
+
+    The attempts are simulated on copies of all nodes.
     """
     copies = {each: picture.resume(each, node.state) for each, node in picture.nodes.items()}
     candidate = copies[server]
@@ -39,7 +40,7 @@ def timeouts_to_lead(picture: Picture, server: NodeId) -> int | None:
 
 
 def outlook(picture: Picture) -> Reason:
-    """Where nobody leads: who could, and what it takes."""
+    """Explain, for a cluster without a leader, which node could become one and what that requires."""
     running = [server for server in picture.nodes if server not in picture.situation.still]
     found = {server: timeouts_to_lead(picture, server) for server in running}
     winners = {server: times for server, times in found.items() if times is not None}
@@ -71,7 +72,7 @@ def _asked_for(server: NodeId, times: int) -> Way:
 
 
 def of_the_cluster(picture: Picture, nobody: Reason | None) -> Wait:
-    """Why nothing goes on: nobody leads, or nobody asks for anything."""
+    """Return the cluster-wide `Wait`: the cluster has no leader, or its leader is blocked or idle."""
     if nobody is not None:
         told = (said("paxos.waits.leader"), *nobody.said)
         return Wait(("cluster",), Reason(told, nobody.ways), _somebody_leads, main=True)
@@ -102,7 +103,7 @@ def _chooses_more(index: int) -> Callable[[Situation], bool]:
 
 
 def of_servers(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
-    """Each server that runs."""
+    """Yield a `Wait` for each running node."""
     for server, node in picture.nodes.items():
         if server in picture.situation.still:
             continue
@@ -117,7 +118,7 @@ def of_servers(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
 
 
 def _of_the_asking(picture: Picture, node: PaxosNode, nobody: Reason | None) -> Wait:
-    """The promises that a server lacks to lead."""
+    """Return the `Wait` for a node in phase 1, explaining which promises it lacks."""
     server, leader = node.id, picture.leader
     counted = promises(picture, node)
     told = said("paxos.waits.promises.lead", node=server, **have_of(counted, "granted"))
@@ -133,7 +134,10 @@ def _of_the_asking(picture: Picture, node: PaxosNode, nobody: Reason | None) -> 
 
 
 def _has_a_leader(server: NodeId) -> Callable[[Situation], bool]:
-    """Whether a server leads, or follows one that does: a last message of one that has gone helps nobody."""
+    """Return a predicate that tests whether a node is, or follows, a running leader.
+
+    A late message from a former leader does not count.
+    """
 
     def over(then: Situation) -> bool:
         leader = then.states[server].volatile.leader_id
@@ -143,7 +147,7 @@ def _has_a_leader(server: NodeId) -> Callable[[Situation], bool]:
 
 
 def _under(picture: Picture, node: PaxosNode, leader: PaxosNode) -> Wait:
-    """What a server waits for while somebody leads."""
+    """Return the `Wait` for a node while a leader exists: it is a stale leader, lagging or idle."""
     server, last = node.id, leader.state.volatile.commit_index
     about = ("node", server)
     if node is not leader and leads(node.state):

@@ -1,4 +1,4 @@
-"""Why a slot of a log is not chosen, or its server does not know that it is."""
+"""Explanations of why a Multi-Paxos slot is not chosen, or why its node does not know that it is."""
 
 from __future__ import annotations
 
@@ -25,11 +25,14 @@ from raftviz.protocols.connections import beat, lacking
 from raftviz.protocols.waits import Fact, Reason, Said, Wait, Way, said
 
 WRITES_MAX = 5
-"""So many writes are offered at most to fill slots up to one."""
+"""Maximum number of writes to suggest for filling the log up to a given slot."""
 
 
 def of_servers(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
-    """All slots that their server does not know to be chosen. Neighbours for which the same is so are one wait."""
+    """Yield a `Wait` for the slots that each node does not know are chosen.
+
+    Adjacent slots with the same explanation share one wait.
+    """
     for server, node in picture.nodes.items():
         first, last = node.state.volatile.commit_index + 1, node.state.persistent.slots.last_index
         standing = partial(_standing, picture, node, _first_unsure(picture, node, last))
@@ -42,7 +45,7 @@ def of_servers(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
 
 
 def _standing(picture: Picture, node: PaxosNode, unsure: Index, index: Index) -> tuple[Any, ...]:
-    """All that the answer depends on."""
+    """Return a grouping key made of everything that a slot's explanation depends on."""
     if _is_news(picture, node, index):
         return (index < unsure,)
     chosen = picture.situation.confirmed(index)
@@ -57,13 +60,15 @@ def _standing(picture: Picture, node: PaxosNode, unsure: Index, index: Index) ->
 
 
 def _is_news(picture: Picture, node: PaxosNode, index: Index) -> bool:
-    """Whether its leader knows what the server does not."""
+    """Return whether the node is not a leader and the leader knows that slot `index` is chosen."""
     return not leads(node.state) and picture.leader is not None and knows(picture.leader, index)
 
 
 def _first_unsure(picture: Picture, node: PaxosNode, last: Index) -> Index:
-    """The first slot up to `last` of which a server cannot take its own value for the chosen one, though the
-    leader says that one is chosen; the one after `last` for none.
+    """Return the node's first uncommitted slot that was not accepted in the leader's ballot.
+
+    The node cannot assume that its value there is the chosen one. Return `last` + 1 if no slot up
+    to `last` qualifies.
     """
     leader = picture.leader
     for index in range(node.state.volatile.commit_index + 1, last + 1):
@@ -74,7 +79,7 @@ def _first_unsure(picture: Picture, node: PaxosNode, last: Index) -> Index:
 
 
 def reason(picture: Picture, node: PaxosNode, index: Index, nobody: Reason | None) -> Reason:
-    """Why a server does not know a slot to be chosen."""
+    """Explain why a node does not know that slot `index` is chosen."""
     if leads(node.state):
         return _at_leader(picture, node, index)
     leader = picture.leader
@@ -103,13 +108,14 @@ def reason(picture: Picture, node: PaxosNode, index: Index, nobody: Reason | Non
 
 
 def _under(leader: PaxosNode, node: PaxosNode) -> dict[str, Fact]:
-    """What sentences about a server and its leader name."""
+    """Return the phrase parameters that name a node, its leader and the leader's ballot."""
     return {"node": node.id, "leader": leader.id, "term": ballot_of(leader)}
 
 
 def _news(picture: Picture, node: PaxosNode, leader: PaxosNode, index: Index) -> Reason:
-    """The leader knows the slot to be chosen. What was accepted in an older ballot may not be the chosen value,
-    so the server asks for that.
+    """Explain a slot that the leader knows is chosen but the node does not.
+
+    A value from an older ballot may not be the chosen one, so the node has to request it.
     """
     facts = _under(leader, node)
     told = [said("paxos.waits.slot.news", **facts)]
@@ -123,7 +129,7 @@ def _news(picture: Picture, node: PaxosNode, leader: PaxosNode, index: Index) ->
 
 
 def _at_leader(picture: Picture, leader: PaxosNode, index: Index) -> Reason:
-    """What a leader lacks to know a slot to be chosen; one that is may have to wait for an earlier one."""
+    """Explain what a leader needs to commit a slot: more acceptances, or an earlier slot."""
     proposer, ballot = leader.state.proposer, ballot_of(leader)
     assert proposer is not None
     told: list[Said] = []
@@ -157,7 +163,7 @@ def _at_leader(picture: Picture, leader: PaxosNode, index: Index) -> Reason:
 
 
 def _without_leader(picture: Picture, node: PaxosNode, index: Index, nobody: Reason) -> Reason:
-    """The slot waits for a leader. That finds out what may be chosen, and proposes it again."""
+    """Explain a slot that waits for a new leader to discover and re-propose its value."""
     chosen = picture.situation.confirmed(index)
     others = picture.who_knows(index)
     if picture.has_lost(node, index):
