@@ -1,14 +1,19 @@
-"""ZAB as a sans-IO state machine, in ZooKeeper's form: the leader's own history is the truth, and the election sees
-to it that it is the best.
+"""ZAB as a sans-IO state machine, in the form that ZooKeeper implements.
 
-The laws of this room:
+The leader's own history is authoritative, and the election picks the node with the latest one.
 
-1. Inputs in, effects out. No time, chance, IO, or knowledge of the simulator.
-2. A node holds one immutable state and replaces it whole.
-3. Each phase has a file of its own: `electing`, `discovering`, `synchronizing`, `broadcasting`.
-4. Nothing that promises durability leaves before it is durable, and a history before the epoch that it belongs to.
+Design rules for this package:
 
-Names are ZooKeeper's: currentEpoch, acceptedEpoch, zxids, and those of its messages.
+1. Nodes take inputs and return effects. They have no clock, RNG, IO or knowledge of the simulator.
+
+2. A node holds one immutable state and replaces it as a whole.
+
+3. Each phase has its own module: `electing`, `discovering`, `synchronizing`, `broadcasting`.
+
+4. State is persisted before any message that depends on it is sent, and a history is persisted
+   before the epoch that it belongs to.
+
+Names follow ZooKeeper: currentEpoch, acceptedEpoch, zxid and the message types.
 """
 
 from raftviz.zab.description import ZAB

@@ -1,4 +1,4 @@
-"""Phase 3: the leader's transactions, in their order, committed one after the other."""
+"""ZAB phase 3, broadcast: the leader proposes transactions and commits them in order."""
 
 from __future__ import annotations
 
@@ -22,13 +22,13 @@ from raftviz.zab.messages import (
 )
 from raftviz.zab.state import Follower, Leadership, Phase, Role
 
-# The leader.
+# Leader.
 
 
 def propose(
     node: Core, command: Command, why: str, client: str | None = None, serial: int = 0
 ) -> None:
-    """Broadcast a new transaction to all who have been sent the history that it continues."""
+    """Append a new transaction and propose it to every follower that was sent NewLeader."""
     history, epoch = node.history, node.state.persistent.current_epoch
     last = history.last_zxid
     zxid = Zxid(epoch, last.counter + 1 if last.epoch == epoch else 1)
@@ -43,8 +43,9 @@ def propose(
 
 
 def hear(node: Core, source: NodeId, reply: Stored) -> Leadership | None:
-    """A server of this leader's epoch says how much it has stored. The leader's part of the state after that, or
-    None where the answer is none to this leadership.
+    """Record how much of the history a follower has stored, and return the new leader state.
+
+    Return None if the reply does not belong to this leader's current epoch.
     """
     state, leadership = node.state, node.state.leadership
     if (
@@ -53,7 +54,7 @@ def hear(node: Core, source: NodeId, reply: Stored) -> Leadership | None:
         or reply.term != state.persistent.current_epoch
     ):
         return None
-    if source not in leadership.followers:  # it came back before its word that it would did
+    if source not in leadership.followers:  # it rejoined before its FollowerInfo arrived
         follower = Follower(state.search.round, reply.term, told=True)
         followers = {**leadership.followers, source: follower}
         leadership = replace(leadership, followers=followers)
@@ -73,7 +74,7 @@ def hear(node: Core, source: NodeId, reply: Stored) -> Leadership | None:
 
 
 def advance(node: Core) -> None:
-    """Commit what a majority has stored, and tell all who are up to date."""
+    """Commit the transactions that a majority has stored, and notify synchronized followers."""
     leadership = node.state.leadership
     if leadership is None or node.state.role is not Role.LEADER:
         return
@@ -86,18 +87,21 @@ def advance(node: Core) -> None:
 
 
 def is_refused(node: Core, reply: Pong) -> bool:
-    """Whether a server of a later epoch does not follow this leader."""
+    """Return whether a Pong rejects this leader because its sender is in a later epoch."""
     return node.state.role is Role.LEADER and reply.term > node.state.persistent.current_epoch
 
 
 def send_snapshot(node: Core, peer: NodeId) -> None:
-    """To a server that lacks what only a snapshot knows."""
+    """Send the snapshot and all later transactions to a follower that needs compacted history."""
     epoch, history = node.state.persistent.current_epoch, node.history
     node.send(peer, NewLeader(epoch, "snap", 0, history.since(1), history.snapshot))
 
 
 def ping(node: Core) -> None:
-    """Tell all that the leader is there, what is committed, and what each has not said to have."""
+    """Send each peer a heartbeat with the commit index.
+
+    Synchronized followers also get the transactions that they have not acknowledged.
+    """
     leadership, history = node.state.leadership, node.history
     assert leadership is not None
     epoch, committed = node.state.persistent.current_epoch, node.state.volatile.commit_index
@@ -113,7 +117,7 @@ def ping(node: Core) -> None:
 
 
 def check_quorum(node: Core) -> None:
-    """Give up leading if no majority has answered for a while: another leader may be there by now."""
+    """Step down if a majority has not replied since the last check, as a new leader may exist."""
     leadership = node.state.leadership
     assert leadership is not None
     if node.is_majority((node.id, *leadership.heard)):
@@ -123,28 +127,31 @@ def check_quorum(node: Core) -> None:
         node.look("no_quorum")
 
 
-# Its followers.
+# Followers.
 
 
 def _hears(node: Core, leader: NodeId, epoch: Epoch) -> bool:
-    """Whether this server has the history to which the leader's words belong."""
+    """Return whether the node follows `leader` and is synchronized with its `epoch`."""
     return node.follows(leader) and node.is_in(epoch)
 
 
 def _store(node: Core, entries: Iterable[Transaction]) -> None:
-    """Add what directly follows the own history."""
+    """Append the transactions that directly extend the node's history, and skip the others."""
     for entry in entries:
         if entry.index == node.history.last_index + 1:
             node.append(entry, "proposal")
 
 
 def comes_next(node: Core, message: Proposal) -> bool:
-    """Whether a transaction directly follows what this server has."""
+    """Return whether a proposed transaction directly follows the node's last one."""
     return message.after == node.history.last_zxid or bugs.STORE_AFTER_GAP in node.bugs
 
 
 def receive_proposal(node: Core, source: NodeId, message: Proposal) -> None:
-    """Store a transaction right after the one before it, or not at all: the answer speaks for all up to it."""
+    """Store and acknowledge a proposed transaction, unless that would leave a gap.
+
+    Gaps are not allowed because an acknowledgment covers all earlier transactions.
+    """
     if not _hears(node, source, message.term):
         return
     if message.entry.index > node.history.last_index:
@@ -157,13 +164,16 @@ def receive_proposal(node: Core, source: NodeId, message: Proposal) -> None:
 
 
 def receive_commit(node: Core, source: NodeId, message: Commit | UpToDate) -> None:
-    """The leader tells what is committed."""
+    """Handle Commit or UpToDate from the node's leader by advancing the commit index."""
     if _hears(node, source, message.term):
         _hear_committed(node, source, message.commit_index)
 
 
 def _hear_committed(node: Core, leader: NodeId, committed: Index) -> None:
-    """Take over what is committed, as far as the own history goes. Who hears that is up to date."""
+    """Enter the broadcast phase as a follower, and commit up to the leader's commit index.
+
+    The commit index never passes the end of the node's own history.
+    """
     node.become(Role.FOLLOWER, "synchronised", None)
     node.enter(Phase.BROADCAST, "up_to_date")
     node.know_leader(leader)
@@ -174,7 +184,11 @@ def _hear_committed(node: Core, leader: NodeId, committed: Index) -> None:
 
 
 def receive_ping(node: Core, source: NodeId, message: Ping) -> None:
-    """A leader is there. Who has not got its history yet goes to it; who has a later one refuses."""
+    """Handle a leader's heartbeat.
+
+    A synchronized follower stores the transactions and replies. A node in a later epoch rejects the
+    leader, and a node that lacks the leader's history starts following it.
+    """
     persistent, history = node.state.persistent, node.history
     epoch = message.term
     if epoch < persistent.current_epoch:

@@ -1,7 +1,7 @@
-"""Deliberate mistakes that implementations and students make, and the promise that each breaks.
+"""Injectable ZAB bugs, common in implementations and coursework, and the property each violates.
 
-The option `bugs` switches them on, by name. The rules ask for them where they would go wrong; without any the
-algorithm is ZooKeeper's.
+The `bugs` option enables them by name. Each is a branch at the point where the algorithm would go
+wrong. With none enabled, the algorithm is ZooKeeper's.
 """
 
 from __future__ import annotations
@@ -49,4 +49,4 @@ BUGS: Final[Mistakes] = {
         "less for it.",
     ),
 }
-"""Name: (the promise that it breaks, what is done wrong)."""
+"""Mapping from bug name to (the property it violates, a description of the bug)."""

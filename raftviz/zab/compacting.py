@@ -1,4 +1,4 @@
-"""Compaction: a snapshot in place of transactions that are committed and applied."""
+"""Log compaction for ZAB: replaces committed and applied transactions with a snapshot."""
 
 from __future__ import annotations
 
@@ -8,8 +8,9 @@ from raftviz.zab.history import Snapshot
 
 
 def take(node: Core) -> None:
-    """Write the state of the state machine, and discard the transactions that led to it. Raises CommandError
-    where nothing is to be gained.
+    """Snapshot the state machine and discard the transactions that the snapshot covers.
+
+    Raises CommandError if there is nothing to compact.
     """
     history, volatile = node.history, node.state.volatile
     index = volatile.last_applied

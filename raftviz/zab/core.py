@@ -1,4 +1,4 @@
-"""What every rule of ZAB works on: the server's state, and how its parts change."""
+"""Operations shared by all ZAB handlers: state queries and role, phase and epoch changes."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ MORE_VOTES = "more_votes"
 
 
 class Core(Replica[NodeState]):
-    """A server of ZAB; the rules are functions over it."""
+    """A ZAB node's state and basic operations. The handlers are functions that take a `Core`."""
 
     __slots__ = ("_check_quorum_timer", "_more_votes_timer")
 
@@ -42,26 +42,26 @@ class Core(Replica[NodeState]):
 
     @abstractmethod
     def look(self, why: str, round_: int = 0) -> None:
-        """Look for a leader, in a new round that is not before this one."""
+        """Start a leader election in a new round, numbered at least `round_`."""
 
     @abstractmethod
     def follow(self, leader: NodeId, vote: Vote, round_: int) -> None:
-        """Go to a server that has, or may have, a majority."""
+        """Start following `leader`, which has or may have a majority of the votes."""
 
-    # What it knows.
+    # Queries.
 
     @property
     def history(self) -> History:
-        """The transactions that it has stored."""
+        """The transactions that the node has stored."""
         return self.state.persistent.history
 
     @property
     def phase(self) -> Phase:
-        """Where it stands on the way to the next epoch."""
+        """The node's current protocol phase."""
         return self.state.search.phase
 
     def follows(self, server: NodeId) -> bool:
-        """Whether it has gone to this server as to its leader."""
+        """Return whether the node is past the election and has chosen the given node as its leader."""
         search = self.state.search
         return (
             search.phase is not Phase.ELECTION
@@ -71,7 +71,7 @@ class Core(Replica[NodeState]):
         )
 
     def is_in(self, epoch: Epoch) -> bool:
-        """Whether its history is that of the leader of this epoch, and it has accepted no later one."""
+        """Return whether the node has the history of `epoch`'s leader and accepted no later epoch."""
         persistent = self.state.persistent
         if bugs.STORE_TOO_EARLY in self.bugs:
             return True
@@ -79,24 +79,24 @@ class Core(Replica[NodeState]):
 
     @property
     def own_vote(self) -> Vote:
-        """A vote for itself."""
+        """A vote for this node, with its current epoch and last zxid."""
         history = self.history
         epoch = self.state.persistent.current_epoch
         return Vote(self.id, epoch, history.last_zxid, history.last_index)
 
     def entry(self, index: Index) -> Transaction | None:
-        """What the history has at `index`."""
+        """Return the transaction at `index`, or None if there is none."""
         return self.history.entry(index)
 
     def stored(self, answer: Callable[[Epoch, Zxid, Index, str], Answer], epoch: Epoch) -> Answer:
-        """An answer that tells how far its history is on disk."""
+        """Build an acknowledgment of type `answer` that reports the end of the node's history."""
         history = self.history
         return answer(
             epoch, history.last_zxid, history.last_index, self._lacks() if self.bugs else ""
         )
 
     def _lacks(self) -> str:
-        """The deliberate mistake by which not all of its history is on disk, or not that of its leader."""
+        """Return the name of the injected bug that makes the node's acknowledgment false, or ""."""
         persistent, history = self.state.persistent, self.history
         if bugs.FORGET_LOG_TAIL in self.bugs and history.last_index > history.snapshot.last_index:
             return bugs.FORGET_LOG_TAIL
@@ -106,10 +106,10 @@ class Core(Replica[NodeState]):
         early = persistent.accepted_epoch != persistent.current_epoch
         return bugs.STORE_TOO_EARLY if early and bugs.STORE_TOO_EARLY in self.bugs else ""
 
-    # What changes.
+    # State changes.
 
     def on_disk(self, persistent: PersistentState) -> PersistentState:
-        """What reaches the disk: everything, but for a deliberate mistake."""
+        """Return the state to write to disk, minus the last transaction if a bug drops it."""
         history = persistent.history
         if bugs.FORGET_LOG_TAIL in self.bugs and history.last_index > history.snapshot.last_index:
             kept = history.kept(history.last_index - 1)
@@ -117,7 +117,7 @@ class Core(Replica[NodeState]):
         return persistent
 
     def become(self, role: Role, why: str, leadership: Leadership | None) -> None:
-        """Take another role, which a leader has its own part of the state for."""
+        """Set the node's role and leader state, and emit an event if the role changed."""
         state = replace(self.state, role=role, leadership=leadership)
         if role is self.state.role:
             self.state = state
@@ -132,7 +132,7 @@ class Core(Replica[NodeState]):
         self.note("role_changed", data, state)
 
     def leave(self, why: str, phase_why: str = "looks") -> None:
-        """Whom it followed, or who followed it, is nothing to it any more."""
+        """Stop leading or following, return to the election phase and release waiting clients."""
         if self.state.leadership is not None:
             self.cancel_timer(HEARTBEAT)
             self.cancel_timer(CHECK_QUORUM)
@@ -148,7 +148,7 @@ class Core(Replica[NodeState]):
         leadership: Leadership | None = None,
         agreed: tuple[NodeId, ...] = (),
     ) -> None:
-        """Go on to another phase, or back to the first. Who has `agreed` is known anew."""
+        """Enter `phase`, unless the node is already in it, and reset the tally to `agreed`."""
         search = self.state.search
         if phase is search.phase:
             return
@@ -160,7 +160,7 @@ class Core(Replica[NodeState]):
         self.note("phase_changed", data, state)
 
     def vote(self, vote: Vote, why: str, search: Search) -> None:
-        """Vote for somebody, in the round that `search` has."""
+        """Set the node's vote for the election round in `search`, and recount the matching votes."""
         known = {name: part for name, part in vote.view().items() if name != "node"}
         before = search.vote
         if before is not None:
@@ -174,7 +174,7 @@ class Core(Replica[NodeState]):
         )
 
     def accept_epoch(self, epoch: Epoch, by: NodeId) -> None:
-        """Follow no leader of an older epoch any more."""
+        """Set acceptedEpoch, after which the node follows no leader of an older epoch."""
         search = self.state.search
         agreed = (self.id,) if by == self.id else search.agreed
         persistent = self.state.persistent
@@ -187,8 +187,10 @@ class Core(Replica[NodeState]):
         self.note("epoch_accepted", data, state)
 
     def take_epoch(self, epoch: Epoch, by: NodeId) -> None:
-        """The history is now that of the leader of this epoch. It is on disk before the epoch is: a server that
-        crashes in between must not look as if it had all of it.
+        """Set currentEpoch, once the node's history matches that of the epoch's leader.
+
+        The history is persisted first, so that a node that crashes in between does not appear to be
+        synchronized.
         """
         self.persist()
         persistent = self.state.persistent
@@ -196,12 +198,12 @@ class Core(Replica[NodeState]):
         self.note("term_changed", data, self.with_persistent(current_epoch=epoch))
 
     def with_persistent(self, **changes: Any) -> NodeState:
-        """The state with another persistent part."""
+        """Return a copy of the node's state with the given persistent fields changed."""
         persistent: PersistentState = replace(self.state.persistent, **changes)
         return replace(self.state, persistent=persistent)
 
     def agree(self, kind: str, source: NodeId, state: NodeState, data: Mapping[str, Any]) -> None:
-        """One more server agrees; `data` says with what."""
+        """Add `source` to the current phase's tally, and emit an event of `kind` with `data`."""
         agreed = (*state.search.agreed, source)
         count = "votes" if kind == "vote_seen" else "answers"
         self.note(
@@ -213,7 +215,7 @@ class Core(Replica[NodeState]):
     def append(
         self, transaction: Transaction, why: str, gap: Mapping[str, bool] | None = None
     ) -> None:
-        """The history grows by one transaction; there is a `gap` before it only by a deliberate mistake."""
+        """Append a transaction to the history. `gap` is event data for a gap caused by a bug."""
         self.note(
             "log_appended",
             {
@@ -229,7 +231,10 @@ class Core(Replica[NodeState]):
     # Clients.
 
     def _turn_clients_away(self) -> None:
-        """It leads no longer. What clients have written may still be committed by a later leader."""
+        """Fail pending reads, and report an unknown outcome for pending writes, on stepping down.
+
+        A later leader may still commit those writes.
+        """
         waiting = self.state.waiting
         self.state = replace(self.state, waiting=())
         for each in waiting:
@@ -239,9 +244,9 @@ class Core(Replica[NodeState]):
     # Timers.
 
     def restart_check_quorum_timer(self) -> None:
-        """By then a majority must have answered."""
+        """Restart the timer within which a majority must reply to the leader."""
         self.effects.append(self._check_quorum_timer)
 
     def wait_for_more_votes(self) -> None:
-        """A majority agrees; perhaps somebody else has a better vote."""
+        """Start a short wait for a better vote, after a majority has agreed on a candidate."""
         self.effects.append(self._more_votes_timer)

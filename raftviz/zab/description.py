@@ -1,4 +1,4 @@
-"""The words of ZAB as data, for whoever shows, commands or judges a cluster (protocols.description)."""
+"""Protocol metadata for ZAB (see `protocols.description`)."""
 
 from __future__ import annotations
 
@@ -51,4 +51,4 @@ ZAB = Description(
     judged_by="zab",
     rules=ZabRules.of,
 )
-"""ZooKeeper's atomic broadcast."""
+"""ZooKeeper Atomic Broadcast."""

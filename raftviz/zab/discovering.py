@@ -1,4 +1,7 @@
-"""Phase 1: a majority agrees to a new epoch, and shows whether the one who is elected has the best history."""
+"""ZAB phase 1, discovery: a majority accepts a new epoch and reports its histories.
+
+The reports show whether the elected node really has the latest history.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +16,7 @@ from raftviz.zab.state import Follower, Leadership, Phase
 
 
 def follow(node: Core, leader: NodeId, vote: Vote, round_: int) -> None:
-    """Go to a server that has, or may have, a majority."""
+    """Enter discovery as a follower of `leader`, and send it FollowerInfo."""
     node.cancel_timer(MORE_VOTES)
     search = node.state.search
     search = replace(search, round=max(search.round, round_))
@@ -31,7 +34,7 @@ def follow(node: Core, leader: NodeId, vote: Vote, round_: int) -> None:
 
 
 def begin(node: Core) -> None:
-    """A majority has voted for this server."""
+    """Enter discovery as the prospective leader, after a majority has voted for this node."""
     asked = node.state.search.asked
     node.enter(Phase.DISCOVERY, "majority", Leadership(followers=asked))
     node.restart_election_timer()
@@ -39,7 +42,7 @@ def begin(node: Core) -> None:
 
 
 def admit(node: Core, source: NodeId, message: FollowerInfo) -> None:
-    """One more would follow, perhaps anew. Who comes later gets the same epoch."""
+    """Register a new or returning follower. A late one is sent the epoch already chosen."""
     follower = Follower(message.round, message.accepted_epoch)
     _remember(node, source, follower)
     if node.state.search.agreed or node.phase is not Phase.DISCOVERY:
@@ -49,7 +52,7 @@ def admit(node: Core, source: NodeId, message: FollowerInfo) -> None:
 
 
 def lose(node: Core, source: NodeId, round_: int) -> None:
-    """A follower looks again, unless it says so of a round before it came."""
+    """Drop a follower that has started an election in a later round than the one it joined in."""
     leadership = node.state.leadership
     follower = leadership and leadership.followers.get(source)
     if follower and round_ > follower.round:
@@ -57,7 +60,7 @@ def lose(node: Core, source: NodeId, round_: int) -> None:
 
 
 def _remember(node: Core, source: NodeId, follower: Follower | None) -> None:
-    """Who would follow, or does so no longer, has not taken over the history."""
+    """Store a follower's record, or remove it if None, and mark the follower as unsynchronized."""
     leadership = node.state.leadership
     assert leadership is not None
     followers = {peer: each for peer, each in leadership.followers.items() if peer != source}
@@ -69,7 +72,10 @@ def _remember(node: Core, source: NodeId, follower: Follower | None) -> None:
 
 
 def _open_epoch(node: Core) -> None:
-    """With a majority, choose an epoch that is later than any that one of them has accepted."""
+    """Choose and announce a new epoch, once a majority wants to follow this node.
+
+    The epoch is later than any that a member of that majority has accepted.
+    """
     leadership = node.state.leadership
     assert leadership is not None
     followers = leadership.followers
@@ -84,7 +90,10 @@ def _open_epoch(node: Core) -> None:
 
 
 def counts(node: Core, source: NodeId, epoch: Epoch) -> bool:
-    """Whether an answer is this server's word that nobody else has for this epoch."""
+    """Return whether the node's acknowledgment of `epoch` may count toward the quorum of `source`.
+
+    It may only if the node has not accepted that epoch from another leader.
+    """
     accepted = node.state.persistent.accepted_epoch
     if bugs.SHARE_EPOCH in node.bugs:
         return True
@@ -92,15 +101,16 @@ def counts(node: Core, source: NodeId, epoch: Epoch) -> bool:
 
 
 def receive_leader_info(node: Core, source: NodeId, message: LeaderInfo) -> None:
-    """Accept a later epoch, and tell how far the own history goes.
+    """Handle LeaderInfo: accept the new epoch and reply with the end of the node's history.
 
-    An epoch that was accepted before may be another leader's, too: then the answer must not count.
+    An epoch that the node already accepted may also belong to another leader. The reply is then
+    marked as not counting toward the quorum.
     """
     epoch, accepted = message.term, node.state.persistent.accepted_epoch
     if not node.follows(source):
         return
     if epoch < accepted:
-        if node.phase is Phase.DISCOVERY:  # later on it is a message of the past
+        if node.phase is Phase.DISCOVERY:  # in a later phase, this is just a stale message
             node.look("older_epoch")
         return
     answer_counts = counts(node, source, epoch)
@@ -114,7 +124,11 @@ def receive_leader_info(node: Core, source: NodeId, message: LeaderInfo) -> None
 
 
 def receive_epoch_accepted(node: Core, source: NodeId, reply: EpochAccepted) -> None:
-    """Count who has accepted the own epoch. One of them that is ahead should lead instead."""
+    """Count a follower's acceptance of the new epoch, and start synchronization on a majority.
+
+    If the follower has a later history, restart the election. After discovery, send it the history
+    instead.
+    """
     state, leadership = node.state, node.state.leadership
     if (
         leadership is None

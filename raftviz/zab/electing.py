@@ -1,6 +1,6 @@
-"""Phase 0: agree on who has the best history (ZooKeeper's fast leader election).
+"""ZAB phase 0: ZooKeeper's fast leader election, which picks the node with the latest history.
 
-Nothing hangs on it but progress: whether the one who is elected may lead is found out in phase 1.
+Only liveness depends on it. Phase 1 verifies that the elected node may lead.
 """
 
 from __future__ import annotations
@@ -15,7 +15,11 @@ from raftviz.zab.state import Follower, Phase, Search
 
 
 def look(node: Core, why: str, round_: int = 0) -> None:
-    """Look for a leader, in a new round, which is new to who has followed, too: vote for oneself, and tell all."""
+    """Start an election: vote for self and notify all peers.
+
+    The new round is at least `round_`, and later than the rounds of the node and its former
+    followers.
+    """
     leadership = node.state.leadership
     followers = leadership.followers.values() if leadership else ()
     node.leave(why)
@@ -35,7 +39,7 @@ def _vote(node: Core, vote: Vote, why: str, search: Search) -> None:
 
 
 def notification(node: Core) -> Notification:
-    """Whom it votes for. Past phase 0 that is whom it follows, itself if it leads."""
+    """Return a Notification with the node's vote, which after phase 0 names its leader."""
     persistent, search = node.state.persistent, node.state.search
     vote = search.vote or node.own_vote
     if search.phase is Phase.ELECTION:
@@ -48,7 +52,7 @@ def notification(node: Core) -> Notification:
 
 
 def is_better(node: Core, vote: Vote, other: Vote) -> bool:
-    """The later epoch wins, then the later zxid; of equals the first in the ring."""
+    """Return whether `vote` beats `other`: by later epoch, then later zxid, then earlier member."""
 
     def weight(each: Vote) -> tuple[object, ...]:
         return each.epoch, each.zxid, -node.members.index(each.node)
@@ -57,7 +61,7 @@ def is_better(node: Core, vote: Vote, other: Vote) -> bool:
 
 
 def receive_notification(node: Core, source: NodeId, message: Notification) -> None:
-    """Somebody tells whom it votes for."""
+    """Handle another node's vote: weigh it, follow its sender, or reply with this node's vote."""
     looking = message.state == "looking"
     if node.phase is not Phase.ELECTION:
         if _starts_over(node, source, message):
@@ -73,17 +77,18 @@ def receive_notification(node: Core, source: NodeId, message: Notification) -> N
 
 
 def _is_outdated(node: Core, message: Notification) -> bool:
-    """Whether a leader has an epoch already that this server may not accept any more."""
+    """Return whether a leader's notification is for an epoch older than the node has accepted."""
     has_epoch = message.term > message.vote.epoch
     return has_epoch and message.term < node.state.persistent.accepted_epoch
 
 
 def _starts_over(node: Core, source: NodeId, message: Notification) -> bool:
-    """Whether the sender's news takes this server back to phase 0.
+    """Process a notification received after phase 0, and return whether the election restarts.
 
-    That another one looks ends what there was between them only if it looks in a later round, or has led the
-    epoch that it looks in: a late notification must not cost a new leader its follower. Nobody looks because a
-    mere follower does.
+    The node abandons its leader if that leader is looking in a later round or has already led its
+    epoch, or if it votes for another node during discovery. A leader drops a follower only for a
+    later round. A stale notification thus never separates the two, and a looking follower restarts
+    no other node.
     """
     state, round_ = node.state, node.state.search.round
     looking = message.state == "looking"
@@ -101,7 +106,7 @@ def _starts_over(node: Core, source: NodeId, message: Notification) -> bool:
 
 
 def _weigh(node: Core, source: NodeId, message: Notification) -> None:
-    """Compare a vote with the own one, which follows the best."""
+    """Compare a received vote with the node's own, adopt the better one and update the tally."""
     search, vote = node.state.search, message.vote
     if message.round < search.round:
         node.send(source, notification(node))
@@ -119,7 +124,7 @@ def _weigh(node: Core, source: NodeId, message: Notification) -> None:
 
 
 def _see(node: Core, source: NodeId, vote: Vote) -> None:
-    """Remember a vote, unless an earlier one has arrived late. It counts, once, if it is like the own one."""
+    """Record a peer's vote unless it is stale, and count it once if it matches the node's own."""
     search = node.state.search
     assert search.vote is not None
     known = search.seen.get(source)
@@ -136,7 +141,7 @@ def _see(node: Core, source: NodeId, vote: Vote) -> None:
 
 
 def count(node: Core) -> None:
-    """Go on at once if all agree; if only a majority does, leave others some time for a better vote."""
+    """End the election if all nodes agree, or wait for a better vote if only a majority does."""
     voters = node.state.search.agreed
     if len(voters) == len(node.members):
         conclude(node)
@@ -145,7 +150,7 @@ def count(node: Core) -> None:
 
 
 def conclude(node: Core) -> None:
-    """Go to the one who is elected; or be it."""
+    """End the election if a majority agrees, and enter discovery as leader or follower."""
     search = node.state.search
     if node.phase is not Phase.ELECTION or not node.is_majority(search.agreed):
         return
@@ -158,7 +163,7 @@ def conclude(node: Core) -> None:
 
 
 def receive_follower_info(node: Core, source: NodeId, message: FollowerInfo) -> None:
-    """Somebody would follow. Who does not know of its majority yet keeps that as a vote."""
+    """Handle FollowerInfo: admit the follower, or count it as a vote if the election is still open."""
     if node.state.leadership is not None:
         discovering.admit(node, source, message)
         return

@@ -1,7 +1,7 @@
-"""A server's history: transactions, each under its zxid, their beginning perhaps a snapshot.
+"""A ZAB node's history: transactions ordered by zxid, optionally starting with a snapshot.
 
-Versions of a history share one list. Appending to the newest one extends it in place; appending to an older one
-copies first. So keeping an old version costs nothing, and none ever changes.
+Versions of a history share one list. Appending to the newest version extends it in place, and
+appending to an older one copies it first. Old versions are free to keep and never change.
 """
 
 from __future__ import annotations
@@ -22,9 +22,7 @@ Command = Set | Delete | Cas | Noop
 
 
 class Zxid(NamedTuple):
-    """The number of a transaction: the epoch of the leader that proposed it, then a counter that starts anew
-    with each epoch. So zxids are ordered.
-    """
+    """An ordered transaction id: the proposing leader's epoch and a counter within that epoch."""
 
     epoch: Epoch = 0
     counter: int = 0
@@ -32,9 +30,9 @@ class Zxid(NamedTuple):
 
 @immutable
 class Transaction:
-    """A command at its place in the history.
+    """A command with its zxid and its index in the history.
 
-    Under `client_sessions` a client's command says whose it is and which of its commands.
+    With `client_sessions`, `client` and `serial` identify the command.
     """
 
     zxid: Zxid
@@ -44,7 +42,7 @@ class Transaction:
     serial: int = 0
 
     def view(self) -> dict[str, Any]:
-        """The transaction in wire names; its epoch is called `term` there, as in every protocol."""
+        """Return the transaction in wire format, where its epoch is called `term`."""
         view = {
             "index": self.index,
             "term": self.zxid.epoch,
@@ -58,7 +56,7 @@ class Transaction:
 
 @immutable
 class Snapshot:
-    """What the transactions up to `last_index` came to, all of them committed."""
+    """The state that results from applying the committed transactions up to `last_index`."""
 
     last_index: Index = 0
     last_zxid: Zxid = Zxid()
@@ -67,16 +65,16 @@ class Snapshot:
 
     @property
     def applied(self) -> Applied:
-        """What a server has applied that has nothing but this."""
+        """The volatile state of a node that has applied exactly this snapshot."""
         return Applied(self.last_index, self.last_index, self.state_machine, self.sessions)
 
     def view(self) -> dict[str, Any]:
-        """Where it ends, in wire names."""
+        """Return the snapshot's last index and epoch in wire format."""
         return {"index": self.last_index, "term": self.last_zxid.epoch}
 
 
 class History:
-    """A snapshot, and the transactions after it."""
+    """A snapshot and the transactions that follow it."""
 
     __slots__ = ("_transactions", "last_index", "last_zxid", "snapshot")
 
@@ -87,7 +85,7 @@ class History:
         self._end(snapshot or Snapshot(), len(self._transactions))
 
     def _end(self, snapshot: Snapshot, count: int) -> None:
-        """Hold the first `count` transactions of the list."""
+        """Set the snapshot, and end this version after the first `count` transactions of the list."""
         self.snapshot = snapshot
         self.last_index = snapshot.last_index + count
         self.last_zxid = self._transactions[count - 1].zxid if count else snapshot.last_zxid
@@ -106,22 +104,23 @@ class History:
         return iter(self._transactions[: self._count])
 
     def shares_with(self, other: History) -> bool:
-        """Whether both are versions of one list, so that one begins the other."""
+        """Return whether both histories share one list, in which case one is a prefix of the other."""
         return self._transactions is other._transactions
 
     def entry(self, index: Index) -> Transaction | None:
-        """The transaction at `index`; None where there is none, and where only the snapshot knows."""
+        """Return the transaction at `index`, or None if it does not exist or was compacted."""
         place = index - self.snapshot.last_index - 1
         return self._transactions[place] if 0 <= place < self._count else None
 
     def since(self, index: Index) -> tuple[Transaction, ...]:
-        """The transactions from `index` on, as far as the snapshot does not cover them."""
+        """Return the uncompacted transactions from `index` onward."""
         first = max(0, index - self.snapshot.last_index - 1)
         return tuple(self._transactions[first : self._count])
 
     def last_not_above(self, zxid: Zxid) -> Index | None:
-        """Where the last transaction stands whose zxid is not above this one; None where only the snapshot
-        knows.
+        """Return the index of the last transaction with a zxid of at most `zxid`.
+
+        Return None if `zxid` is older than the end of the snapshot.
         """
         if zxid < self.snapshot.last_zxid:
             return None
@@ -131,7 +130,7 @@ class History:
         return self.snapshot.last_index + place
 
     def appended(self, transaction: Transaction) -> History:
-        """The history with one more transaction."""
+        """Return a new history with `transaction` appended."""
         transactions, count = self._transactions, self._count
         if len(transactions) != count:
             transactions = transactions[:count]
@@ -139,12 +138,14 @@ class History:
         return self._version(transactions, count + 1)
 
     def kept(self, index: Index) -> History:
-        """The history up to `index`."""
+        """Return a new history without the transactions after `index`."""
         return self._version(self._transactions, index - self.snapshot.last_index)
 
     def resting_on(self, snapshot: Snapshot) -> History:
-        """The history with a snapshot in place of its beginning. What follows stays if the snapshot's last
-        transaction is in it.
+        """Return a new history in which `snapshot` replaces the transactions it covers.
+
+        Later transactions are retained only if the history contains the snapshot's last
+        transaction.
         """
         last = self.entry(snapshot.last_index)
         keeps = last is not None and last.zxid == snapshot.last_zxid

@@ -1,7 +1,7 @@
-"""The messages of ZAB, by ZooKeeper's names.
+"""ZAB messages, with ZooKeeper's names.
 
-The network keeps no order, as ZAB asks of its channels, so every message names the epoch in which its sender
-speaks, and a proposal the transaction before it.
+ZAB assumes FIFO channels, but the simulated network can reorder messages. Every message therefore
+carries its sender's epoch, and each proposal names the transaction before it.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from raftviz.utils.immutable import immutable
 from raftviz.zab.history import Epoch, Index, Snapshot, Transaction, Zxid
 
 Speaks = Literal["looking", "follower", "leader"]
-"""What the sender of a notification does: it still looks, or the one that it votes for has its majority."""
+"""The state of a notification's sender: still electing, or past a majority vote."""
 How = Literal["diff", "trunc", "snap"]
 
 
@@ -27,16 +27,16 @@ def _entries(entries: tuple[Transaction, ...]) -> dict[str, Any]:
 
 @immutable
 class Vote:
-    """For `node`, whose history goes this far."""
+    """A vote for `node`, with the epoch, zxid and index at which that node's history ends."""
 
     node: NodeId
     epoch: Epoch = 0
-    """The last epoch whose leader it took its history from."""
+    """The candidate's currentEpoch: the last epoch whose leader it synchronized with."""
     zxid: Zxid = Zxid()
     index: Index = 0
 
     def view(self) -> dict[str, Any]:
-        """The vote in wire names."""
+        """Return the vote in wire format."""
         return {
             "node": self.node,
             "epoch": self.epoch,
@@ -48,7 +48,7 @@ class Vote:
 
 @immutable
 class Notification:
-    """Phase 0: whom the sender votes for."""
+    """Phase 0: announces the sender's vote."""
 
     TYPE: ClassVar[str] = "Notification"
     REPLY: ClassVar[bool] = False
@@ -58,13 +58,13 @@ class Notification:
     state: Speaks
 
     def fields(self) -> dict[str, Any]:
-        """All but the epoch, in wire names."""
+        """Return all fields except the epoch, in wire format."""
         return {"round": self.round, "vote": self.vote.view(), "state": self.state}
 
 
 @immutable
 class FollowerInfo:
-    """Phase 1: the sender would follow."""
+    """Phase 1: asks to follow the receiver, and reports the sender's accepted epoch."""
 
     TYPE: ClassVar[str] = "FollowerInfo"
     REPLY: ClassVar[bool] = False
@@ -73,26 +73,26 @@ class FollowerInfo:
     accepted_epoch: Epoch
 
     def fields(self) -> dict[str, Any]:
-        """All but the epoch, in wire names."""
+        """Return all fields except the epoch, in wire format."""
         return {"round": self.round, "acceptedEpoch": self.accepted_epoch}
 
 
 @immutable
 class LeaderInfo:
-    """Phase 1: a new epoch."""
+    """Phase 1: the prospective leader proposes a new epoch."""
 
     TYPE: ClassVar[str] = "LeaderInfo"
     REPLY: ClassVar[bool] = False
     term: Epoch
 
     def fields(self) -> dict[str, Any]:
-        """It has no other field than the epoch."""
+        """Return an empty dict, because the epoch is the message's only field."""
         return {}
 
 
 @immutable
 class EpochAccepted:
-    """Phase 1: the sender accepts no older epoch any more, and tells how far its history goes."""
+    """Phase 1: a follower accepts the new epoch and reports where its history ends."""
 
     TYPE: ClassVar[str] = "LeaderInfo"
     REPLY: ClassVar[bool] = True
@@ -100,16 +100,16 @@ class EpochAccepted:
     current_epoch: Epoch
     last: Zxid
     counts: bool
-    """Not where it has accepted this epoch before, perhaps from another leader."""
+    """Whether the reply counts toward the quorum. Not if another leader may hold the same epoch."""
 
     def fields(self) -> dict[str, Any]:
-        """All but the epoch, in wire names."""
+        """Return all fields except the epoch, in wire format."""
         return {"currentEpoch": self.current_epoch, **_last(self.last), "counts": self.counts}
 
 
 @immutable
 class NewLeader:
-    """Phase 2: keep your history up to `keep`, and go on with these transactions."""
+    """Phase 2: makes a follower keep its history up to index `keep` and append `entries`."""
 
     TYPE: ClassVar[str] = "NewLeader"
     REPLY: ClassVar[bool] = False
@@ -120,14 +120,14 @@ class NewLeader:
     snapshot: Snapshot | None = None
 
     def fields(self) -> dict[str, Any]:
-        """All but the epoch, in wire names."""
+        """Return all fields except the epoch, in wire format."""
         snapshot = {} if self.snapshot is None else {"snapshot": self.snapshot.view()}
         return {"how": self.how, "keep": self.keep, **_entries(self.entries), **snapshot}
 
 
 @immutable
 class UpToDate:
-    """Phase 2: a majority has the history, so it is committed."""
+    """Phase 2: announces that a majority has the leader's history, which is thus committed."""
 
     TYPE: ClassVar[str] = "UpToDate"
     REPLY: ClassVar[bool] = False
@@ -135,13 +135,13 @@ class UpToDate:
     commit_index: Index
 
     def fields(self) -> dict[str, Any]:
-        """All but the epoch, in wire names."""
+        """Return all fields except the epoch, in wire format."""
         return {"commitIndex": self.commit_index}
 
 
 @immutable
 class Proposal:
-    """Phase 3: one more transaction, which follows that of the zxid `after`."""
+    """Phase 3: proposes a transaction that directly follows the one with zxid `after`."""
 
     TYPE: ClassVar[str] = "Proposal"
     REPLY: ClassVar[bool] = False
@@ -150,14 +150,14 @@ class Proposal:
     entry: Transaction
 
     def fields(self) -> dict[str, Any]:
-        """All but the epoch, in wire names."""
+        """Return all fields except the epoch, in wire format."""
         before = {"prevEpoch": self.after.epoch, "prevCounter": self.after.counter}
         return {**before, **_entries((self.entry,))}
 
 
 @immutable
 class Commit:
-    """Phase 3: all up to here is committed."""
+    """Phase 3: announces that all transactions up to `commit_index` are committed."""
 
     TYPE: ClassVar[str] = "Commit"
     REPLY: ClassVar[bool] = False
@@ -165,13 +165,13 @@ class Commit:
     commit_index: Index
 
     def fields(self) -> dict[str, Any]:
-        """All but the epoch, in wire names."""
+        """Return all fields except the epoch, in wire format."""
         return {"commitIndex": self.commit_index}
 
 
 @immutable
 class Ping:
-    """Phase 3: the leader is there. It brings along what the follower has not said to have."""
+    """Phase 3: the leader's heartbeat, with the transactions the follower has not acknowledged."""
 
     TYPE: ClassVar[str] = "Ping"
     REPLY: ClassVar[bool] = False
@@ -180,44 +180,44 @@ class Ping:
     entries: tuple[Transaction, ...] = ()
 
     def fields(self) -> dict[str, Any]:
-        """All but the epoch, in wire names."""
+        """Return all fields except the epoch, in wire format."""
         return {"commitIndex": self.commit_index, **_entries(self.entries)}
 
 
 @immutable
 class Stored:
-    """All up to this transaction is on the sender's disk."""
+    """Acknowledges that all transactions up to `last` are on the sender's disk."""
 
     REPLY: ClassVar[bool] = True
     term: Epoch
     last: Zxid
     match_index: Index
     lacks: str = ""
-    """The deliberate mistake by which that is not so."""
+    """The name of the injected bug that makes this acknowledgment false, if any."""
 
     def fields(self) -> dict[str, Any]:
-        """All but the epoch, in wire names."""
+        """Return all fields except the epoch, in wire format."""
         lacks = {"lacks": self.lacks} if self.lacks else {}
         return {**_last(self.last), "matchIndex": self.match_index, **lacks}
 
 
 @immutable
 class HistoryStored(Stored):
-    """Phase 2: so is the leader's whole history."""
+    """Phase 2: acknowledges NewLeader. The sender has stored the leader's whole history."""
 
     TYPE: ClassVar[str] = "NewLeader"
 
 
 @immutable
 class ProposalStored(Stored):
-    """Phase 3: the answer to a proposal."""
+    """Phase 3: acknowledges a Proposal."""
 
     TYPE: ClassVar[str] = "Proposal"
 
 
 @immutable
 class Pong(Stored):
-    """Phase 3: the answer to a ping. From a later epoch it is a refusal."""
+    """Phase 3: the reply to a Ping. If it carries a later epoch, it is a rejection."""
 
     TYPE: ClassVar[str] = "Ping"
 

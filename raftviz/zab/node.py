@@ -1,4 +1,4 @@
-"""A server of ZAB, as a simulation drives it: each input goes to the rules of the phase that it belongs to."""
+"""The ZAB node, which dispatches each input to the handler for its phase."""
 
 from __future__ import annotations
 
@@ -32,25 +32,25 @@ ORDERS: Mapping[str, Callable[[Core], None]] = {"snapshot": compacting.take}
 
 
 class ZabNode(Core):
-    """The face that a simulation drives. Each call returns the effects, in order."""
+    """The ZAB node that the simulator drives. Inputs return their effects in order."""
 
     __slots__ = ()
 
     def look(self, why: str, round_: int = 0) -> None:
-        """Look for a leader, in a new round that is not before this one."""
+        """Start a leader election in a new round, numbered at least `round_`."""
         electing.look(self, why, round_)
 
     def follow(self, leader: NodeId, vote: Vote, round_: int) -> None:
-        """Go to a server that has, or may have, a majority."""
+        """Start following `leader`, which has or may have a majority of the votes."""
         discovering.follow(self, leader, vote, round_)
 
     def start(self) -> list[Effect]:
-        """A server waits whether a leader is heard of, before it looks for one with the others."""
+        """Start the election timer, so that the node first waits to hear from a leader."""
         self.restart_election_timer()
         return self.take_effects()
 
     def receive(self, source: NodeId, message: ZabMessage) -> list[Effect]:
-        """A message arrives."""
+        """Dispatch a message to its handler and return the resulting effects."""
         match message:
             case Notification():
                 electing.receive_notification(self, source, message)
@@ -75,7 +75,7 @@ class ZabNode(Core):
         return self.take_effects()
 
     def timer(self, name: str) -> list[Effect]:
-        """A timer that it had armed fires."""
+        """Handle the expiry of the timer `name` and return the resulting effects."""
         if name == ELECTION:
             self.look("no_leader")
         elif name == MORE_VOTES:
@@ -87,10 +87,10 @@ class ZabNode(Core):
         return self.take_effects()
 
     def request(self, request: ClientRequest) -> list[Effect]:
-        """A leader broadcasts what a client asks for; any other server names the leader that it knows of.
+        """Handle a client request: a leader broadcasts it, and others reject it with a leader hint.
 
-        A linearizable read is an empty transaction: once that is committed, so is all that was before it. A local
-        one is answered by whoever has a leader, or is it, however old its state may be.
+        A linearizable read is a no-op transaction: once it commits, so have all earlier ones. Any
+        leader or follower serves a local read, however stale its state is.
         """
         operation = request.operation
         client, serial = request.client, request.serial
@@ -123,11 +123,11 @@ class ZabNode(Core):
         broadcasting.propose(self, command, "client", author, request.serial if author else 0)
 
     def _wait(self, client: str, serial: int, key: str | None = None) -> None:
-        """Who waits is known before the transaction is there, as a server that is alone commits it at once."""
+        """Register a pending request before proposing it, since a one-node cluster commits at once."""
         waiting = Waiting(client, serial, self.history.last_index + 1, key)
         self.state = replace(self.state, waiting=(*self.state.waiting, waiting))
 
     def order(self, name: str, argument: Any) -> list[Effect]:
-        """An administrator's order, one of ORDERS. Raises CommandError; then nothing has changed."""
+        """Run an admin command from `ORDERS`. Raises CommandError, changing nothing, if rejected."""
         ORDERS[name](self)
         return self.take_effects()

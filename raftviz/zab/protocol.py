@@ -1,4 +1,4 @@
-"""ZAB as the simulation drives it: makes nodes, and puts their state into wire names."""
+"""ZAB's implementation of `Rules`, which creates nodes and converts their state to wire format."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from raftviz.zab.state import NodeState, PersistentState, restarted
 
 
 class ZabRules(UsualRules):
-    """ZAB for one cluster."""
+    """ZAB configured for one cluster."""
 
     NAME: ClassVar[str] = "zab"
     OPTIONS: ClassVar[Sequence[str]] = ("client_sessions", OPTION)
@@ -24,29 +24,29 @@ class ZabRules(UsualRules):
 
     @staticmethod
     def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row]:
-        """The table of what is visible; `ordinals` say how votes show nodes."""
+        """Return the table of visible node fields. `ordinals` maps nodes to their numbers in votes."""
         return view.rows(ordinals)
 
     def node(self, node_id: NodeId, durable: PersistentState | None = None) -> ZabNode:
-        """A fresh node, or one that restarts with what its disk held."""
+        """Create a fresh node, or a node that restarts from the disk contents `durable`."""
         return self.resume(node_id, restarted(durable or PersistentState()))
 
     def newcomer(self) -> PersistentState:
-        """An empty disk. Nobody joins as yet: no order for that is described."""
+        """Return the contents of an empty disk. ZAB has no command for adding a node."""
         return PersistentState()
 
     def resume(self, node_id: NodeId, state: NodeState) -> ZabNode:
-        """A node standing at `state`."""
+        """Create a node whose current state is `state`."""
         return ZabNode(node_id, self._members, self._options, self._timing, state)
 
     def disk_view(self, durable: PersistentState | None) -> dict[str, Any]:
-        """What a disk holds, in short."""
+        """Return a summary of a node's disk contents, in wire format."""
         return view.disk_view(durable or PersistentState())
 
     def term(self, state: NodeState) -> int:
-        """The epoch whose leader the node took its history from."""
+        """Return the node's currentEpoch: the last epoch whose leader it synchronized with."""
         return state.persistent.current_epoch
 
     def waits(self, situation: Situation) -> Iterable[Wait]:
-        """All that waits in a cluster that stands so."""
+        """Return everything that is blocked in `situation`, with the reason for each."""
         return waiting.waits(self.resume, situation)

@@ -1,6 +1,6 @@
-"""A server's state: what a crash spares, what it finds out again, and where it stands in the four phases.
+"""A ZAB node's persistent, volatile, election and leader state.
 
-It is one immutable value, replaced whole, so what changed is found by identity.
+The state is one immutable value that is replaced as a whole, so changes are detected by identity.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from raftviz.zab.messages import Vote
 
 
 class Role(Enum):
-    """What a server does for others: to be elected is not yet to lead."""
+    """A node's role. An elected node stays `LOOKING` until it has synchronized a majority."""
 
     LOOKING = "looking"
     FOLLOWER = "follower"
@@ -25,7 +25,7 @@ class Role(Enum):
 
 
 class Phase(Enum):
-    """Where a server stands on the way from an election to the next one."""
+    """A node's protocol phase: leader election, or one of the three phases that follow it."""
 
     ELECTION = "election"
     DISCOVERY = "discovery"
@@ -35,63 +35,67 @@ class Phase(Enum):
 
 @immutable
 class PersistentState:
-    """On disk before anybody hears of it."""
+    """State that is written to disk before any message reveals it."""
 
     accepted_epoch: Epoch = 0
-    """No leader of an older epoch is followed any more."""
+    """The latest epoch accepted. The node follows no leader of an older one."""
     current_epoch: Epoch = 0
-    """The last epoch whose leader the history was taken from."""
+    """The last epoch whose leader the node synchronized its history with."""
     history: History = field(default_factory=History)
     left_out: str = ""
-    """On a disk: the deliberate mistake by which it does not hold all that it should."""
+    """On disk only: the name of the injected bug that left this state incomplete."""
 
 
 @immutable
 class Follower:
-    """What a leader knows of a server that would follow it."""
+    """A leader's record of a node that has asked to follow it."""
 
     round: int
-    """In which round it began to."""
+    """The election round in which the follower joined."""
     accepted_epoch: Epoch
     last: tuple[Epoch, Zxid] | None = None
-    """How far its history went when it accepted the epoch: its currentEpoch, and its last zxid."""
+    """The follower's (currentEpoch, last zxid) when it accepted the new epoch."""
     told: bool = False
-    """Whether NewLeader was sent to it."""
+    """Whether the follower has been sent NewLeader."""
 
 
 @immutable
 class Search:
-    """The search for a leader. Past phase 0 the vote is for whom the server follows, itself if it leads."""
+    """A node's election state and phase. After phase 0, `vote` names its leader, possibly itself."""
 
     phase: Phase = Phase.ELECTION
     round: int = 0
     vote: Vote | None = None
     seen: Mapping[NodeId, Vote] = field(default_factory=dict)
-    """The latest votes of the others in this round."""
+    """The latest vote of each peer in this round."""
     agreed: tuple[NodeId, ...] = ()
-    """Who agrees, this server among them: in phase 0 with its vote, in phases 1 and 2 to its epoch and history."""
+    """The current phase's tally, including this node.
+
+    It lists the nodes that share the vote (phase 0), accepted the epoch (phase 1) or stored the
+    history (phase 2).
+    """
     asked: Mapping[NodeId, Follower] = field(default_factory=dict)
-    """Who would follow this server already, though it does not know of its majority."""
+    """Nodes that asked to follow this node before it knew that it had a majority."""
     accepted_from: NodeId | None = None
-    """Whose epoch was accepted last."""
+    """The leader whose epoch the node accepted last."""
 
 
 @immutable
 class Leadership:
-    """What a server keeps that has been voted for by a majority."""
+    """State of a prospective or established leader, from the time a majority votes for it."""
 
     followers: Mapping[NodeId, Follower] = field(default_factory=dict)
     synchronised: tuple[NodeId, ...] = ()
-    """Who has answered NewLeader."""
+    """The followers that have acknowledged NewLeader."""
     match_index: Mapping[NodeId, Index] = field(default_factory=dict)
-    """Up to where each server has stored the history of this epoch."""
+    """The last index of this epoch's history that each follower has stored."""
     heard: tuple[NodeId, ...] = ()
-    """Who has answered since the leader made sure of its majority."""
+    """The followers that have replied since the leader's last quorum check."""
 
 
 @immutable
 class Waiting:
-    """A client that waits for the transaction at `index`: for what it wrote, or for the value of `key`."""
+    """A client request waiting for the transaction at `index`: a write, or a read of `key`."""
 
     client: str
     serial: int
@@ -101,7 +105,7 @@ class Waiting:
 
 @immutable
 class NodeState:
-    """All of a server's state. Parts that did not change keep their identity."""
+    """The complete state of a ZAB node. Unchanged parts keep their identity across updates."""
 
     role: Role = Role.LOOKING
     persistent: PersistentState = field(default_factory=PersistentState)
@@ -112,8 +116,9 @@ class NodeState:
 
 
 def restarted(persistent: PersistentState) -> NodeState:
-    """The state of a server that starts with what its disk held. What is committed it has to learn again, but
-    for what its snapshot covers.
+    """Return the state of a node that restarts from its persistent state.
+
+    The node must learn again what is committed, except what its snapshot covers.
     """
     if persistent.left_out:
         persistent = replace(persistent, left_out="")

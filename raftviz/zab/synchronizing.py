@@ -1,4 +1,4 @@
-"""Phase 2: a majority takes over the new leader's history, which is committed by that."""
+"""ZAB phase 2, synchronization: a majority adopts the new leader's history, which commits it."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from raftviz.zab.state import Phase, Role
 
 
 def begin(node: Core) -> None:
-    """A majority has accepted the epoch: nobody has a better history than this server."""
+    """Enter synchronization and send followers the history, after a majority accepted the epoch."""
     node.take_epoch(node.state.persistent.accepted_epoch, node.id)
     leadership = node.state.leadership
     assert leadership is not None
@@ -29,8 +29,10 @@ def begin(node: Core) -> None:
 
 
 def send_history(node: Core, peer: NodeId) -> None:
-    """Send what a server needs to have the leader's history: what follows the last transaction that both have,
-    or a snapshot where only that knows.
+    """Send a follower the NewLeader message that makes its history match the leader's.
+
+    It carries the transactions after the last one they share, or a snapshot if that one was
+    compacted.
     """
     leadership, history = node.state.leadership, node.history
     assert leadership is not None
@@ -50,13 +52,15 @@ def send_history(node: Core, peer: NodeId) -> None:
 
 
 def has_taken_over(node: Core, epoch: Epoch) -> bool:
-    """Whether the history is that of this epoch's leader already."""
+    """Return whether the node has already synchronized with the leader of `epoch`."""
     return node.state.persistent.current_epoch == epoch and bugs.CUT_AGAIN not in node.bugs
 
 
 def receive_new_leader(node: Core, source: NodeId, message: NewLeader) -> None:
-    """Take over the leader's history, if its epoch is the one accepted last. Where that was done before, nothing
-    is cut: what was stored since may be committed.
+    """Handle NewLeader: adopt the leader's history if its epoch is the one accepted last.
+
+    A duplicate never truncates the history, because transactions stored since then may be
+    committed.
     """
     epoch = message.term
     if not node.follows(source) or epoch != node.state.persistent.accepted_epoch:
@@ -77,7 +81,10 @@ def receive_new_leader(node: Core, source: NodeId, message: NewLeader) -> None:
 
 
 def _cut(node: Core, source: NodeId, message: NewLeader) -> bool:
-    """Remove what the leader has not got; False where that cannot be done."""
+    """Discard the transactions that the leader lacks, by truncating or installing its snapshot.
+
+    Return False if the truncation point lies outside the node's history.
+    """
     history, keep = node.history, message.keep
     if message.snapshot is not None:
         install(node, source, message.snapshot)
@@ -98,19 +105,23 @@ def _truncate(node: Core, keep: Index) -> None:
 
 
 def install(node: Core, source: NodeId, snapshot: Snapshot) -> None:
-    """Take a snapshot in place of the whole history, and its state machine."""
+    """Replace the node's whole history and state machine with a snapshot."""
     state = node.with_persistent(history=History(snapshot))
     node.install(source, snapshot.last_zxid.epoch, snapshot.applied, 0, state)
 
 
 def count_answer(node: Core, source: NodeId) -> None:
-    """One answer more to the leader-to-be, in phase 1 or 2."""
+    """Count a follower's reply toward the prospective leader's quorum in phase 1 or 2."""
     node.agree("answer_counted", source, node.state, {"phase": node.phase.value})
-    node.restart_election_timer()  # a leader-to-be that gets on must not overtake itself
+    node.restart_election_timer()  # a node that is making progress must not preempt itself
 
 
 def receive_stored(node: Core, source: NodeId, reply: Stored) -> None:
-    """Count who has the whole history. Any answer of this epoch says so, as one to NewLeader may be lost."""
+    """Handle a follower's acknowledgment: advance the commit index and mark it as synchronized.
+
+    Any acknowledgment in this epoch proves synchronization, since the one for NewLeader may be
+    lost.
+    """
     leadership = broadcasting.hear(node, source, reply)
     if leadership is None:
         return
@@ -124,21 +135,23 @@ def receive_stored(node: Core, source: NodeId, reply: Stored) -> None:
             tell(node, source)
         return
     if source in node.state.search.agreed:
-        return  # it has come back since
+        return  # already counted before it rejoined
     count_answer(node, source)
     if node.is_majority(node.state.search.agreed):
         establish(node)
 
 
 def tell(node: Core, peer: NodeId) -> None:
-    """Tell a server that its history is up to date, and how much of it is committed by now."""
+    """Send a synchronized follower UpToDate with the current commit index."""
     state = node.state
     node.send(peer, UpToDate(state.persistent.current_epoch, state.volatile.commit_index))
 
 
 def establish(node: Core) -> None:
-    """A majority has the leader's whole history: it is committed, transactions of older epochs, too. Only now the
-    server leads.
+    """Become the established leader and enter the broadcast phase.
+
+    A majority has the leader's whole history, so all of it is committed, including transactions
+    from older epochs.
     """
     leadership = node.state.leadership
     assert leadership is not None

@@ -1,6 +1,7 @@
-"""What a person sees of a server's state, in wire names.
+"""Conversion of a ZAB node's state to wire format.
 
-They are those of every protocol: `term` is currentEpoch, and a transaction's `term` the epoch of its zxid.
+All protocols share the wire names: a node's `term` is its currentEpoch, and a transaction's `term`
+is the epoch of its zxid.
 """
 
 from __future__ import annotations
@@ -16,7 +17,10 @@ from raftviz.zab.state import NodeState, PersistentState
 
 
 def _log_changes(path: Path, old_state: NodeState, new_state: NodeState) -> list[Change]:
-    """Removals from the end, then additions; where a snapshot takes transactions' place, the whole log."""
+    """Return the differences between two histories: removals from the tail, then additions.
+
+    If the snapshot changed, the whole log is replaced.
+    """
     old, new = old_state.persistent.history, new_state.persistent.history
     if old is new:
         return []
@@ -51,7 +55,7 @@ def _match_index(state: NodeState) -> dict[NodeId, int]:
 
 
 def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row]:
-    """The table of what is visible, in the order in which it is shown; `ordinals` say how votes name nodes."""
+    """Return the visible fields in display order. `ordinals` maps nodes to their numbers in votes."""
 
     def vote(state: NodeState) -> int | str | None:
         node = _voted_for(state)
@@ -92,7 +96,7 @@ def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row]:
 
 
 FIELDS = rows({})
-"""What is visible of a server of ZAB, whatever its votes are shown as."""
+"""The visible fields of a ZAB node, with votes shown as node names."""
 
 DISK = (
     Field("term", Holds.NUMBER, label="epoch"),
@@ -102,11 +106,11 @@ DISK = (
     Field("lastCounter", Holds.NUMBER),
     Field("snapshotIndex", Holds.NUMBER),
 )
-"""What is visible of its disk."""
+"""The visible fields of a ZAB node's disk."""
 
 
 def disk_view(durable: PersistentState) -> dict[str, Any]:
-    """What a disk holds, in short."""
+    """Return a summary of a node's disk contents, in wire format."""
     history = durable.history
     return {
         "term": durable.current_epoch,

@@ -1,5 +1,6 @@
-"""What waits in a cluster, and for what: asked of the rules' own functions and states, when somebody wants to
-know. Nothing here is part of the algorithm.
+"""Diagnosis of what is blocked in a ZAB cluster, and why.
+
+It runs only on demand, on the nodes' real states, and is not part of the algorithm.
 """
 
 from __future__ import annotations
@@ -16,7 +17,7 @@ from raftviz.zab.waiting.cluster_view import Picture
 
 
 def waits(resume: Callable[[NodeId, NodeState], ZabNode], situation: Situation) -> Iterator[Wait]:
-    """All that waits in a cluster."""
+    """Yield everything that is blocked in a ZAB cluster. `resume` creates a node from a state."""
     picture = Picture(resume, situation)
     nobody = leaders.outlook(picture) if picture.leader is None else None
     parts = (

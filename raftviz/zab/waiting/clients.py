@@ -1,4 +1,4 @@
-"""Why a client has no answer yet."""
+"""Explanations of why a ZAB client has not received a reply."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from raftviz.zab.waiting.cluster_view import Picture
 
 
 def of_clients(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
-    """Every client that waits."""
+    """Return a `Wait` for each client that awaits a reply."""
     return picture.unanswered(lambda asking: _reason(picture, asking, nobody))
 
 

@@ -1,4 +1,4 @@
-"""Why a transaction is not known to be committed."""
+"""Explanations of why a ZAB node does not know that a transaction is committed."""
 
 from __future__ import annotations
 
@@ -13,8 +13,9 @@ from raftviz.zab.waiting.cluster_view import Picture, count, knows, leads
 
 
 def of_servers(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
-    """All transactions that their server does not know to be committed; neighbours for which the same is so are
-    one wait.
+    """Yield a `Wait` for the transactions that each node does not know are committed.
+
+    Adjacent transactions with the same explanation share one wait.
     """
     for server, node in picture.nodes.items():
         first, last = node.state.volatile.commit_index + 1, node.history.last_index
@@ -30,19 +31,19 @@ def of_servers(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
 
 
 def is_lost(picture: Picture, node: ZabNode, index: Index) -> bool:
-    """Whether the leader's history has no such transaction."""
+    """Return whether the node's transaction at `index` is missing from its leader's history."""
     leader = picture.leader_of(node)
     if leader is None or leader is node or index <= leader.history.snapshot.last_index:
         return False
     own, its = node.entry(index), leader.entry(index)
     if own is None or (its is not None and its.zxid == own.zxid):
         return False
-    # By a mistake, a history may have a gap, and the transaction another place in it.
+    # An injected bug can leave a gap in a history, which moves the transaction to another index.
     return all(each.zxid != own.zxid for each in leader.history.since(1))
 
 
 def _is_settled(node: ZabNode, index: Index) -> Callable[[Situation], bool]:
-    """Whether a server knows a transaction to be committed, or no longer has it."""
+    """Return a predicate that tests whether a node has committed or discarded a transaction."""
     held = node.entry(index)
 
     def over(then: Situation) -> bool:
@@ -55,7 +56,7 @@ def _is_settled(node: ZabNode, index: Index) -> Callable[[Situation], bool]:
 
 
 def reason(picture: Picture, node: ZabNode, index: Index, nobody: Reason | None) -> Reason:
-    """Why a server does not know a transaction to be committed."""
+    """Explain why a node does not know that its transaction at `index` is committed."""
     leader = picture.leader_of(node)
     if leader is None:
         assert nobody is not None
@@ -79,7 +80,7 @@ def reason(picture: Picture, node: ZabNode, index: Index, nobody: Reason | None)
 
 
 def _at_leader(picture: Picture, leader: ZabNode, node: ZabNode, index: Index) -> Reason:
-    """A leader has not counted enough copies."""
+    """Explain a transaction for which the leader has not yet counted a majority of replicas."""
     assert leads(leader.state) and leader.state.leadership is not None
     stored = leader.state.leadership.match_index.items()
     counted = count(leader, (leader.id, *(peer for peer, upto in stored if upto >= index)))

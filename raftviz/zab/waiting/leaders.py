@@ -1,4 +1,4 @@
-"""Who could lead, what a server lacks that is elected, and what the others wait for."""
+"""Explanations of ZAB leader election, and of what each node is waiting for."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from raftviz.zab.waiting.cluster_view import Picture, count, epoch_of, knows, le
 
 
 def outlook(picture: Picture) -> Reason:
-    """Where nobody leads: who could, and what it takes."""
+    """Explain, for a cluster without a leader, which node could become one and what that requires."""
     running = [server for server in picture.nodes if server not in picture.situation.still]
     best = min(running or picture.nodes, key=lambda each: len(picture.together(each)))
     together = picture.together(best)
@@ -30,7 +30,7 @@ def outlook(picture: Picture) -> Reason:
 
 
 def _of_the_elected(picture: Picture, node: ZabNode) -> Reason:
-    """What a server lacks that a majority has voted for."""
+    """Explain which replies a prospective leader still needs after winning the vote."""
     agreed = node.state.search.agreed
     counted = count(node, agreed)
     facts: dict[str, Fact] = {
@@ -43,7 +43,7 @@ def _of_the_elected(picture: Picture, node: ZabNode) -> Reason:
 
 
 def of_the_cluster(picture: Picture, nobody: Reason | None) -> Wait:
-    """Why nothing goes on: nobody leads, or nobody asks for anything."""
+    """Return the cluster-wide `Wait`: the cluster has no leader, or its leader is blocked or idle."""
     leader = picture.leader
     if leader is None:
         assert nobody is not None
@@ -76,7 +76,7 @@ def _commits_more(index: int) -> Callable[[Situation], bool]:
 
 
 def of_servers(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
-    """Each server that runs."""
+    """Yield a `Wait` for each running node."""
     for server, node in picture.nodes.items():
         if server not in picture.situation.still:
             yield (
@@ -87,7 +87,7 @@ def of_servers(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
 
 
 def _under(picture: Picture, node: ZabNode) -> Wait:
-    """A leader, which may have been replaced."""
+    """Return the `Wait` for a leader, which is either idle or superseded by a newer leader."""
     leader = picture.leader_of(node)
     assert leader is not None
     about = ("node", node.id)
@@ -104,7 +104,7 @@ def _under(picture: Picture, node: ZabNode) -> Wait:
 
 
 def _of_a_follower(picture: Picture, node: ZabNode, nobody: Reason | None) -> Wait:
-    """A server that follows, would follow, or looks for whom to follow."""
+    """Return the `Wait` for a node that is not an established leader, according to its phase."""
     server, leader = node.id, picture.leader_of(node)
     about = ("node", server)
     ways: tuple[Way, ...] = nobody.ways if nobody else ()
@@ -160,7 +160,7 @@ def _in_the_broadcast(picture: Picture, node: ZabNode, leader: ZabNode) -> Wait:
 
 
 def _has_a_leader(server: NodeId) -> Callable[[Situation], bool]:
-    """Whether a server leads, or follows one that does."""
+    """Return a predicate that tests whether a node is, or follows, a running leader."""
 
     def over(then: Situation) -> bool:
         leader = then.states[server].volatile.leader_id
