@@ -1,6 +1,4 @@
-"""Benchmarks of a large class: bandwidth, latency and CPU per viewer, and recovery from a server
-crash.
-"""
+"""Benchmarks of the per-viewer cost of a large class, and of recovery from a server crash."""
 
 from __future__ import annotations
 

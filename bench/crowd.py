@@ -28,9 +28,7 @@ class Viewer:
 
     @classmethod
     async def connect(cls, address: str) -> Viewer:
-        """Open a WebSocket to the server at `address`, send the Socket.IO connect packet, and
-        return a viewer.
-        """
+        """Connect to the Socket.IO server at `address` over a WebSocket, and return a viewer."""
         place = urlsplit(address)
         assert place.hostname == "127.0.0.1" and place.port is not None
         reader, writer = await asyncio.open_connection(place.hostname, place.port)

@@ -19,9 +19,7 @@ TIMING = {"election_timeout": [150, 300], "heartbeat": 50, "latency": [10, 15]}
 
 
 def busy_minute() -> Simulation:
-    """Run five nodes for one virtual minute with a steady stream of writes, and return the
-    simulation.
-    """
+    """Simulate five nodes for one virtual minute of steady writes, and return the simulation."""
     run = Simulation(nodes=5, seed=1, timers="auto", timing=TIMING)
     run.do({"run_until": {"leader": True, "within": 5_000}})
     for number in range(SECONDS * 1000 // WRITE_EVERY_MS):

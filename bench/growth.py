@@ -83,9 +83,7 @@ def with_nodes() -> Iterator[Growth]:
 
 
 def with_entries() -> Iterator[Growth]:
-    """Measure how the cost of replicating a write and serializing its events scales with log
-    length.
-    """
+    """Measure how the cost of replicating one write scales with the length of the log."""
     run = Simulation(nodes=5, seed=1, timers="auto", max_events=10**9)
     branch = Branch("main", "Main", run)
     run.do({"run_until": {"leader": True, "within": 5_000}})
@@ -107,9 +105,7 @@ def with_entries() -> Iterator[Growth]:
 
 
 def with_rooms() -> Iterator[Growth]:
-    """Measure how the cost of one second of playback at the default rate scales with the number of
-    rooms.
-    """
+    """Measure how the cost of one second of playback scales with the number of rooms."""
     limits = Limits()
 
     def play(count: int) -> float:

@@ -142,9 +142,7 @@ def _die(group: list[_Process]) -> None:
 
 
 def sums() -> Iterator[str]:
-    """Yield Markdown table rows with the total CPU that all classes need for raftviz, Redis and
-    nginx.
-    """
+    """Yield Markdown table rows with the total CPU needed for raftviz, Redis and nginx."""
     playing = CLASSES * PLAYING / (PLAYING + TALKING)
     servers = ROOM + STUDENTS * VIEWER + (GROUP - 1) * ELSEWHERE
     for name, cost in (("raftviz", servers), ("Redis", REDIS), ("nginx", NGINX)):

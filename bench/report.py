@@ -28,9 +28,7 @@ class Figure:
 
     @property
     def ratio(self) -> float | None:
-        """The factor by which the value beats its target (below 1 is a miss), or None without a
-        target.
-        """
+        """The factor by which the value beats its target, if it has one. Below 1 is a miss."""
         if self.aim is None or self.value == 0:
             return None if self.aim is None else float("inf")
         return self.value / self.aim if self.better is Better.HIGHER else self.aim / self.value

@@ -57,9 +57,7 @@ async def _delay(teacher: Viewer, viewer: Viewer) -> float:
 
 
 async def _cost(servers: list[OwnServer], room: dict[str, Any], teacher: Viewer) -> float:
-    """Return the total CPU milliseconds that `servers` use per frame sent to a viewer on the last
-    one.
-    """
+    """Return the CPU milliseconds that `servers` use per frame for a viewer on the last one."""
     viewer = await _enter(servers[-1], room)
     await teacher.ask("play", {"rate": 0.5})
     await asyncio.sleep(1)

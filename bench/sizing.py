@@ -166,9 +166,7 @@ def _visit(address: str) -> None:
 
 
 async def _redis(folder: str) -> list[Figure]:
-    """Measure the Redis memory and CPU per room, and the cost to processes that do not own the
-    room.
-    """
+    """Measure what a room costs Redis and the processes that do not own it."""
     redis = OwnRedis(Path(folder))
     from redis import Redis
 

@@ -26,9 +26,7 @@ def find_redis() -> str:
 
 
 def main(arguments: list[str]) -> int:
-    """Print the path of redis-server, or install it if `--install` is given, and return the exit
-    code.
-    """
+    """Print the path of redis-server, or install it with `--install`, and return the exit code."""
     try:
         path = find_redis()
     except NoBrowserError as error:

@@ -63,9 +63,7 @@ def _tell_older_rules(lesson: lessons.Lesson, file: str, lang: str) -> None:
 
 
 def _tell_sound(run: lessons.Run, file: str, lang: str) -> None:
-    """Print a success line for a lesson, then render each of its translations and print one for
-    each.
-    """
+    """Print a success line for a lesson, then render and report each of its translations."""
     lesson = run.lesson
     where = files.called(file)
     print(printed("check.lesson", lang, lesson=lesson.id, steps=len(run.steps), file=where))
@@ -103,8 +101,7 @@ def _attempt(paths: Sequence[str], lang: str) -> int:
 
 
 def _changes(paths: Sequence[str]) -> Iterator[None]:
-    """Yield once when watching starts, and again whenever a lesson or translation at `paths`
-    changes.
+    """Yield once when watching starts, and again whenever a lesson file at `paths` changes.
 
     Files are watched through their folders, because editors save by replacing the file.
     """

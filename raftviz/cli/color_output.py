@@ -112,9 +112,7 @@ def _scene(simulation: Simulation, step: StepResult, lang: str, width: int) -> R
 
 
 def _happenings(run: Run, step: StepResult, lang: str) -> list[Text]:
-    """Return a styled line for each narrated event of a step, with its virtual time in
-    milliseconds.
-    """
+    """Return a styled, timestamped line for each narrated event of a step."""
     told = happenings(run.simulation, step.start_seq, step.end_seq)
     return [
         Text.assemble((time, "dim"), (narrate.text(said, lang), STYLES.get(said.tone, "")))

@@ -34,8 +34,7 @@ def add_to(commands: Any) -> None:
 
 
 def page(what: str, tongue: str, step: int | None = None) -> tuple[str, str]:
-    """Render a lesson or saved session as standalone HTML, and return the HTML and a base file
-    name.
+    """Render a lesson or saved session as standalone HTML, and return it with a base file name.
 
     Raise `raftviz.Error` if the input cannot be read or run.
     """
@@ -73,8 +72,6 @@ def _export(arguments: argparse.Namespace) -> int:
 
 
 def _is_exported(text: str) -> bool:
-    """Return whether `text` was written by `export`, including by earlier versions that did not
-    seal it.
-    """
+    """Return whether `text` was written by `export`, including older, unsealed output."""
     unsealed = 'data-baked="recording"' in text and text.rstrip().endswith("</html>")
     return unsealed or files.is_sealed(text, "export")

@@ -29,7 +29,5 @@ def asked(arguments: argparse.Namespace, for_people: bool = True) -> str:
 
 
 def of_people(arguments: argparse.Namespace) -> str:
-    """Return the language for diagnostics: `--lang` if present and supported, or else the system
-    language.
-    """
+    """Return the language for diagnostics: a valid `--lang`, or else the system language."""
     return narrate.language(getattr(arguments, "lang", None) or "") or system_language()

@@ -18,9 +18,7 @@ def add_output(command: argparse.ArgumentParser, usual: str) -> None:
 
 
 def add_max_events(command: argparse.ArgumentParser) -> None:
-    """Add the `--max-events` option, which limits the length of a replayed session, to a
-    subcommand.
-    """
+    """Add the `--max-events` option, which limits session replay, to a subcommand."""
     command.add_argument(
         "--max-events", type=int, default=EVENTS_MOST, metavar="N",
         help=f"refuse a session with more events (default: {EVENTS_MOST:,}, about a minute)",

@@ -55,9 +55,7 @@ def words(key: str, lang: str, **params: str) -> str:
 
 
 def left_out(skipped: Sequence[Skipped], lang: str) -> Iterator[str]:
-    """Yield a line for each lesson command that was skipped under another protocol, with the
-    reason.
-    """
+    """Yield a line that explains each lesson command skipped under another protocol."""
     for each in skipped:
         yield words(
             "left_out", lang, why=each.error.said(lang, with_place=False, with_remedy=False)
@@ -78,9 +76,7 @@ def tell_events(simulation: Simulation, lang: str, start: int = 0, end: int | No
 def happenings(
     simulation: Simulation, start: int = 0, end: int | None = None
 ) -> Iterator[tuple[str, narrate.Sentence]]:
-    """Yield the formatted virtual time and the sentence of each narrated event from `start` to
-    `end`.
-    """
+    """Yield the formatted time and the sentence of each narrated event from `start` to `end`."""
     events = simulation.events
     for event in events[start:end]:
         said = narrate.say(event, lambda seq: events[seq - 1])
@@ -120,9 +116,7 @@ def _questions(step: StepResult, lang: str) -> None:
 
 
 def asked(question: Ask | Prediction, lang: str) -> tuple[str, str, str]:
-    """Format a question as three lines: the question, its choices, and the answer with its
-    explanation.
-    """
+    """Format a question as three lines: the question, the choices and the explained answer."""
     answer = "answer.why" if question.why else "answer"
     return (
         words("question", lang, text=question.question),

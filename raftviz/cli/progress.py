@@ -12,9 +12,7 @@ SILENT_SECONDS = 5.0
 
 
 class ProgressLine:
-    """A rate-limited progress line on standard error, which stays silent for work that ends
-    quickly.
-    """
+    """A rate-limited progress line on standard error, which stays silent for quick tasks."""
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock
@@ -24,9 +22,7 @@ class ProgressLine:
         self._width = 0
 
     def tell(self, words: Callable[[], str]) -> None:
-        """Print the text from the callback `words` if an update is due, and otherwise do not call
-        it.
-        """
+        """Call `words` and print its result as the progress text, but only if an update is due."""
         if self._clock() < self._next:
             return
         told = words()

@@ -45,9 +45,7 @@ def add_to(commands: Any) -> None:
 
 
 def _replay(arguments: argparse.Namespace) -> int:
-    """Replay a saved session and print one branch. Return FAILED if any branch differs from the
-    recording.
-    """
+    """Replay a saved session, print one branch, and return FAILED if the replay diverged."""
     lang = asked(arguments, for_people=arguments.format == "told")
     loaded = open_session(arguments.file, of_people(arguments), arguments.max_events)
     with in_file(arguments.file):

@@ -53,9 +53,7 @@ def _why(arguments: argparse.Namespace) -> int:
 
 
 def _moments(arguments: argparse.Namespace) -> Iterator[tuple[str, Simulation, int | None]]:
-    """Yield (heading, simulation, event number) for each point in the run that the arguments
-    select.
-    """
+    """Yield (heading, simulation, event number) for each point that the arguments select."""
     if arguments.what.lower().endswith(".json"):
         if arguments.step is not None:
             raise Error(kind="session.step.why", where="--step")

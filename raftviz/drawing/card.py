@@ -155,9 +155,7 @@ class _Sheet:
         return (x1 + ux * gap, y1 + uy * gap), (x2 - ux * gap, y2 - uy * gap)
 
     def _links(self) -> Iterator[str]:
-        """Yield SVG for the link between each pair of nodes, crossed and dashed from the sender if
-        cut.
-        """
+        """Yield SVG for the link between each pair of nodes, dashed and crossed if it is cut."""
         for first, second in pairs(self.names):
             there, back = cut(self.view, first, second), cut(self.view, second, first)
             (x1, y1), (x2, y2) = self._lane(first, second)
@@ -180,9 +178,7 @@ class _Sheet:
         )
 
     def _clients(self) -> Iterator[str]:
-        """Yield SVG for up to three clients on the left, each linked to the node that it is waiting
-        for.
-        """
+        """Yield SVG for up to three clients, each linked to the node that it is waiting for."""
         clients = list(self.view["clients"].values())[:3]
         for i, client in enumerate(clients):
             x, y = _BAY / 2 + 4, HEIGHT * (i + 1) / (len(clients) + 1)
@@ -201,9 +197,7 @@ class _Sheet:
             )
 
     def _message(self, each: Flying) -> str:
-        """Return SVG for a message as a dot beside its link: filled for a request, hollow for a
-        reply.
-        """
+        """Return SVG for a message as a dot: filled for a request, and hollow for a reply."""
         (x1, y1), (x2, y2) = self._lane(each.start, each.end)
         far = ((x2 - x1) ** 2 + (y2 - y1) ** 2) ** 0.5
         way = 0.15 + 0.7 * each.way

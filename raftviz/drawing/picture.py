@@ -84,9 +84,7 @@ def _at(name: str, names: list[str]) -> Point:
 
 
 def _lane(start: str, end: str, names: list[str]) -> tuple[Point, Point]:
-    """Return the endpoints of the line between two nodes' edges, offset so that each direction has
-    a lane.
-    """
+    """Return the endpoints of the line between two nodes, offset to give each direction a lane."""
     (x1, y1), (x2, y2) = _at(start, names), _at(end, names)
     far = ((x2 - x1) ** 2 + (y2 - y1) ** 2) ** 0.5
     ux, uy = (x2 - x1) / far, (y2 - y1) / far
@@ -137,9 +135,7 @@ def _term_ink(term: int, protocol: Description | None) -> str:
 
 
 def _asks_with_own_term(node: Mapping[str, Any], protocol: Description | None) -> bool:
-    """Return whether a node is a proposer, which is drawn in its term's color instead of its
-    role's.
-    """
+    """Return whether a node is drawn in its term's color instead of its role's."""
     return bool(protocol and protocol.owned_terms and ink_of(node, protocol) == "candidate")
 
 
@@ -189,9 +185,7 @@ def _node(
 
 
 def _logs(view: Mapping[str, Any], names: list[str], protocol: Description | None) -> Iterator[str]:
-    """Yield SVG for each node's log as a row, with solid borders if committed and dashed ones if
-    not.
-    """
+    """Yield SVG for each node's log as a row, with dashed borders for uncommitted entries."""
     last = max((_first(node) + len(node["log"]) - 1 for node in view["nodes"].values()), default=0)
     start = max(1, last - SEEN + 1)
     for index in range(start, start + SEEN):

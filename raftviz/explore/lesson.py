@@ -77,9 +77,7 @@ def _steps(finding: Finding) -> list[dict[str, Any]]:
 
 
 def _stuck(ending: Ending) -> list[dict[str, Any]]:
-    """Build the final lesson steps for a stalled cluster: heal all faults, then run the failing
-    probe.
-    """
+    """Build the final lesson steps for a stalled cluster: healing, then the failing probe."""
     say = f"**{ending.property}**: {ending.message}."
     done = [ending.commands, ending.attempt] if ending.attempt else [ending.commands]
     steps: list[dict[str, Any]] = [

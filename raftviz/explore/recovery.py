@@ -28,8 +28,7 @@ WRITES = 20
 """Number of writes in the throughput probe, issued at two per message latency."""
 
 MESSAGES_A_WRITE = 4
-"""Message budget per write and follower: one round trip, doubled in case a limit splits a request.
-"""
+"""Messages allowed per write and follower: one round trip, doubled in case a request is split."""
 
 CALM_MS = 1_000
 """Long enough for every node to forget its last contact with a leader."""
@@ -71,9 +70,7 @@ class Trying:
         return events
 
     def beat(self, leader: str) -> None:
-        """Run two full heartbeat rounds from `leader`, because the first may only detect missing
-        entries.
-        """
+        """Run two heartbeat rounds from `leader`, because the first may only detect a gap."""
         for _ in range(2):
             if self.simulation.state(leader)["state"] == "leader":
                 self.do({"heartbeat": leader})
@@ -169,9 +166,7 @@ def _elect(trying: Trying) -> str | None:
 
 
 def _join(trying: Trying, leader: str) -> Ending | None:
-    """Check that a node can join under joint consensus while the log is empty. Return any
-    violation.
-    """
+    """Check that a node can join an empty log under joint consensus. Return any violation."""
     simulation = trying.simulation
     options = simulation.options
     if options["membership"] != "joint" or simulation.state(leader)["log"]:
@@ -284,9 +279,7 @@ def _last_index(simulation: Simulation, node: str) -> int:
 
 
 def _replace_disk(trying: Trying, leader: str) -> Ending | None:
-    """Check that a follower restarted with an empty disk catches up with the leader. Return any
-    violation.
-    """
+    """Check that a follower restarted with an empty disk catches up. Return any violation."""
     simulation = trying.simulation
     followers = [name for name in simulation.node_ids if name != leader]
     if not followers:

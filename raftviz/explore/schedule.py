@@ -23,8 +23,7 @@ EVENTS_MOST = 20_000
 JUDGE: WrittenCommand = {"check": "linearizability"}
 
 TREES = 50
-"""Every Nth schedule is a tree search, which generates as many events as 10 to 40 other schedules.
-"""
+"""Every Nth schedule is a tree search, which costs as many events as 10 to 40 other schedules."""
 
 TRIED_OUT = 5
 """When no property is specified, every Nth schedule ends with the liveness checks."""
@@ -104,9 +103,7 @@ def explore(number: int, aim: Aim) -> Trial:
 
 
 def _may_fall_in_a_tree(aim: Aim) -> bool:
-    """Return whether a tree search suits `aim`. Trees use manual timers and no reads or extra
-    faults.
-    """
+    """Return whether `aim` suits a tree search, which has manual timers and no reads or faults."""
     return (
         not aim.faults
         and aim.options.get("read_mode") != "lease"
@@ -116,9 +113,7 @@ def _may_fall_in_a_tree(aim: Aim) -> bool:
 
 
 def _grow(number: int, aim: Aim, chance: Stream) -> Trial:
-    """Run a tree search, and return its violating or last branch with the event count of the whole
-    tree.
-    """
+    """Run a tree search, and return its last branch with the event count of the whole tree."""
     cluster: dict[str, Any] = {
         "nodes": aim.nodes or 3, "seed": number, "timers": "manual", "options": dict(aim.options),
     }  # fmt: skip

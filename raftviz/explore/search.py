@@ -43,9 +43,7 @@ class Finding:
 
 @dataclass(slots=True)
 class Report:
-    """The result of a search: schedule and event counts, hits per coverage goal, and the finding,
-    if any.
-    """
+    """The result of a search: schedule and event counts, coverage goal hits, and any finding."""
 
     schedules: int = 0
     events: int = 0
@@ -69,11 +67,10 @@ def search(
     workers: int = 1,
     progress: Callable[[Report], None] = lambda report: None,
 ) -> Report:
-    """Run schedules 1, 2, 3, … until one violates a property in `aim` or the event budget is used
-    up.
+    """Run schedules 1, 2, 3, … until one violates a property in `aim` or the budget is used up.
 
-    `events` is the budget for all schedules together. `progress` is called with the report after
-    each batch, in order.
+    `events` is the event budget for all schedules together. `progress` is called with the report
+    after each batch, in order.
     """
     goals = RULE_BOOKS[PROTOCOLS[aim.protocol].judged_by].goals
     report = Report(reached={goal.name: 0 for goal in goals})
@@ -91,9 +88,7 @@ def search(
 
 
 def _add(report: Report, batch: _Batch, most: int) -> bool:
-    """Add a batch's counts to `report`, and return whether the whole batch fit within `most`
-    events.
-    """
+    """Add a batch's counts to `report`, and return whether they all fit within `most` events."""
     for events, reached in batch.trials:
         if report.events + events > most:
             return False
@@ -190,9 +185,7 @@ def _firsts() -> Iterator[int]:
 
 
 def _carry_out(order: tuple[Aim, int, int]) -> _Batch:
-    """Run one batch of schedules, stopping at the first target violation or when over the event
-    budget.
-    """
+    """Run one batch of schedules, stopping at a target violation or at the event budget."""
     aim, first, most = order
     trials: list[tuple[int, tuple[str, ...]]] = []
     for number in range(first, first + BATCH):

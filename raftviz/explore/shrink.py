@@ -64,9 +64,7 @@ class _Shrinker:
         return size(self.best.schedule) < before and self._tries < TRIES_MOST
 
     def _try(self, schedule: Schedule) -> bool:
-        """Adopt `schedule` as the best one if it is smaller and still fails, and return whether it
-        was.
-        """
+        """Adopt `schedule` if it is smaller and still fails, and return whether it was adopted."""
         if self._tries >= TRIES_MOST or not size(schedule) < size(self.best.schedule):
             return False
         text = json.dumps([schedule.cluster, schedule.commands])
@@ -107,9 +105,7 @@ class _Shrinker:
 
 
 def _without_pairs(schedule: Schedule) -> Iterator[Schedule]:
-    """Yield the schedule with each pair of commands removed, to catch pairs such as a cut and its
-    heal.
-    """
+    """Yield the schedule with each pair of commands removed, such as a cut and its heal."""
     commands = schedule.commands
     for second in range(len(commands) - 1, 0, -1):
         for first in range(second - 1, -1, -1):

@@ -48,9 +48,7 @@ def _without(mapping: Mapping[str, Any], name: str) -> dict[str, Any]:
 
 
 def _beginnings(given: Mapping[str, Mapping[str, Any]]) -> Iterator[dict[str, Any]]:
-    """Yield copies of an initial state with one node, field, last log entry or nextIndex item
-    removed.
-    """
+    """Yield copies of an initial state with one node, field, log entry or nextIndex removed."""
     for node, fields in given.items():
         yield _without(given, node)
         for name, value in fields.items():
@@ -144,9 +142,7 @@ def _with_values(schedule: Schedule) -> Schedule:
 
 
 def _mapped(command: WrittenCommand, change: Mapping[str, Callable[[Any], Any]]) -> WrittenCommand:
-    """Apply the functions in `change` to the fields of a client command. Return other commands as
-    is.
-    """
+    """Apply the functions in `change` to the fields of `command`, if it is a client command."""
     ((name, argument),) = command.items()
     if name not in ("write", "read", "cas", "delete"):
         return command

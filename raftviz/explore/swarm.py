@@ -102,9 +102,7 @@ LEASE = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
 
 DRIFTS = (0.5, 0.8, 1, 1.25, 2)
 SMALL_DRIFTS = (0.97, 1, 1.03)
-"""Clock rates. Leases rely on clocks, so they use rates within the drift bound (dissertation
-§6.4.1).
-"""
+"""Clock rates. With leases, rates stay within the drift bound (dissertation §6.4.1)."""
 
 FAULTS: Mapping[str, WeightedMoves] = {
     "wipe": ((moves.wipe, 2),),
@@ -173,9 +171,7 @@ def draw(
 def _small(
     chance: Stream, nodes: int | None, fixed: Mapping[str, Any], protocol: Description
 ) -> Swarm:
-    """Draw a small configuration: three fresh nodes, manual timers, one or two fault groups, few
-    extras.
-    """
+    """Draw a small configuration: three fresh nodes, manual timers, and one or two fault groups."""
     choice = [each for each in SMALL_EXTRAS if all(knows(protocol, kind) for kind in each[0])]
     extras = weighted(chance, choice)
     options: dict[str, Any] = {}
@@ -194,9 +190,7 @@ def _small(
 def _wide(
     chance: Stream, nodes: int | None, fixed: Mapping[str, Any], protocol: Description
 ) -> Swarm:
-    """Draw a wide configuration with random size, options and timer mode, possibly starting
-    mid-term.
-    """
+    """Draw a wide configuration with a random size, options, timer mode and initial state."""
     free = all(
         name in protocol.options and fixed.get(name, value) == value
         for name, value in LEASE.items()
@@ -244,9 +238,7 @@ def _made(
     by_hand: bool,
     lengths: Sequence[int],
 ) -> Swarm:
-    """Build a schedule configuration from the enabled moves, drawing its latency, length and settle
-    rate.
-    """
+    """Build a schedule configuration from the enabled moves, drawing its remaining settings."""
     cluster["timers"] = "manual" if by_hand else "auto"
     cluster["timing"] = {"latency": [10, 10] if by_hand else one_of(chance, ([10, 20], [1, 80]))}
     reads = any(move is moves.read for move, _ in on)
@@ -273,9 +265,7 @@ def _basic_by_hand(chance: Stream) -> list[tuple[Move, int]]:
 
 
 def _weighed(chance: Stream, kinds: Sequence[WeightedMoves]) -> list[tuple[Move, int]]:
-    """Flatten move groups and randomly scale their weights, dropping some moves but never a group's
-    first.
-    """
+    """Flatten move groups and randomly rescale their weights, always keeping each first move."""
     found = []
     for kind in kinds:
         for place, (move, weight) in enumerate(kind):
@@ -288,9 +278,7 @@ def _weighed(chance: Stream, kinds: Sequence[WeightedMoves]) -> list[tuple[Move,
 def _troubles(
     chance: Stream, choice: Sequence[tuple[WeightedMoves, int]], how_many: Sequence[tuple[int, int]]
 ) -> list[WeightedMoves]:
-    """Draw distinct fault groups by weight. `how_many` holds the possible counts with their
-    weights.
-    """
+    """Draw distinct fault groups by weight. `how_many` lists (count, weight) pairs."""
     left, found = list(choice), []
     for _ in range(weighted(chance, how_many)):
         kind = weighted(chance, left)

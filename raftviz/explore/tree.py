@@ -67,9 +67,7 @@ class Repertoire:
 
 @dataclass(frozen=True, slots=True)
 class Way:
-    """An action to try from a state: commands, and optionally a message kind to fault after `steps`
-    steps.
-    """
+    """An action to try: commands, and optionally a message kind to fault after `steps` steps."""
 
     commands: tuple[WrittenCommand, ...]
     steps: int = 0
@@ -99,9 +97,7 @@ class Place:
 
 @dataclass(slots=True)
 class Tree:
-    """The result of a tree search: the commands of its last branch, and whether it found a
-    violation.
-    """
+    """The result of a tree search: its last branch's commands, and whether it found a violation."""
 
     done: tuple[WrittenCommand, ...] = ()
     found: bool = False
@@ -118,8 +114,9 @@ def repertoire(turn: int, nodes: Sequence[str]) -> Repertoire:
 
 
 def grow(cluster: Mapping[str, Any], properties: Sequence[str], turn: int, chance: Stream) -> Tree:
-    """Run tree search number `turn` until one of `properties` (any, if empty) is violated or the
-    budget ends.
+    """Run tree search number `turn` until it finds a violation or uses up its event budget.
+
+    Only violations of `properties` count, unless `properties` is empty.
     """
     simulation = Simulation(**cluster, max_events=EVENTS_MOST)
     has = repertoire(turn, simulation.node_ids)
@@ -194,9 +191,7 @@ def _write(node: str, value: int) -> WrittenCommand:
 
 
 def _with_one_astray(way: Way, events: Iterable[Event]) -> Iterator[Way]:
-    """Yield one variant of `way` per message kind sent in `events`, faulting the first such
-    message.
-    """
+    """Yield one variant of `way` per message kind in `events`, faulting the first such message."""
     seen: dict[MessageKind, None] = {}
     steps = 0
     for event in events:

@@ -44,9 +44,7 @@ class Checker:
             raise self.error("lesson.answer", path, answer=repr(answer), known=choices)
 
     def texts(self, of: dict[str, Any], keys: tuple[str, ...], path: Path) -> None:
-        """Raise LessonError if a {node.field} placeholder under `keys` names an unknown node or
-        field.
-        """
+        """Raise LessonError if a placeholder in the text under `keys` is not a valid field."""
         for key in keys:
             for place in template.places(of.get(key, "")):
                 self.field(place, (*path, key))
@@ -91,8 +89,7 @@ class Checker:
     def wrong(
         self, of: dict[str, Any], choices: tuple[str, ...], answer: str | None, path: Path
     ) -> tuple[str, ...]:
-        """Return a question's explanations of its wrong answers, one per choice, or () if it has
-        none.
+        """Return a question's wrong-answer explanations, one per choice, or () if it has none.
 
         Raise LessonError if an explanation refers to the correct answer or to an unknown choice.
         """
@@ -108,9 +105,7 @@ class Checker:
         return tuple(said.get(choice, "") for choice in choices)
 
     def error(self, kind: str, path: Path, **facts: Any) -> LessonError:
-        """Build a LessonError for `path`, also mentioning a YAML comment that may have cut the
-        value short.
-        """
+        """Build a LessonError for `path`, noting any YAML comment that may have cut the value."""
         if path in self.tree.comments:
             cut = typos.comment(self.tree.comments[path])
             facts = {

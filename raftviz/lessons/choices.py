@@ -1,5 +1,4 @@
-"""Readable labels for the choices of a prediction: a vote for "3" becomes node3, and null becomes
-nobody.
+"""Readable labels for prediction choices, such as node3 for a vote of "3" and nobody for null.
 
 The lesson file keeps the state notation, which is what the answer is compared with. Terms, roles
 and indexes need no conversion.

@@ -29,8 +29,7 @@ def exercises() -> dict[str, Lesson]:
 
 
 def exercise_file(exercise: Lesson, language: str, solved: bool = False) -> str:
-    """Return the YAML of an exercise for a student to edit, translated into `language` if
-    available.
+    """Return an exercise as YAML for a student to edit, translated into `language` if possible.
 
     If `solved` is true, include the commands of a solution and the answer to the exercise's
     question, if any.

@@ -157,18 +157,14 @@ def _field_matches(field: str, expected: Any, got: Any, facts: Facts) -> bool:
 
 
 def _ordinal(voted_for: Any, nodes: list[str]) -> Any:
-    """Convert a vote given as the number N to the node name nodeN, and return other values
-    unchanged.
-    """
+    """Convert a vote given as the number N to the node name nodeN, leaving other values as is."""
     if isinstance(voted_for, int) and f"node{voted_for}" in nodes:
         return f"node{voted_for}"
     return voted_for
 
 
 def log_matches(expected: Sequence[Any], got: Sequence[Mapping[str, Any]]) -> bool:
-    """Return whether a log matches `expected`, whose entries are mappings, "(set, k=v)" strings or
-    terms.
-    """
+    """Return whether a log matches `expected`, a list of mappings, "(set, k=v)" strings or terms."""
     return len(expected) == len(got) and all(map(_entry_matches, expected, got))
 
 
@@ -203,9 +199,7 @@ def in_wire_names(written: Any) -> Any:
 
 
 def partial(expected: Any, got: Any) -> bool:
-    """Return whether `got` matches `expected` recursively, allowing extra keys but not extra list
-    items.
-    """
+    """Return whether `got` matches `expected` recursively, allowing extra keys in mappings."""
     if isinstance(expected, Mapping):
         return isinstance(got, Mapping) and all(
             key in got and partial(value, got[key]) for key, value in expected.items()
@@ -256,9 +250,7 @@ def _leader(expected: str | None, facts: Facts) -> list[Difference]:
 def _messages(
     expected: Sequence[Any], got: Sequence[Mapping[str, Any]], term: str
 ) -> list[Difference]:
-    """Pair expected and in-flight messages one to one (by augmenting paths) and return the
-    mismatches.
-    """
+    """Pair expected and in-flight messages by augmenting paths, and return the mismatches."""
     owner: dict[int, int] = {}
 
     def place(i: int, seen: list[int]) -> bool:

@@ -25,9 +25,7 @@ def _read(name: str) -> Any:
 
 
 def _told(value: Any, texts: Any) -> Any:
-    """Return a copy of the nested `value` with strings replaced by those at the same paths in
-    `texts`.
-    """
+    """Return a copy of the nested `value` with the translations in `texts` merged into it."""
     if isinstance(texts, dict):
         return value | {name: _told(value[name], text) for name, text in texts.items()}
     if isinstance(texts, list):

@@ -23,8 +23,7 @@ def with_mistakes(lesson: Lesson, mistakes: Sequence[str]) -> Lesson:
 
 
 def held_with(lesson: Lesson) -> Sequence[str]:
-    """Rerun `lesson` with the bugs of earlier versions, and return the `bugs` option that makes it
-    pass.
+    """Return the `bugs` option that makes `lesson` pass as it did in earlier versions.
 
     Return an empty sequence if the lesson fails with those bugs as well.
     """

@@ -114,9 +114,7 @@ def is_lesson_file(name: str) -> bool:
 
 
 def lesson_of(file: pathlib.Path) -> pathlib.Path | None:
-    """Return the path of the lesson that `file` translates, based on its name, or None if there is
-    none.
-    """
+    """Return the path of the lesson that `file` translates, judging by its name, or None."""
     found = named(file.name)
     endings = dict.fromkeys((file.suffix, ".yaml", ".yml")) if found else {}
     lessons = [file.with_name(f"{found[0]}{ending}") for ending in endings if found]
@@ -194,9 +192,7 @@ def _from_library(name: str) -> Lesson:
 
 @functools.cache
 def shipped(folder: str, name: str) -> Lesson:
-    """Load and cache the built-in lesson `name`, with its translations, from a folder of this
-    package.
-    """
+    """Load and cache the built-in lesson `name` and its translations from a package folder."""
     files = importlib.resources.files("raftviz.lessons") / folder
     lesson = loads((files / f"{name}.yaml").read_text("utf-8"), f"{name}.yaml", trusted=True)
     siblings = [
@@ -227,9 +223,7 @@ def _listed(written: str | list[str]) -> tuple[str, ...]:
 
 
 class _Reader(Checker):
-    """Builder of a Lesson from parsed YAML, which also runs the checks that a schema cannot
-    express.
-    """
+    """Builder of a Lesson from parsed YAML, with the checks that a schema cannot express."""
 
     def __init__(self, tree: Tree, file: str) -> None:
         super().__init__(tree, file, tree.value)

@@ -161,9 +161,7 @@ class Lesson:
     warnings: tuple[LessonError, ...] = field(default=(), repr=False, compare=False)
 
     def start(self) -> Simulation:
-        """Return a new simulation in the lesson's initial state, or raise LessonError if that is
-        invalid.
-        """
+        """Return a new simulation in the lesson's initial state, or raise LessonError."""
         try:
             return Simulation(**self.cluster)
         except LessonError:

@@ -1,5 +1,4 @@
-"""Conversion of a simulation run to a lesson: commands become steps, and outcomes become
-expectations.
+"""Recording of a run as a lesson: commands become steps, and outcomes become expectations.
 
 Each user action starts a step, titled with its narration. Time that passes afterward belongs to
 that step, except that a leader election or a safety violation gets a step of its own.
@@ -180,9 +179,7 @@ class _Recorder:
         yield from self._advance(until)
 
     def _advance(self, until: int) -> Generator[None, None, None]:
-        """Advance to the time `until` in small slices, recorded as the fewest possible `advance`
-        commands.
-        """
+        """Advance to the time `until` in small slices, recording it as `advance` commands."""
         simulation = self._simulation
         while simulation.now_us < until:
             begun = simulation.now_us

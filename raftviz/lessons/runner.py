@@ -108,8 +108,7 @@ def running(lesson: Lesson, simulation: Simulation) -> Generator[StepResult | No
 def _run_step(
     lesson: Lesson, simulation: Simulation, index: int, step: Step, comments: dict[str, str]
 ) -> Generator[None, None, StepResult]:
-    """Execute one step and check its expectations, yielding after each command, and return its
-    result.
+    """Execute and check one lesson step, yielding after each command, and return its result.
 
     `comments` are the step's own, or the previous step's if this one has neither commands nor
     comments.

@@ -159,10 +159,10 @@ def _step(expect: dict[str, Any]) -> dict[str, Any]:
 
 
 def lesson_schema(protocol: str | None = None) -> dict[str, Any]:
-    """Return the self-contained JSON Schema (2020-12) of a lesson file, with the commands in
-    `$defs`.
+    """Return the self-contained JSON Schema (2020-12) of a lesson file.
 
-    Node fields are those of `protocol`, or of all protocols if it is None.
+    Commands are defined in `$defs`. Node fields are those of `protocol`, or of all protocols if it
+    is None.
     """
     words = node_words(protocol)
     command = dict(commands.json_schema())

@@ -13,9 +13,7 @@ _QUOTED_NUMBER = re.compile(r"'[-+]?\d+(\.\d+)?'")
 
 
 def complaint(problem: Problem, schema: Schema, tree: Tree, file: str) -> LessonError:
-    """Convert a schema validation problem to a LessonError with its line and any typo that caused
-    it.
-    """
+    """Convert a schema validation problem to a LessonError with its line and any likely typo."""
     facts, line = problem.in_file(schema), tree.line(problem.path)
     found = LessonError(file=file, line=line, **facts)
     slip = typos.in_complaint(found.message)

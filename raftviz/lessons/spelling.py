@@ -1,7 +1,7 @@
-"""Normalization of unambiguous spellings such as `Title:`, `state: Leader`, `advance: 1s` and
-`settle: yes`.
+"""Normalization of unambiguous alternative spellings in a lesson file.
 
-Free text and names chosen by the author are left unchanged.
+Examples are `Title:`, `state: Leader`, `advance: 1s` and `settle: yes`. Free text and names chosen
+by the author are left unchanged.
 """
 
 from __future__ import annotations
@@ -22,9 +22,7 @@ _TIMING = ("cluster", "timing")
 
 
 def usual(tree: Tree, schema: Schema) -> Tree:
-    """Return `tree` with keys and values normalized to the schema's spelling, preserving line
-    numbers.
-    """
+    """Return `tree` with keys and values in the schema's spelling, preserving line numbers."""
     reader = _Reader(schema)
     value = reader.read(tree.value, schema, ())
 
@@ -81,9 +79,7 @@ class _Reader:
         return value
 
     def _keys(self, value: dict[str, Any], known: Iterable[str], path: Path) -> dict[str, str]:
-        """Map each key of `value` to its normalized name, or to itself if any two names would
-        collide.
-        """
+        """Map each key of `value` to its normalized name, or to itself if any names collide."""
         names = {key: _one_of(key, known) for key in value}
         if len(set(names.values())) < len(names):
             return {key: key for key in value}

@@ -63,9 +63,7 @@ def fill(text: str, value_of: Callable[[str], str]) -> str:
 
 
 def _as_text(value: str, before: str, after: str) -> str:
-    """Escape the Markdown syntax in `value`, including list and heading markers if it starts a
-    line.
-    """
+    """Escape Markdown syntax in `value`, including list and heading markers at a line start."""
     value = _SPECIAL.sub(r"\\\1", value)
     if _LINE_START.search(before):
         value = _ITEM.sub(r"\1\\\2", value.lstrip(), count=1)
@@ -132,9 +130,7 @@ def question(field: str, lang: str = "en") -> str:
 
 
 def kind(step: Mapping[str, Any]) -> str:
-    """Classify a parsed step as "question", "prediction", "acts" (has commands) or "looks" (has
-    none).
-    """
+    """Classify a parsed lesson step as "question", "prediction", "acts" or "looks" (no commands)."""
     if "ask" in step:
         return "question"
     if "predict" in step:

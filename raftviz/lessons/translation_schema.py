@@ -12,8 +12,7 @@ from raftviz.lessons.schema import lesson_schema
 
 
 def texts_schema() -> dict[str, Any]:
-    """Return the self-contained JSON Schema (2020-12) of a translation file such as
-    `partition.zh.yaml`.
+    """Return the self-contained JSON Schema (2020-12) of a lesson translation file.
 
     Which fields are required depends on the lesson, so `translations.py` checks that.
     """

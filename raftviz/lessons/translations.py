@@ -55,8 +55,7 @@ def named(file: str) -> tuple[str, str] | None:
 def with_texts(
     lesson: Lesson, siblings: Iterable[tuple[str, str, str]], trusted: bool = False
 ) -> Lesson:
-    """Return `lesson` with translations parsed from `siblings`, which are (language, file, content)
-    tuples.
+    """Return `lesson` with translations parsed from the (language, file, content) `siblings`.
 
     Raise LessonError if a translation is invalid or a language appears twice.
     """
@@ -76,9 +75,7 @@ def with_texts(
 
 
 def told_in(run: Run, language: str) -> Run:
-    """Return `run` with its lesson text translated into `language`, or unchanged if there is no
-    translation.
-    """
+    """Return `run` with its lesson text translated into `language`, if a translation exists."""
     texts = run.lesson.texts.get(language)
     if texts is None:
         return run
@@ -178,9 +175,7 @@ class _Reader(Checker):
         )
 
     def _sources(self, step: dict[str, Any], there: dict[str, Any], path: Path) -> tuple[str, ...]:
-        """Return a step's translated sources, defaulting to the original ones, and check their
-        number.
-        """
+        """Return a step's translated or original sources, checking that their number matches."""
         wanted = there.get("sources", ())
         found = step.get("sources") or sources_in(wanted, self.language)
         if len(found) != len(wanted):
@@ -231,9 +226,7 @@ class _Reader(Checker):
         answer: str | None,
         path: Path,
     ) -> tuple[str, ...]:
-        """Return the translated wrong-answer explanations, which must cover the same choices as the
-        original.
-        """
+        """Return the translated wrong-answer explanations, which must match the original's."""
         if "wrong" not in there:
             return ()
         said = self.wrong(of, choices or self._given(there), answer, path)
@@ -265,9 +258,7 @@ class _Reader(Checker):
     def _same(
         self, of: dict[str, Any], there: dict[str, Any], keys: tuple[str, ...], path: Path
     ) -> None:
-        """Raise LessonError unless the translation has exactly those of `keys` that the original
-        has.
-        """
+        """Raise LessonError unless the translation and the original have the same `keys`."""
         for key in keys:
             if key in there:
                 self._needed(of, there, key, path)

@@ -85,9 +85,7 @@ class Slip:
     line: int | None = None
 
     def line_in(self, text: str, first: int) -> int:
-        """Return the first line number from `first` on that contains the typo, or `first` if none
-        does.
-        """
+        """Return the number of the first line from `first` on with the typo, or else `first`."""
         key = self.facts.get("key")
         wanted: str = self.facts.get("sign") or (f"{key}:" if key else "")
         lines = text.split("\n")[first - 1 :] if wanted else []
@@ -99,9 +97,7 @@ class Slip:
 
 
 def in_text(text: str, first: int, last: int) -> Slip | None:
-    """Return the typo that caused a YAML syntax error between the 1-based lines `first` and `last`,
-    or None.
-    """
+    """Return the typo behind a YAML syntax error in the 1-based lines `first` to `last`, or None."""
     lines = text.split("\n")
     read = [place for place, line in structure(lines) if line.strip() and place < last]
     around: list[int] = []
@@ -133,9 +129,7 @@ def in_text(text: str, first: int, last: int) -> Slip | None:
 
 
 def in_complaint(message: str) -> Slip | None:
-    """Return the typo in the input quoted by an error such as "unknown key `heartbeat：50`", or
-    None.
-    """
+    """Return the typo quoted in an error such as "unknown key `heartbeat：50`", or None."""
     if glued := _GLUED.search(message):
         return _no_space(glued[1])
     if glued := _GLUED_KEY.search(message):
@@ -184,9 +178,7 @@ def _no_space_before(key: str, place: int | None = None) -> Slip:
 
 
 def _unquoted(line: str, place: int) -> Slip | None:
-    """Return a typo if text on `line` is misparsed because its quotes are missing or close too
-    early.
-    """
+    """Return a typo if the text on `line` has missing quotes or quotes that close too early."""
     if found := _BRACE.match(line):
         return Slip("typed.brace", {"text": found[1]}, _line(place))
     if found := _ENDS.search(line):

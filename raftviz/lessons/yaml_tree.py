@@ -75,8 +75,7 @@ class Tree:
 
 
 def parse(text: str, file: str, trusted: bool = False) -> Tree:
-    """Parse `text` as a single YAML document, and raise LessonError with the file and line on
-    failure.
+    """Parse `text` as one YAML document, or raise LessonError with the file and line.
 
     If `trusted` is true, use libyaml when available. It is ten times faster, but accepts some
     invalid YAML.
@@ -110,9 +109,7 @@ def _compose(text: str, file: str, kind: Any) -> yaml.Node | None:
 
 
 def _compose_telling(text: str, file: str) -> yaml.Node | None:
-    """Return the root node using the pure-Python loader, and convert its detailed errors to
-    LessonError.
-    """
+    """Return the root node using the pure-Python loader, converting its errors to LessonError."""
     try:
         return _compose(text, file, yaml.SafeLoader)
     except yaml.composer.ComposerError as error:
@@ -122,9 +119,7 @@ def _compose_telling(text: str, file: str) -> yaml.Node | None:
 
 
 def _check_characters(text: str, file: str) -> str:
-    """Return `text`, or raise LessonError with the line of a character that YAML considers
-    unprintable.
-    """
+    """Return `text`, or raise LessonError with the line of a character that YAML forbids."""
     bad = yaml.reader.Reader.NON_PRINTABLE.search(text)
     if bad:
         line = text.count("\n", 0, bad.start()) + 1
@@ -196,9 +191,7 @@ class _Builder:
         self.count = 0
 
     def build(self, node: yaml.Node, path: Path, around: tuple[yaml.Node, ...]) -> Any:
-        """Convert `node` to a plain value and record its line under `path`. `around` lists its
-        ancestors.
-        """
+        """Convert the YAML `node` to a plain value, and record its line under `path`."""
         line = node.start_mark.line + 1
         self.lines.setdefault(path, line)
         self.count += 1

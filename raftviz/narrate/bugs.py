@@ -1,5 +1,4 @@
-"""Narration keys for Paxos and ZAB events caused by an injected bug, where the normal text is
-false.
+"""Narration keys for Paxos and ZAB events whose normal text an injected bug would make false.
 
 These events list the node's bugs, and often what the correct rule would have required.
 """
@@ -58,9 +57,7 @@ def of_role(data: Data) -> str:
 
 
 def of_choice(data: Data) -> str:
-    """Return the catalog key for a value that an injected bug may have wrongly marked chosen, or
-    "".
-    """
+    """Return the catalog key for a value that a bug may have wrongly marked chosen, or ""."""
     if makes(data, SHORT):
         return "chosen.short"
     return "chosen.forgotten" if makes(data, "forget-acceptance") else ""
@@ -145,9 +142,7 @@ def _forgotten_value(event: Event, lookup: Lookup) -> Event | None:
 
 
 def is_done_again(event: Event, lookup: Lookup) -> bool:
-    """Return whether the retry-twice bug is reapplying a client command since the node's last
-    restart.
-    """
+    """Return whether the retry-twice bug is applying a client command again since a restart."""
     done = event.data["entry"]
     if not makes(event.data, "retry-twice") or "client" not in done:
         return False
@@ -167,9 +162,7 @@ def is_done_again(event: Event, lookup: Lookup) -> bool:
 
 
 def already_leads(event: Event, lookup: Lookup) -> str | None:
-    """Return another node that was already elected for this epoch under the share-epoch bug, or
-    None.
-    """
+    """Return another node already elected for this epoch under the share-epoch bug, or None."""
     if not makes(event.data, "share-epoch"):
         return None
     for earlier in back(event, lookup):
@@ -180,9 +173,7 @@ def already_leads(event: Event, lookup: Lookup) -> str | None:
 
 
 def accepted_from(event: Event, lookup: Lookup) -> str | None:
-    """Return the other leader whose epoch the replying node accepted under the share-epoch bug, or
-    None.
-    """
+    """Return the other leader that gave the replying node this epoch (share-epoch bug), or None."""
     if not makes(event.data, "share-epoch"):
         return None
     epoch = handled(event, lookup).data["term"]
@@ -195,9 +186,7 @@ def accepted_from(event: Event, lookup: Lookup) -> str | None:
 
 
 def cuts_again(event: Event, lookup: Lookup) -> bool:
-    """Return whether the cut-again bug is truncating entries stored after synchronizing with this
-    leader.
-    """
+    """Return whether the cut-again bug is truncating entries stored after synchronization."""
     if not makes(event.data, "cut-again") or event.cause is None:
         return False
     epoch = lookup(event.cause).data.get("term")

@@ -64,8 +64,7 @@ def request_of(reply: Event, lookup: Lookup) -> Event | None:
 
 
 def standing(event: Event, lookup: Lookup) -> tuple[int, str]:
-    """Return the term and role of the node that receives the reply in `event`, at the time of
-    delivery.
+    """Return the current term and role of the node that receives the reply in `event`.
 
     The request gives the starting point: a candidate sends RequestVote, a precandidate sends
     PreVote for its next term, and a leader sends entries. Later changes come from the events in
@@ -146,9 +145,7 @@ def _is_contact(event: Event) -> bool:
 
 
 def has_heard_leader(event: Event, lookup: Lookup) -> bool:
-    """Return whether the node's leader-contact timer was last set by a message rather than a
-    restart.
-    """
+    """Return whether a message, rather than a restart, last set the node's leader-contact timer."""
     for earlier in back(event, lookup):
         if earlier.node == event.node and _is_contact(earlier):
             return handled(earlier, lookup).kind == "message_delivered"
@@ -324,9 +321,7 @@ def _commits_jointly(event: Event, lookup: Lookup) -> bool:
 
 
 def mistakes(event: Event, lookup: Lookup) -> list[str]:
-    """Return the bugs injected into `event.node`, from the latest change of that option or the
-    start.
-    """
+    """Return the names of the bugs injected into `event.node` at the time of `event`."""
     for earlier in back(event, lookup):
         of_it = earlier.kind == "option_changed" and earlier.node in (None, event.node)
         if of_it and earlier.data["name"] == "bugs":

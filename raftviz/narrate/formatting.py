@@ -12,9 +12,7 @@ LONGEST = 60
 
 
 def clip(value: Any, longest: int = LONGEST) -> str:
-    """Convert `value` to one line, replacing unprintable characters with spaces and truncating long
-    text.
-    """
+    """Convert `value` to one truncated line, replacing unprintable characters with spaces."""
     text = str(value)
     if not text.isprintable():
         text = "".join(letter if letter.isprintable() else " " for letter in text)
@@ -84,9 +82,7 @@ def role(name: Any) -> Value:
 
 
 def promise(name: Any) -> Value:
-    """Return the translatable name of a property such as "Election Safety", or the raw name if
-    unknown.
-    """
+    """Return the translatable name of a property such as "Election Safety", or the raw name."""
     return _named("promise", str(name).lower().replace(" ", "_").replace("-", "_"), name)
 
 

@@ -53,9 +53,7 @@ def index_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentenc
 
 
 def _past_new_entries(event: Event, index: int, lookup: Lookup) -> str:
-    """Return the key suffix ".past" if a follower commits beyond the entries the request verified,
-    or "".
-    """
+    """Return the key suffix ".past" if a follower commits beyond the request's entries, or ""."""
     request = lookup(event.cause).data if event.cause else {}
     if "prevLogIndex" not in request:
         return ""

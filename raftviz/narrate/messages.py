@@ -94,9 +94,7 @@ def delivered(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
 
 
 def _delivered_key(event: Event, data: dict[str, Any], lookup: Lookup) -> tuple[str, int | None]:
-    """Return the catalog key for a delivered message, and the receiver's term if the sentence needs
-    it.
-    """
+    """Return the catalog key for a delivered message, and the receiver's term if it is needed."""
     kind, reply = data["type"], data["reply"]
     stem = f"message_delivered.{kind}"
     if not reply:
@@ -147,9 +145,7 @@ def _append_standing(data: dict[str, Any], now: int, role: str) -> str:
 
 
 def _install_standing(data: dict[str, Any], now: int, role: str) -> str:
-    """Return the key suffix for an InstallSnapshot reply, given the receiver's current term and
-    role.
-    """
+    """Return the key suffix for an InstallSnapshot reply, given the receiver's term and role."""
     return _append_standing({**data, "success": True}, now, role)
 
 

@@ -7,9 +7,7 @@ from raftviz.i18n.narration import language, languages
 
 
 def spoken(lang: str) -> str:
-    """Return the supported language for the tag `lang`, or raise an Error that lists the supported
-    ones.
-    """
+    """Return the supported language for the tag `lang`, or raise an Error listing the choices."""
     found = language(lang)
     if found is None:
         raise Error(kind="language", lang=repr(lang), known=languages())

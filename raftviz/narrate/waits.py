@@ -50,9 +50,7 @@ def say_way_out(passes: bool, helps: Way) -> Sentence | None:
 
 
 def say_topic(about: Topic) -> Sentence | None:
-    """Return a heading for the subject of a wait, or None for a client or node, whose name is
-    enough.
-    """
+    """Return a heading for the subject of a wait, or None if the subject is a client or node."""
     kind, *parts = about
     if kind in ("client", "node"):
         return None

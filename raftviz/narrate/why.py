@@ -12,8 +12,7 @@ LONGEST = 500
 
 
 def why(event: Event, lookup: Lookup) -> list[tuple[Event, Sentence]]:
-    """Return `event` and its chain of causes as (event, sentence) pairs, from `event` back to a
-    command.
+    """Return (event, sentence) pairs for the chain of causes from `event` back to a command.
 
     Events without a sentence, such as setting a timer, are skipped.
     """

@@ -136,9 +136,7 @@ def _log_appended(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 
 def _is_early(event: Event, lookup: Lookup) -> bool:
-    """Return whether the store-too-early bug made a node obey a leader before synchronizing with
-    it.
-    """
+    """Return whether the store-too-early bug made a node obey a leader before synchronizing."""
     if not bugs.makes(event.data, "store-too-early"):
         return False
     held = disk(event, lookup)

@@ -63,9 +63,7 @@ RESPONSES = ("RequestVoteResponse", "AppendEntriesResponse", "InstallSnapshotRes
 
 
 class Reading:
-    """Builder of the raft.tla actions for one step, which reads each event along with the state
-    before it.
-    """
+    """Builder of one step's raft.tla actions from its events and the state before each."""
 
     def __init__(self, step: AtomicStep, view: View) -> None:
         self.step = step
@@ -244,9 +242,7 @@ def _sent(reading: Reading, event: Event, data: EventData) -> None:
 
 
 def _lacks_entries(shown: Mapping[str, Any], record: TlaRecord) -> bool:
-    """Return whether `record` is an empty AppendEntries request although the leader has entries to
-    send.
-    """
+    """Return whether `record` is an empty AppendEntries from a leader that has entries to send."""
     if record["mtype"] != APPEND_REQUEST or record["mentries"]:
         return False
     last_index = shown["log"][-1]["index"] if shown["log"] else 0

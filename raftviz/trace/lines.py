@@ -26,8 +26,7 @@ LEFT = ("persisted", "message_sent", "message_duplicated")
 
 
 def trace(events: Iterable[Event]) -> Iterator[dict[str, Any]]:
-    """Yield one raft.tla trace record per atomic step, given all of a run's `events` from its
-    start.
+    """Yield one raft.tla trace record per atomic step, given all of a run's `events`.
 
     Consecutive records share the objects that did not change, so copy a record before modifying it.
     """

@@ -39,8 +39,7 @@ LEADS_TO_NOTHING = (
     "client_reply",
     "persisted",
 )
-"""Event kinds that cause no later event in the same step, except the duplicate of a sent message.
-"""
+"""Event kinds that cause nothing else in the same step, except a sent message's duplicate."""
 
 CONTINUES = "persisted"
 """The event kind that starts a step in which a node resumes work after a disk stall."""
@@ -125,8 +124,7 @@ def _begins(event: Event, open_: list[Event]) -> bool:
 
 
 def _is_of_another_input(event: Event, open_: list[Event]) -> bool:
-    """Return whether `event` results from a different input than the one that began the current
-    step.
+    """Return whether `event` results from an input other than the one that began the step.
 
     Two inputs have no event of their own: a queued request reaching a resumed node, and work
     continuing after a disk stall.
