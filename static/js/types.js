@@ -1,8 +1,8 @@
 /**
- * The types that several parts of the page use.
+ * Types shared across the page.
  *
- * This module has no code, only JSDoc typedefs. Other modules use them as `@typedef {import('../types.js').View} View`.
- * Virtual times are whole microseconds (µs). Presentation times `p` are microseconds too, but may have a fraction.
+ * This module contains only JSDoc typedefs. Import them with `@typedef {import('../types.js').View} View`. Virtual
+ * times are whole microseconds (µs). Presentation times `p` are also in µs, but may be fractional.
  *
  * @module types
  */
@@ -10,7 +10,7 @@
 /** @typedef {string} NodeId The name of a node, for example "node1". */
 
 /**
- * The roles of all protocols. lib/protocol.js tells what each of them does.
+ * The roles of all protocols. See lib/protocol.js for what each one does.
  * @typedef {(
  *   'follower'|'precandidate'|'candidate'|'leader'|'acceptor'|'preparing'|'proposing'|'looking'
  * )} Role
@@ -26,20 +26,20 @@
  * @typedef {object} Entry
  * @property {number} index 1-based.
  * @property {number} term
- * @property {number} [counter] Of ZAB: which transaction of its epoch it is.
+ * @property {number} [counter] In ZAB, the transaction's number within its epoch.
  * @property {Record<string, any>} [set] A key and its value.
- * @property {string} [delete] The key.
+ * @property {string} [delete] The key to delete.
  * @property {{key: string, expected: any, value: any}} [cas]
  * @property {boolean} [noop]
- * @property {boolean} [gap] Nothing is there yet, though something is in a later slot.
+ * @property {boolean} [gap] Whether the slot is empty although a later slot is filled.
  * @property {Configuration} [configuration]
- * @property {boolean} [unknown] An observer only knows that the entry exists, and its term if that is not 0.
+ * @property {boolean} [unknown] Whether an observer knows only that the entry exists, and its term if that is not 0.
  * @property {string} [client] The client that sent the command, if client sessions are on.
  * @property {number} [serial]
  */
 
 /**
- * What a node has on its disk.
+ * A node's persistent state.
  * @typedef {object} Disk
  * @property {number} term
  * @property {NodeId|null} [votedFor]
@@ -49,8 +49,8 @@
  */
 
 /**
- * A timer: when it was set, when it fires, and the shortest and longest possible duration, all in µs. `due` is null if
- * it waits for a command (manual timers).
+ * A timer: when it was set, when it fires, and its minimum and maximum duration, all in µs. `due` is null for a manual
+ * timer, which fires only on command.
  * @typedef {{set: number, due: number|null, low: number, high: number}} Timer
  */
 
@@ -59,36 +59,40 @@
  * @typedef {object} NodeView
  * @property {Role} state
  * @property {number} term
- * @property {number|string|null} [votedFor] The number of the node if all are named like "node1", otherwise its name.
- * @property {Entry[]} log The entries after the snapshot, so the position of an entry is not its index.
+ * @property {number|string|null} [votedFor] The candidate's number if all nodes are named like "node1", otherwise its
+ *   name.
+ * @property {Entry[]} log The entries after the snapshot. An entry's array position is not its index.
  * @property {{index: number, term: number}|null} [snapshot] Replaces the entries up to its index.
- * @property {NodeId[]} [members] The voting members of its latest configuration; absent if membership never changes.
+ * @property {NodeId[]} [members] The voting members of the node's latest configuration; absent if membership never
+ *   changes.
  * @property {NodeId[]} [oldMembers] The old members during joint consensus, otherwise empty.
- * @property {NodeId[]} [learners] Servers that a leader brings up to date before they may vote.
+ * @property {NodeId[]} [learners] The nodes that a leader is catching up before they may vote.
  * @property {number} commitIndex
  * @property {number} lastApplied
  * @property {Record<string, any>} stateMachine
  * @property {NodeId|null} leader
  * @property {NodeId[]} [votesGranted]
  * @property {NodeId[]} [votesRefused]
- * @property {number|string|null} [vote] Like votedFor: for whom it votes in the election, or whom it follows since.
- * @property {NodeId[]} [votes] Who votes as it does, or has accepted its epoch or history, itself included.
- * @property {string} [phase] How far an election has come, from "election" to "broadcast".
- * @property {number} [round] The number of the election in which it votes, or voted last.
- * @property {number} [acceptedEpoch] The latest epoch that it has agreed to.
- * @property {NodeId[]} [promises] Who has promised its open ballot.
- * @property {Record<number, NodeId[]>} [acceptances] Who has accepted what it proposed, for each open slot.
+ * @property {number|string|null} [vote] In ZAB, the candidate that the node votes for or follows, in the same form as
+ *   `votedFor`.
+ * @property {NodeId[]} [votes] The nodes that share this node's vote or have accepted its epoch or history, including
+ *   itself.
+ * @property {string} [phase] The ZAB phase, from "election" to "broadcast".
+ * @property {number} [round] The node's current or most recent election round.
+ * @property {number} [acceptedEpoch] The latest epoch that the node has accepted.
+ * @property {NodeId[]} [promises] The nodes that have promised the node's current ballot.
+ * @property {Record<number, NodeId[]>} [acceptances] The nodes that have accepted the node's proposal, by open slot.
  * @property {Record<NodeId, number>} [nextIndex] Empty except for a leader.
  * @property {Record<NodeId, number>} [matchIndex] Empty except for a leader.
- * @property {NodeId|null} [transferTo] The node that is to become leader instead.
+ * @property {NodeId|null} [transferTo] The target of a leadership transfer.
  * @property {boolean} crashed
  * @property {boolean} paused
- * @property {boolean} [stalled] Its disk is stalled.
- * @property {number} [clock] How fast its clock runs; 1 is correct.
- * @property {boolean} [lease] It is leader and has a lease.
+ * @property {boolean} [stalled] Whether the node's disk is stalled.
+ * @property {number} [clock] The speed of the node's clock; 1 means no drift.
+ * @property {boolean} [lease] Whether the node is a leader with a lease.
  * @property {Disk} [disk]
- * @property {Record<string, any>} [options] The options that differ from those of the cluster.
- * @property {Disk} [backup] A copy of its disk, if there is one.
+ * @property {Record<string, any>} [options] The options that differ from the cluster's.
+ * @property {Disk} [backup] A backup of the node's disk, if there is one.
  * @property {Record<string, number>} [sessions] The latest serial number of each client.
  * @property {import('./store/observer.js').HeardState|null} [heard] What the observer has heard from this node; null if
  *   nothing.
@@ -96,7 +100,7 @@
  */
 
 /**
- * A message in flight. It also has the fields of its RPC with the names of the paper: lastLogIndex, lastLogTerm,
+ * An in-flight message. It also has the fields of its RPC, named as in the paper: lastLogIndex, lastLogTerm,
  * voteGranted, prevLogIndex, prevLogTerm, entries, leaderCommit, success, matchIndex, conflictIndex, conflictTerm, why,
  * lastIncludedIndex, lastIncludedTerm.
  * @typedef {object} MessageFields
@@ -106,19 +110,19 @@
  * @property {NodeId} from
  * @property {NodeId} to
  * @property {number} term
- * @property {number} sent µs.
- * @property {number} arrives The expected time, µs.
- * @property {null|'cut'|'loss'} lost Whether it will be lost on the way.
+ * @property {number} sent The send time, µs.
+ * @property {number} arrives The expected arrival time, µs.
+ * @property {null|'cut'|'loss'} lost Why the message will be lost in transit; null if it will not.
  */
 /** @typedef {MessageFields & Record<string, any>} Message */
 
 /**
- * One direction of a link that differs from the default. Its key is "from>to".
+ * One direction of a link with non-default settings. Its key is "from>to".
  * @typedef {object} LinkView
  * @property {boolean} cut
- * @property {[number, number]|null} latency µs.
- * @property {number} loss A probability.
- * @property {number} duplicate A probability.
+ * @property {[number, number]|null} latency The latency range, µs.
+ * @property {number} loss The probability of dropping a message.
+ * @property {number} duplicate The probability of duplicating a message.
  */
 
 /**
@@ -129,48 +133,52 @@
  * @property {NodeId} to
  * @property {'waiting'|'ok'|'failed'|'unknown'} outcome
  * @property {any} value
- * @property {NodeId|null} hint The leader, as far as the node knows.
- * @property {number} sent µs.
- * @property {number|null} done µs.
- * @property {number} [attempt] The number of the attempt, from 1.
+ * @property {NodeId|null} hint The leader, as far as the contacted node knows.
+ * @property {number} sent The send time, µs.
+ * @property {number|null} done The completion time, µs.
+ * @property {number} [attempt] The 1-based attempt number.
  */
 
 /**
- * The whole visible state at one point of a branch. It never changes, and two states share their unchanged parts. So
- * `===` tells whether a part has changed.
+ * The complete visible state at one point of a branch. States are immutable and share their unchanged parts, so `===`
+ * detects whether a part has changed.
  * @typedef {object} View
- * @property {number} time µs.
- * @property {number} seq The last event that it includes; 0 before the first event.
- * @property {Record<string, any>} options The current options of the protocol; an option that is null does not exist.
+ * @property {number} time Virtual time, µs.
+ * @property {number} seq The last applied event; 0 before the first event.
+ * @property {Record<string, any>} options The protocol's current options. A null option counts as absent.
  * @property {Record<NodeId, NodeView>} nodes
- * @property {Record<string, Message>} messages The messages in flight, by id.
+ * @property {Record<string, Message>} messages The in-flight messages, by id.
  * @property {Record<string, LinkView>} links By "from>to".
  * @property {Record<string, ClientView>} clients By id.
  */
 
 /**
- * @typedef {[path: Array<string|number>, value: any]} Change A `value` of null removes something, see store/changes.js.
+ * @typedef {[path: Array<string|number>, value: any]} Change A state change. A null `value` usually removes the item;
+ *   see store/changes.js.
  */
 
 /**
- * A part of a sentence, in no particular language: text, a number, a list of names, groups of names, or another
+ * A language-independent narration parameter: a string, a number, a list of names, groups of names, or a nested
  * sentence.
  * @typedef {string|number|Array<string|number|Array<string|number>>|{say: Say}} Told
  */
 
-/** @typedef {[key: string, params: Record<string, any>]} Say The values are of the type Told. */
+/**
+ * @typedef {[key: string, params: Record<string, any>]} Say A narration key and its parameters, whose values are of
+ *   type `Told`.
+ */
 
 /**
  * An event, as the server sends it.
  * @typedef {object} WireEvent
- * @property {number} seq 1, 2, 3 … without gaps.
- * @property {number} time µs.
+ * @property {number} seq The sequence number: 1, 2, 3, … without gaps.
+ * @property {number} time Virtual time, µs.
  * @property {string} kind command, timer_set, message_sent, role_changed, …
  * @property {NodeId|null} node
- * @property {number|null} cause The event that caused it; null for commands.
+ * @property {number|null} cause The event that caused this one; null for commands.
  * @property {Record<string, any>} data
  * @property {Change[]} changes
- * @property {Say} [say] Absent if the event needs no sentence.
+ * @property {Say} [say] The narration; absent if the event has none.
  */
 
 /** @typedef {{election_timeout: [number, number], heartbeat: number, latency: [number, number]}} Timing All in µs. */
@@ -184,25 +192,25 @@
 /** @typedef {import('./store/lesson_player.js').Aside} Aside */
 
 /**
- * @typedef {{name: string, text: string, source: string}} Property A safety property: its name, what it says, and where
- *   the paper or dissertation states it.
+ * @typedef {{name: string, text: string, source: string}} Property A safety property: its name, its statement, and its
+ *   source in the paper or dissertation.
  */
 
 /**
  * @typedef {object} Session
  * @property {'lesson'|'sandbox'} kind
  * @property {string} title
- * @property {NodeId[]} nodes The first nodes, in ring order. Model.nodes has the current ones.
+ * @property {NodeId[]} nodes The initial nodes, in ring order. Model.nodes has the current ones.
  * @property {number} seed
  * @property {'manual'|'auto'} timers
  * @property {Timing} timing
  * @property {Record<string, any>} options
  * @property {LessonInfo|null} [lesson]
- * @property {Array<any>} [differences] Differences between the document and the paper.
- * @property {Property[]} [properties] The properties that are checked, in the order in which they are shown.
- * @property {Record<string, any>} [cluster] How the cluster was created, as in a saved run.
- * @property {{differs: string[]}} [replayed] For a saved run that was carried out again: the branches with a different
- *   result.
+ * @property {Array<any>} [differences] The points on which the lessons' source document differs from the paper.
+ * @property {Property[]} [properties] The checked properties, in display order.
+ * @property {Record<string, any>} [cluster] The cluster's initial configuration, as in a saved run.
+ * @property {{differs: string[]}} [replayed] For a replayed saved run, the branches whose result differs from the saved
+ *   one.
  */
 
 /**
@@ -210,31 +218,31 @@
  * @property {string} id
  * @property {string} name
  * @property {string|null} parent
- * @property {number|null} at The event of the parent after which it forked.
- * @property {number} last Its last event.
- * @property {number} now Virtual time at its end, µs.
- * @property {boolean} lesson Whether it is the run of a lesson, which never changes.
- * @property {number|null} [forked] The virtual time at which it forked, µs.
- * @property {Say|null} [did] The first command after the fork.
+ * @property {number|null} at The parent's event after which the branch forked.
+ * @property {number} last The branch's last event.
+ * @property {number} now The virtual time at the end of the branch, µs.
+ * @property {boolean} lesson Whether the branch is a lesson's run, which never changes.
+ * @property {number|null} [forked] The virtual time of the fork, µs.
+ * @property {Say|null} [did] The narration of the first command after the fork.
  * @property {Done[]} [log] The commands on this branch since the fork, up to `last`.
  */
 
 /**
- * @typedef {{command?: Record<string, any>, run_to?: number, stop?: number}} Done A command, or time that passed until
- *   `run_to`, µs; until event `stop` if it was interrupted.
+ * @typedef {{command?: Record<string, any>, run_to?: number, stop?: number}} Done A command log item: a command, or an
+ *   advance of time to `run_to` (µs) that ended at event `stop` if it was interrupted.
  */
 
-/** @typedef {{at: number, done: Done[]}} LogPart The commands of a branch from the position `at` on (from 0). */
+/** @typedef {{at: number, done: Done[]}} LogPart A branch's command log from the 0-based index `at` on. */
 
 /**
- * @typedef {{on: boolean, rate: number, reached?: number, why?: string, say?: Say}} Playing `why` is the reason if it
- *   stopped by itself. If nothing can happen any more, `say` explains why. `reached` is the speed that the server
- *   manages, if that is clearly less than `rate`.
+ * @typedef {{on: boolean, rate: number, reached?: number, why?: string, say?: Say}} Playing The server's playback
+ *   state. `why` is the reason for an automatic stop, and `say` explains it if nothing more can happen. `reached` is
+ *   the actual rate if it is well below `rate`.
  */
 
 /**
- * A mistake: what was wrong, where, and what would be right, as separate texts in English. `said` is the whole text in
- * each language. `kind` and `facts` describe it for programs.
+ * An error: the problem, its location and a hint, as separate English strings. `said` holds the full message in each
+ * language. `kind` and `facts` are its machine-readable form.
  * @typedef {{
  *   message: string,
  *   where?: string|null,
@@ -248,23 +256,23 @@
 /** @typedef {Said & {code: string}} WireError */
 
 /**
- * The answer to `open` and to `resync`.
+ * The response to `open` and `resync`.
  * @typedef {object} Opened
  * @property {true} ok
  * @property {string} room
- * @property {string} [token] For the owner only.
+ * @property {string} [token] Sent only to the room's owner.
  * @property {'presenter'|'viewer'} role
- * @property {boolean} [helper] Whether it steers by a link that the teacher has handed on.
- * @property {string} [self] How the server names this page where it tells others of it.
+ * @property {boolean} [helper] Whether this page is a co-presenter invited by the teacher.
+ * @property {string} [self] The id by which the server identifies this page to other clients.
  * @property {import('./store/classroom.js').Told} [class]
  * @property {import('./store/classroom.js').Place|null} [place]
  * @property {Session} session
  * @property {Branch[]} branches
  * @property {string} branch The active branch.
  * @property {WireEvent[]} events
- * @property {number} [from] The number of the first event, if some are left out.
- * @property {{view: View, seq: number}|null} [snapshot] The state before `events`, if the beginning is left out.
- * @property {LogPart} [log] The commands of the branch, in the answer to `resync`.
+ * @property {number} [from] The sequence number of the first event, if earlier ones are omitted.
+ * @property {{view: View, seq: number}|null} [snapshot] The state before `events`, if earlier events are omitted.
+ * @property {LogPart} [log] The branch's commands, in the response to `resync`.
  * @property {Playing} playing
  */
 
@@ -280,42 +288,43 @@
  */
 
 /**
- * A message that is in flight at the cursor, or that was lost a moment ago.
+ * A message that is in flight at the cursor, or was just dropped.
  * @typedef {object} Flight
  * @property {number} id The id of the message.
  * @property {Message} message
- * @property {number} fraction Its position: 0 at the sender, 1 at the receiver.
- * @property {number|null} dies The position at which it is lost; null if it arrives (or if this is not known yet).
- * @property {number} fade 0 during the flight. After the message is lost, it grows from 0 to 1; then the flight
+ * @property {number} fraction The position: 0 at the sender, 1 at the receiver.
+ * @property {number|null} dies The position at which the message is dropped; null if it is delivered or its outcome is
+ *   not known yet.
+ * @property {number} fade 0 in flight. After the message is dropped it rises to 1, at which point the message
  *   disappears.
- * @property {string|null} why Why it is lost: cut, loss, crash, user.
- * @property {number} sentSeq The event that sent it.
- * @property {number|null} endSeq The event that ends it, if it is known.
+ * @property {string|null} why Why the message is dropped: cut, loss, crash, user.
+ * @property {number} sentSeq The event that sent the message.
+ * @property {number|null} endSeq The event that delivers or drops the message, if known.
  * @property {string} label For example "RequestVote".
- * @property {string} detail The few fields that matter, for example "term 2" or "+1 entry · prev 0/0".
- * @property {string} plain The same without places in logs, for lessons that leave nextIndex to a later one.
+ * @property {string} detail A summary of the key fields, for example "term 2" or "+1 entry · prev 0/0".
+ * @property {string} plain The summary without log indexes, for lessons that have not introduced nextIndex.
  */
 
 /**
- * A message on the time line, from its sending to its end.
+ * A message on the timeline, from send to delivery or drop.
  * @typedef {object} Arrow
  * @property {number} id
  * @property {Message} message
  * @property {number} sentSeq
- * @property {number|null} endSeq Null if it is still in flight at the end of the branch.
- * @property {number} p0 The presentation time at which it is sent.
- * @property {number|null} p1 The presentation time at which it ends.
+ * @property {number|null} endSeq Null if the message is still in flight at the end of the branch.
+ * @property {number} p0 The presentation time at which the message is sent.
+ * @property {number|null} p1 The presentation time at which the message is delivered or dropped.
  * @property {'delivered'|'dropped'|null} end
- * @property {string|null} why Why it was dropped.
- * @property {number} reach How far it comes; 1 is the receiver.
+ * @property {string|null} why Why the message was dropped.
+ * @property {number} reach How far the message travels: 0 is the sender, 1 the receiver.
  */
 
 /**
- * The role that a node has from `p` until its next span.
+ * A node's role from `p` until its next span.
  * @typedef {{p: number, seq: number, role: Role, term: number, crashed: boolean}} RoleSpan
  */
 
-/** @typedef {{p0: number, p1: number}} Stretch A range of presentation time, µs. */
+/** @typedef {{p0: number, p1: number}} Stretch A window of presentation time, µs. */
 
 /**
  * @typedef {(
@@ -325,25 +334,25 @@
  */
 
 /**
- * @typedef {'role'|'vote'|'term'|'ballot'|'commit'|'client'|'command'|'violation'} Moment The kinds of moments that a
- *   person can look for.
+ * @typedef {'role'|'vote'|'term'|'ballot'|'commit'|'client'|'command'|'violation'} Moment The kinds of moments that the
+ *   user can jump to.
  */
 
 /**
- * An important moment. `seq` is its last event, so the state after it shows the whole moment; `from` is the event that
- * gave the mark. `ballot` is the one that its node has opened.
+ * A timeline mark. `seq` is the last event at that moment, so the state after it includes the whole moment. `from` is
+ * the event that produced the mark, and `ballot` is the ballot that the node started.
  * @typedef {{
  *   p: number, seq: number, from: number, kind: MarkKind, label: string, node: NodeId|null, ballot?: number
  * }} Mark
  */
 
 /**
- * @typedef {{kind: 'node'|'link'|'message'|'client'|'entry'|'event', id: string}} Selection The id of a link is "a>b",
- *   of an entry "node1:3", of an event its number.
+ * @typedef {{kind: 'node'|'link'|'message'|'client'|'entry'|'event', id: string}} Selection The selected item. The id
+ *   is "a>b" for a link, "node1:3" for an entry, and the sequence number for an event.
  */
 
 /**
- * A "why?" question. It was asked when the cursor was at event `at`.
+ * A "why?" question, asked with the cursor at event `at`.
  * @typedef {(
  *   | {kind: 'field', node: NodeId, field: string, at: number}
  *   | {kind: 'entry', node: NodeId, index: number, at: number}
@@ -365,107 +374,109 @@
  *   tone: 'info'|'good'|'warn'|'bad',
  *   sources: string[],
  *   places?: Record<string, string>,
- * }} Sentence `places` are the parts that were filled in.
+ * }} Sentence A rendered narration sentence. `places` holds the text of each placeholder.
  */
 
-/** A command of the command table, from /api/commands.json. @typedef {Record<string, any>} CommandSpec */
+/** A command's specification, from /api/commands.json. @typedef {Record<string, any>} CommandSpec */
 
 /**
- * @typedef {object} Along A run that gets the same commands as the one on the screen.
- * @property {boolean} goesOn Whether something is left to happen there by itself.
- * @property {(model: Model) => Model} at Its model at the moment that corresponds to the one of this run.
+ * @typedef {object} Along A run that receives the same commands as the displayed run.
+ * @property {boolean} goesOn Whether that run has pending events.
+ * @property {(model: Model) => Model} at Returns that run's model at the corresponding moment.
  */
 
 /**
- * Everything that the screen shows at one moment. The page creates a new model whenever something has changed.
+ * Everything on screen at one moment. The page builds a new model after every change.
  * @typedef {object} Model
- * @property {import('./lib/protocol.js').Protocol} protocol The protocol of the run that is shown.
+ * @property {import('./lib/protocol.js').Protocol} protocol The protocol of the displayed run.
  * @property {View} view The state at the cursor.
- * @property {View|null} previous The state to compare with: before the step of a lesson, or else before the event at
- *   the cursor.
+ * @property {View|null} previous The baseline for highlighting changes: the state before the lesson step, or else
+ *   before the event at the cursor.
  * @property {number} time The virtual time at the cursor, µs.
  * @property {number} p The presentation time at the cursor.
  * @property {number} seq The last event at or before the cursor.
- * @property {number} first The first stored event of the branch (1, unless it began with a snapshot).
+ * @property {number} first The first stored event of the branch; 1 unless earlier events are not loaded.
  * @property {number} last The last event of the branch.
  * @property {Flight[]} flights
- * @property {WireEvent[]} events All stored events of the branch, including those after the cursor; events[seq -
- *   first].
- * @property {Arrow[]} arrows All messages of the branch, sorted by p0. The array grows, so compare `last` too.
- * @property {number} flight The longest flight of a message, µs.
- * @property {Record<NodeId, RoleSpan[]>} roles By node, sorted by p. The arrays grow, so compare `last` too.
+ * @property {WireEvent[]} events All stored events of the branch, including those after the cursor, indexed by `seq -
+ *   first`.
+ * @property {Arrow[]} arrows All messages of the branch, sorted by p0. The array grows in place, so also compare `last`
+ *   to detect changes.
+ * @property {number} flight The longest flight time of any message, µs.
+ * @property {Record<NodeId, RoleSpan[]>} roles Role spans by node, sorted by p. The arrays grow in place, so also
+ *   compare `last` to detect changes.
  * @property {Session} session
- * @property {NodeId[]} nodes The nodes at the cursor, in ring order. It is the same list as long as the nodes are the
- *   same.
- * @property {LessonInfo|null} lesson Null in a sandbox, and on a branch that has left its lesson.
- * @property {import('./store/lesson_screen.js').Screen} screen What the lesson and the reader wish of the screen.
+ * @property {NodeId[]} nodes The nodes at the cursor, in ring order. The array keeps its identity while the nodes are
+ *   unchanged.
+ * @property {LessonInfo|null} lesson Null in a sandbox, and on a branch forked from a lesson.
+ * @property {import('./store/lesson_screen.js').Screen} screen The layout requested by the lesson and the user.
  * @property {number} step The 0-based step at the cursor; -1 if there is none.
- * @property {boolean} ended Whether the summary after the last step of the lesson is shown.
+ * @property {boolean} ended Whether the lesson summary is shown.
  * @property {import('./store/prediction_round.js').ShownRound|null} guess The state of free prediction while it is on.
- * @property {Aside|null} aside What is shown instead of the run of the lesson.
- * @property {import('./store/branch_origin.js').Origin} origin Where the branch left the lesson, or where the sandbox
- *   began.
- * @property {ReadonlySet<number>} seen The steps of the lesson that were shown, from 0. The set grows.
+ * @property {Aside|null} aside The prediction outcome shown instead of the lesson's run.
+ * @property {import('./store/branch_origin.js').Origin} origin Where the branch diverged from the lesson, or where the
+ *   sandbox started.
+ * @property {ReadonlySet<number>} seen The viewed lesson steps, 0-based. The set grows in place.
  * @property {Selection|null} selection
  * @property {Question|null} question The current "why?" question.
  * @property {(
  *   | {branch: string, found: import('./store/waits.js').Wait[], problem: string|null, offline?: boolean}
  *   | null
  * )} waits
- *   What waited at that moment and answers the question, or why this is not known (`offline` means until the connection
- *   is back). Null until the answer has arrived.
- * @property {NodeId|null} observer The server whose knowledge is shown; null to show the whole cluster.
+ *   The diagnoses that answer the question, or the reason that they are unavailable (`offline`: until the page
+ *   reconnects). Null until the response arrives.
+ * @property {NodeId|null} observer The node whose view of the cluster is shown; null to show the whole cluster.
  * @property {Tool} tool
  * @property {boolean} playing
- * @property {'reading'|'question'|null} waiting What playing waits for between two steps of a lesson: time to read, or
- *   an answer.
+ * @property {'reading'|'question'|null} waiting What autoplay is waiting for between lesson steps: reading time or an
+ *   answer.
  * @property {number} rate Virtual seconds per real second.
- * @property {number|null} reached How fast the server really plays, if it cannot keep up with the chosen speed.
- * @property {boolean} live Whether the cursor follows a server that plays.
- * @property {number} behind How many events the cursor is behind a room that continues without it; otherwise 0.
+ * @property {number|null} reached The server's actual playback rate, if it cannot keep up with the selected one.
+ * @property {boolean} live Whether the cursor follows the server's live playback.
+ * @property {number} behind The number of events by which the cursor trails a room that is continuing without it;
+ *   otherwise 0.
  * @property {Connection} connection
- * @property {string|null} reason The server's message about the state of the connection, if there is one.
- * @property {'own'|'copy'|null} kept If the room no longer exists: whether this page has its run, as the presenter's
- *   own run or as a viewer's copy.
+ * @property {string|null} reason The server's message about the connection state, if any.
+ * @property {'own'|'copy'|null} kept If the room no longer exists, the run that this page still has: the presenter's
+ *   own or a viewer's copy.
  * @property {'presenter'|'viewer'} role
- * @property {(command: string) => boolean} may Whether this person may send the command of that name.
+ * @property {(command: string) => boolean} may Returns whether the user may send the named command.
  * @property {Branch[]} branches
  * @property {string} branch
- * @property {string|null} room The id of the room, for links to it; null before it is open.
- * @property {string|null} error The last error, to be shown to the person.
- * @property {string|null} notice A message that is not an error.
- * @property {string|null} trouble Why nothing goes on in any room, as long as that lasts.
- * @property {Mark[]} marks Sorted by p. The array grows, so compare `last` too.
- * @property {number} reveal The furthest event that was shown.
+ * @property {string|null} room The room id, for links; null until the room is open.
+ * @property {string|null} error The latest error message for the user.
+ * @property {string|null} notice An informational message for the user.
+ * @property {string|null} trouble The reason that all rooms have stalled, while that lasts.
+ * @property {Mark[]} marks The timeline marks, sorted by p. The array grows in place, so also compare `last` to detect
+ *   changes.
+ * @property {number} reveal The furthest event shown so far.
  * @property {[number, number]} span The first and last presentation time of the branch.
- * @property {string|null} compare What is compared with this run, as it is written in an address: the name of a set of
- *   rules, or "branch:" and an id.
- * @property {((model: Model) => Model)|null} beside Turns the model of this run into that of the compared run, if the
- *   panels show that one; null if they show this run.
- * @property {Along|null} along The run that gets the same commands under another protocol or other rules, while the two
- *   are compared.
- * @property {Record<string, number>} answers The answers to questions, by the index of the step: the index of each
- *   chosen answer.
+ * @property {string|null} compare The comparison target in URL form: the name of a rule set, "branch:" and an id, or
+ *   "protocol:" and a name.
+ * @property {((model: Model) => Model)|null} beside Maps this run's model to the other run's while the panels show the
+ *   other run; otherwise null.
+ * @property {Along|null} along The run under another protocol or rule set, while it is compared with this one.
+ * @property {Record<string, number>} answers The index of the chosen answer, by step index.
  * @property {'light'|'dark'} theme
- * @property {Stretch} stretch The range of the space-time diagram and the scrub bar. It is the same object as long as
- *   the range is the same.
- * @property {Stretch} whole The range of the whole branch, with a little space if it grows.
- * @property {boolean} partial Whether there is more than this range, so that an overview shows everything.
- * @property {readonly Moment[]} moments The kinds of moments that "next moment" looks for.
+ * @property {Stretch} stretch The time window of the space-time diagram and the scrub bar. It keeps its identity while
+ *   unchanged.
+ * @property {Stretch} whole The time window of the whole branch, with some headroom if it is growing.
+ * @property {boolean} partial Whether the branch extends beyond the visible window, so that an overview is needed.
+ * @property {readonly Moment[]} moments The kinds of moments that "next moment" jumps to.
  * @property {import('./store/classroom.js').Classroom} classroom
- * @property {string|null} tab The panel that was chosen last, here or by the teacher; null before that.
+ * @property {string|null} tab The panel last selected by the user or the teacher; null if there is none yet.
  * @property {number|null} pointed The message under the pointer, anywhere on the page.
- * @property {(event: WireEvent) => Sentence|null} explain The sentence of an event; null if it has none.
- * @property {(seq: number) => WireEvent|undefined} event The event with this number.
- * @property {(seq: number) => number} pOf The presentation time of an event.
- * @property {(p: number) => number} seqAt The last event at or before a presentation time.
- * @property {(p: number) => number} timeAt The virtual time at a presentation time.
- * @property {(seq: number) => View} viewAt The state after an event.
- * @property {(id: number) => Arrow|undefined} arrow A message on the time line, by its id.
+ * @property {(event: WireEvent) => Sentence|null} explain Returns an event's narration; null if it has none.
+ * @property {(seq: number) => WireEvent|undefined} event Returns the event with this sequence number.
+ * @property {(seq: number) => number} pOf Returns the presentation time of an event.
+ * @property {(p: number) => number} seqAt Returns the last event at or before a presentation time.
+ * @property {(p: number) => number} timeAt Returns the virtual time at a presentation time.
+ * @property {(seq: number) => View} viewAt Returns the state after an event.
+ * @property {(id: number) => Arrow|undefined} arrow Returns a message on the timeline by its id.
  */
 
 /**
- * What a person wants to do. Views and keys send actions through `dispatch`; main.js connects them with their handlers.
+ * A user action. Views and shortcuts send actions through `dispatch`; pages/main.js wires them to their handlers.
  * @typedef {(
  *   | {type: 'command', command: Record<string, any>}
  *   | {type: 'gesture', commands: Array<Record<string, any>>}
@@ -551,8 +562,7 @@
 /** @typedef {(action: Action) => void} Dispatch */
 
 /**
- * @typedef {{update: (model: Model, previous: Model|null) => void}} ViewPart What every function that creates a view
- *   returns.
+ * @typedef {{update: (model: Model, previous: Model|null) => void}} ViewPart The interface of every view.
  */
 
 /** @typedef {CanvasRenderingContext2D|OffscreenCanvasRenderingContext2D} Canvas2D A canvas to draw diagrams on. */

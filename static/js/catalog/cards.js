@@ -1,5 +1,5 @@
 /**
- * What the lesson cards say about this visitor: how far each lesson has come, and where to continue.
+ * Shows the visitor's progress on the lesson cards, and links to the lesson to resume.
  *
  * @module catalog/cards
  */
@@ -26,7 +26,7 @@ function listedLessonOf(card) {
 
 /**
  * @param {Standing} state
- * @returns {Element} A ring that fills up; it has a tick once the lesson is done.
+ * @returns {Element} A progress ring, with a check mark if the lesson is complete.
  */
 function ring({ state, share }) {
   const way = svg('circle', { class: 'ring-way', cx: 10, cy: 10, r: 8, pathLength: 100 });
@@ -67,17 +67,17 @@ function tell(card, now) {
 }
 
 /**
- * @param {HTMLElement[]} cards In order.
+ * @param {HTMLElement[]} cards The lesson cards, in catalog order.
  * @param {object} parts
- * @param {Element} parts.walked The element that says how many lessons are done.
- * @param {HTMLAnchorElement|null} parts.resume The link to the lesson to continue with.
- * @param {(line: string) => void} parts.say Passes a message to screen readers.
+ * @param {Element} parts.walked The element that shows the number of completed lessons.
+ * @param {HTMLAnchorElement|null} parts.resume The link to the lesson to resume.
+ * @param {(line: string) => void} parts.say Announces a message to screen readers.
  */
 export function createCards(cards, { walked, resume, say }) {
   const path = cards.map(listedLessonOf);
   const lead = walked.textContent;
   const first = resume?.textContent ?? '';
-  /** What was reset last, so that it can be restored. @type {string|null} */
+  /** The most recently reset progress, saved for undo. @type {string|null} */
   let forgotten = null;
 
   /** @param {string} selector */

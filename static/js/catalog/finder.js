@@ -1,5 +1,5 @@
 /**
- * Searches the lessons and filters them by level. The address holds both, so that the result can be shared.
+ * Searches the lessons and filters them by level. Both settings are stored in the URL, so the result can be shared.
  *
  * @module catalog/finder
  */
@@ -9,15 +9,15 @@ import { addressOf, fold, matches, queryIn, suggestionsFor, wordsOf } from './se
 
 /** @typedef {import('./search.js').Query} Query */
 
-/** How many suggested words are listed at most. */
+/** The maximum number of spelling suggestions listed for a word. */
 const MOST_SAID = 3;
 
 /**
  * @param {HTMLElement[]} cards
  * @param {object} parts
  * @param {HTMLFormElement} parts.form
- * @param {Element} parts.found The element that says how many lessons were found.
- * @param {HTMLElement} parts.nothing The element that is shown if no lesson was found.
+ * @param {Element} parts.found The element that shows the number of matching lessons.
+ * @param {HTMLElement} parts.nothing The element shown when no lesson matches.
  */
 export function createFinder(cards, { form, found, nothing }) {
   const field = /** @type {HTMLInputElement} */ (form.elements.namedItem('q'));
@@ -42,7 +42,10 @@ export function createFinder(cards, { form, found, nothing }) {
     show();
   }
 
-  /** Finds words despite typing errors, once it has been loaded. @type {((typed: string) => string[])|null} */
+  /**
+   * Suggests corrections for a misspelled word; null until the spelling module has loaded.
+   * @type {((typed: string) => string[])|null}
+   */
   let near = null;
   let asked = false;
 
@@ -57,7 +60,7 @@ export function createFinder(cards, { form, found, nothing }) {
         );
         show();
       })
-      .catch(() => (asked = false)); // Without it, words that are typed correctly are still found.
+      .catch(() => (asked = false)); // Exact search still works without the spelling module.
   }
 
   function show() {

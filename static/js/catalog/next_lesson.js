@@ -1,5 +1,5 @@
 /**
- * How far a person is in each lesson, and which lesson to continue with. Pure functions.
+ * Pure functions that summarize lesson progress and recommend the next lesson.
  *
  * @module catalog/next_lesson
  */
@@ -9,26 +9,26 @@ import { seenSteps } from '../lib/lesson_progress.js';
 /** @typedef {import('../lib/lesson_progress.js').Progress} Progress */
 
 /**
- * @typedef {object} ListedLesson A lesson of the catalogue.
+ * @typedef {object} ListedLesson A lesson in the catalog.
  * @property {string} id
- * @property {number} steps How many steps it has.
- * @property {string[]} next The lessons that follow it.
+ * @property {number} steps The number of steps.
+ * @property {string[]} next The ids of the lessons that follow this one.
  */
 
 /**
  * @typedef {object} Standing
  * @property {'new'|'begun'|'done'} state
- * @property {number} step The step to continue at, from 1.
- * @property {number} seen How many steps have been shown.
- * @property {number} share How much of the lesson is done, from 0 to 1.
+ * @property {number} step The 1-based step at which to resume.
+ * @property {number} seen The number of steps viewed.
+ * @property {number} share The completed fraction of the lesson, from 0 to 1.
  * @property {number} right
  * @property {number} asked
  */
 
 /**
  * @param {Progress|undefined} progress
- * @param {number} steps How many steps the lesson has now. It may have had another number at the last visit.
- * @returns {Standing} A lesson of which only the first step was seen counts as new.
+ * @param {number} steps The lesson's current number of steps, which may have changed since the last visit.
+ * @returns {Standing} A summary of the progress. A lesson counts as new if only its first step was viewed.
  */
 export function progressIn(progress, steps) {
   if (!progress) return { state: 'new', step: 1, seen: 0, share: 0, right: 0, asked: 0 };
@@ -44,11 +44,11 @@ export function progressIn(progress, steps) {
 }
 
 /**
- * @param {ListedLesson[]} path The lessons in their order.
+ * @param {ListedLesson[]} path The lessons in catalog order.
  * @param {Record<string, Progress>} all
- * @returns {{id: string, step: number, first: boolean}|null} The lesson that was begun last. If none is begun, the
- *   first unfinished lesson that the last finished one leads to, or else the first unfinished one. Null if all lessons
- *   are done.
+ * @returns {{id: string, step: number, first: boolean}|null} The most recently used lesson that is in progress. Failing
+ *   that, the first unfinished successor of the last completed lesson, or else the first unfinished lesson. Null if all
+ *   lessons are complete.
  */
 export function recommended(path, all) {
   /** @param {(state: Standing) => boolean} like */
@@ -72,7 +72,7 @@ export function recommended(path, all) {
 /**
  * @param {ListedLesson[]} path
  * @param {Record<string, Progress>} all
- * @returns {{done: number, begun: number}} How many of the lessons are done.
+ * @returns {{done: number, begun: number}} The number of completed lessons and of lessons in progress.
  */
 export function countDone(path, all) {
   const states = path.map(({ id, steps }) => progressIn(all[id], steps).state);

@@ -1,20 +1,20 @@
 /**
- * Which lessons match a search, and how the search is written in the address. Pure functions.
+ * Pure functions that match lessons against a search query and convert the query to and from a URL.
  *
  * @module catalog/search
  */
 
 /**
- * @typedef {object} Query What a person searches for.
- * @property {string} q The text that was typed.
+ * @typedef {object} Query A lesson search.
+ * @property {string} q The search text.
  * @property {string} level The name of a level; empty for all levels.
  */
 
-/** @typedef {{text: string, level: string}} Entry The text by which a lesson is found. */
+/** @typedef {{text: string, level: string}} Entry A lesson's searchable text and level. */
 
 /**
  * @param {string} text
- * @returns {string} The text without differences that a person need not type: capitals, accents and full-width forms.
+ * @returns {string} The text normalized for search: lowercase, without accents or full-width forms.
  */
 export function fold(text) {
   return text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
@@ -22,17 +22,17 @@ export function fold(text) {
 
 /**
  * @param {string} typed
- * @returns {string[]} The words of the text, folded.
+ * @returns {string[]} The normalized words of the text.
  */
 export function wordsOf(typed) {
   return fold(typed).split(/\s+/).filter(Boolean);
 }
 
 /**
- * @param {Entry} entry The text is folded already.
+ * @param {Entry} entry A lesson whose text is already normalized.
  * @param {Query} wish
- * @param {Suggestion} [meant] Suggestions for words that no lesson contains.
- * @returns {boolean} Whether the lesson contains all of the words and has the level.
+ * @param {Suggestion} [meant] Spelling suggestions for words that no lesson contains.
+ * @returns {boolean} Whether the lesson contains every search word and has the requested level.
  */
 export function matches(entry, { q, level }, meant = {}) {
   return (
@@ -41,13 +41,13 @@ export function matches(entry, { q, level }, meant = {}) {
   );
 }
 
-/** @typedef {Record<string, string[]>} Suggestion For each word that was typed, similar words that exist. */
+/** @typedef {Record<string, string[]>} Suggestion Spelling suggestions, by search word. */
 
 /**
  * @param {Entry[]} entries
  * @param {Query} wish
  * @param {(typed: string) => string[]} near
- * @returns {Suggestion} Similar words for each word that no lesson contains.
+ * @returns {Suggestion} Spelling suggestions for each search word that no lesson contains.
  */
 export function suggestionsFor(entries, { q }, near) {
   const strange = wordsOf(q).filter((word) => !entries.some(({ text }) => text.includes(word)));
@@ -55,9 +55,9 @@ export function suggestionsFor(entries, { q }, near) {
 }
 
 /**
- * @param {string} search The part of the address from `?` on.
- * @param {string[]} levels All levels that exist.
- * @returns {Query} An unknown level is ignored.
+ * @param {string} search The URL's query string, including the `?`.
+ * @param {string[]} levels The valid level names.
+ * @returns {Query} The search in the query string. An unknown level is ignored.
  */
 export function queryIn(search, levels) {
   const params = new URLSearchParams(search);
@@ -67,8 +67,8 @@ export function queryIn(search, levels) {
 
 /**
  * @param {Query} wish
- * @param {string} search The current part of the address from `?` on.
- * @returns {string} The new part of the address; empty if nothing is left of it.
+ * @param {string} search The current query string, including the `?`.
+ * @returns {string} The query string updated with the search; empty if no parameters remain.
  */
 export function addressOf(wish, search) {
   const params = new URLSearchParams(search);

@@ -1,19 +1,19 @@
 /**
- * Finds similar words when a search has typing errors. It is loaded when a person begins to search.
+ * Suggests corrections for misspelled search words. Loaded when the user starts a search.
  *
  * @module catalog/spelling
  */
 
 import { fold } from './search.js';
 
-/** Shorter words resemble too many others. From the larger length on, two errors are accepted. */
+/** Word length thresholds. Words below the first resemble too many others; from the second, two typos are allowed. */
 const LEAST = 4;
 const LONG = 6;
 
 /**
  * @param {typeof import('minisearch').default} MiniSearch
- * @param {string[]} texts The texts to search, folded.
- * @returns {(typed: string) => string[]} The words of the texts that resemble the one that was typed, the most similar
+ * @param {string[]} texts The normalized texts to index.
+ * @returns {(typed: string) => string[]} A function that returns the indexed words similar to a search word, best match
  *   first.
  */
 export function createSpelling(MiniSearch, texts) {

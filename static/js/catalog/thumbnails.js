@@ -1,6 +1,6 @@
 /**
- * The pictures of lessons. They are fetched when they come near the window and become part of the page, so that they
- * have its colours. While a person points at a card, its picture plays a few moments of the run.
+ * Lesson thumbnails. Each is fetched when it nears the viewport, and inlined so that it inherits the page's colors.
+ * While the user hovers over a card, its thumbnail cycles through a few frames of the run.
  *
  * @module catalog/thumbnails
  */
@@ -9,23 +9,23 @@ import { html } from '../lib/dom.js';
 import { createFrameLoop } from '../lib/frame_loop.js';
 import { t } from '../lib/i18n.js';
 
-/** How long each moment is shown, ms. */
+/** The duration of each frame, ms. */
 const PACE = 1300;
 
-/** How far outside the window a picture is already fetched, px. */
+/** The margin around the viewport within which thumbnails are prefetched. */
 const NEAR = '300px 0px';
 
-/** Which part of the window counts as its middle on devices that cannot point at a card. */
+/** The middle band of the viewport. On devices without hover, thumbnails in this band play. */
 const MIDDLE = '-38% 0px -38% 0px';
 
 /**
  * @typedef {object} Held
  * @property {Element} holder
  * @property {Element|null} svg
- * @property {Element[]} frames The moments, in the order of the run.
- * @property {Element|null} still The moment that is shown while nothing plays.
+ * @property {Element[]} frames The frames, in chronological order.
+ * @property {Element|null} still The frame shown while the thumbnail is not playing.
  * @property {Element} caption
- * @property {number|null} since When it began to play, ms; null before its first frame.
+ * @property {number|null} since The time at which playback started, ms; null before the first frame.
  */
 
 /**
@@ -49,7 +49,7 @@ export function createPictures(cards) {
   /**
    * @param {Held} one
    * @param {Element|null} frame
-   * @param {boolean} named Whether to show the title of its step.
+   * @param {boolean} named Whether to show the caption with the frame's step.
    */
   function show(one, frame, named) {
     if (frame?.classList.contains('on') && named !== one.caption.hasAttribute('hidden')) return;
@@ -82,7 +82,7 @@ export function createPictures(cards) {
     const picture = await fetch(address)
       .then((answer) => (answer.ok ? answer.text() : null))
       .catch(() => null);
-    if (picture === null) return; // A card is useful without its picture, too.
+    if (picture === null) return; // The card is usable without its thumbnail.
     const drawn = new DOMParser().parseFromString(picture, 'image/svg+xml').documentElement;
     const svg = document.importNode(drawn, true);
     const frames = [...svg.querySelectorAll('.frame')];

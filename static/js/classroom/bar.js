@@ -1,6 +1,6 @@
 /**
- * The bar of the class below the header. The teacher sees the code and how many people are there; a student sees
- * whether the page follows the teacher, and how to return.
+ * The class bar below the header. It shows the teacher the join code and the number of students. It shows a student
+ * whether the page is following the teacher, and how to resume following.
  *
  * @module classroom/bar
  */
@@ -11,12 +11,12 @@ import { t } from '../lib/i18n.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
-/** @param {string} code @returns {string} The code in two groups, as people say it. */
+/** @param {string} code @returns {string} The join code split into two groups, for reading aloud. */
 export const spoken = (code) => `${code.slice(0, 3)} ${code.slice(3)}`;
 
 /**
  * @param {Pick<Model, 'classroom'|'role'|'connection'>} model
- * @returns {'teacher'|'own'|'ended'|'gone'|'away'|'alone'|'acts'|'with'} What the bar says.
+ * @returns {'teacher'|'own'|'ended'|'gone'|'away'|'alone'|'acts'|'with'} The status that the class bar displays.
  */
 export function standing({ classroom, role, connection }) {
   if (classroom.from !== null && role === 'presenter' && !classroom.taught) return 'own';

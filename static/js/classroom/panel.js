@@ -1,6 +1,6 @@
 /**
- * The teacher's panels: one with the code, the link and the picture that a class needs to get in, what it may do, and
- * links for helpers; and one to write a question.
+ * The teacher's dialogs. One shows the join code, link and QR code, the students' permissions, and co-presenter links.
+ * The other composes a question.
  *
  * @module classroom/panel
  */
@@ -13,10 +13,10 @@ import { spoken } from './bar.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
-/** Commands that a teacher can let the class do. */
+/** The commands that a teacher can allow students to send. */
 export const ACTS = /** @type {const} */ (['cut', 'heal', 'isolate', 'crash', 'restart', 'write', 'timeout', 'drop']);
 
-/** How many choices a question has, at most. */
+/** The maximum number of choices in a question. */
 const CHOICES = 6;
 
 /**
@@ -96,7 +96,7 @@ export function createTeachPanel({ model, dispatch, ask }) {
   const handOn = () =>
     trying(async () => {
       const { key } = await ask('invite');
-      // After the "#", so that it is in no log and no other site gets to know it.
+      // The key goes in the fragment to keep it out of server logs and Referer headers.
       helper.value = `${link()}#steer=${key}`;
       helper.hidden = false;
       helper.select();
@@ -116,7 +116,7 @@ export function createTeachPanel({ model, dispatch, ask }) {
     dispatch({ type: 'endClass' });
   }
 
-  /** What the boxes show. They are only written if the room says something new, so a click is not undone. */
+  /** The permissions last rendered. The checkboxes are updated only when these change, so a click is not reverted. */
   let acts = '';
 
   /** @param {Model} now */

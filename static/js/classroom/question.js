@@ -1,6 +1,6 @@
 /**
- * The card with a question for the class: choices for the students, and a bar chart of their answers for everybody once
- * the question is closed. The teacher sees the chart from the beginning.
+ * The card that shows a class question. Students see the choices, and a bar chart of the answers once the question is
+ * closed. The teacher sees the chart from the start.
  *
  * @module classroom/question
  */
@@ -17,8 +17,8 @@ import { t } from '../lib/i18n.js';
 /**
  * @param {Pick<Model, 'session'>} model
  * @param {ClassQuestion} question
- * @returns {import('../types.js').Ask|import('../types.js').Predict|null} The question as the lesson has it, in the
- *   reader's language.
+ * @returns {import('../types.js').Ask|import('../types.js').Predict|null} The lesson's version of the question, in the
+ *   page's language; null if the lesson has no matching question.
  */
 function inLesson({ session }, { kind, step, choices }) {
   const found =
@@ -29,9 +29,9 @@ function inLesson({ session }, { kind, step, choices }) {
 /**
  * @param {Pick<Model, 'session'|'classroom'>} model
  * @param {ClassQuestion} question
- * @param {number} place The place of a choice.
- * @returns {{mark: 'right'|'wrong'|null, said: string}} Once the answer is shown, every choice has its reason, and the
- *   right one and the reader's own are marked.
+ * @param {number} place The index of a choice.
+ * @returns {{mark: 'right'|'wrong'|null, said: string}} The mark and explanation of the choice. Once the answer is
+ *   revealed, every choice shows its explanation, and the correct choice and the student's own are marked.
  */
 export function shownOf(model, question, place) {
   const { id, open, right, choices } = question;
@@ -44,8 +44,8 @@ export function shownOf(model, question, place) {
 /**
  * @param {Pick<Model, 'room'|'session'|'classroom'>} model
  * @param {ClassQuestion} question
- * @returns {number[]} The places of the choices, in the order in which they are shown. Once the answer is shown, the
- *   reader's own comes first and the right one next, so that both are in sight on a phone.
+ * @returns {number[]} The indexes of the choices in display order. Once the answer is revealed, the student's choice
+ *   comes first and the correct one second, so that both are visible on a phone.
  */
 export function placesOf(model, question) {
   const { choices } = inLesson(model, question) ?? question;
@@ -59,8 +59,8 @@ export function placesOf(model, question) {
 /**
  * @param {Pick<Model, 'role'|'lesson'|'step'>} model
  * @param {ClassQuestion} question
- * @returns {Array<'back'|'close'|'table'|'away'|'next'>} The buttons of the card. At a question of the lesson, it
- *   covers those that lead to other steps.
+ * @returns {Array<'back'|'close'|'table'|'away'|'next'>} The buttons to show on the card. For a lesson question they
+ *   include Back and Next, because the card covers the lesson's own buttons.
  */
 export function buttonsOf({ role, lesson, step }, question) {
   const teaches = role === 'presenter';
@@ -75,8 +75,8 @@ export function buttonsOf({ role, lesson, step }, question) {
 
 /**
  * @param {import('../types.js').Dispatch} dispatch
- * @param {() => void} save Saves all answers as a table.
- * @param {(into: Element, markup: string) => void} richText Shows the text of a lesson.
+ * @param {() => void} save Downloads all answers as a table.
+ * @param {(into: Element, markup: string) => void} richText Renders lesson markup into an element.
  * @returns {{root: HTMLElement, update: (model: Model) => void}}
  */
 export function createQuestionCard(dispatch, save, richText) {
@@ -166,7 +166,7 @@ export function createQuestionCard(dispatch, save, richText) {
       const places = placesOf(model, question);
       const reasoned = places.some((place) => shownOf(model, question, place).said !== '');
       text(title, own?.question ?? question.text);
-      // The card covers the text of the step, which the question may be about.
+      // Repeat the step's text, because the card covers it and the question may refer to it.
       const say = (own && (question.open || reasoned) && model.session.lesson?.steps[question.step ?? -1]?.html) || '';
       if (say !== told) richText(before, say);
       told = say;
@@ -185,7 +185,7 @@ export function createQuestionCard(dispatch, save, richText) {
             : t('class.closed', { count: answered })
           : t('class.counts', { count: answered, people: Math.max(people, answered) }),
       );
-      // A question that the teacher has typed has no right answer.
+      // A question typed by the teacher has no correct answer.
       text(close, t(question.right === undefined ? 'class.close.results' : 'class.close'));
       const offered = buttonsOf(model, question);
       for (const [name, button] of Object.entries({ back, close, table, away, next })) {

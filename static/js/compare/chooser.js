@@ -1,5 +1,5 @@
 /**
- * The panel in which a person chooses what to compare with.
+ * The popover in which the user selects a run to compare with.
  *
  * @module compare/chooser
  */
@@ -24,7 +24,7 @@ export function createChooser(choose, leave) {
     'aria-labelledby': 'compare-title',
   });
   document.body.append(root);
-  /** An exported page has its branches, but no server that could run the commands under other rules. */
+  /** An exported page has its branches, but no server to replay the commands under other rules. */
   const recorded = 'recorded' in document.body.dataset;
   /** @type {Element|null} */
   let near = null;
@@ -74,7 +74,8 @@ export function createChooser(choose, leave) {
   }
 
   /**
-   * The same commands under another protocol. States that a run was given at its beginning are those of one protocol.
+   * Builds the section that offers to replay the commands under another protocol. It offers nothing if the run started
+   * from a preset state, because that state is specific to one protocol.
    * @param {Model} model
    * @param {string|null} chosen
    */

@@ -1,6 +1,6 @@
 /**
- * Compares two runs side by side, with one set of playback controls: this run, and either another branch or the same
- * commands under another protocol or other rules. It is loaded when it is first used.
+ * Shows two runs side by side with one set of playback controls. The other run is either another branch, or the same
+ * commands under another protocol or rule set. Loaded on first use.
  *
  * @module compare/compare
  */
@@ -36,35 +36,36 @@ import { createTwoStages } from './two_stages.js';
 /**
  * @typedef {object} Source
  * @property {() => Model} model
- * @property {() => Journal} journal The branch that the playback controls move.
+ * @property {() => Journal} journal Returns the journal of the branch under playback control.
  * @property {import('./other_run.js').Ask} ask
  * @property {Dispatch} dispatch
- * @property {import('../store/model.js').UiState} uiState Holds what is compared, and messages for the person.
- * @property {() => void} changed Asks for a new frame.
+ * @property {import('../store/model.js').UiState} uiState Holds the comparison target and the messages for the user.
+ * @property {() => void} changed Requests a redraw.
  * @property {import('../store/player.js').Player['stayBehind']} stayBehind
  */
 
 /**
  * @typedef {object} Compare
- * @property {(near: Element|null) => void} choose Opens the panel to choose what to compare with, or closes it.
+ * @property {(near: Element|null) => void} choose Toggles the popover that selects the run to compare with.
  * @property {(what: string) => Promise<void>} open
  * @property {() => void} leave
- * @property {() => void} close The same for a page that goes on by itself: the focus stays where it is.
- * @property {() => void} tellOther Makes the panels show the other run, or this one again.
- * @property {() => void} swap Moves the other branch to the left. A run under other rules has no branch, so it stays on
- *   the right.
- * @property {() => import('../export/compared_run.js').Beside|null} beside The other run at this moment, for a picture of
- *   both; null if nothing is compared.
+ * @property {() => void} close Like `leave`, but does not move the focus. Used when the page closes the comparison
+ *   automatically.
+ * @property {() => void} tellOther Toggles the panels between this run and the other run.
+ * @property {() => void} swap Moves the other branch to the left. A run under other rules is not a branch, so it stays
+ *   on the right.
+ * @property {() => import('../export/compared_run.js').Beside|null} beside Returns the other run at the current moment,
+ *   for exporting both; null if no comparison is open.
  * @property {(model: Model) => void} update
  */
 
-/** Presentation times are whole µs, but a time that is converted from the other run may be fractional. */
+/** Tolerance, µs. Presentation times are integers, but a time converted from the other run may be fractional. */
 const BEYOND = 0.5;
 
-/** How much later than this run the other one may end before the page says so, ms of wall time. */
+/** How far the other run may lag behind this one before the page reports it, ms of wall time. */
 const LATE = 1000;
 
-/** The code of the server's refusal when a run is too long to be carried out anew. */
+/** The error code that the server returns when a run is too long to replay. */
 const TOO_LONG = 'limit';
 
 /**
@@ -76,11 +77,11 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
   let other = null;
   /** @type {ReturnType<typeof createTwoStages>|null} */
   let stages = null;
-  /** What is being requested. @type {string|null} */
+  /** The comparison target being fetched. @type {string|null} */
   let coming = null;
-  /** The last request that failed. It is not repeated before something changes. */
+  /** The run state for which the last request failed. The request is not retried until the state changes. */
   let failed = '';
-  /** The branch that was shown before this one. */
+  /** The previously displayed branch. */
   let before = '';
   let differ = createDifferences();
   const aligner = createAligner();
@@ -89,7 +90,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
   let turns = null;
   const chooser = createChooser((what) => void open(what), leave);
 
-  /** Whether the two runs are of different protocols. */
+  /** Returns whether the two runs use different protocols. */
   const isAcross = () => Boolean(other && protocolIn(other.what));
 
   /** @param {Partial<import('../store/model.js').UiState>} words */
@@ -101,7 +102,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
   /**
    * @param {string} what
    * @param {Model} now
-   * @returns {string|null} Why a comparison is not possible.
+   * @returns {string|null} The reason that the comparison is not possible, or null if it is.
    */
   function refusal(what, now) {
     const known = [
@@ -143,7 +144,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
         });
       }
       before = other.of;
-      tell({ compare: what, selection: null }); // An open menu would not fit the smaller stage.
+      tell({ compare: what, selection: null }); // An open menu would not fit on the smaller stage.
     } catch (error) {
       failed = stateOf(now);
       tell({ error: error instanceof Error ? error.message : String(error) });
@@ -152,10 +153,13 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
     }
   }
 
-  /** Which state of this run a failed request was for. While it plays, that is all that follows. @param {Model} now */
+  /**
+   * Returns a key for the run's state, to detect repeats of a failed request. It stays constant during live playback.
+   * @param {Model} now
+   */
   const stateOf = (now) => `${now.branch} ${now.live ? '' : now.last}`;
 
-  /** Fetches what has happened in the other run since. @param {OtherRun} was */
+  /** Fetches the other run's new events. @param {OtherRun} was */
   async function goOn(was) {
     try {
       const found = await pace.ask(() => fetchMore(ask, was));
@@ -192,7 +196,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
   }
 
   /**
-   * The other run at the moment that corresponds to this run's moment.
+   * Cached model of the other run at the moment that corresponds to the cursor.
    * @type {{of: Model, other: OtherRun, there: Model}|null}
    */
   let placed = null;
@@ -224,7 +228,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
   }
 
   /**
-   * Where the left side should be after the sides are swapped: at the moment that the right side showed.
+   * The position to restore on the left after a swap: the moment that the right side was showing.
    * @type {{branch: string, seq: number}|null}
    */
   let swapping = null;
@@ -243,7 +247,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
     chooser.toggle(model(), other?.what ?? null, near);
   }
 
-  /** Goes to the first difference after a presentation time. @param {number} p */
+  /** Seeks to the first difference after a presentation time. @param {number} p */
   function jump(p) {
     if (!other) return;
     const now = model();
@@ -255,10 +259,14 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
     else tell({ notice: t(turns.turns.length ? 'compare.none.more' : 'compare.none') });
   }
 
-  /** Whether the other run ends clearly before the moment of this one. @param {OtherRun} run @param {Model} now */
+  /**
+   * Returns whether the other run ends well before this run's current moment.
+   * @param {OtherRun} run
+   * @param {Model} now
+   */
   const isLate = ({ journal: { now: end } }, now) => now.live && now.time - end() > now.rate * LATE * 1000;
 
-  /** Keeps the comparison up to date while the run grows and other branches become active. @param {Model} now */
+  /** Updates the comparison when the run grows or the active branch changes. @param {Model} now */
   function follow(now) {
     if (!other || coming) return;
     const id = branchIn(other.what);
@@ -267,7 +275,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
       swapping = null;
     }
     if (id === now.branch) {
-      // The other run has become this one, so what was shown here before is now the other side.
+      // The other run became the active branch, so compare with the previously displayed branch.
       const usual = ruleSetsOf(now.protocol)[0] ?? asProtocol(otherProtocols(now.protocol)[0].name);
       void open(before && before !== now.branch ? asBranch(before) : usual);
     } else if (!isBehind(other, now) || now.aside || failed === stateOf(now)) {
@@ -280,14 +288,14 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
   }
 
   /**
-   * Time passes as long as something is left to happen on either side: the server has to know of the other one.
+   * Reports to the server whether the other run has pending events, so that time advances while either run has any.
    * @param {Model} now
    */
   function tellServer(now) {
     const goesOn = other && goesOnThere(other);
     if ((uiState.along?.goesOn ?? null) === goesOn) return;
     tell({ along: goesOn === null ? null : { goesOn, at: thereOf } });
-    if (now.live) dispatch({ type: 'rate', value: now.rate }); // It is asked anew to play.
+    if (now.live) dispatch({ type: 'rate', value: now.rate }); // Setting the rate resends the play request.
   }
 
   /** @param {OtherRun} run @param {Model} now @param {Model} there @returns {[here: string, there: string]} */

@@ -1,6 +1,6 @@
 /**
- * What two runs come to in numbers, side by side: messages, round trips, elections, and what the newest leader had to
- * repair. The server counts; here they are looked up and drawn.
+ * Shows the statistics of two runs side by side: messages, round trips, elections, and log repairs by the latest
+ * leader. The server computes the values.
  *
  * @module compare/counts
  */
@@ -10,23 +10,23 @@ import { t } from '../lib/i18n.js';
 import { countUpTo } from '../store/bisect.js';
 
 /**
- * As in raftviz/engine/stats.py. Each is a number, apart from `failure`.
+ * The name of a statistic, as in raftviz/engine/stats.py. All are numeric except `failure`.
  * @typedef {'messages'|'until_answer'|'round_trips'|'elections'|'won'|'repaired'|'failure'} Count
  */
 
 /**
- * The counts of a run: from which event on each is how much; null if there is nothing to count.
+ * The history of each statistic: pairs of an event and the value from that event on, null if undefined.
  * @typedef {Record<Count, Array<[seq: number, value: any]>>} CountSteps
  */
 
-/** The counts that are shown, in this order. @type {ReadonlyArray<'messages'|'round_trips'|'elections'|'repaired'>} */
+/** The displayed statistics, in order. @type {ReadonlyArray<'messages'|'round_trips'|'elections'|'repaired'>} */
 const SHOWN = ['messages', 'round_trips', 'elections', 'repaired'];
 
 /**
  * @param {CountSteps} steps
  * @param {Count} count
  * @param {number} seq
- * @returns {any} The count after this event.
+ * @returns {any} The value of the statistic after event `seq`.
  */
 export function countAt(steps, count, seq) {
   return steps[count][countUpTo(steps[count], seq, ([from]) => from) - 1]?.[1] ?? null;
@@ -35,14 +35,14 @@ export function countAt(steps, count, seq) {
 /**
  * @typedef {object} Side
  * @property {CountSteps} steps
- * @property {number} seq The last event that is shown.
+ * @property {number} seq The last displayed event.
  */
 
 /**
  * @param {Side} side
  * @param {typeof SHOWN[number]} count
- * @returns {string} The number. If the last client was refused, or if nobody knows what became of its request, there is
- *   no way to an answer to count; then a word says so.
+ * @returns {string} The formatted value. If the last client request failed or its outcome is unknown, there are no
+ *   round trips to count, and the outcome is returned instead.
  */
 export function countText({ steps, seq }, count) {
   const value = countAt(steps, count, seq);

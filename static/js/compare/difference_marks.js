@@ -1,5 +1,5 @@
 /**
- * Marks the nodes that differ between the two stages: a sign at the node, and highlights on the values that differ.
+ * Marks the nodes that differ between the two stages with an icon, and highlights the differing values.
  *
  * @module compare/difference_marks
  */
@@ -8,7 +8,7 @@ import { attr, svg } from '../lib/dom.js';
 
 /** @typedef {import('../store/differences.js').Difference} Difference */
 
-/** How far outside of the node the sign is, px. */
+/** The distance between the node's edge and the icon, px. */
 const AWAY = 13;
 
 /**
@@ -31,7 +31,7 @@ export function markDifferences(stage, found) {
       ]);
       node.append(sign);
     }
-    // At the edge of the node, on the side without the term.
+    // Place the icon at the node's edge, opposite the term label.
     const pill = Number(node.querySelector('.node-pill')?.getAttribute('x') ?? 0);
     const radius = Number(node.querySelector('.node-disc')?.getAttribute('r') ?? 0);
     const side = pill < -radius / 2 ? 1 : -1;

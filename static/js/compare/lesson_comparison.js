@@ -1,6 +1,6 @@
 /**
- * The comparison that a step of a lesson asks for. It opens when the reader comes to the step, and closes after the
- * last step that asks for it, or at the end of the lesson. What the reader has chosen to compare with stays.
+ * Opens the comparison that a lesson step requests, and closes it after the last such step or at the end of the lesson.
+ * A comparison that the user selected is left open.
  *
  * @module compare/lesson_comparison
  */
@@ -9,24 +9,24 @@ import { asProtocol } from './texts.js';
 
 /**
  * @typedef {object} LessonComparison
- * @property {(what: string|null) => void} begin Says what the page compares with at first, by its address or after a
- *   reload; null if the reader has left the comparison.
- * @property {(model: Pick<import('../types.js').Model, 'screen'|'last'|'ended'>) => void} update To be called with each
- *   new model.
+ * @property {(what: string|null) => void} begin Records the page's initial comparison, from the URL or from before a
+ *   reload; null if the user had closed it.
+ * @property {(model: Pick<import('../types.js').Model, 'screen'|'last'|'ended'>) => void} update Must be called with
+ *   each new model.
  */
 
 /**
  * @param {Pick<import('../store/model.js').UiState, 'compare'>} uiState
  * @param {(what: string) => void} open
- * @param {() => void} close Also ends a comparison that is still being requested.
+ * @param {() => void} close Closes the comparison, even one that is still loading.
  * @returns {LessonComparison}
  */
 export function createLessonComparison(uiState, open, close) {
-  /** What the step before asked for. @type {string|null} */
+  /** The comparison that the previous step requested. @type {string|null} */
   let wished = null;
-  /** What the lesson has opened. @type {string|null} */
+  /** The comparison that the lesson opened. @type {string|null} */
   let opened = null;
-  /** What the page began with. @type {string|null|undefined} */
+  /** The page's initial comparison. @type {string|null|undefined} */
   let first;
   return {
     begin: (what) => void (first = what),

@@ -1,6 +1,6 @@
 /**
- * The run on the other side of a comparison: a branch of the session, or the same commands under another protocol or
- * other rules.
+ * Fetches the other run of a comparison: a branch of the session, or the same commands under another protocol or rule
+ * set.
  *
  * @module compare/other_run
  */
@@ -19,32 +19,32 @@ import { branchIn } from './texts.js';
 
 /**
  * @typedef {{seq: number, command: Record<string, any>, error: import('../types.js').Said, now: number}} Skipped A
- *   command that is not possible under the other rules, and the virtual time at which the other run goes on without it.
+ *   command that cannot run under the other rules, and the virtual time at which the other run skips it.
  */
 
 /**
- * @typedef {[seq: number, nodes: Record<string, string>]} Parts From this event of this run on, what is done to a node
- *   here is done to another one there.
+ * @typedef {[seq: number, nodes: Record<string, string>]} Parts A node mapping. From event `seq` of this run on,
+ *   commands for each listed node go to its counterpart in the other run.
  */
 
 /**
  * @typedef {object} OtherRun
- * @property {string} what What is compared with, as it is written in an address.
- * @property {string} of The branch that it is compared with.
+ * @property {string} what The comparison target, in URL form.
+ * @property {string} of The id of the branch that the other run is compared with.
  * @property {Journal} journal
  * @property {Skipped[]} skipped
- * @property {number[]} added Commands of the other run that go along with the one before them.
+ * @property {number[]} added Extra commands in the other run, each of which belongs to the preceding command.
  * @property {Parts[]} parts
- * @property {{here: CountSteps, there: CountSteps}|null} counts What both runs come to in numbers; null for a branch.
- * @property {number} upto How far this run had come when the other one was requested; Infinity for a branch.
- * @property {number} until The virtual time of this run then, µs; Infinity for a branch.
- * @property {boolean} quiet Whether nothing is left to happen by itself there.
- * @property {boolean} [ended] Whether it has become too long to go on.
+ * @property {{here: CountSteps, there: CountSteps}|null} counts The statistics of both runs; null for a branch.
+ * @property {number} upto This run's last event when the other run was requested; Infinity for a branch.
+ * @property {number} until This run's virtual time at that request, µs; Infinity for a branch.
+ * @property {boolean} quiet Whether the other run has no pending events.
+ * @property {boolean} [ended] Whether the other run has become too long to continue.
  */
 
 /** @typedef {(name: 'variant'|'resync'|'earlier', request: Record<string, any>) => Promise<any>} Ask */
 
-/** How many events an answer to `earlier` has, unless fewer came before. */
+/** The page size of an `earlier` response, in events. */
 export const EARLIER_EVENTS = 50_000;
 
 /** @param {any} answer @returns {Journal} */
@@ -55,10 +55,10 @@ function journalOf({ snapshot, events, now }) {
 }
 
 /**
- * Fetches another branch. Of a long one it fetches only the time that this run shows.
+ * Fetches another branch. For a long branch, fetches only the time range that this run covers.
  * @param {Ask} ask
  * @param {Model} model
- * @param {Journal} journal This run.
+ * @param {Journal} journal The journal of this run.
  * @param {string} id
  */
 async function fetchBranch(ask, model, journal, id) {
@@ -81,9 +81,9 @@ async function fetchBranch(ask, model, journal, id) {
 /**
  * @param {Ask} ask
  * @param {Model} model
- * @param {Journal} journal This run.
+ * @param {Journal} journal The journal of this run.
  * @param {string} what
- * @returns {Promise<OtherRun>} Rejects with the server's message if the run is not available.
+ * @returns {Promise<OtherRun>} The other run. Rejects with the server's message if it is not available.
  */
 export async function fetchOtherRun(ask, model, journal, what) {
   const id = branchIn(what);
@@ -117,9 +117,9 @@ const joined = (steps, more) =>
   );
 
 /**
- * Fetches what has happened in the other run since. Its journal grows, too.
+ * Fetches the other run's new events and appends them to its journal.
  * @param {Ask} ask
- * @param {OtherRun} other Under another protocol or other rules.
+ * @param {OtherRun} other A run under another protocol or rule set.
  * @returns {Promise<OtherRun>}
  */
 export async function fetchMore(ask, other) {
@@ -146,15 +146,15 @@ export async function fetchMore(ask, other) {
 /**
  * @param {OtherRun} other
  * @param {number} last The last event of this run.
- * @param {number} now Its virtual time, µs.
- * @returns {boolean} Whether the other run has come as far. If nothing is left to happen there, time changes nothing.
+ * @param {number} now The virtual time of this run, µs.
+ * @returns {boolean} Whether the other run has caught up. Time is ignored if it has no pending events.
  */
 const hasCome = ({ upto, until, quiet }, last, now) => upto >= last && (quiet || until >= now);
 
 /**
  * @param {OtherRun} other
  * @param {Model} model
- * @returns {boolean} Whether this run has grown since, so that the other one should be requested again.
+ * @returns {boolean} Whether this run has grown past the other run, which should then be fetched again.
  */
 export function isBehind(other, model) {
   if (other.ended) return false;
@@ -167,16 +167,16 @@ export function isBehind(other, model) {
 
 /**
  * @param {OtherRun} other
- * @returns {boolean|null} Whether something is left to happen there if time passes; null for a branch, because its time
- *   only passes while it is the one that plays.
+ * @returns {boolean|null} Whether the other run has pending events; null for a branch, whose time advances only while
+ *   it is active.
  */
 export const goesOnThere = ({ what, quiet, ended }) => (branchIn(what) === null ? !(quiet || ended) : null);
 
 /**
  * @param {Pick<OtherRun, 'skipped'|'parts'>} other
- * @param {number} shown The event of this run that is shown.
- * @returns {{skipped: Skipped[], parts: Record<string, string>}} The commands that the other run has gone without so
- *   far, and the nodes that have another one in their place there.
+ * @param {number} shown The displayed event of this run.
+ * @returns {{skipped: Skipped[], parts: Record<string, string>}} The commands that the other run has skipped so far,
+ *   and the current node mapping.
  */
 export const changesUpTo = ({ skipped, parts }, shown) => ({
   skipped: skipped.filter(({ seq }) => seq <= shown),
@@ -184,15 +184,15 @@ export const changesUpTo = ({ skipped, parts }, shown) => ({
 });
 
 /**
- * @returns {(journal: Journal, other: OtherRun, model: Model) => Alignment} Returns the same alignment as long as
- *   neither run grows.
+ * @returns {(journal: Journal, other: OtherRun, model: Model) => Alignment} A function that aligns the two runs, and
+ *   caches the alignment until either run grows.
  */
 export function createAligner() {
   /** @type {{journal: Journal, other: OtherRun, last: number, tied: boolean, made: Alignment}|null} */
   let held = null;
   return (journal, other, model) => {
     const last = journal.last();
-    // While a run goes on, neither has an end.
+    // The ends of the runs do not correspond during live playback.
     const tied = !model.live && other.upto === last && hasCome(other, last, journal.now());
     if (held?.journal === journal && held.other === other && held.last === last && held.tied === tied) return held.made;
     const id = branchIn(other.what);

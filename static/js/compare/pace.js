@@ -1,31 +1,32 @@
 /**
- * When the other run is asked for again while this one goes on: one request after the other, and the slower the
- * answers, the longer the pauses.
+ * Throttles polling for the other run: one request at a time, with longer delays after slower responses.
  *
  * @module compare/pace
  */
 
-/** The shortest pause between an answer and the next request, ms. */
+/** The minimum delay between a response and the next request, ms. */
 const PAUSE = 250;
 
-/** The pause after a request that failed, ms. */
+/** The delay after a failed request, ms. */
 export const AFTER_FAILURE = 2000;
 
-/** How far this run stays behind its newest event at most, so that the other one is there too, ms. */
+/** The maximum lag of this run behind its newest event while it waits for the other run, ms. */
 const MOST_BEHIND = 1500;
 
-/** How quickly a slow answer is forgotten: its share that still counts at the next one. */
+/** The decay factor applied to the estimated response time at each response. */
 const KEPT = 0.8;
 
 /**
  * @typedef {object} Pace
- * @property {(patient: boolean) => boolean} ready Whether to ask again. Who is not patient does not wait for the pause.
+ * @property {(patient: boolean) => boolean} ready Returns whether the next request may be sent. If `patient` is false,
+ *   the delay applies only after a failure.
  * @property {<T>(request: () => Promise<T>) => Promise<T>} ask
- * @property {() => number} behind How far to stay behind the newest event, so that the answers come in time, ms.
+ * @property {() => number} behind Returns how far playback should lag behind the newest event for responses to arrive
+ *   in time, ms.
  */
 
 /**
- * @param {() => number} now Wall time, ms.
+ * @param {() => number} now Returns the wall time, ms.
  * @returns {Pace}
  */
 export function createPace(now) {

@@ -1,5 +1,5 @@
 /**
- * The names of protocols, rules, runs and differences, as people read them.
+ * Display text for comparisons: the names of protocols, rules, runs and differences.
  *
  * @module compare/texts
  */
@@ -14,42 +14,48 @@ import { ownRules, rulesInForce, rulesInWords } from '../views/parts/rules.js';
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../lib/protocol.js').Protocol} Protocol */
 
-/** The named sets of rules, as in raftviz/variants/__init__.py. */
+/** The named rule sets, as in raftviz/variants/__init__.py. */
 export const RULE_SETS = /** @type {const} */ (['paper', 'document', 'prevote', 'checkquorum', 'careful']);
 
 /** @typedef {typeof RULE_SETS[number]} RuleSetName */
 
-/** What an address has before the id of a branch that is compared with. */
+/** The prefix of a comparison target that names a branch. */
 const BRANCH = 'branch:';
 
 /** @param {string} id @returns {string} */
 export const asBranch = (id) => `${BRANCH}${id}`;
 
-/** @param {string} what @returns {string|null} The id of the branch; null if something else is compared with. */
+/**
+ * @param {string} what
+ * @returns {string|null} The branch id in a comparison target; null if the target is not a branch.
+ */
 export const branchIn = (what) => (what.startsWith(BRANCH) ? what.slice(BRANCH.length) : null);
 
-/** What an address has before the name of a protocol that is compared with. */
+/** The prefix of a comparison target that names a protocol. */
 const PROTOCOL = 'protocol:';
 
 /** @param {string} name @returns {string} */
 export const asProtocol = (name) => `${PROTOCOL}${name}`;
 
-/** @param {string} what @returns {Protocol|null} Null if something else is compared with. */
+/**
+ * @param {string} what
+ * @returns {Protocol|null} The protocol in a comparison target; null if the target is not a protocol.
+ */
 export const protocolIn = (what) => (what.startsWith(PROTOCOL) && PROTOCOLS[what.slice(PROTOCOL.length)]) || null;
 
-/** @param {Protocol} protocol @returns {Protocol[]} The protocols that its runs can be compared with. */
+/** @param {Protocol} protocol @returns {Protocol[]} The protocols that this protocol can be compared with. */
 export const otherProtocols = (protocol) => Object.values(PROTOCOLS).filter(({ name }) => name !== protocol.name);
 
 /** @param {string} what @returns {what is RuleSetName} */
 export const isRuleSet = (what) => RULE_SETS.some((name) => name === what);
 
-/** @param {Protocol} protocol @returns {readonly RuleSetName[]} The sets of rules that its runs can have. */
+/** @param {Protocol} protocol @returns {readonly RuleSetName[]} The rule sets that the protocol supports. */
 export const ruleSetsOf = ({ options }) => (options.includes('pre_vote') ? RULE_SETS : []);
 
 /**
  * @param {string} name
  * @param {Model} model
- * @returns {string} The name of a run, and the rules that hold in it.
+ * @returns {string} The name of the run, followed by its active rules.
  */
 export function runName(name, { protocol, view }) {
   return t('compare.run', { name: branchName(name), rules: rulesInWords(protocol, view.options) });
@@ -57,7 +63,7 @@ export function runName(name, { protocol, view }) {
 
 /**
  * @param {Model} model
- * @returns {string} The name of its protocol, and what its rules have beyond the usual ones.
+ * @returns {string} The name of the run's protocol, followed by its non-default rules.
  */
 export function protocolName({ protocol, view }) {
   return [t(`protocol.${protocol.name}`), ...rulesInForce(view.options)].join(t('comma.list'));
@@ -76,8 +82,8 @@ function logEnd({ last, term }, protocol) {
 
 /**
  * @param {Difference} difference
- * @param {Protocol} protocol The one of this run.
- * @returns {string} The value on this side and the value on the other, for example "term 2 | 1".
+ * @param {Protocol} protocol The protocol of this run.
+ * @returns {string} The values in both runs, for example "term 2 | 1".
  */
 function fieldWords({ field, a, b }, protocol) {
   const sides = (/** @type {(value: any) => string} */ say) => `${say(a)} | ${say(b)}`;
@@ -124,8 +130,8 @@ export function differenceTexts(found, protocol) {
 }
 
 /**
- * @param {Record<string, string>} parts The nodes that have another one in their place in the other run.
- * @returns {string} Who that is; of two that have changed places it says so once.
+ * @param {Record<string, string>} parts The mapping from nodes in this run to their counterparts in the other run.
+ * @returns {string} A description of the mapping. A pair of swapped nodes is listed once.
  */
 export function partsText(parts) {
   const nodes = Object.keys(parts);

@@ -1,5 +1,5 @@
 /**
- * Shows two stages next to each other in the place of one. Each has a caption, and the differences are listed below.
+ * Replaces the page's stage with two captioned stages side by side, and lists their differences below.
  *
  * @module compare/two_stages
  */
@@ -21,11 +21,11 @@ import { differenceTexts, partsText } from './texts.js';
 /** @typedef {import('./other_run.js').Skipped} Skipped */
 
 /**
- * @typedef {object} ButtonActions What the buttons do.
+ * @typedef {object} ButtonActions The button callbacks.
  * @property {() => void} first
  * @property {() => void} next
  * @property {() => void} choose
- * @property {(right: boolean) => void} tell Whose logs, state and key-value store the panels show.
+ * @property {(right: boolean) => void} tell Selects the side whose logs, state and key-value store the panels show.
  * @property {() => void} swap
  * @property {() => void} leave
  * @property {(seq: number) => void} go
@@ -35,21 +35,21 @@ import { differenceTexts, partsText } from './texts.js';
  * @typedef {object} Shown
  * @property {Model} here
  * @property {Model} there
- * @property {boolean} across Whether they run different protocols.
+ * @property {boolean} across Whether the runs use different protocols.
  * @property {Difference[]} found
  * @property {string} nameHere
  * @property {string} nameThere
  * @property {Parameters<ReturnType<typeof createCountLine>['draw']>[0]} counts
  * @property {Skipped[]} skipped
- * @property {Record<string, string>} parts The nodes that have another one in their place there.
- * @property {boolean} left Whether the other run is left behind, because this one goes on.
- * @property {boolean} over Whether the other run has ended before this moment, as it became too long.
- * @property {boolean} stale Whether the other run is being requested again.
+ * @property {Record<string, string>} parts The mapping from nodes in this run to their counterparts in the other run.
+ * @property {boolean} left Whether the other run lags behind this one.
+ * @property {boolean} over Whether the other run ended before this moment because it became too long.
+ * @property {boolean} stale Whether the other run is being fetched again.
  * @property {boolean} right Whether the panels show the right side.
- * @property {boolean} branch Whether the right side is a branch, which could be on the left too.
+ * @property {boolean} branch Whether the right side is a branch, so that the sides can be swapped.
  */
 
-/** @param {Shown} shown @returns {string} How the two runs compare, in a few words. */
+/** @param {Shown} shown @returns {string} A short summary of how the two runs compare. */
 function verdictOn({ here, there, found, left, over, across }) {
   if (over) return t('compare.ended', { time: milliseconds(there.time) });
   if (left) return t(here.aside ? 'compare.aside' : 'compare.behind');
@@ -58,7 +58,7 @@ function verdictOn({ here, there, found, left, over, across }) {
 }
 
 /**
- * @param {HTMLElement} stage The stage of the page.
+ * @param {HTMLElement} stage The page's main stage.
  * @param {ButtonActions} actions
  * @returns {{draw: (shown: Shown) => void, close: () => void}}
  */
@@ -152,7 +152,7 @@ export function createTwoStages(stage, actions) {
   const tabs = document.getElementById('tabs');
   tabs?.querySelector('.tab-list')?.after(sides);
   tabs?.setAttribute('data-whose', '');
-  /** A phone held sideways has little space for both stages beside the panels, so the panels can make way. */
+  /** Toggles the panels, because a phone in landscape has little room for them beside two stages. */
   const panels = html('button', {
     type: 'button',
     class: 'soft compare-panels',
@@ -189,7 +189,7 @@ export function createTwoStages(stage, actions) {
   let size = { width: 0, height: 0, scale: 1, least: 0 };
   /** @type {Shown|null} */
   let latest = null;
-  // The stage of the page has updated its layout before this observer is called, because it was registered first.
+  // The main stage's observer was registered first, so its layout is up to date when this one fires.
   const seen = new ResizeObserver((entries) => {
     for (const {
       target,

@@ -1,6 +1,6 @@
 /**
- * What each action does. Moving the cursor happens on this page alone. Whatever changes the cluster is sent to the
- * server as a command and comes back as events.
+ * The core action handlers. Cursor movement is local to the page. Changes to the cluster are sent to the server as
+ * commands and come back as events.
  *
  * @module controllers/actions
  */
@@ -33,10 +33,10 @@ import { createWhyActions } from './why_actions.js';
 /** @typedef {import('../store/model.js').UiState} UiState */
 /** @typedef {import('../net/room.js').Room} Room */
 
-/** The longest time that a step forward, or the effect of a command, may take on the screen, ms. */
+/** The maximum duration of the animation for a single step and for a command, ms. */
 const LONGEST = Object.freeze({ step: 900, command: 4000 });
 
-/** How long to wait for the events of a command before the next command is sent anyway, ms. */
+/** How long to wait for a command's events before sending the next command anyway, ms. */
 const ARRIVAL = 2000;
 
 /**
@@ -46,8 +46,8 @@ const ARRIVAL = 2000;
  * @property {LessonPlayer} lessonPlayer
  * @property {UiState} uiState
  * @property {Room} room
- * @property {() => number} now Wall time, ms.
- * @property {() => void} changed Asks for a new frame.
+ * @property {() => number} now Returns the wall time, ms.
+ * @property {() => void} changed Requests a redraw.
  * @property {() => void} theme
  * @property {() => void} help
  * @property {() => void} share
@@ -58,18 +58,18 @@ const ARRIVAL = 2000;
  * @property {() => Promise<boolean>} copyState
  */
 
-/** The part of the shortest election timeout that a new sandbox skips. */
+/** The fraction of the minimum election timeout that a new sandbox skips. */
 const QUIET = 0.9;
 
 /**
- * @typedef {{branch: string, first: number, last: number}} Done What a command did: events `first` to `last` of a
+ * @typedef {{branch: string, first: number, last: number}} Done The result of a command: events `first` to `last` of a
  *   branch.
  */
 
 /**
  * @param {Context} context
  * @returns {{handlers: Handlers, noticed: () => void, longest: () => number|undefined}} Call `noticed` whenever events
- *   or branches have come in. `longest` is how long these events may take to be shown, ms.
+ *   or branches arrive. `longest` returns the maximum time for animating those events, ms.
  */
 export function createHandlers({
   store,
@@ -88,11 +88,11 @@ export function createHandlers({
   comparison,
   copyState,
 }) {
-  /** How many commands have not been answered yet. */
+  /** The number of commands awaiting a response. */
   let waiting = 0;
   /** @type {number} */
   let longest = LONGEST.command;
-  /** What the latest command did. @type {Promise<Done|null>} */
+  /** The result of the latest command. @type {Promise<Done|null>} */
   let latest = Promise.resolve(null);
   /** @type {Array<{done: Pick<Done, 'branch'|'last'>, resolve: () => void}>} */
   let awaited = [];
@@ -110,7 +110,7 @@ export function createHandlers({
     changed();
   }
 
-  /** Stops all movement. If this page controls the room, it stops the server's playing too. */
+  /** Stops local playback, and also the server's if this page is the presenter. */
   function settle() {
     uiState.notice = null;
     lessonPlayer.stop();
@@ -120,7 +120,7 @@ export function createHandlers({
     }
   }
 
-  /** Where a command should take effect. Null means the head of the branch, wherever that is by then. */
+  /** Returns the position at which a command should apply, or null for the head of the branch at that time. */
   function here() {
     if (!store.lesson() && player.atHead()) {
       player.release();
@@ -132,15 +132,15 @@ export function createHandlers({
     return { branch: store.active(), seq: player.seq() };
   }
 
-  /** Whether the events of a command have arrived. @param {Pick<Done, 'branch'|'last'>} done */
+  /** Returns whether a command's events have arrived. @param {Pick<Done, 'branch'|'last'>} done */
   const came = (done) => store.active() === done.branch && store.last(done.branch) >= done.last;
 
   /**
-   * Sends a command after the ones before it. Commands that were sent together stay together, on the branch that the
-   * first one created.
+   * Sends a command after all earlier ones. Commands sent together all apply to the branch that the first one created.
    * @param {Record<string, any>} command
-   * @param {() => string} [late] What to say if time would pass in vain, in place of the words of the server.
-   * @returns {Promise<Done|null>} Null if the command was refused.
+   * @param {() => string} [late] Returns a notice to show instead of the server's error if the awaited event never
+   *   occurs.
+   * @returns {Promise<Done|null>} The result, or null if the server rejected the command.
    */
   async function act(command, late) {
     const first = waiting === 0;
@@ -171,7 +171,7 @@ export function createHandlers({
     return refused ? null : done;
   }
 
-  /** Sends several commands that a person sees as one action. @param {Array<Record<string, any>>} commands */
+  /** Sends several commands as a single user action. @param {Array<Record<string, any>>} commands */
   async function gesture(commands) {
     const done = (await Promise.all(commands.map((command) => act(command)))).filter((each) => each !== null);
     const branch = done[0]?.branch;
@@ -198,12 +198,15 @@ export function createHandlers({
     });
   }
 
-  /** Without a connection only this page pauses. The room goes on, and the page says so once the connection is back. */
+  /** Asks the server to pause. While disconnected only this page pauses, and it shows the room's state on reconnect. */
   function askToPause() {
     if (uiState.connection === 'open') room.ask('pause').catch(failed);
   }
 
-  /** Only who steers lets time pass in the room. @returns {boolean} Whether somebody else does. */
+  /**
+   * Shows a notice if this page is a viewer, because only a presenter may advance time.
+   * @returns {boolean} Whether this page is a viewer.
+   */
   function watches() {
     if (store.role() === 'presenter') return false;
     note(t('note.watching'));
@@ -228,8 +231,8 @@ export function createHandlers({
   }
 
   /**
-   * Lets a new cluster run from shortly before its first election on. Until then nothing can happen. Where nobody is
-   * elected, nothing happens before a client asks.
+   * Starts a new cluster, skipping the idle time before its first election. Does nothing for a leaderless protocol,
+   * which is idle until a client sends a request.
    */
   async function begin() {
     if (!hasLeaders(protocolNamed(store.session()?.cluster?.protocol))) return;
@@ -271,7 +274,7 @@ export function createHandlers({
     lessonPlayer.locate();
   }
 
-  /** Lets time pass from the head on until the next moment of this kind. @param {'election'|'commit'} kind */
+  /** Advances time from the head of the branch until the next election or commit. @param {'election'|'commit'} kind */
   function runOn(kind) {
     jump(() => player.seekSeq(player.journal().last()));
     const protocol = protocolNamed(store.session()?.cluster?.protocol);
@@ -293,7 +296,7 @@ export function createHandlers({
     else note(t(`note.${kind}.yet`));
   }
 
-  /** Goes to the next moment of interest, or back to the previous one. @param {1|-1} direction */
+  /** Seeks to the next or previous timeline mark of the selected kinds. @param {1|-1} direction */
   function toMoment(direction) {
     player.finish();
     const find = direction > 0 ? nextMark : previousMark;
@@ -308,14 +311,17 @@ export function createHandlers({
     if (store.playing().on && player.following() && store.role() === 'presenter') askToPlay();
   }
 
-  /** Shows another branch: a presenter to everybody in the room, others on their page only. @param {string} id */
+  /**
+   * Switches to another branch: for the whole room if this page is the presenter, otherwise locally.
+   * @param {string} id
+   */
   function toBranch(id) {
     const shown = store.role() === 'presenter' ? room.switchTo(id) : room.visit(id);
     shown.then(changed, failed);
   }
 
   /**
-   * Does something in the lesson. If another branch is on the screen, it first goes back to the lesson's own branch.
+   * Runs a lesson navigation callback. If another branch is displayed, switches to the lesson's branch instead.
    * @param {() => void} move
    */
   function inLesson(move) {
@@ -328,7 +334,7 @@ export function createHandlers({
   }
 
   /**
-   * Undoes or redoes the last action. In a lesson it goes a step back or forward instead.
+   * Undoes or redoes the last action. In a lesson, moves one step back or forward instead.
    * @param {'undo'|'redo'} which
    */
   async function take(which) {

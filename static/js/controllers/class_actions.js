@@ -1,6 +1,6 @@
 /**
- * The class in a room. The teacher's page tells where it is, and the pages of the class go there too, until somebody
- * looks around alone. Questions, answers and links for helpers are sent to the room here as well.
+ * Classroom action handlers. The teacher's page broadcasts its position, and each student's page follows it until the
+ * student navigates independently. Questions and answers are also sent to the room from here.
  *
  * @module controllers/class_actions
  */
@@ -20,7 +20,7 @@ import { noClassroom } from '../store/classroom.js';
 /** @typedef {import('../store/classroom.js').Told} Told */
 /** @typedef {Exclude<import('../lib/dispatch.js').ClassAction, 'composeQuestion'>} ClassAction */
 
-/** Actions that show another moment or another part of the run. */
+/** Actions that navigate to another moment or another part of the run. */
 const MOVES = /** @type {const} */ ([
   'play',
   'pause',
@@ -54,10 +54,10 @@ const MOVES = /** @type {const} */ ([
   'swap',
 ]);
 
-/** How often the teacher's page tells where it is, at most, ms. */
+/** The minimum interval between broadcasts of the teacher's position, ms. */
 const TELL_TIME = 120;
 
-/** The longest time in which a page catches up with the teacher, ms. */
+/** The maximum time that a page takes to catch up with the teacher, ms. */
 const LONGEST = 900;
 
 /**
@@ -67,21 +67,21 @@ const LONGEST = 900;
  *   showTeaching: () => void,
  *   leave?: (address: string) => void,
  *   later?: (call: () => void, ms: number) => void,
- * }} context `compareWith` also ends a comparison; `showTeaching` opens the panel of the teacher.
- * @param {Omit<Handlers, ClassAction>} handlers The handlers of the page.
+ * }} context `compareWith(null)` closes the comparison; `showTeaching` opens the teacher's dialog.
+ * @param {Omit<Handlers, ClassAction>} handlers The page's handlers, which are extended.
  */
 export function withClassActions(context, handlers) {
   const { store, player, lessonPlayer, uiState, room, now, changed } = context;
   const later = context.later ?? ((call, ms) => void setTimeout(call, ms));
   const leave = context.leave ?? ((address) => location.assign(address));
-  /** Whether this page was the last one that moved. Only that one tells where the teacher is. */
+  /** Whether this page was the last presenter to navigate. Only that page broadcasts its position. */
   let leads = true;
-  /** By this name, which the server has given it, the page knows its own messages again. @type {string|null} */
+  /** The id that the server assigned to this page, used to recognize its own broadcasts. @type {string|null} */
   let self = null;
-  /** What the others were told last, as JSON. */
+  /** The last broadcast position, as JSON. */
   let last = '';
   let telling = false;
-  /** Steps whose question this page has put to the class. @type {Set<number>} */
+  /** The steps whose question this page has sent to the class. @type {Set<number>} */
   const asked = new Set();
 
   const classroom = () => uiState.classroom;
@@ -132,15 +132,15 @@ export function withClassActions(context, handlers) {
       tell();
     }, TELL_TIME);
     room.ask('show', { place }).catch(() => {
-      last = ''; // The next frame tries again.
+      last = ''; // Retry on the next frame.
     });
   }
 
-  /** Whether this page has stopped following only to look at something on the stage. */
+  /** Whether this page stopped following only because the student selected something on the stage. */
   let glances = false;
 
   /**
-   * Somebody has moved: the teacher's page now leads, and a page of the class no longer follows.
+   * Handles local navigation: a presenter's page starts broadcasting, and a student's page stops following.
    * @param {boolean} [glance]
    */
   function moved(glance = false) {
@@ -182,15 +182,16 @@ export function withClassActions(context, handlers) {
     }
   }
 
-  /** Goes where the teacher is. */
+  /** Moves to the teacher's position. */
   async function follow() {
     const { place } = classroom();
     if (!place) return;
     if (place.branch !== store.active()) {
-      if (!store.branches().some(({ id }) => id === place.branch)) return; // It is about to arrive, or gone.
+      // The branch has not arrived yet, or was deleted.
+      if (!store.branches().some(({ id }) => id === place.branch)) return;
       await room.visit(place.branch);
       if (classroom().place !== place) {
-        await follow(); // The teacher has gone on in the meantime.
+        await follow(); // The teacher moved in the meantime.
         return;
       }
     }
@@ -227,10 +228,13 @@ export function withClassActions(context, handlers) {
   /** @returns {import('../store/classroom.js').ClassQuestion|null} */
   const question = () => classroom().question;
 
-  /** @param {import('../store/classroom.js').ClassQuestion} asked @returns {boolean} Whether anybody has answered. */
+  /**
+   * @param {import('../store/classroom.js').ClassQuestion} asked
+   * @returns {boolean} Whether any student has answered.
+   */
   const answered = ({ counts = [] }) => counts.some((count) => count > 0);
 
-  /** At a question of the lesson, the class answers it too. @param {Model} model */
+  /** Sends the current step's question to the class, if the step has one. @param {Model} model */
   function askAtStep({ lesson, step, playing, answers }) {
     const { taught, people = 0 } = classroom();
     if (!taught || people === 0 || !leads || !lesson || playing || String(step) in answers || asked.has(step)) return;
@@ -327,7 +331,10 @@ export function withClassActions(context, handlers) {
     },
   };
 
-  /** On the stage, a click on a server answers a question about servers. @type {Handlers['select']} */
+  /**
+   * Handles a selection. While a question about nodes is open, a student's click on a node answers it.
+   * @type {Handlers['select']}
+   */
   function select(action) {
     const open = question();
     const choice = open?.choices.indexOf(action.selection?.id ?? '') ?? -1;
@@ -346,12 +353,15 @@ export function withClassActions(context, handlers) {
     if (uiState.selection === null) looked();
   }
 
-  /** Whoever has only looked at something on the stage follows again. */
+  /** Resumes following if the student had only selected something on the stage. */
   function looked() {
     if (glances) own.followClass({ type: 'followClass' });
   }
 
-  /** Who watches goes on in a room of their own, and leaves the teacher's as it is. @type {Handlers['tryOut']} */
+  /**
+   * Continues in the sandbox. A viewer gets a copy of the room, so the teacher's room is unchanged.
+   * @type {Handlers['tryOut']}
+   */
   function tryOut(action) {
     if (store.role() === 'viewer') own.tryHere({ type: 'tryHere' });
     else handlers.tryOut(action);
@@ -366,11 +376,11 @@ export function withClassActions(context, handlers) {
     };
   }
 
-  /** Where the page was when it saw that the latest question was closed. */
+  /** The page's position when it saw the latest question close. */
   let closed = { id: 0, at: '' };
 
   /**
-   * The answers disappear when the page goes on, and a question that nobody can answer any more when the room is gone.
+   * Dismisses a closed question's results once the page moves on, and an open question once the room is gone.
    * @param {Model} model
    */
   function putAway({ branch, step }) {
@@ -385,12 +395,15 @@ export function withClassActions(context, handlers) {
     else if (closed.at !== at) amend({ dismissed: latest.id });
   }
 
-  /** A question ends when the teacher goes on, even if it reaches the class only after that. @param {Model} model */
+  /**
+   * Closes a lesson question once the teacher is on another step, even if it opened after the teacher moved.
+   * @param {Model} model
+   */
   function leaveQuestion({ lesson, step }) {
     const open = question();
     if (!lesson || !leads || !open?.open || open.step === undefined || open.step === step) return;
     if (open.id <= classroom().dismissed) return;
-    if (!answered(open)) asked.delete(open.step); // Whoever comes back is asked again.
+    if (!answered(open)) asked.delete(open.step); // Ask again if the teacher returns to the step.
     room.ask('close', { question: open.id }).catch(() => {});
     amend({ dismissed: open.id });
   }
@@ -409,8 +422,8 @@ export function withClassActions(context, handlers) {
     /**
      * @param {Opened} answer
      * @param {boolean} again
-     * @param {boolean} free Whether the address names a moment.
-     * @param {string|null} from The room of the class from which this room was copied.
+     * @param {boolean} free Whether the URL specifies a moment.
+     * @param {string|null} from The id of the teacher's room, if this room is a copy of it.
      */
     opened(answer, again, free, from) {
       self = answer.self ?? null;
@@ -440,12 +453,12 @@ export function withClassActions(context, handlers) {
         uiState.answers = { ...uiState.answers, [latest.step]: votes[latest.id] };
       }
       amend(told);
-      if (alone) last = ''; // Those who have just come do not know yet where the teacher is.
+      if (alone) last = ''; // Students who just joined do not have the teacher's position yet.
     },
     placed,
-    /** The teacher has ended the class. */
+    /** Records that the teacher ended the class. */
     ended: () => amend({ over: true }),
-    /** Somebody has taken back the link with which this page could steer. */
+    /** Makes this page a viewer after its co-presenter link is revoked. */
     dismissed() {
       store.setRole('viewer');
       uiState.notice = t('class.dismissed');

@@ -1,6 +1,5 @@
 /**
- * Shows what belongs to a class: the bar below the header, the card with a question, and the panels of the teacher. The
- * parts are loaded when the page first needs them.
+ * Shows the classroom UI: the class bar, the question card and the teacher's dialogs. Each part is loaded lazily.
  *
  * @module controllers/class_view
  */
@@ -78,11 +77,11 @@ export function createClassView({ model, ask, uiState, changed }, dispatch) {
         shownParts()
           .then(([{ createClassBar }, { createQuestionCard }]) => {
             const card = createQuestionCard(dispatch, () => void saveTable().catch(failed), richText);
-            desk?.prepend(card.root); // With the keyboard, the question comes first.
+            desk?.prepend(card.root); // Put the question first in the tab order.
             parts = [createClassBar(root, dispatch), card];
             changed();
           })
-          .catch(() => (coming = false)); // The next frame tries again.
+          .catch(() => (coming = false)); // Retry on the next frame.
       }
       for (const each of parts) each.update(now, null);
       panel?.update(now);

@@ -1,6 +1,6 @@
 /**
- * The dialogs of a room's page, the comparison and the tour. Each is loaded in an idle moment, or when it is first
- * used, and created once.
+ * Manages the room page's dialogs, the comparison and the tour. Each is loaded when the browser is idle or on first
+ * use, and created once.
  *
  * @module controllers/dialogs
  */
@@ -25,20 +25,20 @@ function createLatePart(load, create, failed) {
         .then((loaded) => act((part ??= create(loaded))))
         .catch(failed);
     },
-    /** Undefined until it is first used. */
+    /** Returns the part, or undefined before its first use. */
     get: () => part,
   };
 }
 
 /**
- * @typedef {object} Source What the dialogs need from the page.
+ * @typedef {object} Source The page state and callbacks that the dialogs need.
  * @property {() => import('../types.js').Model} model
- * @property {() => import('../store/journal.js').Journal} journal The branch on the screen.
- * @property {() => import('../export/model_at.js').Span|null} window The range of the space-time diagram.
- * @property {() => string[]} lines The lines of the state.
+ * @property {() => import('../store/journal.js').Journal} journal Returns the journal of the displayed branch.
+ * @property {() => import('../export/model_at.js').Span|null} window Returns the time window of the space-time diagram.
+ * @property {() => string[]} lines Returns the cluster state as lines of text.
  * @property {(name: 'save'|'record'|'variant'|'resync'|'earlier', request: Record<string, any>) => Promise<any>} ask
  * @property {import('../store/model.js').UiState} uiState
- * @property {() => void} changed Asks for a new frame.
+ * @property {() => void} changed Requests a redraw.
  * @property {import('../store/player.js').Player['stayBehind']} stayBehind
  */
 
@@ -56,7 +56,7 @@ export function createDialogs(source, dispatch, store) {
     changed();
   }
 
-  /** The run with which this one is compared, for pictures and paper. */
+  /** Returns the other run of the comparison, for export and printing. */
   const beside = () => comparison.get()?.beside() ?? null;
 
   const takeAwayDialog = createLatePart(
@@ -110,7 +110,7 @@ export function createDialogs(source, dispatch, store) {
     helpDialog.use((dialog) => dialog.show(source.model().protocol));
   }
 
-  /** An exported page has no server that could run the commands under another protocol. */
+  /** An exported page has no server to replay the commands under another protocol. */
   const recorded = 'recorded' in document.body.dataset;
 
   /** @param {(compare: import('../compare/compare.js').Compare) => void} act */
@@ -119,7 +119,7 @@ export function createDialogs(source, dispatch, store) {
     if (uiState.room && !nothingElse) comparison.use(act);
   }
 
-  /** Compares with what an address names. @param {string} what */
+  /** Opens a comparison with a target given in URL form. @param {string} what */
   const compareWith = (what) => withComparison(({ open }) => void open(what));
   const lessonComparison = createLessonComparison(uiState, compareWith, () => withComparison(({ close }) => close()));
 

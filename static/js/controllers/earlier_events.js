@@ -1,18 +1,17 @@
 /**
- * Goes to moments that the page does not have: after a long time, or when it came late, it has the latest events only.
- * The server still has the others.
+ * Seeks to events that the page has not loaded. After a long session or a late join, the page holds only the latest
+ * events and must fetch earlier ones from the server.
  *
  * @module controllers/earlier_events
  */
 
 import { t } from '../lib/i18n.js';
 
-/** How many events the page fetches by itself to reach a moment. The button "Earlier" goes further back. */
+/** The maximum number of events fetched automatically for one seek. The "Earlier" button goes further back. */
 const FURTHEST = 200_000;
 
 /**
- * Goes to the state after an event. If it came before the first stored one, it is fetched, unless the person goes
- * elsewhere in the meantime.
+ * Seeks to the state after an event, fetching earlier events if necessary. Stops if the user navigates in the meantime.
  * @param {Pick<import('./actions.js').Context, 'store'|'player'|'uiState'|'room'|'changed'>} context
  * @param {number} seq
  */
@@ -32,7 +31,7 @@ export async function goBackTo({ store, player, uiState, room, changed }, seq) {
       if (store.active() !== branch || player.journal() !== shown || player.seq() !== at || player.moving()) return;
       store.earlier(branch, answer);
       if (store.journal().first === first) return;
-      if (isOld && isMissing()) continue; // The old journal has the event.
+      if (isOld && isMissing()) continue; // The old journal still contains the event.
       player.use(store.journal());
       player.seekSeq(seq);
       changed();

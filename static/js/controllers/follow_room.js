@@ -1,6 +1,6 @@
 /**
- * Keeps the page in step with its room: where the cursor goes when the room is entered, when events arrive, and when
- * the server begins or stops to play.
+ * Keeps the cursor in sync with the room when the page joins, when events arrive, and when the server starts or stops
+ * playback.
  *
  * @module controllers/follow_room
  */
@@ -14,25 +14,25 @@ import { goToEvent, goToStep, isOutsideStep, restoreVisit } from './start_positi
 /** @typedef {import('../types.js').Opened} Opened */
 /** @typedef {import('../types.js').Playing} Playing */
 
-/** The speed of a lesson and of a sandbox until a person chooses one: virtual seconds per real second. */
+/** The default playback rates for lessons and sandboxes, in virtual seconds per real second. */
 export const START_RATE = Object.freeze({ lesson: 1 / 50, sandbox: 1 / 20 });
 
-/** The message when the server stops playing by itself. */
+/** The translation keys of the notices shown when the server stops playback by itself, by reason. */
 const STOPPED = Object.freeze({ quiet: 'stopped.quiet', violation: 'stopped.violation' });
 
 /**
  * @typedef {object} Page
- * @property {DOMStringMap} asked What the address asks for, as the server wrote it into the page.
- * @property {number|null} event The event that the address names.
- * @property {() => import('../net/room.js').Room} room The connection to the room, once it exists.
+ * @property {DOMStringMap} asked The URL parameters, as the server rendered them into the page.
+ * @property {number|null} event The event specified in the URL.
+ * @property {() => import('../net/room.js').Room} room Returns the room connection, once it exists.
  * @property {ReturnType<typeof import('../store/cursors.js').createCursors>} cursors
  * @property {ReturnType<typeof import('./run_autosave.js').createRunKeeper>} runKeeper
- * @property {(answer: Opened) => Place|null} entered Called when a room has been entered for the first time.
- *   Returns the position to restore.
- * @property {(answer: Opened) => void} welcome Called when the page shows the room for the first time.
- * @property {(playing: Playing) => string} reason Why the server stopped, in words.
- * @property {() => void} noticed Called after events or branches have arrived.
- * @property {() => number|undefined} longest How long new events may take to be shown, ms.
+ * @property {(answer: Opened) => Place|null} entered Called when the page first joins a room. Returns the position to
+ *   restore.
+ * @property {(answer: Opened) => void} welcome Called when the page first displays the room.
+ * @property {(playing: Playing) => string} reason Returns a description of why the server stopped playback.
+ * @property {() => void} noticed Called after events or branches arrive.
+ * @property {() => number|undefined} longest Returns the maximum time for animating new events, ms.
  */
 
 /**
@@ -43,7 +43,7 @@ const STOPPED = Object.freeze({ quiet: 'stopped.quiet', violation: 'stopped.viol
 export function followRoom({ store, player, lessonPlayer, uiState, now, changed }, page) {
   const { asked, cursors, runKeeper } = page;
   let playedBefore = false;
-  /** The last event that had arrived when the connection was lost. */
+  /** The last event received before the connection was lost. */
   let lastBefore = 0;
 
   /** @param {Playing} playing */
@@ -63,14 +63,14 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     changed();
   }
 
-  /** Goes to an event, even if the answer of the room did not contain it. @param {number} seq */
+  /** Seeks to an event, fetching it if the room's response did not include it. @param {number} seq */
   function goTo(seq) {
     void goBackTo({ store, player, uiState, room: page.room(), changed }, seq);
   }
 
   /**
-   * Whether the page is where the room is, or on the way there.
-   * @param {number} last The last event that the page had before the latest ones arrived.
+   * Returns whether the cursor is at the room's current position or moving toward it.
+   * @param {number} last The page's last event before the latest batch arrived.
    */
   function isWithRoom(last) {
     const end = Math.min(last, player.journal().last());
@@ -78,12 +78,12 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     return store.playing().on && player.atHead();
   }
 
-  /** Whether the events are being fetched that lead back to the cursor. */
+  /** Whether earlier events are being fetched to reach the cursor. */
   let goingBack = false;
 
   /**
-   * Where the page lacked too much, only the latest part of the run has come, in a new journal. Who looks at an earlier
-   * moment stays in the old one until the new one reaches back to it.
+   * Keeps the cursor at its event when the journal is replaced. A page that missed too many events receives a new
+   * journal with only the latest ones, so the cursor stays in the old journal until the new one extends back to it.
    */
   async function stay() {
     if (goingBack || player.journal() === store.journal() || !cursors.isOnActive()) return;
@@ -102,8 +102,8 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
   }
 
   /**
-   * Shows what has come all at once.
-   * @param {boolean} withRoom Whether to go to the end. Otherwise the cursor stays at its event.
+   * Displays a batch of missed events without animating them.
+   * @param {boolean} withRoom Whether to jump to the end. Otherwise the cursor stays at its event.
    */
   function catchUp(withRoom) {
     if (!withRoom) {
@@ -115,14 +115,14 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     if (store.playing().on) player.live(now());
   }
 
-  /** Goes to the event that the address names, if any. @param {Opened} answer */
+  /** Seeks to the event specified in the URL, if any. @param {Opened} answer */
   function goToAskedEvent(answer) {
     const { event } = page;
     if (event === null || isOutsideStep(store.lesson(), asked.step, event)) return;
     const go = () => {
       goToEvent({ seekSeq: goTo, journal: player.journal }, uiState, event, store.lesson() !== null);
       lessonPlayer.locate(asked.step ? Number(asked.step) - 1 : undefined);
-      // The address names a moment, so the cursor does not follow what the server is playing now.
+      // The URL specifies a moment, so do not follow the server's current playback.
       playedBefore = store.playing().on;
       changed();
     };
@@ -144,7 +144,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     const before = page.entered(answer);
     const lesson = store.lesson();
     const isLessonPage = lesson !== null && asked.kind === 'lesson';
-    // The run of a lesson is the same in every room.
+    // A lesson's run is the same in every room.
     const same = before?.room === answer.room || isLessonPage ? before : null;
     if (isLessonPage) restoreVisit(lesson, lessonPlayer, uiState, asked.step);
     if (same) uiState.answers = same.answers;

@@ -1,6 +1,6 @@
 /**
- * The actions of a lesson beyond its steps: showing the outcome of a prediction, continuing in the sandbox from the
- * current state, free prediction, and presenting the lesson.
+ * Lesson action handlers other than step navigation: showing a prediction's outcome, continuing in the sandbox, free
+ * prediction, and the slideshow.
  *
  * @module controllers/lesson_actions
  */
@@ -26,10 +26,10 @@ import { newRound, pendingGuess, withTurn } from '../store/prediction_round.js';
  *   import('./actions.js').Context,
  *   'store'|'player'|'lessonPlayer'|'uiState'|'room'|'now'|'changed'
  * > & {dispatch?: import('../types.js').Dispatch}} Context
- *   `dispatch` is that of the page, so that the clicker of a slideshow does what a key does.
+ *   `dispatch` is the page's dispatcher, so that a presentation remote behaves like the keyboard.
  */
 
-/** The longest time that one step of a prediction takes on the screen, ms. */
+/** The maximum duration of the animation after a guess, ms. */
 const LONGEST_TURN = 1500;
 
 /**
@@ -41,14 +41,14 @@ const LONGEST_TURN = 1500;
  *   noticed: () => void,
  *   longest: () => number|undefined,
  *   part: import('../types.js').ViewPart,
- * }} The same, extended by what is defined here.
+ * }} The same members with the lesson handlers added, and a view that updates the slideshow.
  */
 export function withLessonActions(
   { store, player, lessonPlayer, uiState, room, now, changed, dispatch: pageDispatch },
   { handlers, noticed, longest },
   get = fetchOrExplain,
 ) {
-  /** Every answer that was fetched. @type {Map<string, Promise<{events: WireEvent[], now: number}>>} */
+  /** Cached outcome requests, by URL. @type {Map<string, Promise<{events: WireEvent[], now: number}>>} */
   const outcomes = new Map();
 
   /** @param {unknown} error */
@@ -96,14 +96,14 @@ export function withLessonActions(
     changed();
   }
 
-  /** A guess at the head is judged when its events have arrived. */
+  /** Scores a guess made at the head of the branch once its events have arrived. */
   function judge() {
     const turn = uiState.round?.turn;
     if (turn && turn.mark === null && store.active() === turn.branch && store.last(turn.branch) >= turn.to) play(turn);
   }
 
   /**
-   * A guess that a person has put together but not submitted when the run moves on.
+   * Returns the guess that the user has composed but not submitted, or undefined if there is none.
    * @returns {import('../store/prediction.js').Guess|null|undefined}
    */
   const weighed = () =>
@@ -113,7 +113,7 @@ export function withLessonActions(
       protocolNamed(store.session()?.cluster?.protocol),
     );
 
-  /** Goes one event forward. If a guess has been put together, this submits it. @type {Handlers['step']} */
+  /** Steps forward one event, or submits the pending guess if there is one. @type {Handlers['step']} */
   function step(action) {
     const made = weighed();
     if (made === undefined) handlers.step(action);
@@ -121,7 +121,7 @@ export function withLessonActions(
   }
 
   /**
-   * Goes to the next step of the lesson. This also submits a guess, which is about the first change on the way.
+   * Goes to the next lesson step. A pending guess is scored against the first change on the way.
    * @type {Handlers['next']}
    */
   function next(action) {
@@ -153,7 +153,7 @@ export function withLessonActions(
     }
   }
 
-  /** Created when it is first used. @type {import('./slideshow.js').Slideshow|null} */
+  /** Created on first use. @type {import('./slideshow.js').Slideshow|null} */
   let slideshow = null;
 
   /** @param {(slideshow: import('./slideshow.js').Slideshow) => void} act */
@@ -200,7 +200,7 @@ export function withLessonActions(
     step,
     next,
     swap() {
-      if (uiState.compare) return; // Both runs have the large place.
+      if (uiState.compare) return; // A comparison already fills the main area.
       const focus = focusOf(store.lesson()?.steps[Math.max(0, lessonPlayer.step())], uiState.phone);
       uiState.swapped = uiState.swapped === focus ? null : focus;
     },

@@ -1,19 +1,22 @@
 /**
- * Keeps the address of a lesson at the step that is read, so that a copied address and a bookmark lead there.
+ * Keeps the URL in sync with the current lesson step, so that copied links and bookmarks open that step.
  *
  * @module controllers/lesson_url
  */
 
-/** How long a step has to stay before the address names it, ms. Browsers refuse to change an address too often. */
+/** The debounce delay for URL updates, ms. Browsers reject overly frequent history changes. */
 const STAYS = 250;
 
 /**
- * @param {DOMStringMap} asked What the address asks for. It is changed with the address.
- * @param {() => void} moved Called after a change.
+ * @param {DOMStringMap} asked The page's URL parameters, which are updated along with the URL.
+ * @param {() => void} moved Called after the URL changes.
  * @returns {import('../types.js').ViewPart}
  */
 export function createLessonAddress(asked, moved) {
-  /** The step that the address stands for; one that names an event has it, too. @type {number|null} */
+  /**
+   * The step that the URL refers to. If the URL specifies an event, this is null until the event's step is known.
+   * @type {number|null}
+   */
   let named = asked.event ? null : Number(asked.step || 1);
   let wanted = named;
   /** @type {ReturnType<typeof setTimeout>|undefined} */
@@ -25,7 +28,7 @@ export function createLessonAddress(asked, moved) {
     const there = new URL(location.href);
     there.searchParams.set('step', String(named));
     there.searchParams.delete('event');
-    // The history does not grow: "Back" leads to the page before the lesson.
+    // Replace the history entry, so that Back returns to the page before the lesson.
     history.replaceState(history.state, '', there);
     asked.step = String(named);
     delete asked.event;

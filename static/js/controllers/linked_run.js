@@ -1,5 +1,5 @@
 /**
- * Opens the run that is contained in a link, so that it needs no room.
+ * Decodes a run that is embedded in a link and needs no existing room.
  *
  * @module controllers/linked_run
  */
@@ -10,8 +10,8 @@ import { packedIn, unpack } from '../export/links.js';
 
 /**
  * @param {string} fragment
- * @returns {Promise<{session: any, texts: string, problem: string|null}>} `texts` is the address of the lesson's texts
- *   in the page's language; `problem` says why the run could not be opened.
+ * @returns {Promise<{session: any, texts: string, problem: string|null}>} The decoded session. `texts` is the URL of
+ *   the lesson's translation; `problem` is the error message if decoding failed.
  */
 export async function openLinkedRun(fragment) {
   const packed = packedIn(fragment);

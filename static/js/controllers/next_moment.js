@@ -1,6 +1,5 @@
 /**
- * The next election and the next commit of a cluster that runs by itself: what to wait for, and what to say if nothing
- * of that kind comes.
+ * Builds the commands that advance a cluster to its next election or commit, and the notices shown if none occurs.
  *
  * @module controllers/next_moment
  */
@@ -12,20 +11,20 @@ import { t } from '../lib/i18n.js';
 /** @typedef {'election'|'commit'} Wanted */
 /** @typedef {import('../types.js').View} View */
 
-/** How far ahead to look, ms of virtual time. */
+/** The maximum look-ahead, ms of virtual time. */
 const FURTHEST = 5000;
 
 /** @param {View} view */
 const running = ({ nodes }) => Object.entries(nodes).filter(([, node]) => !node.crashed);
 
-/** @param {View} view @returns {number} The last index that a running node knows to be committed. */
+/** @param {View} view @returns {number} The highest commit index among the running nodes. */
 const committed = (view) => Math.max(0, ...running(view).map(([, node]) => node.commitIndex));
 
 /**
  * @param {Wanted} kind
  * @param {View} head
- * @returns {Record<string, any>} The command that lets time pass until then. If it never comes to that, the server
- *   refuses, and no time passes.
+ * @returns {Record<string, any>} The command that advances time to the next such event. If none occurs, the server
+ *   rejects the command and time does not advance.
  */
 export function untilNext(kind, head) {
   const wanted = kind === 'election' ? { elected: true } : { committed: committed(head) + 1 };
@@ -34,7 +33,7 @@ export function untilNext(kind, head) {
 
 /**
  * @param {View} view
- * @returns {string|null} Who leads now and reaches a majority, so that nobody has a reason to replace it.
+ * @returns {string|null} The leader that can reach a majority and so will not be replaced; null if there is none.
  */
 function firmLeader(view) {
   const up = running(view);
@@ -50,7 +49,7 @@ function firmLeader(view) {
  * @param {Wanted} kind
  * @param {View} head
  * @param {import('../lib/protocol.js').Protocol} protocol
- * @returns {string} Why no such moment comes, and what would bring one.
+ * @returns {string} A notice that explains why no such event occurs and how to cause one.
  */
 export function noneComes(kind, head, protocol) {
   const facts = { seconds: FURTHEST / 1000 };

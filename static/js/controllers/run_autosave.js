@@ -1,5 +1,5 @@
 /**
- * Keeps the run of a room in the browser. So a person can save the run without the server, and continue it in a new
+ * Autosaves the room's run in the browser, so that the user can download it without the server, or resume it in a new
  * room if the old one no longer exists.
  *
  * @module controllers/run_autosave
@@ -19,19 +19,18 @@ import { LONGEST_SESSION, fitToServer } from '../export/links.js';
 /** @typedef {import('../types.js').Opened} Opened */
 
 /**
- * How long after a change the run is stored, ms. It cannot wait for the end of the page, because a browser that crashes
- * reports nothing.
+ * The delay between a change and the autosave, ms. Saving only on unload would lose the run if the browser crashed.
  */
 const SOON = 2000;
 
-/** The errors of a request that mean: the server is not reachable, or no longer knows the room. */
+/** The error codes that mean that the server is unreachable or no longer has the room. */
 const AWAY = ['gone', 'offline', 'timeout'];
 
 /**
  * @param {SavedRun} run
  * @param {Place|null} place
- * @returns {SavedRun} The run, opened at this position if it contains it. Another page may have stored the run
- *   of the same room at a different position.
+ * @returns {SavedRun} The run, set to open at this position if it contains it. Another page may have saved the same
+ *   room's run at a different position.
  */
 function runAt(run, place) {
   const there = run.branches.some(({ id, events }) => id === place?.branch && events >= place.seq);
@@ -40,21 +39,21 @@ function runAt(run, place) {
 
 /**
  * @param {Pick<import('./actions.js').Context, 'store'|'player'|'lessonPlayer'|'uiState'|'changed'>} context
- * @param {Place|null} before The position of the page before it was reloaded.
+ * @param {Place|null} before The page's position before the reload.
  * @param {{
  *   room: () => Room,
  *   memory: () => ReturnType<typeof import('../net/reload_memory.js').createReloadMemory>,
- * }} way Access to the room, and to what is remembered about rooms.
+ * }} way Getters for the room connection and the reload storage.
  */
 export function createRunKeeper({ store, player, lessonPlayer, uiState, changed }, before, { room, memory }) {
   const filePart = fetchWhenIdle(() => import('../export/session_file.js'));
   const text = before && storedRun(before.room);
   const found = parseRun(text);
-  /** The position to restore in the room that is being entered. @type {Place|null} */
+  /** The position to restore in the room being joined. @type {Place|null} */
   let place = null;
   let timer = 0;
 
-  /** @returns {SavedRun|null} The run that this page knows, or the one that was stored before the reload. */
+  /** @returns {SavedRun|null} The page's current run, or else the run saved before the reload. */
   function run() {
     return store.session() ? store.saved(lessonPlayer.aside()?.from ?? player.seq()) : found && runAt(found, before);
   }
@@ -98,7 +97,7 @@ export function createRunKeeper({ store, player, lessonPlayer, uiState, changed 
           branch: fits.moment.branch,
           seq: fits.moment.event,
         };
-    // Another page of this browser may have continued the run already. Then this page joins it.
+    // If another page in this browser has already resumed the run, join its room.
     const there = store.session() && store.role() !== 'presenter' ? null : successorOf(old);
     room().carryOn({ room: there, token: there && memory().token(there), fresh: { session: fits } });
   }
@@ -123,15 +122,15 @@ export function createRunKeeper({ store, player, lessonPlayer, uiState, changed 
         memory().forget();
       },
     },
-    /** Whether the page returns to a run that is stored. */
+    /** Whether a run was saved for the room that the page is returning to. */
     kept: found !== null,
     keep,
-    /** Stores the run after a short delay. */
+    /** Schedules an autosave. */
     soon() {
       timer ||= window.setTimeout(keep, SOON);
     },
     /**
-     * The room no longer exists, or the room that should replace it could not be opened.
+     * Handles the loss of the room, or a failure to open its replacement.
      * @param {string|null} message
      */
     gone(message) {
@@ -143,7 +142,7 @@ export function createRunKeeper({ store, player, lessonPlayer, uiState, changed 
     },
     /**
      * @param {Opened} answer
-     * @returns {Place|null} The position to restore in the room that was entered.
+     * @returns {Place|null} The position to restore in the joined room.
      */
     arrived(answer) {
       const from = place;
@@ -165,7 +164,8 @@ export function createRunKeeper({ store, player, lessonPlayer, uiState, changed 
       return before;
     },
     /**
-     * Sends a request to the room. If the room cannot save the run because it is not reachable, the page does it.
+     * Sends a request to the room. If the room is unreachable, a `save` request is answered from the page's copy of the
+     * run.
      * @param {'save'|'record'|'variant'|'resync'|'earlier'} name
      * @param {Record<string, any>} request
      * @returns {Promise<any>}

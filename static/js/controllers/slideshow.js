@@ -1,6 +1,6 @@
 /**
- * Presents a lesson: slides on the whole screen that work with a clicker, and a separate window for the presenter with
- * notes, the next step and the time. It is loaded when it is first used.
+ * Presents a lesson as full-screen slides that work with a presentation remote. A separate presenter window shows the
+ * notes, the next step and a timer. Loaded on first use.
  *
  * @module controllers/slideshow
  */
@@ -13,25 +13,25 @@ import { richText } from '../views/parts/rich_text.js';
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../types.js').Action} Action */
 
-/** @typedef {{html: string, seconds: number|null}} Note The notes for one step. */
+/** @typedef {{html: string, seconds: number|null}} Note The presenter notes for one step. */
 
 /**
  * @typedef {object} Context
  * @property {import('../types.js').Dispatch} dispatch
- * @property {(request: {language: string}) => Promise<{steps: Note[]}>} ask Requests the notes.
+ * @property {(request: {language: string}) => Promise<{steps: Note[]}>} ask Fetches the presenter notes.
  * @property {() => number} now Returns the wall time, ms.
  * @property {(error: unknown) => void} failed
  */
 
 /** @typedef {{slides: () => void, notes: () => void, update: (model: Model) => void}} Slideshow */
 
-/** The keys of a clicker, which also work on a keyboard. @type {Record<string, Action>} */
+/** The keys that a presentation remote sends. They also work on a keyboard. @type {Record<string, Action>} */
 const KEYS = { PageDown: { type: 'next' }, PageUp: { type: 'back' } };
 
-/** The features of the window for the notes. */
+/** The `window.open` features of the presenter window. */
 const WINDOW = 'popup,width=560,height=680';
 
-/** How often the time is updated, ms. */
+/** The timer's refresh interval, ms. */
 const SECOND = 1000;
 
 /**
@@ -51,13 +51,13 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
   let since = now();
   let step = -1;
   /**
-   * Where the notes are: in a window of their own, or in a panel of this page if no window can be opened.
+   * The open presenter notes: a separate window, or a panel on this page if pop-ups are blocked.
    * @type {{sheet: ReturnType<typeof createSheet>, close: () => void}|null}
    */
   let open = null;
 
   const presenting = () => root.hasAttribute('data-slides');
-  /** Whether large type for a projector was chosen before. */
+  /** Whether projector mode was on before the slideshow started. */
   let projected = false;
 
   function begin() {
@@ -82,10 +82,10 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
     projected = root.hasAttribute('data-projector');
     root.setAttribute('data-projector', '');
     root.setAttribute('data-slides', '');
-    root.requestFullscreen?.().catch(() => {}); // If it may not fill the screen, it fills the window.
+    root.requestFullscreen?.().catch(() => {}); // If full screen is denied, the slides fill the window.
   }
 
-  /** @param {KeyboardEvent} event @param {boolean} here Whether the key was pressed in the window with the slides. */
+  /** @param {KeyboardEvent} event @param {boolean} here Whether the key was pressed in the slides window. */
   function pressed(event, here) {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     const act = KEYS[event.key];
@@ -190,7 +190,7 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
 }
 
 /**
- * @param {() => void} again Starts the timer again.
+ * @param {() => void} again Restarts the timer.
  * @returns {{root: HTMLElement, update: (model: Model, notes: Note[], elapsed: number, inStep: number) => void}}
  */
 function createSheet(again) {

@@ -1,6 +1,6 @@
 /**
- * Where a page starts in a lesson or a room: at the step or event that the address names, at the beginning, or where
- * the last visit ended.
+ * Chooses a page's initial position in a lesson or room: the step or event in the URL, the beginning, or where the last
+ * visit ended.
  *
  * @module controllers/start_position
  */
@@ -16,11 +16,12 @@ import { t } from '../lib/i18n.js';
 /** @typedef {import('../store/model.js').UiState} UiState */
 
 /**
- * Restores what was seen and answered in this browser. If the lesson was finished, the questions can be answered again.
+ * Restores the viewed steps and answers saved in this browser. The answers of a completed lesson are reset, unless the
+ * URL specifies a step.
  * @param {LessonInfo} lesson
  * @param {Pick<LessonPlayer, 'recall'>} lessonPlayer
  * @param {Pick<UiState, 'answers'>} uiState
- * @param {string|undefined} asked The step that the address names, from 1.
+ * @param {string|undefined} asked The 1-based step in the URL.
  */
 export function restoreVisit(lesson, lessonPlayer, uiState, asked) {
   const { seen, answers } = progressToRestore(lesson, Boolean(asked));
@@ -29,11 +30,11 @@ export function restoreVisit(lesson, lessonPlayer, uiState, asked) {
 }
 
 /**
- * Goes to the step that the address names. If it does not exist, it goes to the nearest one and says so.
+ * Goes to the step in the URL. If that step does not exist, goes to the nearest one and shows a notice.
  * @param {LessonInfo} lesson
  * @param {Pick<LessonPlayer, 'go'>} lessonPlayer
  * @param {Pick<UiState, 'notice'>} uiState
- * @param {string|undefined} asked From 1; the first step if the address names none.
+ * @param {string|undefined} asked The 1-based step in the URL; defaults to the first.
  */
 export function goToStep(lesson, lessonPlayer, uiState, asked) {
   const count = lesson.steps.length;
@@ -44,10 +45,10 @@ export function goToStep(lesson, lessonPlayer, uiState, asked) {
 }
 
 /**
- * Whether an address names an event outside the step that it names. The lesson has then changed since somebody copied
- * the address, and its events have other numbers. The step is still the right one.
+ * Returns whether the event in a URL lies outside the step in that URL. If so, the lesson has changed since the URL was
+ * copied and its events were renumbered, but the step is still valid.
  * @param {LessonInfo|null} lesson
- * @param {string|undefined} step From 1.
+ * @param {string|undefined} step The 1-based step.
  * @param {number} event
  */
 export function isOutsideStep(lesson, step, event) {
@@ -58,11 +59,11 @@ export function isOutsideStep(lesson, step, event) {
 }
 
 /**
- * Goes to the state after the event that the address names. If it does not exist, it goes to the last one and says so.
+ * Seeks to the event in the URL. If that event does not exist, seeks to the last one and shows a notice.
  * @param {Pick<Player, 'seekSeq'|'journal'>} player
  * @param {Pick<UiState, 'notice'>} uiState
  * @param {number} asked
- * @param {boolean} whole Whether no more events can follow, as in the run of a lesson.
+ * @param {boolean} whole Whether the run is complete, as a lesson's run is.
  */
 export function goToEvent(player, uiState, asked, whole) {
   player.seekSeq(asked);
@@ -72,10 +73,10 @@ export function goToEvent(player, uiState, asked, whole) {
 
 /**
  * @param {Place|null} before The position before the page was reloaded.
- * @param {string|null} asked The comparison that the address names.
- * @param {readonly {id: string}[]} branches Those of the room.
- * @returns {string|null|undefined} What the page compares with at first; null if the reader has left the comparison,
- *   undefined if nothing is known.
+ * @param {string|null} asked The comparison target in the URL.
+ * @param {readonly {id: string}[]} branches The room's branches.
+ * @returns {string|null|undefined} The initial comparison target; null if the user closed the comparison, undefined if
+ *   unspecified.
  */
 export function comparisonToRestore(before, asked, branches) {
   if (before?.compare === undefined) return asked ?? undefined;

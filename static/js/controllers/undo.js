@@ -1,6 +1,6 @@
 /**
- * Undo and redo. To undo something, the room creates a branch from the moment before it. The old branch stays, so redo
- * only has to return to it.
+ * Undo and redo. Undo forks a new branch from just before the last action. The old branch remains, so redo only has to
+ * switch back to it.
  *
  * @module controllers/undo
  */
@@ -18,8 +18,8 @@ import { createUndoGroups, lastGivenEvent, ownPlace } from '../store/undo_groups
  * @param {Store} context.store
  * @param {Player} context.player
  * @param {Room} context.room
- * @param {(done: {branch: string, last: number}) => Promise<void>} context.arrival Resolves when the change is on the
- *   screen.
+ * @param {(done: {branch: string, last: number}) => Promise<void>} context.arrival Resolves when the change is
+ *   displayed.
  * @returns {{
  *   undo: () => Promise<boolean>,
  *   redo: () => Promise<boolean>,
@@ -27,16 +27,16 @@ import { createUndoGroups, lastGivenEvent, ownPlace } from '../store/undo_groups
  *   note: (branch: string, first: number, last: number) => void,
  *   begun: (last: number) => void,
  * }}
- *   `undo` and `redo` return whether there was anything to do. `forget` is called after other actions, which make redo
- *   impossible. `note` says which events came from one gesture; `begun`, up to which event no person did anything.
+ *   `undo` and `redo` resolve to whether they did anything. `forget` clears the redo stack after another action. `note`
+ *   records the events of one gesture. `begun` records the last event of the automatic start, which cannot be undone.
  */
 export function createUndo({ store, player, room, arrival }) {
   const groups = createUndoGroups();
-  /** The position before each undo. @type {Array<Place & {fresh: boolean}>} */
+  /** The redo stack: the position before each undo. @type {Array<Place & {fresh: boolean}>} */
   let ahead = [];
-  /** The last command that the page gave by itself. */
+  /** The last event of the command that the page sent automatically. */
   let own = 0;
-  /** Each undo waits for the one before it, because keys can be faster than the room. @type {Promise<any>} */
+  /** Serializes undo and redo, because key presses can outpace the server. @type {Promise<any>} */
   let before = Promise.resolve();
 
   /** @param {Place} place */
@@ -50,14 +50,14 @@ export function createUndo({ store, player, room, arrival }) {
    * @param {string} branch
    * @param {number} seq
    * @param {number} least
-   * @returns {Promise<number>} The last command from event `least` to `seq`; `least` or less if there is none.
+   * @returns {Promise<number>} The last command event between `least` and `seq`; `least` or lower if there is none.
    */
   async function lastCommand(branch, seq, least) {
     const journal = player.journal();
     let { first } = journal;
     let last = seq;
     while (last > least && last >= first && journal.event(last)?.kind !== 'command') last -= 1;
-    // The room still has the events that this page no longer has.
+    // Fetch the events that this page has evicted.
     while (last > least && last < first) {
       const { events } = await room.ask('earlier', { branch, before: first });
       first = events[0].seq;

@@ -1,6 +1,6 @@
 /**
- * The actions for "why?": asking a question, finding what waited at that moment, and running the commands that would
- * have ended it.
+ * Handlers for "why?" questions: asking one, fetching what was blocked at that moment, and running the commands that
+ * would unblock it.
  *
  * @module controllers/why_actions
  */
@@ -23,10 +23,10 @@ import { momentOf, waitsFor } from '../store/waits.js';
  * @returns {Pick<import('../lib/dispatch.js').Handlers, 'why'|'ask'|'askAgain'|'remedy'>}
  */
 export function createWhyActions({ store, player, lessonPlayer, uiState, room, changed }, gesture) {
-  /** What waited at each moment that was asked about. @type {Map<string, Promise<Wait[]>>} */
+  /** Cached diagnosis requests, by moment. @type {Map<string, Promise<Wait[]>>} */
   const known = new Map();
 
-  /** @param {Question} question The answer is only shown if no other question was asked in the meantime. */
+  /** @param {Question} question The question. Its answer is discarded if another question is asked in the meantime. */
   function look(question) {
     uiState.waits = null;
     const seq = momentOf(question);
@@ -74,13 +74,13 @@ export function createWhyActions({ store, player, lessonPlayer, uiState, room, c
     askAgain() {
       const { question } = uiState;
       if (!question || question.kind === 'event' || (player.moving() && !uiState.waits?.offline)) return;
-      // Keeps the question object, because a new one would bring its panel to the front.
+      // Mutate the question, because a new object would bring its panel to the front.
       if (question.kind === 'all') question.at = player.seq();
       look(question);
     },
     remedy({ commands }) {
       const { question } = uiState;
-      // A remedy for another moment could do harm at this one.
+      // A fix suggested for another moment could be harmful at this one.
       if (!question || momentOf(question) !== player.seq()) return;
       const byHand = store.session()?.timers === 'manual';
       void gesture(byHand ? commands.flatMap((command) => [command, { settle: true }]) : commands).then(() => {

@@ -1,6 +1,6 @@
 /**
- * The text editor: CodeMirror with YAML, the page's colours, completion from the schema of lessons, and marks at
- * mistakes. It is in a shadow root, because that lets its styles work under a strict content security policy.
+ * The lesson editor: CodeMirror with YAML support, the page's colors, schema-based completion and error markers. It
+ * lives in a shadow root so that its styles work under a strict Content Security Policy.
  *
  * @module editor/code_editor
  */
@@ -34,8 +34,8 @@ import { anotherCommand, enterInList, hasDash } from './command_list.js';
 import { nodesOf, placeAt, suggestions, usualValue } from './completion.js';
 
 /**
- * @typedef {{line: number|null, message: string, severity: 'error'|'warning'}} Problem `line` counts from 1; null if
- *   the problem belongs to no line.
+ * @typedef {{line: number|null, message: string, severity: 'error'|'warning'}} Problem An error or warning. `line` is
+ *   1-based, or null if the problem has no location.
  */
 
 const INK = Object.freeze({
@@ -96,7 +96,7 @@ const look = EditorView.theme({
  * }}
  */
 export function createCodeEditor(host, { schema, changed, moved }) {
-  /** The value that a command was completed with. It is selected, so that typing replaces it. */
+  /** The range of the default value inserted by the last completion. It is selected, so typing replaces it. */
   let filled = { from: -1, to: -1 };
 
   /**
@@ -137,7 +137,7 @@ export function createCodeEditor(host, { schema, changed, moved }) {
 
   /**
    * @param {import('@codemirror/view').EditorView} editor
-   * @param {{from: number, insert: string}} change The cursor stands after it.
+   * @param {{from: number, insert: string}} change The edit to apply. The cursor is placed after it.
    * @param {number} to
    */
   function write(editor, { from, insert }, to) {
@@ -149,7 +149,10 @@ export function createCodeEditor(host, { schema, changed, moved }) {
     });
   }
 
-  /** @param {import('@codemirror/view').EditorView} editor @returns {boolean} Whether this was all that Enter does. */
+  /**
+   * @param {import('@codemirror/view').EditorView} editor
+   * @returns {boolean} Whether the Enter key was fully handled.
+   */
   function enter(editor) {
     const chosen = editor.state.selection.main;
     if (chosen.from === filled.from && chosen.to === filled.to) editor.dispatch({ selection: { anchor: filled.to } });
@@ -208,7 +211,7 @@ export function createCodeEditor(host, { schema, changed, moved }) {
     }),
   });
 
-  /** @param {number} number @returns {{from: number, to: number}} The position at which a line begins. */
+  /** @param {number} number @returns {{from: number, to: number}} The range of the line, excluding its indentation. */
   function placeOf(number) {
     const { from, to, text } = view.state.doc.line(Math.min(Math.max(1, number), view.state.doc.lines));
     return { from: Math.min(to, from + text.length - text.trimStart().length), to };

@@ -1,6 +1,6 @@
 /**
- * Lists of commands in a lesson. Enter works as in other lists that people write: it begins the next command, and after
- * an empty one it ends the list. Where there is no keyboard with Ctrl, a button begins one.
+ * Editing support for a lesson's command lists. As in a word processor, Enter starts the next item, and on an empty
+ * item it ends the list. A button adds a command on devices without a Ctrl key.
  *
  * @module editor/command_list
  */
@@ -10,8 +10,8 @@ import { LISTS, placeAt } from './completion.js';
 /**
  * @param {string} text
  * @param {number} position
- * @returns {boolean} Whether the dash that begins a command stands there already. Another one, typed by habit, is too
- *   many.
+ * @returns {boolean} Whether the position follows the dash of an empty command, so that typing another dash should be
+ *   ignored.
  */
 export function hasDash(text, position) {
   const from = text.lastIndexOf('\n', position - 1) + 1;
@@ -21,8 +21,8 @@ export function hasDash(text, position) {
 /**
  * @param {string} text
  * @param {number} position
- * @returns {{from: number, insert: string}|null} What takes the place of the text between `from` and the position; null
- *   where Enter does what it always does.
+ * @returns {{from: number, insert: string}|null} The replacement for the text between `from` and the position; null if
+ *   Enter should behave normally.
  */
 export function enterInList(text, position) {
   const from = text.lastIndexOf('\n', position - 1) + 1;
@@ -36,8 +36,8 @@ export function enterInList(text, position) {
 
 /**
  * @param {string[]} lines
- * @returns {Array<{first: number, last: number, column: number, none: boolean}>} The lines of every command, and the
- *   column of its dash. A list without any has one entry, with the column of its key.
+ * @returns {Array<{first: number, last: number, column: number, none: boolean}>} The line range and dash column of
+ *   every command. An empty list yields one entry with the column of its key.
  */
 function commandsIn(lines) {
   /** @type {ReturnType<typeof commandsIn>} */
@@ -65,8 +65,8 @@ function commandsIn(lines) {
 /**
  * @param {string} text
  * @param {number} position
- * @returns {{from: number, insert: string}|null} What begins another command: after the one at the position, or else
- *   after the last one of all; null if there is no list of commands.
+ * @returns {{from: number, insert: string}|null} The edit that starts a new command after the one at the position, or
+ *   else after the last one; null if the text has no command list.
  */
 export function anotherCommand(text, position) {
   const lines = text.split('\n');

@@ -1,6 +1,6 @@
 /**
- * Suggests what can be written at a position of a lesson. The position is found from indentation and braces, as in
- * YAML, and the suggestions come from the JSON Schema of lessons.
+ * Autocompletion for lesson YAML. The context at the cursor is derived from indentation and braces, and the suggestions
+ * come from the lesson JSON Schema.
  *
  * @module editor/completion
  */
@@ -9,10 +9,10 @@
 
 /**
  * @typedef {object} Place
- * @property {Array<string|number>} path Keys, and 0 for an item of a list.
- * @property {boolean} isKey Whether a key is being written, not a value.
- * @property {string} prefix The part of it that has been written.
- * @property {string[]} taken The keys that the mapping has already.
+ * @property {Array<string|number>} path The path from the root: keys, and 0 for a list item.
+ * @property {boolean} isKey Whether the cursor is in a key rather than a value.
+ * @property {string} prefix The part of the key or value typed so far.
+ * @property {string[]} taken The keys already present in the mapping.
  */
 
 /** @typedef {{label: string, detail: string, isKey: boolean, needed: boolean}} Proposal */
@@ -21,8 +21,8 @@ const KEY = /^([A-Za-z_][\w-]*):(?:\s|$)/;
 
 /**
  * @param {string} line
- * @returns {{indent: number, items: number[], key: string|null, rest: string, at: number}} `items` are the columns of
- *   its dashes; `at` is the column of what follows them.
+ * @returns {{indent: number, items: number[], key: string|null, rest: string, at: number}} The parsed line. `items`
+ *   holds the columns of its dashes; `at` is the column of the text after them.
  */
 function readLine(line) {
   let at = line.length - line.trimStart().length;
@@ -38,7 +38,7 @@ function readLine(line) {
 }
 
 /**
- * Finds the path to a column from the indentation of the lines above it.
+ * Finds the YAML path at a column from the indentation of the preceding lines.
  * @param {string[]} lines
  * @param {number} column
  * @returns {{path: Array<string|number>, taken: string[]}}
@@ -70,7 +70,7 @@ function around(lines, column) {
 }
 
 /**
- * The braces and brackets that are still open at the end of a text, the outermost first.
+ * Finds the YAML path within the braces and brackets that are still open at the end of the text.
  * @param {string} text
  * @returns {{path: Array<string|number>, open: boolean, tail: string, taken: string[], brace: boolean}}
  */
@@ -114,7 +114,7 @@ function flow(text) {
 /**
  * @param {string} text
  * @param {number} position
- * @returns {Place|null} Null in a comment or within a block of text.
+ * @returns {Place|null} The completion context at the position; null in a comment or block scalar.
  */
 export function placeAt(text, position) {
   const lines = text.slice(0, position).split('\n');
@@ -137,7 +137,7 @@ export function placeAt(text, position) {
 /**
  * @param {Schema} root
  * @param {Schema} schema
- * @returns {Schema[]} The schemas that it allows, with references and choices resolved.
+ * @returns {Schema[]} The alternatives that the schema allows, with `$ref`, `anyOf`, `oneOf` and `allOf` expanded.
  */
 function alternatives(root, schema) {
   if (schema.$ref) {
@@ -154,7 +154,7 @@ function alternatives(root, schema) {
 /**
  * @param {Schema} root
  * @param {Array<string|number>} path
- * @returns {Schema[]} All schemas that a value at this path may have.
+ * @returns {Schema[]} All schemas that may apply to a value at this path.
  */
 function schemasAt(root, path) {
   let here = alternatives(root, root);
@@ -178,7 +178,7 @@ function schemasAt(root, path) {
  * @param {Schema} root
  * @param {Place} place
  * @param {string[]} nodes The names of the cluster's nodes.
- * @returns {Proposal[]} What can be written there, required keys first.
+ * @returns {Proposal[]} The completions for the context, required keys first.
  */
 export function suggestions(root, place, nodes = []) {
   /** @type {Map<string, Proposal>} */
@@ -216,16 +216,16 @@ export function suggestions(root, place, nodes = []) {
     .sort((a, b) => Number(b.needed) - Number(a.needed));
 }
 
-/** The keys whose lists hold commands. */
+/** The keys whose values are command lists. */
 export const LISTS = ['do', 'after'];
 
 /**
  * @param {Schema} root
- * @param {Place} place Where a command begins.
- * @param {string} command Its name.
+ * @param {Place} place The context at which a command starts.
+ * @param {string} command The command's name.
  * @param {string[]} nodes The names of the cluster's nodes.
- * @returns {string} What it can be given, "true" or a node, so that it is complete at once; empty if that is for the
- *   writer to say, and for keys that are no commands.
+ * @returns {string} A default argument that completes the command, such as "true" or a node name; empty if there is no
+ *   default or the key is not a command.
  */
 export function usualValue(root, place, command, nodes) {
   const within = place.path.filter((step) => typeof step === 'string').at(-1);
@@ -235,8 +235,8 @@ export function usualValue(root, place, command, nodes) {
 }
 
 /**
- * @param {string} text The text of a lesson.
- * @returns {string[]} The names of its nodes: the ones that it lists, or as many as it asks for.
+ * @param {string} text The lesson's YAML source.
+ * @returns {string[]} The lesson's node names, either listed explicitly or generated from its node count.
  */
 export function nodesOf(text) {
   const given = /^\s*(?:cluster:\s*\{\s*)?nodes:\s*(\d|\[[^\]]*\])/m.exec(text)?.[1] ?? '3';

@@ -1,6 +1,6 @@
 /**
- * Sends the lesson to the server to check it, a moment after the last change. There is only one request at a time, and
- * only the answer for the latest text is used.
+ * Sends the draft lesson to the server for validation shortly after the last edit. Only one request runs at a time, and
+ * responses for outdated text are ignored.
  *
  * @module editor/draft_check
  */
@@ -11,27 +11,27 @@ import { describe } from '../lib/error_text.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 
-/** How long the text must be unchanged before it is checked, ms. */
+/** The debounce delay before validation, ms. */
 const PAUSE = 450;
 
-/** How long to wait before the next attempt if the server was busy or could not be reached, ms. */
+/** The retry delay if the server is busy or unreachable, ms. */
 const AGAIN = 3000;
 
-/** Refusals that do not concern the text: too many requests from this person, or from all. */
+/** The error kinds for per-client and global rate limits, which say nothing about the draft. */
 const CROWDED = ['drafts.fast', 'drafts.busy'];
 
 /** @typedef {import('./code_editor.js').Problem} Problem */
 
 /**
  * @typedef {object} Outcome
- * @property {'empty'|'good'|'failing'|'wrong'|'away'|'crowded'} state `failing` means that the lesson runs, but one of
- *   its expectations does not hold.
+ * @property {'empty'|'good'|'failing'|'wrong'|'away'|'crowded'} state `failing` means that the lesson runs but one of
+ *   its expectations fails.
  * @property {Problem[]} problems
- * @property {any} run The run of the lesson; null if there is none.
+ * @property {any} run The lesson's run; null if there is none.
  */
 
 /**
- * @param {any} answer The server's answer.
+ * @param {any} answer The server's response.
  * @returns {Outcome}
  */
 export function outcomeOf(answer) {

@@ -1,23 +1,27 @@
 /**
- * An exercise in the editor: whether it is solved, and which one follows.
+ * Checks whether an editor exercise is solved, and finds the next exercise.
  *
  * @module editor/exercise
  */
 
-/** @param {string} text @returns {string} What the lesson expects, however its lines are broken and set in. */
+/**
+ * @param {string} text
+ * @returns {string} The lesson's source from its first `expect:` on, with whitespace normalized.
+ */
 const expected = (text) => (/^\s*expect:[^]*/m.exec(text)?.[0] ?? '').replace(/\s+/g, ' ').trim();
 
 /**
- * @param {string} task The exercise as nobody has changed it.
- * @param {string} text A lesson in which all holds that it expects.
- * @returns {boolean} Whether it expects what the exercise asks for. Its other texts may be in another language.
+ * @param {string} task The original source of the exercise.
+ * @param {string} text The source of a lesson whose expectations all pass.
+ * @returns {boolean} Whether the lesson has the same expectations as the exercise. Its other text may be in another
+ *   language.
  */
 export const solves = (task, text) => expected(text) === expected(task);
 
 /**
- * @param {Array<{value: string, text: string}>} offered What the editor offers to begin with, in order.
+ * @param {Array<{value: string, text: string}>} offered The options of the editor's example menu, in order.
  * @param {string} id
- * @returns {{id: string, title: string}|null} The exercise that follows this one; null after the last.
+ * @returns {{id: string, title: string}|null} The next exercise; null after the last one.
  */
 export function exerciseAfter(offered, id) {
   const exercises = offered

@@ -1,5 +1,5 @@
 /**
- * Reads the colours of a figure from the style sheet, in the theme of the figure.
+ * Reads a figure's colors from the style sheet, in the figure's theme.
  *
  * @module export/colors
  */
@@ -38,7 +38,7 @@ const NAMES = /** @type {const} */ ([
 
 /**
  * @param {HTMLElement} near An element with the `color-scheme` of the figure.
- * @returns {Colours} Without transparency, as "#rrggbb".
+ * @returns {Colours} Opaque colors in "#rrggbb" form.
  */
 export function readColours(near) {
   const probe = document.createElement('span');

@@ -1,5 +1,5 @@
 /**
- * The run that is compared with the one on the screen, and its figure at the same moment.
+ * Pairs the displayed run with the other run of a comparison, for figures that show both.
  *
  * @module export/compared_run
  */
@@ -9,23 +9,23 @@
 /** @typedef {import('./figure.js').Sheet} Sheet */
 
 /**
- * @typedef {object} Beside The run with which this one is compared.
- * @property {Model} model At the moment that corresponds to this run's moment.
+ * @typedef {object} Beside The other run of a comparison.
+ * @property {Model} model The other run's model at the moment that corresponds to the cursor.
  * @property {Journal} journal
  * @property {[here: string, there: string]} names
- * @property {(p: number) => number} at The corresponding presentation time.
+ * @property {(p: number) => number} at Converts a presentation time of this run to the other run.
  */
 
-/** @typedef {{model: Model, journal: Journal, sheet: Sheet}} Run What a figure shows. */
+/** @typedef {{model: Model, journal: Journal, sheet: Sheet}} Run The input for one figure. */
 
 /**
  * @param {Run} run
  * @param {Beside} beside
- * @returns {[here: Run, there: Run]} Both runs with their names, and in the same range of time.
+ * @returns {[here: Run, there: Run]} Both runs, named and set to corresponding time windows.
  */
 export function bothRuns({ model, journal, sheet }, beside) {
   const [p0, p1] = [sheet.span.p0, sheet.span.p1].map(beside.at);
-  const beyond = Math.max(0, sheet.span.p1 - journal.end()); // Where messages still under way will arrive.
+  const beyond = Math.max(0, sheet.span.p1 - journal.end()); // Room for in-flight messages to arrive.
   const span = { p0, p1: Math.max(p0 + 1000, p1 + beyond) };
   const seen = Math.max(beside.model.seq, beside.journal.seqAt(beside.at(journal.pOf(sheet.seen))));
   const [name, other] = beside.names;

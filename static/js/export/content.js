@@ -1,6 +1,6 @@
 /**
- * What the dialog "Take away" saves: it turns the chosen options into a range of the run, and this into a figure, a
- * film or a file.
+ * Generates the export dialog's output: resolves the selected options to a range of the run, and renders it as an
+ * image, a video or a file.
  *
  * @module export/content
  */
@@ -25,33 +25,36 @@ import { encodeWebm } from './webm.js';
 /** @typedef {import('./model_at.js').Span} Span */
 
 /**
- * @typedef {object} Source What the dialog needs from the page.
+ * @typedef {object} Source The page state and callbacks that the dialog needs.
  * @property {() => Model} model
  * @property {() => Journal} journal
- * @property {() => Span|null} window The range of the space-time diagram on the screen.
+ * @property {() => Span|null} window Returns the displayed time window of the space-time diagram.
  * @property {(name: 'save'|'record', request: Record<string, any>) => Promise<any>} ask
  * @property {() => void} print
  * @property {() => import('./compared_run.js').Beside|null} beside
  */
 
-/** @typedef {{span: Span, seen: number}} Range The range of a diagram or film, and the last event that it shows. */
+/**
+ * @typedef {{span: Span, seen: number}} Range The time window of a diagram or video, and the last event that it shows.
+ */
 
 /**
  * @param {Source} source
- * @param {Model} model The page when the dialog was opened.
- * @param {() => [from: number, to: number]|null} typedRange In ms of virtual time; null if it is not valid.
+ * @param {Model} model The page's model when the dialog was opened.
+ * @param {() => [from: number, to: number]|null} typedRange Returns the entered range in ms of virtual time, or null if
+ *   it is invalid.
  */
 export function createContent(source, model, typedRange) {
   const journal = source.journal();
   const beside = source.beside();
 
-  /** @param {Span|null} span The range of the film; null if it has a fixed length in seconds. */
+  /** @param {Span|null} span The video's time window; null if the video has a fixed duration. */
   const rateOf = (span) => filmRate(chosen.speed, chosen.take === 'here' ? null : span, model.rate);
 
   /** @param {Span} span @returns {Range} */
   const until = (span) => ({ span, seen: journal.seqAt(span.p1) });
 
-  /** @returns {Range|string} The typed range, or what is wrong with it. */
+  /** @returns {Range|string} The entered range, or an error message. */
   function rangeBetween() {
     const typed = typedRange();
     const [p0, p1] = typed ? typed.map((ms) => pOfTime(journal, ms * 1000)) : [0, 0];
@@ -60,13 +63,13 @@ export function createContent(source, model, typedRange) {
     return t('takeaway.wrong.between', { least, most });
   }
 
-  /** @returns {Range|string} A few seconds from the current moment on, or what is wrong with it. */
+  /** @returns {Range|string} The range that covers a few seconds of video from the cursor, or an error message. */
   function rangeFromHere() {
     const p1 = Math.min(model.span[1], model.p + SECONDS * 1e6 * rateOf(null));
     return p1 > model.p ? until({ p0: model.p, p1 }) : t('takeaway.wrong.end');
   }
 
-  /** @returns {Range|string} The range of the diagram or film, or a text that says what is wrong. */
+  /** @returns {Range|string} The range of the diagram or video, or an error message. */
   function range() {
     const kind = isFilm() ? chosen.take : chosen.span;
     const step = kind === 'step' ? stepSpan(model, journal) : null;
@@ -89,7 +92,7 @@ export function createContent(source, model, typedRange) {
     seen,
   });
 
-  /** The current moment, as the page shows it. */
+  /** Returns the model of the current moment, as displayed on the page. */
   const currentMoment = () => ({
     ...modelAt(model, journal, model.p, model.seq),
     flights: model.flights,
@@ -97,7 +100,7 @@ export function createContent(source, model, typedRange) {
   });
 
   /**
-   * A frame of a film. In a film of a step, all frames have the title of that step.
+   * Returns the model for one video frame. In a video of a step, every frame has that step's title.
    * @param {number} p
    * @param {number} [seq]
    */
@@ -109,7 +112,7 @@ export function createContent(source, model, typedRange) {
   /**
    * @param {Range} range
    * @param {AbortSignal} signal
-   * @param {(part: number) => void} progress From 0 to 1.
+   * @param {(part: number) => void} progress Called with the completed fraction, from 0 to 1.
    */
   async function film(range, signal, progress) {
     const taken = { span: range.span, rate: rateOf(range.span) };
@@ -146,7 +149,7 @@ export function createContent(source, model, typedRange) {
   return {
     range,
     hasStep: () => stepSpan(model, journal) !== null,
-    /** @param {Range} range @returns {string} What is wrong with the length of a film; empty if nothing is. */
+    /** @param {Range} range @returns {string} An error message if the video would be too long, otherwise empty. */
     tooLong({ span }) {
       const rate = rateOf(span);
       const frames = frameCount({ span, rate });
@@ -154,7 +157,7 @@ export function createContent(source, model, typedRange) {
       const seconds = Math.ceil(frames / FRAMES_PER_SECOND);
       return t('takeaway.wrong.long', { seconds, rate: speedText(rate), most: MOST_FRAMES / FRAMES_PER_SECOND });
     },
-    /** @param {Range} range @returns {string} The text about the length of a film. */
+    /** @param {Range} range @returns {string} A description of the video's duration. */
     length({ span }) {
       const rate = rateOf(span);
       const seconds = Number(((frameCount({ span, rate }) - 1) / FRAMES_PER_SECOND).toFixed(1));
@@ -163,8 +166,8 @@ export function createContent(source, model, typedRange) {
     },
     /**
      * @param {Range} range
-     * @returns {{figure: import('./figure.js').Figure, words: string}} The preview, and its description. The preview of
-     *   a film is its last frame.
+     * @returns {{figure: import('./figure.js').Figure, words: string}} The preview and its alt text. A video's preview
+     *   is its last frame.
      */
     preview(range) {
       const moment = isFilm() ? frame(range.span.p1, range.seen) : currentMoment();
@@ -175,8 +178,9 @@ export function createContent(source, model, typedRange) {
     },
     /**
      * @param {AbortSignal} signal
-     * @param {(part: number) => void} progress From 0 to 1.
-     * @returns {Promise<{file: Blob, isDraft: boolean}>} `isDraft` says that the lesson can be edited in this browser.
+     * @param {(part: number) => void} progress Called with the completed fraction, from 0 to 1.
+     * @returns {Promise<{file: Blob, isDraft: boolean}>} The exported file. `isDraft` is true if a lesson was also
+     *   saved as this browser's editor draft.
      */
     async create(signal, progress) {
       if (chosen.as === 'session') {
@@ -198,7 +202,7 @@ export function createContent(source, model, typedRange) {
           : new Blob([figure.svg], { type: 'image/svg+xml' });
       return { file, isDraft: false };
     },
-    /** The end of the file's name, for example "event-41". */
+    /** Returns the file name suffix, for example "event-41". */
     nameEnd: () => (isFigure() ? `event-${model.seq}` : ''),
   };
 }

@@ -1,6 +1,5 @@
 /**
- * The dialog "Take away": it saves a moment, a range of time or the whole run as a picture, a film or a file. It shows
- * a preview first.
+ * The export dialog. It previews a moment, a time range or the whole run, and saves it as an image, a video or a file.
  *
  * @module export/dialog
  */
@@ -14,7 +13,7 @@ import { chosen, createOptions, isFigure } from './options.js';
 import { fontStyle } from './raster.js';
 import { createOpener, download, fileName } from './session_file.js';
 
-/** @returns {string} The chosen kind of file, for the button. */
+/** @returns {string} The name of the selected file format, for the save button. */
 function kindName() {
   if (!isFigure()) return t(`takeaway.as.${/** @type {'session'|'lesson'} */ (chosen.as)}`);
   return chosen.as === 'webm' ? 'WebM' : chosen.as.toUpperCase();
@@ -31,9 +30,9 @@ export function createTakeAway(source) {
   const options = createOptions(() => void refresh());
   let model = source.model();
   let content = createContent(source, model, options.typedRange);
-  /** Cancels what is being created. @type {AbortController|null} */
+  /** Cancels the export in progress. @type {AbortController|null} */
   let making = null;
-  /** The address of the picture in the preview. */
+  /** The object URL of the preview image. */
   let shown = '';
   let previews = 0;
 
@@ -128,7 +127,7 @@ export function createTakeAway(source) {
     preview.src = shown;
   }
 
-  /** @param {boolean} on Whether a file is being created. */
+  /** @param {boolean} on Whether an export is in progress. */
   function working(on) {
     busy.hidden = !on;
     give.hidden = on;
@@ -144,7 +143,7 @@ export function createTakeAway(source) {
     }
   }
 
-  /** @param {number} part From 0 to 1. */
+  /** @param {number} part The completed fraction, from 0 to 1. */
   function progress(part) {
     bar.value = part;
     text(share, `${Math.round(part * 100)} %`);

@@ -28,32 +28,32 @@ import { FACES, shorten, svgElement, toXml, widthOf } from './svg_markup.js';
 /** @typedef {import('./model_at.js').Span} Span */
 
 /**
- * @typedef {object} Sheet The contents of a figure.
+ * @typedef {object} Sheet The options that define a figure.
  * @property {'stage'|'diagram'|'both'} what
  * @property {'light'|'dark'} theme
  * @property {boolean} legend
- * @property {Span} span The range of the diagram, presentation µs.
+ * @property {Span} span The diagram's time window, µs of presentation time.
  * @property {number} seen The last event in the diagram.
- * @property {string} [name] What distinguishes the run from the one next to it.
+ * @property {string} [name] The name that distinguishes the run in a side-by-side figure.
  */
 
-/** @typedef {{svg: string, width: number, height: number}} Figure px. */
+/** @typedef {{svg: string, width: number, height: number}} Figure SVG markup and its size, px. */
 
 /** @typedef {{parts: Part[], height: number, title: string, says: string}} Contents A figure without its legend. */
 
 /** The width of a figure, px. */
 const WIDTH = 960;
 
-/** The space around its contents, px. */
+/** The margin around a figure's contents, px. */
 const MARGIN = 28;
 
 /** The height of the stage, px. */
 const STAGE = 560;
 
-/** The height of a node's line in the diagram, px. */
+/** The height of a node's lane in the diagram, px. */
 const LANE = 46;
 
-/** The width of the names of the nodes, to the left of the diagram, px. */
+/** The width of the node names to the left of the diagram, px. */
 const NAMES = 84;
 
 /** The height of the axis below the diagram, px. */
@@ -62,20 +62,20 @@ const AXIS = 30;
 /** The font size of the axis, px. */
 const AXIS_TYPE = 11;
 
-/** The smallest distance between two labels of the axis, px. */
+/** The minimum gap between two axis labels, px. */
 const APART = 12;
 
-/** The smallest average distance between the labels of the axis, px. */
+/** The minimum average spacing of axis labels, px. */
 const USUALLY = 56;
 
 /**
- * @typedef {{x: number, said: string, anchor: 'start'|'middle'|'end', from: number, to: number}} Tick A mark on the
- *   axis, and the horizontal range that its label covers, px.
+ * @typedef {{x: number, said: string, anchor: 'start'|'middle'|'end', from: number, to: number}} Tick An axis tick and
+ *   the horizontal extent of its label, px.
  */
 
 /**
- * @param {number} at The smallest value.
- * @returns {Generator<number>} Round numbers from this value on: 1, 2, 5, 10, 20, 50, and so on.
+ * @param {number} at The minimum value.
+ * @returns {Generator<number>} The numbers of the series 1, 2, 5, 10, 20, 50, … starting at the minimum.
  */
 function* round(at) {
   for (let power = 10 ** Math.floor(Math.log10(at)); ; power *= 10) {
@@ -100,8 +100,8 @@ function tick(x, time, width) {
 }
 
 /**
- * The axis has a mark at every round virtual time, as close together as the labels allow. The marks need not be at
- * equal distances, because presentation time has pauses.
+ * Returns axis ticks at round virtual times, as dense as their labels allow. The spacing may be uneven, because
+ * presentation time includes pauses.
  * @param {Journal} journal
  * @param {Span} span
  * @param {number} width The width of the diagram, px.
@@ -123,13 +123,13 @@ export function axisTicks(journal, span, width) {
   return found;
 }
 
-/** If presentation time is longer than virtual time by this factor, the figure says that its axis is stretched. */
+/** The ratio of presentation time to virtual time above which the legend notes that the axis is stretched. */
 const STRETCHED = 1.02;
 
 /**
  * @param {Journal} journal
  * @param {Span} span
- * @returns {boolean} Whether the same distance can mean different times.
+ * @returns {boolean} Whether the time axis is noticeably nonlinear within the window.
  */
 export function isStretched(journal, { p0, p1 }) {
   const end = Math.min(p1, journal.end());
@@ -149,7 +149,7 @@ const text = (said, x, y, size, fill, more = {}) =>
 
 /**
  * @param {Model} model
- * @returns {{title: string, where: string, when: string}} The text of the title.
+ * @returns {{title: string, where: string, when: string}} The parts of the figure's heading.
  */
 export function headline({ session, lesson, step, time, seq }) {
   const at = lesson?.steps[step];
@@ -254,7 +254,7 @@ function diagram(model, journal, sheet, colours) {
 /**
  * @param {Model} model
  * @param {Sheet} sheet
- * @returns {string} A description for people who cannot see the figure.
+ * @returns {string} The figure's alt text.
  */
 export function describeFigure(model, sheet) {
   const nodes = model.nodes
@@ -266,10 +266,10 @@ export function describeFigure(model, sheet) {
 }
 
 /**
- * Adds the legend below the contents.
+ * Assembles the SVG document, with the legend below the contents.
  * @param {Contents} contents
- * @param {number} width px.
- * @param {Set<string>|null} signs The signs in the legend; null without one.
+ * @param {number} width The figure's width, px.
+ * @param {Set<string>|null} signs The symbols to list in the legend; null for no legend.
  * @param {Colours} colours
  * @returns {Figure}
  */
@@ -317,8 +317,8 @@ function framed({ parts, height: high, title, says }, width, signs, colours) {
  *   size: (model: Model) => {width: number, height: number},
  *   close: () => void,
  * }}
- *   `draw` creates the figure of one moment. With `signs` the legend lists exactly these, so that all frames of a film
- *   have the same legend.
+ *   `draw` renders the figure for one moment. If `signs` is given, the legend lists exactly those symbols, so that all
+ *   frames of a video share one legend.
  */
 export function createFigureMaker(journal, sheet) {
   const studio = createOffscreenStage(sheet.theme);
@@ -365,7 +365,7 @@ export function createFigureMaker(journal, sheet) {
 
 /**
  * @param {Array<{model: Model, journal: Journal, sheet: Sheet}>} runs
- * @returns {Figure} The runs next to each other, with one legend.
+ * @returns {Figure} One figure with the runs side by side and a shared legend.
  */
 export function drawSideBySide(runs) {
   const makers = runs.map(({ journal, sheet }) => createFigureMaker(journal, sheet));

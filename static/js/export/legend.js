@@ -1,5 +1,5 @@
 /**
- * The legend of a figure: it explains the signs that occur in the figure, and no others.
+ * A figure's legend, which lists only the symbols that occur in the figure.
  *
  * @module export/legend
  */
@@ -19,14 +19,14 @@ import { svgElement, widthOf } from './svg_markup.js';
 /** @typedef {import('./model_at.js').Span} Span */
 /** @typedef {import('./colors.js').Colours} Colours */
 
-/** What else there is besides roles and messages. */
+/** The symbols other than roles and message types. */
 const AT_NODES = /** @type {const} */ (['timer', 'hand']);
 const OF_MESSAGES = /** @type {const} */ (['owner', 'reply', 'lost', 'open', 'cut', 'stretched']);
 
-/** All signs, in the order of the legend. */
+/** All symbols, in legend order. */
 const SIGNS = [...ROLE_NAMES, 'crashed', ...AT_NODES, ...MESSAGE_TYPES, ...OF_MESSAGES];
 
-/** @param {string} sign @returns {string} What it means. */
+/** @param {string} sign @returns {string} The symbol's label in the legend. */
 function meaning(sign) {
   const other = [...AT_NODES, ...OF_MESSAGES].find((each) => each === sign);
   if (other) return t(`takeaway.sign.${other}`);
@@ -36,7 +36,7 @@ function meaning(sign) {
 
 /**
  * @param {Model} model
- * @returns {Set<string>} The signs on the stage at a moment.
+ * @returns {Set<string>} The symbols that occur on the stage.
  */
 export function signsOnStage({ view, nodes, flights }) {
   /** @type {Set<string>} */
@@ -62,8 +62,8 @@ export function signsOnStage({ view, nodes, flights }) {
 /**
  * @param {Pick<Model, 'arrows'|'roles'>} model
  * @param {Span} span
- * @param {number} seen Later events are not shown.
- * @returns {Set<string>} The signs in the space-time diagram.
+ * @param {number} seen The last event shown.
+ * @returns {Set<string>} The symbols that occur in the space-time diagram.
  */
 export function signsInDiagram({ arrows, roles }, span, seen) {
   /** @type {Set<string>} */
@@ -89,10 +89,10 @@ export function signsInDiagram({ arrows, roles }, span, seen) {
   return found;
 }
 
-/** The width of a sign, px. */
+/** The width of a symbol, px. */
 const SIGN = 29;
 
-/** The space between two entries of a row, px. */
+/** The gap between two entries in a row, px. */
 const GAP = 20;
 
 /** The height of a row, px. */
@@ -101,10 +101,10 @@ const ROW = 26;
 /** The font size, px. */
 const TYPE = 12.5;
 
-/** The colours of several nodes next to each other, for signs that have the colour of one node. */
+/** A striped fill of several node colors, for symbols that take the color of a node. */
 const OWNERS = 'url(#owners)';
 
-/** @param {Colours} colours @returns {Part} What `OWNERS` refers to. */
+/** @param {Colours} colours @returns {Part} The gradient definition that `OWNERS` refers to. */
 const owners = (colours) =>
   svgElement('defs', {}, [
     svgElement(
@@ -121,7 +121,7 @@ const owners = (colours) =>
 /**
  * @param {string} sign
  * @param {Colours} inks
- * @returns {Part[]} Relative to the middle of the sign.
+ * @returns {Part[]} The symbol's shapes, relative to its center.
  */
 function drawn(sign, inks) {
   const colours = hasOwnersColour(sign) ? { ...inks, candidate: OWNERS, snapshot: OWNERS, accent: OWNERS } : inks;
@@ -224,7 +224,8 @@ function drawn(sign, inks) {
  * @param {Set<string>} occurring
  * @param {number} width The available width, px.
  * @param {Colours} colours
- * @returns {{part: Part, height: number}} Rows that use the available width; the height is 0 if there are no signs.
+ * @returns {{part: Part, height: number}} The legend, wrapped to the available width. Its height is 0 if there are no
+ *   symbols.
  */
 export function legend(occurring, width, colours) {
   /** @type {Part[]} */

@@ -1,22 +1,21 @@
 /**
- * Links for other people: to watch the room, to see an exact moment, or to open a whole run that is contained in the
- * link and needs no room.
+ * Builds share links: to a live room, to an exact moment, or with a whole run embedded so that no room is needed.
  *
  * @module export/links
  */
 
 import { withAncestorsOnly } from '../store/saved_run.js';
 
-/** The longest link, in characters. Some programs would shorten longer ones. */
+/** The maximum length of a link, in characters. Some programs truncate longer ones. */
 export const LONGEST_LINK = 8000;
 
-/** The longest unpacked run that a page sends to a server or puts into a link, in bytes. */
+/** The maximum uncompressed size of a run that is sent to the server or embedded in a link, in bytes. */
 export const LONGEST_SESSION = 6_000_000;
 
 /**
  * @param {import('../store/saved_run.js').SavedRun} run
- * @returns {import('../store/saved_run.js').SavedRun|null} As much of the run as a server accepts in one message:
- *   everything, or only the branch on the screen.
+ * @returns {import('../store/saved_run.js').SavedRun|null} The whole run if it fits in one message, or else only the
+ *   displayed branch and its ancestors; null if that is still too large.
  */
 export function fitToServer(run) {
   const fits = (/** @type {typeof run} */ each) =>
@@ -24,14 +23,17 @@ export function fitToServer(run) {
   return [run, withAncestorsOnly(run)].find(fits) ?? null;
 }
 
-/** @param {Uint8Array} bytes @returns {string} Base64 for addresses, without padding. */
+/** @param {Uint8Array} bytes @returns {string} The bytes in URL-safe base64, without padding. */
 export function toBase64(bytes) {
   let binary = '';
   for (const each of bytes) binary += String.fromCharCode(each);
   return btoa(binary).replace(/\+/g, '-').replace(/\//g, '_').replace(/=+$/, '');
 }
 
-/** @param {string} text @returns {Uint8Array<ArrayBuffer>} Throws if the text is not base64. */
+/**
+ * @param {string} text
+ * @returns {Uint8Array<ArrayBuffer>} The decoded bytes. Throws if the text is not URL-safe base64.
+ */
 export function fromBase64(text) {
   if (!/^[\w-]*$/.test(text)) throw new Error('no base64');
   const binary = atob(text.replace(/-/g, '+').replace(/_/g, '/'));
@@ -40,7 +42,7 @@ export function fromBase64(text) {
 
 /**
  * @param {any} session The session as the server saved it.
- * @returns {Promise<string>} The text for the fragment of an address.
+ * @returns {Promise<string>} The session, compressed and encoded for a URL fragment.
  */
 export async function pack(session) {
   const stream = new Blob([JSON.stringify(session)]).stream().pipeThrough(new CompressionStream('deflate'));
@@ -48,8 +50,8 @@ export async function pack(session) {
 }
 
 /**
- * @param {string} text The text from `pack`.
- * @returns {Promise<any>} The session. Rejects if it is damaged or too large when unpacked.
+ * @param {string} text The output of `pack`.
+ * @returns {Promise<any>} The session. Rejects if the text is corrupt or decompresses to more than the size limit.
  */
 export async function unpack(text) {
   const stream = new Blob([fromBase64(text)]).stream().pipeThrough(new DecompressionStream('deflate'));
@@ -71,8 +73,8 @@ export async function unpack(text) {
 }
 
 /**
- * @param {string} fragment The fragment of an address, with its "#".
- * @returns {string|null} The packed run in it.
+ * @param {string} fragment A URL fragment, including the "#".
+ * @returns {string|null} The encoded run in the fragment; null if there is none.
  */
 export function packedIn(fragment) {
   return /^#s=([\w-]+)$/.exec(fragment)?.[1] ?? null;
@@ -82,16 +84,16 @@ export function packedIn(fragment) {
  * @typedef {object} Place
  * @property {string} origin For example "https://raft.example".
  * @property {string|null} room
- * @property {{id: string, step: number}|null} lesson The id of the lesson and the 0-based step, if the lesson's own run
- *   is shown.
+ * @property {{id: string, step: number}|null} lesson The lesson id and 0-based step, if the lesson's own run is
+ *   displayed.
  * @property {string} branch
  * @property {number} event
- * @property {string|null} [compare] What is compared with, as it is written in an address.
+ * @property {string|null} [compare] The comparison target, in URL form.
  */
 
 /**
  * @param {string|null|undefined} compare
- * @param {string} sign The character before the parameter.
+ * @param {string} sign The separator before the parameter: "?" or "&".
  * @returns {string}
  */
 const beside = (compare, sign) => (compare ? `${sign}compare=${encodeURIComponent(compare)}` : '');
@@ -103,8 +105,8 @@ export function liveLink({ origin, room, compare }) {
 
 /**
  * @param {Place} place
- * @returns {string|null} A link to the exact moment. For a lesson it opens a new room, otherwise this room. A
- *   comparison with a branch is only possible in this room.
+ * @returns {string|null} A link to the exact moment. A lesson link opens a new room; any other link opens this room, as
+ *   does a comparison with a branch.
  */
 export function momentLink(place) {
   const { origin, lesson, branch, event, compare } = place;
@@ -119,7 +121,7 @@ export function momentLink(place) {
 /**
  * @param {string} origin
  * @param {string} packed
- * @returns {string} A link that contains the whole run.
+ * @returns {string} A link with the whole run embedded.
  */
 export function runLink(origin, packed) {
   return `${origin}/run#s=${packed}`;

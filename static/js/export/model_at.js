@@ -1,5 +1,5 @@
 /**
- * Creates the model of any moment without moving the cursor. Pictures and the frames of films use it.
+ * Builds the model for any moment without moving the cursor. Used for images and video frames.
  *
  * @module export/model_at
  */
@@ -11,11 +11,11 @@ import { endOf } from '../views/parts/diagram.js';
 /** @typedef {import('../store/journal.js').Journal} Journal */
 
 /**
- * @param {Model} model The model of the page, for the same branch.
+ * @param {Model} model The page's model of the same branch.
  * @param {Journal} journal
  * @param {number} p Presentation time.
- * @param {number} [seq] The last event to show. If it is left out, it is the last one at this moment.
- * @returns {Model} Without movement, and with nothing selected.
+ * @param {number} [seq] The last event to show; defaults to the last event at time `p`.
+ * @returns {Model} The model at that moment, paused and with nothing selected.
  */
 export function modelAt(model, journal, p, seq = journal.seqAt(p)) {
   const view = journal.viewAt(seq);
@@ -40,7 +40,7 @@ export function modelAt(model, journal, p, seq = journal.seqAt(p)) {
 /**
  * @param {Journal} journal
  * @param {number} time Virtual time, µs.
- * @returns {number} The first presentation time with this virtual time; the end of the branch if there is none.
+ * @returns {number} The first presentation time at this virtual time; the end of the branch if there is none.
  */
 export function pOfTime(journal, time) {
   let low = 0;
@@ -59,8 +59,8 @@ export function pOfTime(journal, time) {
 /**
  * @param {Model} model
  * @param {Journal} journal
- * @returns {Span|null} The range of the current step of the lesson; null without a lesson, or if nothing happens in the
- *   step.
+ * @returns {Span|null} The time window of the current lesson step; null if there is no lesson or the step has no
+ *   events.
  */
 export function stepSpan(model, journal) {
   const step = model.lesson?.steps[Math.max(0, model.step)];
@@ -74,8 +74,8 @@ export function stepSpan(model, journal) {
  * @param {Model} model
  * @param {Journal} journal
  * @param {Span} window
- * @param {number} last The last event that is shown.
- * @returns {Span} The range without the empty part at its end, except for what messages in flight need.
+ * @param {number} last The last event shown.
+ * @returns {Span} The window with its empty tail trimmed, leaving room for in-flight messages.
  */
 export function withoutEmptyEnd(model, journal, { p0, p1 }, last) {
   let end = Math.max(model.p, journal.pOf(last));
@@ -86,13 +86,13 @@ export function withoutEmptyEnd(model, journal, { p0, p1 }, last) {
   return { p0, p1: Math.max(p0 + 1000, Math.min(p1, end + (end - p0) * 0.02)) };
 }
 
-/** The shortest range of the diagram in a film, presentation µs. */
+/** The minimum time window of the diagram in a video, µs of presentation time. */
 const BEFORE = 80_000;
 
 /**
  * @param {Span} filmed
- * @returns {Span} The range of the diagram. It starts a little earlier, so that a viewer sees where arriving messages
- *   came from.
+ * @returns {Span} The diagram's time window for a video. It starts slightly early to show where arriving messages came
+ *   from.
  */
 export function filmWindow({ p0, p1 }) {
   return { p0: Math.max(0, Math.min(p0 - (p1 - p0) * 0.06, p1 - BEFORE)), p1: p1 + (p1 - p0) * 0.02 };

@@ -1,6 +1,6 @@
 /**
- * Draws a stage that is not on the screen. It uses the same code as the stage of the page, but has its own size and
- * theme, so that a figure looks the same on every device. `copyStage` turns the result into SVG.
+ * Draws an offscreen stage. It shares its code with the page's stage but has its own size and theme, so that figures
+ * look the same on every device. `copyStage` converts the result to SVG.
  *
  * @module export/offscreen_stage
  */
@@ -16,24 +16,24 @@ import { createStops } from '../views/stage/wall.js';
 
 /** @typedef {import('../types.js').Model} Model */
 /**
- * @typedef {{width: number, height: number, scale?: number, least?: number}} Size px; `scale` is the size of type and
- *   lines, the normal one if it is left out, and `least` the smallest font size.
+ * @typedef {{width: number, height: number, scale?: number, least?: number}} Size The stage size, px. `scale`
+ *   multiplies font sizes and line widths (default 1); `least` is the minimum font size.
  */
 
 /**
  * @typedef {object} Stage
  * @property {HTMLElement} root
- * @property {SVGSVGElement} dials The timers, behind the picture.
+ * @property {SVGSVGElement} dials The timer layer, behind the main SVG.
  * @property {SVGSVGElement} picture
- * @property {HTMLElement} air The messages, in front of it.
+ * @property {HTMLElement} air The message layer, in front of the main SVG.
  * @property {(model: Model, size: Size) => void} draw
  */
 
 const nothing = () => {};
 
 /**
- * A stage for viewing only: nothing on it can be selected.
- * @param {HTMLElement} root The element that it fills.
+ * Creates a non-interactive stage.
+ * @param {HTMLElement} root The container element.
  * @returns {Stage}
  */
 export function createStillStage(root) {
@@ -95,7 +95,7 @@ export function createStillStage(root) {
 
 /**
  * @param {'light'|'dark'} theme
- * @returns {Stage & {close: () => void}} Invisible, until it is closed.
+ * @returns {Stage & {close: () => void}} A hidden stage that stays in the document until `close` is called.
  */
 export function createOffscreenStage(theme) {
   const root = html('div', { class: 'stage studio', 'data-scheme': theme, 'aria-hidden': 'true', inert: true });

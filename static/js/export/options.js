@@ -1,5 +1,5 @@
 /**
- * The options of the dialog "Take away": what to save, as which kind of file, and the details of each kind.
+ * The export dialog's options: the content, the file format, and the settings of each format.
  *
  * @module export/options
  */
@@ -12,13 +12,13 @@ import { FILM_RATES } from './video_speed.js';
 
 /** @typedef {[value: string, name: string]} Option */
 
-/** The length of a film "from here", in seconds. */
+/** The duration of a video that starts at the cursor, in seconds. */
 export const SECONDS = 2;
 
-/** The possible resolutions of a picture and of a film. */
+/** The available scale factors for images and videos. */
 const SCALES = Object.freeze({ png: ['1', '2', '3'], film: ['0.75', '1', '1.5'] });
 
-/** The choices, which stay when the dialog is opened again. */
+/** The selected options, which are retained when the dialog is reopened. */
 export const chosen = {
   what: 'both',
   as: 'svg',
@@ -33,16 +33,16 @@ export const chosen = {
 
 /** @typedef {keyof typeof chosen} Choice */
 
-/** @returns {boolean} Whether a film is chosen. */
+/** @returns {boolean} Whether a video format is selected. */
 export const isFilm = () => chosen.as === 'gif' || chosen.as === 'webm';
 
-/** @returns {boolean} Whether a picture or a film is chosen, not a text file. */
+/** @returns {boolean} Whether an image or video format is selected, rather than a text file. */
 export const isFigure = () => chosen.as !== 'session' && chosen.as !== 'lesson';
 
 /** @param {HTMLInputElement} radio */
 const choiceOf = (radio) => /** @type {Choice} */ (radio.name.replace('takeaway-', ''));
 
-/** @param {() => void} changed Called when a person has changed an option. */
+/** @param {() => void} changed Called when the user changes an option. */
 export function createOptions(changed) {
   /** @param {Choice} name @param {string} value */
   function choose(name, value) {
@@ -143,9 +143,9 @@ export function createOptions(changed) {
   return {
     fields,
     /**
-     * Shows what is chosen, and hides the options that do not apply.
+     * Displays the selected options, and hides those that do not apply.
      * @param {import('../types.js').Model} model
-     * @param {boolean} hasStep Whether the model is at a step of a lesson in which something happens.
+     * @param {boolean} hasStep Whether the model is at a lesson step that has events.
      */
     update(model, hasStep) {
       if (!hasStep && chosen.take === 'step') chosen.take = 'here';
@@ -164,13 +164,16 @@ export function createOptions(changed) {
       rate.value = chosen.speed;
       text(pageSpeed, t('takeaway.speed.page', { rate: speedText(model.rate) }));
     },
-    /** Suggests a range that ends now, unless a person has typed one. @param {number} now Virtual time, ms. */
+    /**
+     * Prefills a range that ends at the current time, unless one is already entered.
+     * @param {number} now Virtual time, ms.
+     */
     suggestRange(now) {
       if (from.value !== '') return;
       from.value = String(Math.max(0, now - 100));
       to.value = String(Math.max(now, 1));
     },
-    /** @returns {[from: number, to: number]|null} The typed range in ms of virtual time; null if it is not valid. */
+    /** @returns {[from: number, to: number]|null} The entered range in ms of virtual time; null if it is invalid. */
     typedRange() {
       const low = from.valueAsNumber;
       const high = to.valueAsNumber;

@@ -1,8 +1,9 @@
 /**
- * Makes text look the same in every program. Pictures contain no fonts, because these would make them five times as
- * large, and many programs ignore them. So each text has a fixed width, measured with the fonts of the page, and
- * nothing overlaps with another font. The halo of a text is a separate text below it, because few programs other than
- * browsers can draw an outline behind letters.
+ * Makes SVG text render consistently across programs.
+ *
+ * Exported images do not embed fonts, which would make them five times larger and which many programs ignore. Instead,
+ * each text element gets a fixed width, measured with the page's fonts, so that a fallback font causes no overlaps.
+ * Halos are separate text elements, because few programs other than browsers can paint a stroke behind the fill.
  *
  * @module export/portable_text
  */
@@ -11,24 +12,24 @@ import { FACES, svgElement } from './svg_markup.js';
 
 /** @typedef {import('./svg_markup.js').Part} Part */
 
-/** The names of the fonts on the page. */
+/** The page's font families. */
 const PAGE = Object.freeze({
   sans: `'Inter Variable', ${FACES.sans}`,
   mono: `'JetBrains Mono Variable', ${FACES.mono}`,
 });
 
-/** The font size for measuring, px. It is large because small letters may be moved to whole pixels. */
+/** The font size used for measuring, px. It is large because small glyphs may be snapped to whole pixels. */
 const LARGE = 100;
 
-/** The measured widths, by font, weight and text. @type {Map<string, number>} */
+/** Cached widths, by font, weight and text. @type {Map<string, number>} */
 const known = new Map();
 
 /** @type {OffscreenCanvasRenderingContext2D|null} */
 let context = null;
 
 /**
- * @typedef {(said: string, size: number, weight: number, mono: boolean) => number} Measure Returns the width of a text,
- *   px.
+ * @typedef {(said: string, size: number, weight: number, mono: boolean) => number} Measure Returns the width of a
+ *   string, px.
  */
 
 /** @type {Measure} */
@@ -49,7 +50,7 @@ function measure(said, size, weight, mono) {
 /**
  * @param {Part} tree
  * @param {Measure} [of]
- * @returns {Part} The same element, with the width of each text fixed.
+ * @returns {Part} A copy of the tree in which every text element has a fixed width.
  */
 export function withFixedWidths(tree, of = measure) {
   const { name, attributes, children } = tree;
@@ -62,11 +63,11 @@ export function withFixedWidths(tree, of = measure) {
 }
 
 /**
- * @param {Part['attributes']} attributes The attributes of the text, without an outline.
+ * @param {Part['attributes']} attributes The text's attributes, without a stroke.
  * @param {string} said
  * @param {string} colour
- * @param {number} wide How far the halo extends around a letter, px.
- * @returns {{halo: Part, letters: Part}} In drawing order.
+ * @param {number} wide How far the halo extends around each glyph, px.
+ * @returns {{halo: Part, letters: Part}} The halo and the text, in drawing order.
  */
 export function withHalo(attributes, said, colour, wide) {
   return {

@@ -1,7 +1,6 @@
 /**
- * Prints the current view: the text of the step, the stage, the diagram, and the state in the notation of the document,
- * black on white. The figure is the same as in the dialog "Take away". If two runs are compared, both are printed, one
- * below the other.
+ * Prints the current view in the light theme: the step's text, the stage, the diagram, and the cluster state as text.
+ * The figure is the same as in the export dialog. In a comparison, both runs are printed, one below the other.
  *
  * @module export/print
  */
@@ -20,17 +19,18 @@ import { modelAt, withoutEmptyEnd } from './model_at.js';
 /** @typedef {import('../types.js').Model} Model */
 
 /**
- * @typedef {object} Printed What the page provides for printing.
+ * @typedef {object} Printed The page state that printing needs.
  * @property {() => Model} model
  * @property {() => import('../store/journal.js').Journal} journal
- * @property {() => import('./model_at.js').Span|null} window The range of the space-time diagram on the screen.
- * @property {() => string[]} lines The lines of the state.
+ * @property {() => import('./model_at.js').Span|null} window Returns the displayed time window of the space-time
+ *   diagram.
+ * @property {() => string[]} lines Returns the cluster state as lines of text.
  * @property {() => import('./compared_run.js').Beside|null} beside
  */
 
 /**
  * @param {Model} model
- * @returns {HTMLElement} What the cluster is doing, in words.
+ * @returns {HTMLElement} The text of the current step, or else the narration of the current event.
  */
 function story(model) {
   const root = html('div', { class: 'print-story' });
@@ -111,7 +111,7 @@ export function createPrint(source) {
     document.body.append(sheet);
   }
 
-  // After this has been loaded, the print command of the browser prints the same sheet.
+  // Once this module is loaded, the browser's own print command prints the same sheet.
   addEventListener('beforeprint', lay);
   addEventListener('afterprint', () => {
     sheet?.remove();

@@ -1,5 +1,5 @@
 /**
- * Turns a figure into pixels. A picture may not load anything from the network, so it has to contain the fonts.
+ * Rasterizes figures. An SVG image cannot load external resources, so the fonts are embedded first.
  *
  * @module export/raster
  */
@@ -13,7 +13,7 @@ const FONTS = /** @type {const} */ ([
   ['JetBrains Mono', '100 800'],
 ]);
 
-/** @param {Blob} blob @returns {Promise<string>} A data: address. */
+/** @param {Blob} blob @returns {Promise<string>} The blob as a data URL. */
 function dataAddress(blob) {
   return new Promise((resolve, reject) => {
     const reader = new FileReader();
@@ -23,7 +23,7 @@ function dataAddress(blob) {
   });
 }
 
-/** @param {string} svg @returns {Promise<HTMLImageElement>} Ready to be drawn. */
+/** @param {string} svg @returns {Promise<HTMLImageElement>} The decoded image. */
 async function loaded(svg) {
   const address = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
   const image = new Image();
@@ -39,9 +39,9 @@ async function loaded(svg) {
 /** @type {Promise<string>|null} */
 let faces = null;
 
-/** @returns {Promise<string>} A style element with the fonts of the page; empty if they are not available. */
+/** @returns {Promise<string>} A style element that embeds the page's fonts; empty if they are not available. */
 export function fontStyle() {
-  // A page that was opened from a disk may not fetch neighbouring files.
+  // A page opened from disk cannot fetch neighboring files.
   if (isHeldInPage('recording')) return Promise.resolve('');
   faces ??= Promise.all(
     FONTS.map(async ([name, weights]) => {
@@ -54,7 +54,7 @@ export function fontStyle() {
   )
     .then(async (rules) => {
       const style = `<style>${rules.join('')}</style>`;
-      // Safari draws the first picture before its fonts are ready, so an invisible one is drawn first.
+      // Safari draws the first image before its fonts are ready, so load a dummy image first.
       const letters = FONTS.map(([name]) => `<text y="9" font-family="${name}">a</text>`);
       await loaded(`<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9">${style}${letters.join('')}</svg>`);
       return style;
@@ -65,7 +65,7 @@ export function fontStyle() {
 
 /**
  * @param {Figure} figure
- * @returns {Promise<HTMLImageElement>} Ready to be drawn.
+ * @returns {Promise<HTMLImageElement>} The decoded image of the figure, with fonts embedded.
  */
 async function loadPicture({ svg }) {
   return loaded(svg.replace('<title', `${await fontStyle()}<title`));
@@ -73,8 +73,8 @@ async function loadPicture({ svg }) {
 
 /**
  * @param {Figure} figure
- * @param {number} scale Resolution: pixels per CSS pixel.
- * @param {HTMLCanvasElement} [canvas] A canvas to use again.
+ * @param {number} scale Output pixels per CSS pixel.
+ * @param {HTMLCanvasElement} [canvas] A canvas to reuse.
  * @returns {Promise<HTMLCanvasElement>}
  */
 export async function paintFigure(figure, scale, canvas = document.createElement('canvas')) {
@@ -91,7 +91,7 @@ export async function paintFigure(figure, scale, canvas = document.createElement
 
 /**
  * @param {Figure} figure
- * @param {number} scale Resolution: pixels per CSS pixel.
+ * @param {number} scale Output pixels per CSS pixel.
  * @returns {Promise<Blob>}
  */
 export async function pngOf(figure, scale) {

@@ -1,5 +1,5 @@
 /**
- * Saves runs as files, and opens such files.
+ * Saves runs to session files and opens them.
  *
  * @module export/session_file
  */
@@ -11,11 +11,11 @@ import { t } from '../lib/i18n.js';
 import { LONGEST_SESSION, pack, runLink } from './links.js';
 
 /**
- * The largest file that is read, bytes. It is larger than the largest session, because a file may contain extra spaces.
+ * The maximum file size, in bytes. It exceeds the session limit, because a file may contain extra whitespace.
  */
 const LONGEST_FILE = 8 * LONGEST_SESSION;
 
-/** How a line of a lesson can begin, but never one of a session. */
+/** Matches a line that occurs in lesson files but never in session files. */
 const LESSON = /^(?:id|title|steps):/m;
 
 /**
@@ -34,9 +34,9 @@ export function download(blob, name) {
 
 /**
  * @param {string} title
- * @param {string} more An addition to the name, for example "event-41".
+ * @param {string} more A suffix for the name, for example "event-41".
  * @param {string} ending
- * @returns {string} A name that is valid on every system.
+ * @returns {string} A file name that is valid on every operating system.
  */
 export function fileName(title, more, ending) {
   const plain = title
@@ -50,13 +50,13 @@ export function fileName(title, more, ending) {
 
 /**
  * @param {Record<string, any>} session
- * @returns {Blob} The session as a file.
+ * @returns {Blob} The session as a JSON file.
  */
 export const sessionFile = (session) =>
   new Blob([`${JSON.stringify(session, null, 1)}\n`], { type: 'application/json' });
 
 /**
- * Starts the download of a session.
+ * Downloads a session as a JSON file.
  * @param {Record<string, any>} session
  * @param {string} title
  */
@@ -66,8 +66,8 @@ export function downloadSession(session, title) {
 
 /**
  * @param {Blob} file
- * @returns {Promise<any>} The session in the file. Rejects with a message for the person; the server checks the
- *   details.
+ * @returns {Promise<any>} The session in the file. Rejects with a user-facing message; the server does the full
+ *   validation.
  */
 export async function readSession(file) {
   const large = (/** @type {number} */ bytes) =>
@@ -88,9 +88,9 @@ export async function readSession(file) {
 }
 
 /**
- * Opens a saved run, by going to a page with the run in its address.
+ * Opens a session file by navigating to a URL that embeds the run.
  * @param {Blob} file
- * @returns {Promise<void>} Rejects with a message for the person.
+ * @returns {Promise<void>} Rejects with a user-facing message.
  */
 async function openFile(file) {
   const session = await readSession(file);
@@ -98,8 +98,8 @@ async function openFile(file) {
 }
 
 /**
- * An area to drop or choose a saved run.
- * @param {HTMLElement} [surface] The element to drop it on; the area itself if it is left out.
+ * Creates a file picker and drop zone for session files.
+ * @param {HTMLElement} [surface] The drop target; defaults to the picker itself.
  * @returns {HTMLElement}
  */
 export function createOpener(surface) {

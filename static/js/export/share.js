@@ -1,5 +1,5 @@
 /**
- * The panel of the button "Share": three links, each with an explanation and a button to copy it.
+ * The Share popover: three links, each with a description and a copy button.
  *
  * @module export/share
  */
@@ -13,7 +13,7 @@ import { downloadSession } from './session_file.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
-/** How long a button says "Copied", ms. */
+/** How long a button shows "Copied", ms. */
 const TOLD = 2500;
 
 /**

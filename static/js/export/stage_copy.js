@@ -1,6 +1,6 @@
 /**
- * Turns a stage into plain SVG. All colours and sizes are taken from the browser and written into the picture, so that
- * it needs no style sheet. Messages are HTML on the screen and become SVG here.
+ * Converts a stage to standalone SVG. Computed colors and sizes are inlined, so the result needs no style sheet.
+ * Messages, which are HTML on the screen, become SVG shapes.
  *
  * @module export/stage_copy
  */
@@ -14,7 +14,7 @@ import { FACES, svgColour, svgElement } from './svg_markup.js';
 
 const SHAPES = new Set(['circle', 'rect', 'path', 'line', 'text', 'polygon', 'polyline', 'ellipse']);
 
-/** Attributes that contain positions. */
+/** The geometry attributes to copy. */
 const PLACES = [
   'd',
   'x',
@@ -34,17 +34,17 @@ const PLACES = [
   'text-anchor',
 ];
 
-/** The smallest halo around letters, px. It is needed because labels in a picture cannot move away from each other. */
+/** The minimum text halo, px. It is needed because labels in a static image cannot move apart. */
 const HALO = 3.2;
 
-/** @param {string} value For example "7px, 5px". */
+/** @param {string} value A list of CSS lengths, for example "7px, 5px". */
 const unitless = (value) =>
   value
     .split(/[ ,]+/)
     .map(parseFloat)
     .filter((each) => !Number.isNaN(each));
 
-/** @param {CSSStyleDeclaration} css @returns {Record<string, string|number|null>} The font of the text. */
+/** @param {CSSStyleDeclaration} css @returns {Record<string, string|number|null>} The SVG font attributes. */
 function letters(css) {
   return {
     'font-family': /mono/i.test(css.fontFamily) ? FACES.mono : null,
@@ -55,8 +55,9 @@ function letters(css) {
 
 /**
  * @param {CSSStyleDeclaration} css
- * @param {boolean} filled Whether the element has an inside.
- * @returns {Record<string, string|number|null>|null} Fill and stroke; null if nothing is visible.
+ * @param {boolean} filled Whether the element can have a fill.
+ * @returns {Record<string, string|number|null>|null} The SVG fill and stroke attributes; null if the element is
+ *   invisible.
  */
 function inked(css, filled) {
   const fill = !filled
@@ -88,7 +89,7 @@ function inked(css, filled) {
 /**
  * @param {Element} element
  * @param {CSSStyleDeclaration} css
- * @returns {string|null} The transform of the element. A transform from the style sheet is relative to its middle.
+ * @returns {string|null} The element's SVG transform. A CSS transform is applied around the element's center.
  */
 function turned(element, css) {
   const own = element.getAttribute('transform');
@@ -101,11 +102,11 @@ function turned(element, css) {
 }
 
 /**
- * A timer on the screen is a circle of which only a part is drawn. Few programs other than browsers support this, so it
- * becomes an arc.
+ * Returns the arc for a timer. On screen a timer is a partly stroked circle, which few programs other than browsers
+ * support.
  * @param {number} r
- * @param {number} share From 0 to 1.
- * @returns {string} The arc as a path, clockwise from the top.
+ * @param {number} share The fraction of a full circle, from 0 to 1.
+ * @returns {string} The path data, clockwise from the top.
  */
 export function arcPath(r, share) {
   const angle = Math.min(share, 0.9999) * Math.PI * 2;
@@ -150,7 +151,7 @@ function shape(element, ink, css) {
 
 /**
  * @param {Element} element
- * @returns {Part|null} The visible part of the element.
+ * @returns {Part|null} A copy of the element's visible content; null if there is none.
  */
 function taken(element) {
   const name = element.localName;
@@ -171,7 +172,7 @@ function taken(element) {
   );
 }
 
-/** @param {Element} element @returns {[number, number]} The distance by which it is moved. */
+/** @param {Element} element @returns {[number, number]} The element's x and y translation, px. */
 function moved(element) {
   const { transform, translate } = getComputedStyle(element);
   const { e, f } = new DOMMatrix(transform);
@@ -182,7 +183,7 @@ function moved(element) {
 /**
  * @param {Element} element
  * @param {string} card
- * @returns {Part[]} The shape of a message, relative to its middle.
+ * @returns {Part[]} A message's shapes, relative to its center.
  */
 function mark(element, card) {
   const css = getComputedStyle(element);
@@ -219,7 +220,7 @@ function mark(element, card) {
 
 /**
  * @param {Element} element
- * @param {DOMRect} box The position of the layer with the messages.
+ * @param {DOMRect} box The bounds of the message layer.
  * @param {string} align
  * @param {string} card
  * @returns {ReturnType<typeof withHalo>|null}
@@ -242,7 +243,7 @@ function words(element, box, align, card) {
 /**
  * @param {HTMLElement} air
  * @param {string} card
- * @returns {Part[]} First all halos, then the shapes, then the letters, so that no halo covers a shape.
+ * @returns {Part[]} All halos, then the shapes, then the labels, so that no halo covers a shape.
  */
 function messages(air, card) {
   const box = air.getBoundingClientRect();
@@ -301,7 +302,7 @@ function messages(air, card) {
 
 /**
  * @param {Stage} stage A stage that has been drawn.
- * @returns {Part[]} Everything visible on it, from back to front.
+ * @returns {Part[]} The stage's visible elements, from back to front.
  */
 export function copyStage({ root, dials, picture, air }) {
   const card = svgColour(getComputedStyle(root).backgroundColor).paint;

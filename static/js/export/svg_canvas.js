@@ -1,6 +1,5 @@
 /**
- * A replacement for a canvas that creates SVG. So the same code draws the space-time diagram on the screen and in
- * figures, and the two are always the same.
+ * A canvas context that records SVG. It lets the same code draw the space-time diagram on screen and in figures.
  *
  * @module export/svg_canvas
  */
@@ -9,7 +8,7 @@ import { decimals, svgColour, svgElement } from './svg_markup.js';
 
 /** @typedef {import('./svg_markup.js').Part} Part */
 
-/** The state that `save` stores. */
+/** The initial drawing state. `save` and `restore` cover these fields. */
 const START = Object.freeze({
   fillStyle: '#000',
   strokeStyle: '#000',
@@ -19,12 +18,12 @@ const START = Object.freeze({
   lineJoin: 'miter',
 });
 
-/** SVG cannot draw an arc that ends where it begins, so a full circle becomes two arcs. */
+/** A full turn, in radians. An SVG arc cannot end where it starts, so a full circle is drawn as two arcs. */
 const WHOLE = Math.PI * 2;
 
 /**
- * @returns {{context: CanvasRenderingContext2D, parts: () => Part[]}} `context` has the functions of a canvas that
- *   diagrams use. Those for the pixel grid (`setTransform`, `clearRect`) do nothing.
+ * @returns {{context: CanvasRenderingContext2D, parts: () => Part[]}} `context` implements the canvas methods that
+ *   diagrams use; `setTransform` and `clearRect` are no-ops. `parts` returns the recorded elements.
  */
 export function createSvgCanvas() {
   /** @type {Part[]} */

@@ -1,5 +1,5 @@
 /**
- * Creates SVG without a document. Everything is escaped, so text that a person typed always stays text.
+ * Builds SVG markup without a DOM. All text is escaped, so user input cannot inject markup.
  *
  * @module export/svg_markup
  */
@@ -14,7 +14,7 @@
 
 /**
  * @param {string} name
- * @param {Part['attributes']} [attributes] An attribute that is null or undefined is left out.
+ * @param {Part['attributes']} [attributes] Null and undefined attributes are omitted.
  * @param {Array<Part|string|null>} [children] Text is escaped.
  * @returns {Part}
  */
@@ -23,15 +23,14 @@ export function svgElement(name, attributes = {}, children = []) {
 }
 
 /**
- * Characters that are not allowed in XML at all: most control characters, unpaired surrogates, and two code points that
- * are not characters.
+ * Characters that XML forbids: most control characters, unpaired surrogates, and two noncharacters.
  */
 const FORBIDDEN =
   /[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]|[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g;
 
 /**
  * @param {string} text
- * @returns {string} The text as the content of an element or the value of an attribute.
+ * @returns {string} The text, escaped for use as element content or an attribute value.
  */
 export function escape(text) {
   return text
@@ -45,7 +44,7 @@ export function escape(text) {
 
 /**
  * @param {number} value
- * @returns {string} With at most two decimals.
+ * @returns {string} The number rounded to at most two decimal places.
  */
 export function decimals(value) {
   return String(Math.round(value * 100) / 100 || 0);
@@ -53,7 +52,7 @@ export function decimals(value) {
 
 /**
  * @param {Part} tree
- * @returns {string} The element as XML.
+ * @returns {string} The element serialized as XML.
  */
 export function toXml({ name, attributes, children }) {
   const written = Object.entries(attributes)
@@ -66,8 +65,8 @@ export function toXml({ name, attributes, children }) {
 }
 
 /**
- * @param {string} colour As a browser computes it: "rgb(1, 2, 3)", "rgba(1, 2, 3, 0.5)", or "none".
- * @returns {{paint: string, opacity: number}} In the form of SVG 1.1, with a separate opacity.
+ * @param {string} colour A computed CSS color: "rgb(1, 2, 3)", "rgba(1, 2, 3, 0.5)" or "none".
+ * @returns {{paint: string, opacity: number}} The color in SVG 1.1 form, with a separate opacity.
  */
 export function svgColour(colour) {
   const found = /^rgba?\(\s*([\d.]+)[, ]+([\d.]+)[, ]+([\d.]+)(?:[,/ ]+([\d.]+)(%?))?\s*\)$/.exec(colour);
@@ -83,13 +82,13 @@ export function svgColour(colour) {
   return opacity === 0 ? { paint: 'none', opacity: 1 } : { paint: hex(found.slice(1, 4).map(Number)), opacity };
 }
 
-/** @param {number[]} channels From 0 to 255 each. */
+/** @param {number[]} channels The RGB channels, each from 0 to 255. */
 function hex(channels) {
   const bytes = channels.map((each) => Math.max(0, Math.min(255, Math.round(each))));
   return `#${bytes.map((each) => each.toString(16).padStart(2, '0')).join('')}`;
 }
 
-/** The fonts of the page, with replacements for computers that do not have them. */
+/** The page's font families, with fallbacks. */
 export const FACES = Object.freeze({
   sans: "Inter, 'Inter Variable', 'Helvetica Neue', Arial, 'Noto Sans SC', 'Noto Sans CJK SC', 'PingFang SC', 'Microsoft YaHei', sans-serif",
   mono: "'JetBrains Mono', 'JetBrains Mono Variable', Menlo, Consolas, 'DejaVu Sans Mono', monospace",
@@ -99,7 +98,7 @@ export const FACES = Object.freeze({
  * @param {string} said
  * @param {number} size The font size, px.
  * @param {boolean} [mono]
- * @returns {number} The approximate width, px; Chinese characters are square.
+ * @returns {number} The estimated width of the text, px. CJK characters count as full width.
  */
 export function widthOf(said, size, mono = false) {
   let width = 0;
@@ -111,7 +110,7 @@ export function widthOf(said, size, mono = false) {
  * @param {string} said
  * @param {number} width The available width, px.
  * @param {number} size The font size, px.
- * @returns {string} The text, shortened with an ellipsis if it is wider.
+ * @returns {string} The text, truncated with an ellipsis if it does not fit.
  */
 export function shorten(said, width, size) {
   if (widthOf(said, size) <= width) return said;

@@ -1,6 +1,6 @@
 /**
- * Makes films. Each frame is the figure of one moment, so the result does not depend on the speed of the computer. This
- * module writes GIFs, and webm.js writes WebM files.
+ * Video timing and GIF encoding; webm.js encodes WebM. Each frame is rendered as a separate figure, so the result does
+ * not depend on the computer's speed.
  *
  * @module export/video
  */
@@ -11,22 +11,22 @@ import { paintFigure } from './raster.js';
 /** @typedef {import('./figure.js').Figure} Figure */
 /** @typedef {import('./model_at.js').Span} Span */
 
-/** Frames per second, and the largest number of frames: half a minute. */
+/** The frame rate, and the maximum number of frames (30 seconds). */
 export const FRAMES_PER_SECOND = 20;
 export const MOST_FRAMES = 600;
 
-/** How long the last frame is shown before the film repeats, ms. */
+/** How long the last frame is shown before the video loops, ms. */
 export const LAST = 1600;
 
 /** The duration of a frame, ms. */
 export const FRAME = 1000 / FRAMES_PER_SECOND;
 
-/** The number of colours in a GIF. Drawings need few, plus some for smooth edges. */
+/** The size of the GIF palette. Figures need few colors, plus some for antialiasing. */
 const COLOURS = 256;
 
 /**
- * @typedef {{span: Span, rate: number}} Take Which range of a run to film, presentation µs, and at which speed: virtual
- *   seconds per real second.
+ * @typedef {{span: Span, rate: number}} Take The time window to record, in µs of presentation time, and the playback
+ *   rate, in virtual seconds per real second.
  */
 
 /**
@@ -39,8 +39,8 @@ export function frameCount({ span, rate }) {
 
 /**
  * @param {Take} take
- * @param {number} index 0-based.
- * @returns {number} The presentation time of a frame. The first and the last frame are the ends of the range.
+ * @param {number} index The 0-based frame index.
+ * @returns {number} The presentation time of the frame. The first and last frames are at the ends of the window.
  */
 export function frameTime(take, index) {
   const { p0, p1 } = take.span;
@@ -51,12 +51,12 @@ export function frameTime(take, index) {
  * @typedef {object} Making
  * @property {number} frames
  * @property {(index: number) => Figure} figure
- * @property {number} scale Resolution: pixels per CSS pixel.
- * @property {(share: number) => void} progress From 0 to 1.
+ * @property {number} scale Output pixels per CSS pixel.
+ * @property {(share: number) => void} progress Called with the completed fraction, from 0 to 1.
  * @property {AbortSignal} signal
  */
 
-/** Lets the browser do other work. A timer would only fire once a second in a background tab. */
+/** Yields to the event loop. Avoids timers, which fire only once per second in a background tab. */
 export const breathe = () =>
   new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
@@ -75,7 +75,7 @@ function pixels(canvas) {
 }
 
 /**
- * One palette for all frames, from a sample of them, because different palettes would flicker.
+ * Builds one palette from a sample of the frames, because per-frame palettes would flicker.
  * @param {Making} making
  */
 async function palette({ frames, figure, scale, signal }) {
@@ -98,7 +98,7 @@ async function palette({ frames, figure, scale, signal }) {
 
 /**
  * @param {Making} making
- * @returns {Promise<Blob>} Rejects with an AbortError if it is cancelled.
+ * @returns {Promise<Blob>} The GIF file. Rejects with an AbortError if canceled.
  */
 export async function encodeGif(making) {
   const { frames, figure, scale, progress, signal } = making;

@@ -1,5 +1,5 @@
 /**
- * Makes films with the browser's own recorder. It records in real time, so this takes as long as the film lasts.
+ * Records video with MediaRecorder. Recording runs in real time, so it takes as long as the video.
  *
  * @module export/video_recorder
  */
@@ -14,13 +14,16 @@ export const BITS_PER_SECOND = 8_000_000;
 
 const KINDS = ['video/webm;codecs=vp9', 'video/webm;codecs=vp8', 'video/webm'];
 
-/** @returns {string|null} The kind of WebM that this browser can record; null if it can record none. */
+/** @returns {string|null} The WebM MIME type that this browser can record; null if there is none. */
 export function webmKind() {
   if (typeof MediaRecorder === 'undefined' || !('captureStream' in HTMLCanvasElement.prototype)) return null;
   return KINDS.find((kind) => MediaRecorder.isTypeSupported(kind)) ?? null;
 }
 
-/** @param {number} ms @returns {Promise<unknown>} Ends earlier if the page goes into the background. */
+/**
+ * @param {number} ms
+ * @returns {Promise<unknown>} Resolves after the delay, or earlier if the page's visibility changes.
+ */
 const nap = (ms) =>
   new Promise((resolve) => {
     function wake() {
@@ -32,8 +35,8 @@ const nap = (ms) =>
   });
 
 /**
- * Timers of a background tab fire once a second, so there the page waits without a timer.
- * @param {number} due Wall time, ms.
+ * Waits until a deadline. A background tab polls instead of sleeping, because its timers fire only once per second.
+ * @param {number} due The deadline, ms of wall time.
  */
 async function until(due) {
   while (wallNow() < due) await (document.hidden ? breathe() : nap(due - wallNow()));
@@ -41,13 +44,13 @@ async function until(due) {
 
 /**
  * @param {Making} making
- * @param {HTMLCanvasElement} canvas Shows the first picture already.
- * @returns {Promise<Blob>} Rejects with an AbortError if it is cancelled.
+ * @param {HTMLCanvasElement} canvas A canvas that already shows the first frame.
+ * @returns {Promise<Blob>} The WebM file. Rejects with an AbortError if canceled.
  */
 export async function recordWebm({ frames, figure, scale, progress, signal }, canvas) {
   const kind = webmKind();
   if (kind === null) throw new Error('no recorder');
-  // All figures are created first, so that the recording is only delayed by painting them.
+  // Build all figures up front, so that only painting can delay the recording.
   const made = [];
   for (let index = 0; index < frames; index += 1) {
     signal.throwIfAborted();
@@ -56,7 +59,7 @@ export async function recordWebm({ frames, figure, scale, progress, signal }, ca
   }
   const stream = canvas.captureStream(0);
   const [track] = stream.getVideoTracks();
-  /** In Firefox the stream captures a frame, in other browsers its track does. @type {any} */
+  /** `requestFrame` is on the stream in Firefox, and on the track in other browsers. @type {any} */
   const taking = 'requestFrame' in track ? track : stream;
   const recorder = new MediaRecorder(stream, { mimeType: kind, videoBitsPerSecond: BITS_PER_SECOND });
   /** @type {Blob[]} */

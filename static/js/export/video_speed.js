@@ -1,6 +1,6 @@
 /**
- * The speed of a film. A step may take only a few milliseconds, too fast to see. So a chosen range is slowed down until
- * a viewer can follow it, unless a speed is chosen too.
+ * Chooses a video's playback rate. A step may last only a few milliseconds, so by default short ranges are slowed down
+ * enough to follow.
  *
  * @module export/video_speed
  */
@@ -10,25 +10,24 @@ import { RATES } from '../lib/format.js';
 /** @typedef {import('./model_at.js').Span} Span */
 
 /**
- * The speeds to choose from, the slowest first: virtual seconds per real second. They include slower ones than those of
- * the page.
+ * The selectable rates in virtual seconds per real second, slowest first. They include rates slower than the page's.
  */
 export const FILM_RATES = Object.freeze([1 / 1000, 1 / 500, 1 / 200, ...RATES]);
 
-/** The shortest length of a film that a viewer can follow, s. */
+/** The minimum duration of an automatically paced video, in seconds. */
 const FOLLOWED = 4;
 
 /**
  * @param {string} choice "follow", "page", or one of FILM_RATES.
- * @param {Span|null} span The range of the film; null if the film has a fixed length in seconds.
- * @param {number} page The speed of the page.
- * @returns {number} Virtual seconds per real second.
+ * @param {Span|null} span The video's time window; null if the video has a fixed duration.
+ * @param {number} page The page's playback rate.
+ * @returns {number} The video's rate, in virtual seconds per real second.
  */
 export function filmRate(choice, span, page) {
   if (choice !== 'follow') return choice === 'page' ? page : Number(choice);
   if (!span) return page;
   const slowness = (FOLLOWED * 1e6) / Math.max(1, span.p1 - span.p0);
   if (slowness * page <= 1) return page;
-  const unit = 10 ** (Math.floor(Math.log10(slowness)) - 1); // Two digits are exact enough.
+  const unit = 10 ** (Math.floor(Math.log10(slowness)) - 1); // Round to two significant digits.
   return 1 / (Math.ceil(slowness / unit) * unit);
 }

@@ -1,7 +1,6 @@
 /**
- * Makes WebM films. The browser encodes each picture separately, so the time in the film does not depend on the speed
- * of the computer. If the browser cannot do this, for example on a page without https from another computer, its
- * recorder is used.
+ * Encodes WebM video. WebCodecs encodes frame by frame, so the timing does not depend on the computer's speed. Where it
+ * is unavailable, such as on a remote page without HTTPS, MediaRecorder is used instead.
  *
  * @module export/webm
  */
@@ -14,22 +13,22 @@ import { webmFile } from './webm_file.js';
 /** @typedef {import('./video.js').Making} Making */
 /** @typedef {import('./webm_file.js').Packet} Packet */
 
-/** The video codecs, the best first: VP9 at a level for the largest pictures, or VP8. */
+/** The codecs in order of preference: VP9 at a level that supports the largest frames, then VP8. */
 const CODECS = /** @type {const} */ ([
   ['vp09.00.51.08', 'V_VP9'],
   ['vp8', 'V_VP8'],
 ]);
 
-/** Every so many frames there is one that can be decoded by itself, so that a player can jump to it. */
+/** The keyframe interval, in frames. Players can seek to keyframes. */
 const KEY = 5 * FRAMES_PER_SECOND;
 
-/** How many pictures may wait for the encoder. */
+/** The maximum number of frames queued for the encoder. */
 const WAITING = 4;
 
 /**
  * @param {{width: number, height: number}} size
- * @returns {Promise<{config: VideoEncoderConfig, codec: 'V_VP8'|'V_VP9'}|null>} Null if the browser cannot encode
- *   single pictures.
+ * @returns {Promise<{config: VideoEncoderConfig, codec: 'V_VP8'|'V_VP9'}|null>} The first supported encoder
+ *   configuration; null if there is none.
  */
 async function encoding({ width, height }) {
   if (typeof VideoEncoder === 'undefined') return null;
@@ -43,7 +42,7 @@ async function encoding({ width, height }) {
 
 /**
  * @param {Making} making
- * @returns {Promise<Blob>} Rejects with an AbortError if it is cancelled.
+ * @returns {Promise<Blob>} The WebM file. Rejects with an AbortError if canceled.
  */
 export async function encodeWebm(making) {
   const canvas = await paintFigure(making.figure(0), making.scale);
@@ -96,7 +95,7 @@ async function encoded({ frames, figure, scale, progress, signal }, canvas, { co
       take(index * FRAME, index % KEY === 0);
       progress((index + 1) / frames);
     }
-    take(duration - FRAME, false); // Some players stop when the last picture begins, so it is added twice.
+    take(duration - FRAME, false); // Repeat the last frame, because some players stop as soon as it starts.
     await encoder.flush();
   } finally {
     if (encoder.state !== 'closed') encoder.close();

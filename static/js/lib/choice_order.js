@@ -1,15 +1,15 @@
 /**
- * The order in which the choices of a question are shown. It is drawn once for each room, so that everybody in a class
- * sees the same one, and nobody can learn the place of the right answer. An answer is stored by the place of its choice
- * in the lesson, which no order changes.
+ * Shuffles a question's choices, so that users cannot memorize the position of the correct one. The order is fixed per
+ * room, so a whole class sees the same order. Answers are stored by their index in the lesson, which shuffling does not
+ * affect.
  *
  * @module lib/choice_order
  */
 
-/** Choices that have an order of their own: numbers and terms. */
+/** Matches numeric choices, which keep their natural order. */
 const ORDERED = /^[\d.,]+( ?%| ms)?$/;
 
-/** @param {string} text @returns {number} A whole number that looks random and depends on the text only (FNV-1a). */
+/** @param {string} text @returns {number} A deterministic 32-bit hash of the text, based on FNV-1a. */
 function mixed(text) {
   let hash = 0x811c9dc5;
   for (const letter of text) hash = Math.imul(hash ^ /** @type {number} */ (letter.codePointAt(0)), 0x01000193);
@@ -21,7 +21,7 @@ function mixed(text) {
  * @param {readonly string[]} choices
  * @param {string|null} room
  * @param {number} step The step with the question.
- * @returns {number[]} The places of the choices in the lesson, in the order in which they are shown.
+ * @returns {number[]} The indexes of the choices in the lesson, in display order.
  */
 export function choiceOrder(choices, room, step) {
   const places = choices.map((_, place) => place);

@@ -1,5 +1,5 @@
 /**
- * What a choice of a question was worth, which the text of a lesson and the card of a class say alike.
+ * Grades a question's choices, for both the lesson panel and the class question card.
  *
  * @module lib/choice_verdict
  */
@@ -8,9 +8,10 @@ import { t } from './i18n.js';
 
 /**
  * @param {Pick<import('../types.js').Ask, 'choices'|'answer'|'why'|'wrong'>} question
- * @param {number} place The place of a choice in the lesson.
- * @param {number} given The place of the chosen answer; -1 if there is none.
- * @returns {{mark: 'right'|'wrong'|'other', said: string}} How the choice is marked once the answer is shown, and why.
+ * @param {number} place The index of a choice in the lesson.
+ * @param {number} given The index of the user's answer; -1 if there is none.
+ * @returns {{mark: 'right'|'wrong'|'other', said: string}} The choice's mark and explanation once the answer is
+ *   revealed.
  */
 export function judged({ choices, answer, why, wrong }, place, given) {
   const right = choices[place] === answer;

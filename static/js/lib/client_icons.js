@@ -1,5 +1,5 @@
 /**
- * A sign for each kind of event between a client and the cluster.
+ * An icon for each kind of event between a client and the cluster.
  *
  * @module lib/client_icons
  */

@@ -1,5 +1,5 @@
 /**
- * Connects actions with what they do: `dispatch(action)` calls the handler for the type of the action.
+ * Routes actions to handlers: `dispatch(action)` calls the handler for the action's type.
  *
  * @module lib/dispatch
  */
@@ -12,23 +12,23 @@
  *   of action, so that the type checker reports a missing one.
  */
 
-/** @typedef {'carryOn'|'saveRun'|'anew'} RunAction The actions of run_keeper.js. */
+/** @typedef {'carryOn'|'saveRun'|'anew'} RunAction The actions handled in controllers/run_autosave.js. */
 
 /**
  * @typedef {'outcome'|'rejoin'|'tryOut'|'predict'|'guess'|'weigh'|'slides'|'notes'|'swap'|'everything'}
- *   LessonAction The actions of lesson_actions.js.
+ *   LessonAction The actions handled in controllers/lesson_actions.js.
  */
 
 /**
  * @typedef {(
  *   | 'tab' | 'teach' | 'endClass' | 'followClass' | 'tryHere' | 'composeQuestion' | 'askClass' | 'closeQuestion'
  *   | 'replyClass' | 'dismissQuestion' | 'allowClass' | 'dropBranch'
- * )} ClassAction The actions of class_actions.js.
+ * )} ClassAction The classroom actions; see controllers/class_actions.js.
  */
 
 /**
  * @param {Handlers} handlers
- * @param {(action: Action) => void} [after] Called after each action, for example to draw a frame.
+ * @param {(action: Action) => void} [after] Called after each action, for example to request a redraw.
  * @returns {Dispatch}
  */
 export function createDispatch(handlers, after = () => {}) {

@@ -1,19 +1,18 @@
 /**
- * Creates and changes elements of the page. The setters only write values that differ from the last ones, so a view can
- * call them on every frame.
+ * DOM helpers. The setters skip unchanged values, so views can call them on every frame.
  *
  * @module lib/dom
  */
 
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 
-/** The `nodeType` of text. */
+/** The `nodeType` of a text node. */
 const TEXT_NODE = 3;
 
-/** @typedef {WeakMap<Element, Map<string, any>>} Written By element and name. */
+/** @typedef {WeakMap<Element, Map<string, any>>} Written Cached values, by element and name. */
 
 /**
- * The values that were written last, with one map for each kind of value. Reading them from the page would be slower.
+ * The last written attributes, styles and classes. Reading them back from the DOM would be slower.
  */
 const written = {
   /** @type {Written} */ attributes: new WeakMap(),
@@ -29,7 +28,7 @@ const texts = new WeakMap();
  * @param {Element} element
  * @param {string} name
  * @param {any} value
- * @returns {boolean} Whether the value differs from the last one.
+ * @returns {boolean} Whether the value differs from the cached one, which it replaces.
  */
 function differs(memory, element, name, value) {
   let known = memory.get(element);
@@ -63,13 +62,13 @@ export function text(element, text) {
   if (texts.get(element) === value) return;
   texts.set(element, value);
   const { firstChild } = element;
-  // Keeps the existing text node, because the browser would lay out a new one again.
+  // Reuse the text node, because a new one would need a fresh layout.
   if (firstChild?.nodeType === TEXT_NODE && !firstChild.nextSibling) firstChild.nodeValue = value;
   else element.textContent = value;
 }
 
 /**
- * Sets one style property through the CSSOM, because the content security policy forbids style attributes.
+ * Sets one style property through the CSSOM, because the Content Security Policy forbids style attributes.
  * @param {Element} element
  * @param {string} name A CSS property, including custom ones.
  * @param {string|number|null} value null removes it.
@@ -83,7 +82,7 @@ export function style(element, name, value) {
 
 /**
  * @param {Element} element
- * @param {string} name The name of a class.
+ * @param {string} name A class name.
  * @param {boolean} on
  */
 export function toggle(element, name, on) {
@@ -91,8 +90,8 @@ export function toggle(element, name, on) {
 }
 
 /**
- * Shows or hides an element that other code may also show or hide, so it asks the element for its current state.
- * Writing an unchanged `hidden` would make the browser compute the styles of the element again.
+ * Shows or hides an element. Reads the current state from the DOM, because other code may also change it, and skips
+ * redundant writes, which would trigger a style recalculation.
  * @param {HTMLElement} element
  * @param {boolean} hidden
  */
@@ -145,17 +144,17 @@ export function html(tag, attributes = {}, children = []) {
 }
 
 /**
- * Keeps the children of an element in step with a list. Each item has one child, in the order of the list. A child is
- * created once, moves only if the order changes, and is removed with its item.
+ * Returns a function that syncs an element's children with a list, one child per item, in order. A child is created
+ * once, moved only if the order changes, and removed with its item.
  *
  * @template Item
  * @template {Element} Child
- * @param {Element} parent Has no other children than the ones of the list.
+ * @param {Element} parent The container, which must have no other children.
  * @param {(item: Item) => string|number} keyOf
  * @param {(item: Item) => Child} create
  * @param {(child: Child, item: Item, index: number) => void} update
- * @param {{anew?: boolean}} [how] `anew` means that `update` writes everything about an item. So if no item remains,
- *   the children are reused for the new ones.
+ * @param {{anew?: boolean}} [how] Set `anew` if `update` fully rewrites a child. Children are then recycled when all
+ *   items are replaced.
  * @returns {(items: Iterable<Item>) => void}
  */
 export function keyed(parent, keyOf, create, update, { anew = false } = {}) {
@@ -163,7 +162,7 @@ export function keyed(parent, keyOf, create, update, { anew = false } = {}) {
   let held = new Map();
   return (items) => {
     const list = [...items];
-    // Removes old children first. Otherwise the ones after them would have to move.
+    // Remove stale children first, so that the ones after them do not have to move.
     const wanted = new Set(list.map(keyOf));
     const before = held.size;
     /** @type {Child[]} */

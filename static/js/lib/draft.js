@@ -1,5 +1,5 @@
 /**
- * The lesson that a person is writing. It stays in the browser's storage between visits.
+ * Persists the lesson editor's draft in browser storage.
  *
  * @module lib/draft
  */
@@ -8,15 +8,15 @@ import { readStored, writeStored } from './storage.js';
 
 const KEY = 'raftviz:draft';
 
-/** The longest lesson that the server accepts, in bytes. */
+/** The maximum size of a lesson that the server accepts, in bytes. */
 export const LONGEST_DRAFT = 60_000;
 
-/** @returns {string} Empty if there is none. */
+/** @returns {string} The saved draft; empty if there is none. */
 export const readDraft = () => readStored(KEY) ?? '';
 
 /**
  * @param {string} text
- * @returns {boolean} Whether it could be stored.
+ * @returns {boolean} Whether the draft was saved.
  */
 export const storeDraft = (text) => writeStored(KEY, text);
 
@@ -24,8 +24,8 @@ export const storeDraft = (text) => writeStored(KEY, text);
 const keyOf = (exercise) => `${KEY}:exercise:${exercise}`;
 
 /**
- * @param {string} exercise Its id.
- * @returns {string} What a person has written in an exercise; empty if it is nothing yet.
+ * @param {string} exercise The exercise id.
+ * @returns {string} The user's saved work on the exercise; empty if there is none.
  */
 export const readExercise = (exercise) => readStored(keyOf(exercise)) ?? '';
 

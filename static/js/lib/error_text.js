@@ -1,5 +1,5 @@
 /**
- * What was refused, in the page's language.
+ * Formats request errors in the page's language.
  *
  * @module lib/error_text
  */
@@ -8,8 +8,8 @@ import { language, t } from './i18n.js';
 
 /**
  * @param {import('../types.js').Said} error
- * @returns {string} One line: what was wrong, and what would be right. The server says it in every language;
- *   what comes from the page itself, or from elsewhere, is said as it is, with the field that it speaks of.
+ * @returns {string} A one-line message with the problem and a hint. Server errors arrive already translated; other
+ *   errors are shown as they are, with the name of the affected field.
  */
 export function describe({ message, where, remedy, said }) {
   const own = said?.[language()];

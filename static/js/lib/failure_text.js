@@ -1,5 +1,5 @@
 /**
- * What is said of an expectation that does not hold.
+ * Formats the message for a failed lesson expectation.
  *
  * @module lib/failure_text
  */

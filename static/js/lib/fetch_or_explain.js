@@ -1,5 +1,5 @@
 /**
- * Fetches something from the server, with an understandable message if the server cannot be reached.
+ * Fetches a resource, with a readable error if the server is unreachable.
  *
  * @module lib/fetch_or_explain
  */
@@ -9,7 +9,7 @@ import { t } from './i18n.js';
 
 /**
  * @param {string} address
- * @returns {Promise<Response>} Rejects with a message for the person if the server cannot be reached.
+ * @returns {Promise<Response>} The response. Rejects with a user-facing message if the server is unreachable.
  */
 export async function fetchOrExplain(address) {
   try {

@@ -1,12 +1,12 @@
 /**
- * Fetches an answer that is part of the page itself: a page that was exported as one file has no server to ask.
+ * Fetches resources, preferring copies embedded in the page. A page exported as a single file has no server.
  *
  * @module lib/fetching
  */
 
 /**
  * @param {string} address
- * @returns {HTMLScriptElement|null} The element that holds the answer for this address.
+ * @returns {HTMLScriptElement|null} The element that embeds the resource for this URL; null if there is none.
  */
 function heldInPage(address) {
   return globalThis.document?.querySelector(`script[data-baked="${CSS.escape(address)}"]`) ?? null;
@@ -14,7 +14,7 @@ function heldInPage(address) {
 
 /**
  * @param {string} address
- * @returns {boolean} Whether the page itself holds the answer.
+ * @returns {boolean} Whether the resource is embedded in the page.
  */
 export function isHeldInPage(address) {
   return heldInPage(address) !== null;
@@ -22,7 +22,7 @@ export function isHeldInPage(address) {
 
 /**
  * @param {string} address
- * @returns {Promise<Response>} The answer from the page itself, or else from the server.
+ * @returns {Promise<Response>} The embedded resource if there is one, otherwise the server's response.
  */
 export async function fetchResource(address) {
   const element = heldInPage(address);

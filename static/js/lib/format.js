@@ -1,5 +1,5 @@
 /**
- * Numbers, speeds, entries and messages as people read them.
+ * Formats numbers, playback rates, log entries and messages for display.
  *
  * @module lib/format
  */
@@ -10,43 +10,43 @@ import { t } from './i18n.js';
 /** @typedef {import('../types.js').Entry} Entry */
 /** @typedef {import('../types.js').Message} Message */
 
-/** A narrow space that does not break. */
+/** A narrow no-break space. */
 const THIN = '\u202f';
 
 /**
  * @param {number} us Virtual time, µs.
- * @returns {string} For example "1 284 ms", with a narrow space between thousands.
+ * @returns {string} The time in ms, for example "1 284 ms".
  */
 export function milliseconds(us) {
   return `${withThousands(Math.floor(us / 1000))}${THIN}ms`;
 }
 
 /**
- * @param {number} value A whole number.
- * @returns {string} With a narrow space between thousands.
+ * @param {number} value An integer.
+ * @returns {string} The number with a narrow space as the thousands separator.
  */
 export function withThousands(value) {
   return String(value).replace(/\B(?=(\d{3})+$)/g, THIN);
 }
 
-/** The round speeds that the keys use, the slowest first: virtual seconds per real second. */
+/** The preset playback rates for the keyboard shortcuts, slowest first, in virtual seconds per real second. */
 export const RATES = Object.freeze([1 / 100, 1 / 50, 1 / 20, 1 / 10, 1 / 5, 1 / 2, 1, 2, 5, 10]);
 
 /**
  * @param {number} rate Virtual seconds per real second.
- * @returns {string} For example "1/50×" or "2×".
+ * @returns {string} The rate as a multiplier, for example "1/50×" or "2×".
  */
 export function speedText(rate) {
   if (rate >= 1) return `${Number(rate.toFixed(1))}×`;
   return `1/${Number((1 / rate).toFixed(rate > 1 / 10 ? 1 : 0))}×`;
 }
 
-/** A speed this close to one of RATES, as a decimal logarithm, becomes that one. */
+/** The distance, on a log10 scale, within which a rate snaps to one of RATES. */
 const NEAR = 0.02;
 
 /**
- * @param {number} rate The position of the slider.
- * @returns {number} The same speed, or the nearby round one; never outside the offered range.
+ * @param {number} rate The rate selected on the slider.
+ * @returns {number} The nearby preset rate if there is one, otherwise the rate clamped to the range of the presets.
  */
 export function snapRate(rate) {
   const near = RATES.find((each) => Math.abs(Math.log10(each / rate)) < NEAR);
@@ -54,15 +54,15 @@ export function snapRate(rate) {
 }
 
 /**
- * @param {number} rate How fast a clock runs; 1 is correct.
- * @returns {string} For example "×1.05".
+ * @param {number} rate A clock's speed; 1 means no drift.
+ * @returns {string} The speed as a multiplier, for example "×1.05".
  */
 export function clockRate(rate) {
   return `×${Number(rate.toFixed(3))}`;
 }
 
 /**
- * The next faster or slower speed of RATES.
+ * Returns the next faster or slower rate in RATES.
  * @param {number} rate
  * @param {1|-1} direction
  * @returns {number}
@@ -74,17 +74,17 @@ export function nextRate(rate, direction) {
 }
 
 /**
- * @param {any} value A value of the key-value store.
- * @returns {string} The plain text; in quotes if it would be invisible.
+ * @param {any} value A value in the key-value store.
+ * @returns {string} A non-blank string unchanged; any other value as JSON.
  */
 export function value(value) {
   return typeof value === 'string' && value.trim() !== '' ? value : JSON.stringify(value);
 }
 
 /**
- * @typedef {object} Cut How much the labels of a log are shortened, all of them alike.
- * @property {number} letters So many letters of a key stay.
- * @property {boolean} runs Whether members in a row are "1–3" instead of "1,2,3".
+ * @typedef {object} Cut How to abbreviate all the labels in a log.
+ * @property {number} letters The number of characters to keep from each key.
+ * @property {boolean} runs Whether consecutive members are written as "1–3" instead of "1,2,3".
  */
 
 /** @type {Readonly<Cut>} */
@@ -93,13 +93,13 @@ export const WHOLE = Object.freeze({ letters: Infinity, runs: false });
 /** @type {Readonly<Cut>} */
 export const SHORTEST = Object.freeze({ letters: 1, runs: true });
 
-/** So many members in a row are worth a dash. */
+/** The minimum number of consecutive members written as a range. */
 const ROW = 3;
 
 /**
- * @param {string[]} ids The names of nodes.
+ * @param {string[]} ids Node names.
  * @param {boolean} runs
- * @returns {string} In brackets, as the texts of lessons list members: "[1,3,4]" if all names are like "node1".
+ * @returns {string} The member list in brackets, as in lesson text: "[1,3,4]" if all names have the form "node1".
  */
 function members(ids, runs) {
   if (!ids.every((id) => /^node\d+$/.test(id))) return `[${ids.join(',')}]`;
@@ -118,11 +118,11 @@ function members(ids, runs) {
 /**
  * @param {Entry} entry
  * @param {Cut} [cut]
- * @returns {string} A short text for what the entry does: "key=value", "k…=value", "del key", "cas key: 1→2", "[1,2,3]"
- *   for members, "[1,2]→[1,3]" for joint ones, "no-op".
+ * @returns {string} A short label for the entry's command: "key=value", "k…=value", "del key", "cas key: 1→2",
+ *   "[1,2,3]" for a configuration, "[1,2]→[1,3]" for a joint configuration, or "no-op".
  */
 export function entryLabel(entry, { letters, runs } = WHOLE) {
-  // An ellipsis for a single letter would save nothing.
+  // Replacing a single character with an ellipsis would save no space.
   const named = (/** @type {string} */ key) => (key.length > letters + 1 ? `${key.slice(0, letters)}…` : key);
   if (entry.set) {
     return Object.entries(entry.set)
@@ -142,8 +142,8 @@ export function entryLabel(entry, { letters, runs } = WHOLE) {
 }
 
 /**
- * @param {string} name The name of a branch, from the server or from a person.
- * @returns {string} Names from the server are translated into the page's language.
+ * @param {string} name A branch name, generated by the server or entered by a user.
+ * @returns {string} The display name. Generated names are translated into the page's language.
  */
 export function branchName(name) {
   const [, number] = /^What if (\d+)$/.exec(name) ?? [];
@@ -153,13 +153,13 @@ export function branchName(name) {
 
 /**
  * @param {Message} reply
- * @returns {boolean} Whether its term is later than that of the request, so that it is a refusal.
+ * @returns {boolean} Whether the reply's term is later than the request's, which makes it a rejection.
  */
 const outdated = (reply) => reply.term > (reply.requestTerm ?? reply.term);
 
 /**
  * @param {Message} message
- * @returns {string} The name of a message on the stage: "RequestVote", "vote · yes", "heartbeat", …
+ * @returns {string} The message's label on the stage: "RequestVote", "vote · yes", "heartbeat", …
  */
 export function messageLabel(message) {
   if (!message.reply) return message.type;
@@ -174,8 +174,8 @@ export function messageLabel(message) {
 
 /**
  * @param {Message} message
- * @param {boolean} [places] Whether to say where in the logs the message begins, or up to where they agree.
- * @returns {string} The few fields that matter, for example "term 2" or "+1 entry · prev 0/0".
+ * @param {boolean} [places] Whether to include the previous log index or the match index.
+ * @returns {string} A summary of the key fields, for example "term 2" or "+1 entry · prev 0/0".
  */
 export function messageDetail(message, places = true) {
   const parts = [];

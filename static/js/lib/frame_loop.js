@@ -1,29 +1,29 @@
 /**
- * The only place that uses `requestAnimationFrame`. It draws only if something asked for a frame, so an idle page does
- * no work.
+ * The render loop, and the only user of `requestAnimationFrame`. It draws only on request, so an idle page does no
+ * work.
  *
  * @module lib/frame_loop
  */
 
 import { onceIdle } from './idle.js';
 
-/** Where frames follow each other more slowly than this, the browser is busy, ms. */
+/** The frame interval above which the browser counts as busy, ms. */
 const SLOW = 60;
 
-/** The longest time that a frame leaves to other work, ms. */
+/** The maximum time that the loop yields to other work, ms. */
 const PATIENCE = 200;
 
 /**
  * @typedef {object} FrameLoop
- * @property {() => void} request Draws once, at the next frame.
- * @property {() => void} stop Stops drawing until something asks again.
- * @property {() => void} hold Draws nothing while the page is in the background.
- * @property {() => void} goOn Allows drawing again, and draws at once if something asked in the meantime.
+ * @property {() => void} request Schedules one frame.
+ * @property {() => void} stop Cancels drawing until the next request.
+ * @property {() => void} hold Suspends drawing while the page is in the background.
+ * @property {() => void} goOn Resumes drawing, and schedules a frame if one was requested in the meantime.
  */
 
 /**
- * @param {(time: number) => boolean} draw Draws one frame. Its argument is the wall time of the frame in ms, which
- *   keeps motion even. If it returns true, there is another frame.
+ * @param {(time: number) => boolean} draw Draws one frame, given the frame's timestamp in ms, which keeps motion
+ *   smooth. Returns true to request another frame.
  * @param {(callback: (time: number) => void) => number} [schedule]
  * @param {(handle: number) => void} [cancel]
  * @param {(callback: () => void) => void} [idle]
@@ -39,9 +39,9 @@ export function createFrameLoop(
   let pending = null;
   let held = false;
   let asked = false;
-  /** The time of the frame before, if the next one follows it at once. @type {number|null} */
+  /** The previous frame's timestamp while frames run back to back. @type {number|null} */
   let before = null;
-  /** Whether the next frame waits until the browser has nothing else to do. */
+  /** Whether the next frame is deferred until the browser is idle. */
   let waits = false;
 
   /** @param {number} time */
@@ -54,7 +54,9 @@ export function createFrameLoop(
     else if (goesOn) request();
   }
 
-  /** Browsers draw before they deliver messages. A slow page that only draws would show an ever older moment. */
+  /**
+   * Defers the next frame until idle. Browsers render before they deliver messages, so a slow page would fall behind.
+   */
   function giveWay() {
     waits = true;
     idle(() => {

@@ -1,6 +1,6 @@
 /**
- * The texts of the page in its language. All texts that do not come from the server are in one catalogue for each
- * language, `static/words/<language>.json`.
+ * Translations for the page. All UI text that does not come from the server is in one catalog per language,
+ * `static/words/<language>.json`.
  *
  * @module lib/i18n
  */
@@ -10,7 +10,7 @@ import { fetchResource } from './fetching.js';
 /** @typedef {keyof typeof import('../../words/en.json')} Word */
 
 /**
- * A text, or one text for each plural form of the language.
+ * A translation: a string, or one string per plural form.
  * @typedef {string|Partial<Record<Intl.LDMLPluralRule, string>>} Text
  */
 
@@ -20,7 +20,7 @@ let spoken = 'en';
 let plurals = new Intl.PluralRules(spoken);
 
 /**
- * Sets the language, once, before anything is drawn.
+ * Sets the page's language and catalog. Call it once, before anything is drawn.
  * @param {string} language For example "zh".
  * @param {Record<string, Text>} catalogue
  */
@@ -36,7 +36,7 @@ export function language() {
 }
 
 /**
- * @param {string} template A text with names in braces, which are replaced.
+ * @param {string} template A string with `{name}` placeholders.
  * @param {Record<string, string|number>} params
  * @returns {string}
  */
@@ -45,12 +45,10 @@ export function fillIn(template, params) {
 }
 
 /**
- * Returns a text of the catalogue. Call it while drawing, never while a module loads, because the texts are not there
- * yet.
+ * Returns the translation for a key. Never call it at module load time, because the catalog is not loaded yet.
  * @param {Word} key
- * @param {Record<string, string|number>} [params] The values for the names in braces; `count` also chooses the plural
- *   form.
- * @returns {string} The key itself if the catalogue does not have it.
+ * @param {Record<string, string|number>} [params] The placeholder values; `count` also selects the plural form.
+ * @returns {string} The translation, or the key itself if the catalog lacks it.
  */
 export function t(key, params) {
   const text = words[key];
@@ -62,7 +60,7 @@ export function t(key, params) {
 
 /**
  * @param {string} key
- * @returns {key is Word} Whether the catalogue has this key. Use it for keys that are put together from parts.
+ * @returns {key is Word} Whether the catalog has this key. Use it for keys built at run time.
  */
 export function isWord(key) {
   return Object.hasOwn(words, key);
@@ -70,7 +68,8 @@ export function isWord(key) {
 
 /**
  * @param {string} address
- * @returns {Promise<Record<string, Text>>} Empty if it is not available; then the keys are shown instead of texts.
+ * @returns {Promise<Record<string, Text>>} The catalog; empty if it is unavailable, in which case the page shows the
+ *   keys.
  */
 export async function fetchWords(address) {
   try {

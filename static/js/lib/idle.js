@@ -1,20 +1,19 @@
 /**
- * Loads parts of the page that are not needed at first. They are loaded when the page has been drawn and the browser is
- * idle, so that they are ready when a person needs them, even if the server is gone by then. All of them come together,
- * with the first that is asked for.
+ * Lazily loads parts of the page. They are prefetched once the page is drawn and the browser is idle, so they still
+ * work if the server later goes away. The first request loads all of them together.
  *
  * @module lib/idle
  */
 
-/** The longest wait for an idle moment, ms, because a page that keeps playing never has one. */
+/** The maximum wait for idle time, ms. A page that is playing may never be idle. */
 const PATIENCE = 4000;
 
 /** @type {Promise<void>} */
 let drawn = Promise.resolve();
 
 /**
- * For a page that is loaded before it can draw anything: until it is drawn, no moment counts as idle.
- * @returns {() => void} To be called when the page is drawn. If that takes too long, it is no longer waited for.
+ * Defers idle callbacks until the page's first draw.
+ * @returns {() => void} The function to call once the page is drawn. The wait times out if it is not called.
  */
 export function untilDrawn() {
   let done = () => {};
@@ -26,15 +25,15 @@ export function untilDrawn() {
 }
 
 /**
- * @param {() => void} call Called when the browser has nothing else to do.
- * @param {number} longest The longest wait, ms.
+ * @param {() => void} call Called when the browser is idle.
+ * @param {number} longest The maximum wait, ms.
  */
 export function onceIdle(call, longest) {
   if (typeof requestIdleCallback === 'function') requestIdleCallback(() => call(), { timeout: longest });
   else setTimeout(call, longest / 10);
 }
 
-/** Calls back in an idle moment after the page has been loaded and drawn. @param {() => void} call */
+/** Runs a callback when the browser is idle, after the page has loaded and been drawn. @param {() => void} call */
 export function whenIdle(call) {
   const soon = () => onceIdle(call, PATIENCE);
   if (document.readyState === 'complete') void drawn.then(soon);
@@ -45,8 +44,8 @@ export function whenIdle(call) {
  * @template Loaded
  * @param {() => Promise<Loaded>} load For example `() => import('./dialog.js')`.
  * @param {(call: () => void) => void} [idle]
- * @returns {() => Promise<Loaded>} Returns the loaded part, and loads it at once if it is not there yet. After a
- *   failure, the next call tries again.
+ * @returns {() => Promise<Loaded>} A function that returns the loaded value, and starts loading it immediately if
+ *   necessary. After a failure, the next call retries.
  */
 export function fetchWhenIdle(load, idle = whenIdle) {
   /** @type {Promise<Loaded>|null} */
@@ -58,7 +57,7 @@ export function fetchWhenIdle(load, idle = whenIdle) {
     });
     return coming;
   }
-  // Nobody waits for the result yet. The next call reports a failure.
+  // Ignore a failed prefetch. The next call retries and reports its own failure.
   idle(() => void get().catch(() => {}));
   return get;
 }
@@ -66,10 +65,10 @@ export function fetchWhenIdle(load, idle = whenIdle) {
 /**
  * @template {unknown[]} Shown
  * @param {() => Promise<{update: (...shown: Shown) => void}>} create
- * @param {(...shown: Shown) => boolean} needed Whether there is something that the part has to show.
+ * @param {(...shown: Shown) => boolean} needed Returns whether the view has anything to show.
  * @param {(call: () => void) => void} [idle]
- * @returns {{update: (...shown: Shown) => void}} A part of the page that is created in an idle moment, or as soon as it
- *   has something to show.
+ * @returns {{update: (...shown: Shown) => void}} A view that is created when the browser is idle, or as soon as it has
+ *   something to show.
  */
 export function createWhenIdle(create, needed, idle = whenIdle) {
   /** @type {Shown|null} */
@@ -84,7 +83,7 @@ export function createWhenIdle(create, needed, idle = whenIdle) {
     update(...shown) {
       latest = shown;
       if (part) part.update(...shown);
-      else if (needed(...shown)) void get().catch(() => {}); // The next update tries again.
+      else if (needed(...shown)) void get().catch(() => {}); // Retry on the next update.
     },
   };
 }

@@ -1,5 +1,5 @@
 /**
- * Links to this page in the other languages of the server.
+ * Links to the current page in the server's other languages.
  *
  * @module lib/languages
  */
@@ -8,8 +8,8 @@ import { html } from './dom.js';
 import { language, t } from './i18n.js';
 
 /**
- * @param {string} [name] A class for the group.
- * @returns {HTMLElement} Links to the current address of the page.
+ * @param {string} [name] An extra CSS class for the group.
+ * @returns {HTMLElement} A group with one link per other language.
  */
 export function languageLinks(name = '') {
   const others = Object.entries(JSON.parse(document.body.dataset.languages ?? '{}')).filter(
@@ -30,7 +30,7 @@ export function languageLinks(name = '') {
       link.addEventListener('click', (event) => {
         if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
         event.preventDefault();
-        // It is the same page, so it finds again what a reload finds.
+        // Reload instead of navigating, so that the page restores its room and position.
         history.replaceState(history.state, '', link.href);
         location.reload();
       });

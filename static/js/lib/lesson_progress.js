@@ -1,7 +1,7 @@
 /**
- * How far a person has come in each lesson. A lesson is done when each of its steps was shown.
+ * Tracks the user's progress in each lesson. A lesson is complete once every step has been viewed.
  *
- * The browser's storage holds a `Progress` for each lesson under `raftviz:progress`, by the lesson's id.
+ * Browser storage holds a `Progress` record per lesson id under `raftviz:progress`.
  *
  * @module lib/lesson_progress
  */
@@ -13,15 +13,15 @@ import { browserStorage, readStoredValue, writeStoredValue } from './storage.js'
 
 /**
  * @typedef {object} Progress
- * @property {number} step The furthest step that was shown, from 1.
- * @property {number} of How many steps the lesson has.
- * @property {number} right How many questions were answered correctly.
- * @property {number} asked How many questions were answered.
- * @property {boolean} done Whether every step was shown.
- * @property {number[]} [seen] The steps that were shown, from 0, in order. If this is unknown, all steps up to the
- *   furthest one count.
- * @property {Record<string, number>} [answers] The index of the chosen answer, by the index of the step.
- * @property {number} at When the lesson was last used, wall time in ms.
+ * @property {number} step The furthest step viewed, 1-based.
+ * @property {number} of The number of steps in the lesson.
+ * @property {number} right The number of correct answers.
+ * @property {number} asked The number of questions answered.
+ * @property {boolean} done Whether every step was viewed.
+ * @property {number[]} [seen] The viewed steps, 0-based and sorted. If absent, all steps up to the furthest count as
+ *   viewed.
+ * @property {Record<string, number>} [answers] The index of the chosen answer, by step index.
+ * @property {number} at The time of the last visit, ms since the epoch.
  */
 
 /** @typedef {Required<Omit<Progress, 'at'>>} Reached */
@@ -30,7 +30,7 @@ export const PROGRESS = 'raftviz:progress';
 
 /**
  * @param {any} value
- * @returns {boolean} Whether it has the form described above.
+ * @returns {boolean} Whether the value is a valid `Progress` record.
  */
 function fits(value) {
   const counts = [value?.step, value?.of, value?.right, value?.asked, value?.at];
@@ -41,7 +41,7 @@ function fits(value) {
 
 /**
  * @param {import('./storage.js').StorageArea} [shelf]
- * @returns {Record<string, Progress>} By the id of the lesson. Empty if nothing is stored.
+ * @returns {Record<string, Progress>} The saved progress by lesson id, without invalid records.
  */
 export function readProgress(shelf = browserStorage) {
   return Object.fromEntries(Object.entries(readStoredValue(PROGRESS, shelf) ?? {}).filter(([, value]) => fits(value)));
@@ -49,9 +49,9 @@ export function readProgress(shelf = browserStorage) {
 
 /**
  * @param {LessonInfo} lesson
- * @param {Record<string, number>} answers The index of the chosen answer, by the index of the step.
- * @returns {{right: number, asked: number, questions: number}} The results of the questions; `questions` is how many
- *   there are.
+ * @param {Record<string, number>} answers The index of the chosen answer, by step index.
+ * @returns {{right: number, asked: number, questions: number}} The number of correct answers, of answered questions,
+ *   and of all questions.
  */
 export function scoreOf(lesson, answers) {
   let right = 0;
@@ -72,7 +72,7 @@ export function scoreOf(lesson, answers) {
 /**
  * @param {Pick<Model, 'step'|'seen'|'answers'>} model
  * @param {LessonInfo} lesson
- * @returns {Reached} How far the person has come.
+ * @returns {Reached} The user's progress in the current visit.
  */
 export function currentProgress({ step, seen, answers }, lesson) {
   const { right, asked } = scoreOf(lesson, answers);
@@ -94,19 +94,19 @@ const inOrder = (steps, of) => [...new Set(steps)].filter((each) => each < of).s
 /**
  * @param {LessonInfo} lesson
  * @param {ReadonlySet<number>} seen
- * @returns {number[]} The steps that were never shown, from 0.
+ * @returns {number[]} The 0-based steps that have not been viewed.
  */
 export function unseenSteps(lesson, seen) {
   return lesson.steps.map((_, index) => index).filter((index) => !seen.has(index));
 }
 
-/** @param {Pick<Progress, 'seen'|'step'>} progress @returns {number[]} The steps that were shown, from 0. */
+/** @param {Pick<Progress, 'seen'|'step'>} progress @returns {number[]} The 0-based steps that have been viewed. */
 export const seenSteps = ({ seen, step }) => seen ?? Array.from({ length: step }, (_, index) => index);
 
 /**
- * What a new visit of a lesson continues with.
+ * Returns the viewed steps and answers to restore when a lesson is reopened.
  * @param {LessonInfo} lesson
- * @param {boolean} named Whether the address names a step. If not, a lesson that is done starts again.
+ * @param {boolean} named Whether the URL specifies a step. If not, the answers of a completed lesson are reset.
  * @param {import('./storage.js').StorageArea} [shelf]
  * @returns {{seen: number[], answers: Record<string, number>}}
  */
@@ -126,9 +126,9 @@ export function progressToRestore(lesson, named, shelf = browserStorage) {
 /**
  * @param {Progress|undefined} before
  * @param {Reached} reached
- * @param {number} at Wall time, ms.
- * @returns {Progress} The further one of both. The answers come from the visit with more answers, or else from the
- *   later one.
+ * @param {number} at The current time, ms since the epoch.
+ * @returns {Progress} The combined progress. The answers come from the visit with more answers, or the later visit on a
+ *   tie.
  */
 export function mergeProgress(before, reached, at) {
   if (!before || before.of !== reached.of) return { ...reached, at };
@@ -148,9 +148,9 @@ export function mergeProgress(before, reached, at) {
 }
 
 /**
- * @param {string} lesson The id of the lesson.
+ * @param {string} lesson The lesson id.
  * @param {Reached} reached
- * @param {number} at Wall time, ms.
+ * @param {number} at The current time, ms since the epoch.
  * @param {import('./storage.js').StorageArea} [shelf]
  */
 export function storeProgress(lesson, reached, at, shelf = browserStorage) {
@@ -159,8 +159,8 @@ export function storeProgress(lesson, reached, at, shelf = browserStorage) {
 }
 
 /**
- * Stores how far a person is in a lesson whenever they get further.
- * @param {() => number} now Wall time, ms.
+ * Creates a view that saves the user's lesson progress whenever it changes.
+ * @param {() => number} now Returns the current time, ms since the epoch.
  * @param {import('./storage.js').StorageArea} [shelf]
  * @returns {import('../types.js').ViewPart}
  */

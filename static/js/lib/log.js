@@ -1,5 +1,5 @@
 /**
- * Access to a node's log by index. A log may begin with a snapshot, so the position of an entry is not its index.
+ * Accesses a node's log by index. A log may start with a snapshot, so an entry's array position is not its index.
  *
  * @module lib/log
  */
@@ -24,19 +24,19 @@ export function lastIndex(node) {
   return log.length > 0 ? log[log.length - 1].index : snapshotIndex(node);
 }
 
-/** Why a node raises its commit index when it only hears that something is committed. */
+/** The reasons for a commit index change that mean that the node learned of the commit from another node. */
 const HEARD = new Set(['leader_commit', 'leader_chosen', 'learned']);
 
 /**
- * @param {Record<string, any>} data Of an event of the kind index_changed.
- * @returns {boolean} Whether the node has found out by itself that entries are committed.
+ * @param {Record<string, any>} data The data of an `index_changed` event.
+ * @returns {boolean} Whether the node itself determined that entries are committed.
  */
 export const isDecided = ({ what, why }) => what === 'commitIndex' && !HEARD.has(why);
 
 /**
  * @param {NodeView} node
  * @param {number} index
- * @returns {Entry|null} Null if the log has no such entry, or if a snapshot covers it.
+ * @returns {Entry|null} The entry at the index; null if the log has no such entry or a snapshot covers it.
  */
 export function entryAt(node, index) {
   const { log } = node;

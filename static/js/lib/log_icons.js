@@ -1,5 +1,5 @@
 /**
- * The marks in the logs, for the logs themselves, their legend and the help.
+ * The log icons, used by the log panel, its legend and the help dialog.
  *
  * @module lib/log_icons
  */
@@ -10,7 +10,7 @@ import { STAGES } from './icon_shapes.js';
 
 /** @typedef {keyof typeof STAGES} Stage */
 
-/** Every mark of the logs, in the order in which they are explained. */
+/** All log icons, in legend order. */
 export const LOG_MARKS = /** @type {const} */ ([
   'open',
   'committed',
@@ -27,7 +27,7 @@ export const LOG_MARKS = /** @type {const} */ ([
 
 /** @typedef {(typeof LOG_MARKS)[number]} LogMark */
 
-/** Marks of the logs that only some protocols have. @type {Partial<Record<LogMark, string>>} */
+/** The protocol feature that each optional icon requires. @type {Partial<Record<LogMark, string>>} */
 const ONLY_WITH = {
   next: 'matching',
   match: 'confirming',
@@ -48,22 +48,22 @@ function isUsed(mark, protocol) {
 
 /**
  * @param {import('./protocol.js').Protocol} protocol
- * @returns {Array<{mark: LogMark, name: LogMark|'confirmed'}>} The marks in the
- *   logs of its runs, each with the name of its explanation.
+ * @returns {Array<{mark: LogMark, name: LogMark|'confirmed'}>} The log icons that the protocol uses, each with the name
+ *   of its legend entry.
  */
 export function logMarksOf(protocol) {
-  // Only where logs match is it an index up to which they agree.
+  // Only with the Log Matching Property does the match index mean that the logs agree up to it.
   const nameOf = (/** @type {LogMark} */ mark) => (mark === 'match' && !protocol.matching ? 'confirmed' : mark);
   return LOG_MARKS.filter((mark) => isUsed(mark, protocol)).map((mark) => ({ mark, name: nameOf(mark) }));
 }
 
-/** A dot for each copy, a line after a majority, and hollow dots for the missing copies. */
+/** A dot per replica, a bar at the majority, and a hollow dot per missing replica. */
 const COUNT = '●●|○';
 
-/** Members are in brackets. */
+/** A sample member list. */
 const MEMBERS = '[1,2]';
 
-/** @returns {SVGElement} The mark for how far an entry has come; empty until its path is set. */
+/** @returns {SVGElement} An icon for an entry's progress; blank until its path is set. */
 export function makeStage() {
   return svg('svg', { class: 'log-stage', viewBox: '-5 -5 10 10', 'aria-hidden': 'true' }, [svg('path', {})]);
 }

@@ -1,5 +1,5 @@
 /**
- * The kinds of moments on the time line: which marks belong to each kind that a person can jump to.
+ * Groups timeline marks into the kinds of moments that the user can jump to.
  *
  * @module lib/moment_kinds
  */
@@ -7,7 +7,7 @@
 /** @typedef {import('../types.js').MarkKind} MarkKind */
 /** @typedef {import('../types.js').Moment} Moment */
 
-/** In the order in which they are offered. @type {Readonly<Record<Moment, readonly MarkKind[]>>} */
+/** The marks of each kind of moment, in menu order. @type {Readonly<Record<Moment, readonly MarkKind[]>>} */
 export const MOMENTS = Object.freeze({
   role: ['leader', 'election'],
   vote: ['vote'],
@@ -25,7 +25,7 @@ export const ALL_MOMENTS = Object.freeze(/** @type {Moment[]} */ (Object.keys(MO
 /**
  * @param {MarkKind} kind
  * @param {{moments: readonly Moment[]}} protocol
- * @returns {Moment} The first kind of this protocol that the mark belongs to.
+ * @returns {Moment} The protocol's first kind of moment that includes the mark.
  */
 export function momentOf(kind, { moments }) {
   return moments.find((moment) => MOMENTS[moment].includes(kind)) ?? 'command';

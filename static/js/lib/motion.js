@@ -1,13 +1,13 @@
 /**
- * Moves elements by paused animations. Each frame only sets how far the animation is. Setting the transform instead
- * would make the browser rebuild its layers on every frame.
+ * Moves elements with paused Web Animations, setting only the current time on each frame. Setting the transform
+ * directly would make the browser rebuild its layers every frame.
  *
  * @module lib/motion
  */
 
 import { style } from './dom.js';
 
-/** The length of an animation, ms. It never plays by itself. */
+/** The nominal duration of an animation, ms. Animations are always paused. */
 const WAY = 1000;
 
 /** @typedef {{from: string, to: string, at: number, animation: Animation}} Way */
@@ -16,7 +16,7 @@ const WAY = 1000;
 const ways = new Map();
 
 /**
- * The browser keeps a paused animation and its element in memory for ever, so it has to be cancelled.
+ * Cancels an element's animation. Otherwise the browser would keep the paused animation and its element in memory.
  * @param {Element} element
  */
 function end(element) {
@@ -25,18 +25,18 @@ function end(element) {
 }
 
 /**
- * Moves an element along a straight line. It only writes a position that differs from the last one.
+ * Positions an element along a straight line, skipping the write if the position is unchanged.
  * @param {HTMLElement} element
- * @param {string} from A CSS transform.
- * @param {string} to The same functions with other numbers.
- * @param {number} share 0 at the beginning, 1 at the end.
+ * @param {string} from The CSS transform at the start.
+ * @param {string} to The CSS transform at the end, using the same functions.
+ * @param {number} share The progress, from 0 at the start to 1 at the end.
  */
 export function moveAlong(element, from, to, share) {
   const at = Math.round(Math.max(0, Math.min(1, share)) * 1e5) / 1e5;
   let way = ways.get(element);
   if (!way || way.from !== from || way.to !== to) {
     end(element);
-    // Code that removes an element need not know that it has an animation.
+    // Clean up detached elements here, so that callers can remove elements without canceling their animations.
     for (const each of ways.keys()) {
       if (!each.isConnected) end(each);
     }
@@ -51,7 +51,7 @@ export function moveAlong(element, from, to, share) {
 }
 
 /**
- * Moves an element without an animation, for elements that should not have their own layer, such as very many messages.
+ * Positions an element without an animation. Use it when a layer per element is too costly, as with many messages.
  * @param {HTMLElement} element
  * @param {string} transform
  */

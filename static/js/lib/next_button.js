@@ -1,13 +1,13 @@
 /**
- * What the button that leads on in a lesson says.
+ * Chooses the label of a lesson's Next button.
  *
  * @module lib/next_button
  */
 
 /**
  * @param {Pick<import('../types.js').Model, 'lesson'|'step'|'seq'|'aside'>} model
- * @returns {'lesson.next'|'lesson.complete'|'lesson.finish'} No step follows the last one. While that is played, the
- *   button ends it; after that, it shows the summary.
+ * @returns {'lesson.next'|'lesson.complete'|'lesson.finish'} The translation key of the label. During the last step the
+ *   button skips to the end of the step; after it, the button opens the summary.
  */
 export function nextButton({ lesson, step, seq, aside }) {
   const last = lesson?.steps.at(-1);

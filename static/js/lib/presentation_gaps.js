@@ -1,14 +1,14 @@
 /**
- * The pauses that presentation time adds where virtual time alone would show nothing, µs.
+ * The pauses that presentation time inserts to make instantaneous changes visible, µs.
  *
  * @module lib/presentation_gaps
  */
 
-/** Before each command. */
+/** The pause before each command. */
 export const COMMAND_GAP = 4000;
 
-/** Before a command that may add a server, while the other nodes make room for it. */
+/** The pause before a command that may add a node, during which the other nodes move aside. */
 export const ARRIVAL_GAP = 12000;
 
-/** The shortest time that a message is visible if a command ends its flight early. */
+/** The minimum time that a message is visible if a command delivers or drops it early. */
 export const SHORTEST_FLIGHT = 10000;

@@ -1,17 +1,17 @@
 /**
- * The names of the safety properties, in the page's language. Events and sessions call them by their English names.
+ * Translates safety properties into the page's language. Events and sessions identify them by their English names.
  *
  * @module lib/property_names
  */
 
 import { isWord, t } from './i18n.js';
 
-/** @param {string} name @returns {string} The name as it is used in the catalogue. */
+/** @param {string} name @returns {string} The name as it appears in translation keys. */
 const slug = (name) => name.toLowerCase().replaceAll(' ', '-');
 
 /**
  * @param {string} name For example "Election Safety".
- * @returns {string} The same name if the catalogue does not have it.
+ * @returns {string} The translated name, or the given name if there is no translation.
  */
 export function propertyName(name) {
   const key = `promise.${slug(name)}`;
@@ -20,7 +20,7 @@ export function propertyName(name) {
 
 /**
  * @param {{name: string, text: string}} promise
- * @returns {string} What the property says. If the catalogue does not have it, the server's text is used.
+ * @returns {string} The translated statement of the property, or the server's text if there is no translation.
  */
 export function propertyText({ name, text }) {
   const key = `promise.${slug(name)}.text`;

@@ -1,6 +1,5 @@
 /**
- * Asks the description of a protocol for what the page must know: what a role does, what a message is for, and what a
- * term is called.
+ * Queries on protocol descriptions: what each role does, what each message is for, and what a term is called.
  *
  * @module lib/protocol
  */
@@ -13,75 +12,79 @@ import { t } from './i18n.js';
 /**
  * @typedef {object} RoleDescription
  * @property {'listening'|'asking'|'leading'} kind
- * @property {boolean} [tentative] Whether it only sounds out what it might ask.
- * @property {string} [onlyWith] The option without which no node gets this role.
- * @property {string} [counts] The field of a node that tells who has agreed.
+ * @property {boolean} [tentative] Whether the role only probes for support, as a pre-candidate does.
+ * @property {string} [onlyWith] The option that must be enabled for a node to take this role.
+ * @property {string} [counts] The node field that lists the supporting nodes.
  */
 
 /** @typedef {'asks'|'sounds out'|'tells'|'repairs'|'hands over'} Purpose */
 
 /**
- * @typedef {object} LineField A field in a node's line of the document's notation.
+ * @typedef {object} LineField A field in the one-line text form of a node's state.
  * @property {string} name
  * @property {string} label
  * @property {string} holds
- * @property {boolean} [committed] Whether it is only there once something is committed.
+ * @property {boolean} [committed] Whether the field appears only once something is committed.
  */
 
 /**
  * @typedef {object} Protocol
  * @property {'raft'|'paxos'|'multipaxos'|'zab'} name
- * @property {'term'|'ballot'|'epoch'} term What its terms are called.
- * @property {boolean} [owned] Whether each term belongs to one node, whose place in the ring is its last digit.
- * @property {boolean} [matching] Whether two logs with the same term at an index are equal up to there.
- * @property {boolean} [confirming] Whether a leader notes how far each log is confirmed to it.
- * @property {string} [heartbeat] The type of message that, without entries, just tells that its sender leads.
- * @property {boolean} [oneDecision] Whether its logs have one place.
+ * @property {'term'|'ballot'|'epoch'} term The protocol's name for a term.
+ * @property {boolean} [owned] Whether each term belongs to one node, whose ring position is the term's last digit.
+ * @property {boolean} [matching] Whether two logs with the same term at an index are identical up to that index (Log
+ *   Matching).
+ * @property {boolean} [confirming] Whether a leader tracks how far each follower has acknowledged its log.
+ * @property {string} [heartbeat] The message type that serves as a heartbeat when it has no entries.
+ * @property {boolean} [oneDecision] Whether logs have a single slot.
  * @property {Record<string, RoleDescription>} roles
- * @property {'votes'|'promises'} agreement What a node that wants to lead counts.
- * @property {Record<string, Purpose>} messages What each type of message is for.
- * @property {import('../types.js').Moment[]} moments What there is to go to in its runs.
- * @property {string[]} orders The commands that only some protocols know, and this one does.
+ * @property {'votes'|'promises'} agreement What a would-be leader collects.
+ * @property {Record<string, Purpose>} messages The purpose of each message type.
+ * @property {import('../types.js').Moment[]} moments The kinds of moments that the user can jump to.
+ * @property {string[]} orders The protocol-specific commands that this protocol supports.
  * @property {string[]} readModes
  * @property {LineField[]} line
  * @property {string[]} disk
- * @property {string[]} options The names of all its options.
- * @property {string[]} offered The options that a person is offered at the beginning.
- * @property {Record<string, string>} mistakes Its deliberate mistakes, each with the property that it breaks.
+ * @property {string[]} options The names of all the protocol's options.
+ * @property {string[]} offered The options offered when creating a sandbox.
+ * @property {Record<string, string>} mistakes The injectable bugs, each with the property that it violates.
  */
 
-/** The protocol of runs that do not name one. */
+/** The default protocol. */
 const USUAL = 'raft';
 
 /**
  * @param {string|undefined} name
- * @returns {Protocol} The usual one if there is no such protocol.
+ * @returns {Protocol} The protocol with this name, or the default protocol if there is none.
  */
 export function protocolNamed(name) {
   return PROTOCOLS[name ?? USUAL] ?? PROTOCOLS[USUAL];
 }
 
-/** @param {Protocol} protocol @returns {string|null} Its name, if the page has to say it: null for the usual one. */
+/** @param {Protocol} protocol @returns {string|null} The protocol's display name; null for the default protocol. */
 export const unusualName = ({ name }) => (name === USUAL ? null : t(`protocol.${name}`));
 
 /**
- * @param {number} count How many nodes it has.
- * @param {Protocol} run Its protocol.
- * @returns {string} What a sandbox is called.
+ * @param {number} count The number of nodes.
+ * @param {Protocol} run The sandbox's protocol.
+ * @returns {string} The sandbox's title.
  */
 export function sandboxTitle(count, run) {
   const protocol = unusualName(run);
   return protocol === null ? t('sandbox.title', { count }) : t('sandbox.title.protocol', { protocol, count });
 }
 
-/** A role has the same kind in every protocol that has it. @type {Record<string, RoleDescription>} */
+/**
+ * The roles of all protocols. A role has the same kind in every protocol that uses it.
+ * @type {Record<string, RoleDescription>}
+ */
 const ROLES = Object.assign({}, ...Object.values(PROTOCOLS).map(({ roles }) => roles));
 
 /** @typedef {'follower'|'precandidate'|'candidate'|'leader'} Ink */
 
 /**
- * @param {string} role A role, or what else is known about a node, for example "crashed".
- * @returns {string} The name of its colour and style: that of the role of Raft which does the same.
+ * @param {string} role A role, or another node state such as "crashed".
+ * @returns {string} The name of the role's color and style, which is that of the equivalent Raft role.
  */
 export function inkOf(role) {
   const found = ROLES[role];
@@ -90,24 +93,34 @@ export function inkOf(role) {
   return { listening: 'follower', asking: 'candidate', leading: 'leader' }[found.kind];
 }
 
-/** @param {string} role @returns {RoleDescription['kind']|undefined} What a node in this role does. */
+/**
+ * @param {string} role
+ * @returns {RoleDescription['kind']|undefined} The kind of the role; undefined for an unknown role.
+ */
 export const kindOf = (role) => ROLES[role]?.kind;
 
-/** @param {Protocol} protocol @returns {boolean} Whether a node can lead; otherwise every node proposes. */
+/**
+ * @param {Protocol} protocol
+ * @returns {boolean} Whether the protocol has a leader role; otherwise every node proposes.
+ */
 export const hasLeaders = ({ roles }) => Object.values(roles).some(({ kind }) => kind === 'leading');
 
-/** @param {Protocol} protocol @returns {boolean} Whether it has rules that can be changed, beside mistakes. */
+/** @param {Protocol} protocol @returns {boolean} Whether the protocol has options other than injected bugs. */
 export const hasRules = ({ options }) => options.some((name) => name !== 'bugs');
 
-/** @param {Protocol} protocol @param {string} action @returns {boolean} Whether its runs have what this goes to. */
+/**
+ * @param {Protocol} protocol
+ * @param {string} action
+ * @returns {boolean} Whether the action applies to the protocol. "nextElection" requires a protocol with elections.
+ */
 export const hasPlace = ({ moments }, action) => action !== 'nextElection' || moments.includes('role');
 
-/** @param {string} role @returns {boolean} Whether a node in this role counts who agrees to what it asks. */
+/** @param {string} role @returns {boolean} Whether a node in this role is collecting votes, promises or acceptances. */
 export const isAsking = (role) => kindOf(role) === 'asking';
 
 /**
  * @param {NodeView} node
- * @returns {string[]} The nodes that have agreed to what it asks.
+ * @returns {string[]} The nodes that have supported the node's current request.
  */
 export function agreed(node) {
   const found = /** @type {Record<string, any>} */ (node)[ROLES[node.state]?.counts ?? ''] ?? [];
@@ -116,15 +129,15 @@ export function agreed(node) {
 
 /**
  * @param {NodeView} node
- * @returns {{name: 'votedFor'|'vote', whom: number|string|null}|null} Its vote, and what that is called; null if nobody
- *   votes under its protocol.
+ * @returns {{name: 'votedFor'|'vote', whom: number|string|null}|null} The node's vote and the name of its field; null
+ *   if the protocol has no votes.
  */
 export function voteOf({ votedFor, vote }) {
   if (votedFor !== undefined) return { name: 'votedFor', whom: votedFor };
   return vote === undefined ? null : { name: 'vote', whom: vote };
 }
 
-/** All roles, those who lead first, and all types of messages. */
+/** All roles, leaders first, and all message types. */
 export const ROLE_NAMES = /** @type {import('../types.js').Role[]} */ (
   ['leading', 'asking', 'listening'].flatMap((kind) => Object.keys(ROLES).filter((role) => ROLES[role].kind === kind))
 );
@@ -132,40 +145,40 @@ export const MESSAGE_TYPES = Object.values(PROTOCOLS)
   .flatMap(({ messages }) => Object.keys(messages))
   .filter((type, place, all) => all.indexOf(type) === place);
 
-/** Types of messages have other names in every protocol. @type {Record<string, Protocol>} */
+/** The protocol of each message type. No two protocols share a type. @type {Record<string, Protocol>} */
 const OF_MESSAGE = Object.fromEntries(
   Object.values(PROTOCOLS).flatMap((protocol) => Object.keys(protocol.messages).map((type) => [type, protocol])),
 );
 
-/** @param {string} type The type of a message. @returns {Purpose} */
+/** @param {string} type A message type. @returns {Purpose} */
 export const purposeOf = (type) => OF_MESSAGE[type]?.messages[type] ?? 'tells';
 
 const HEARTBEATS = new Set(Object.values(PROTOCOLS).map(({ heartbeat }) => heartbeat));
 
-/** @param {import('../types.js').Message} message @returns {boolean} Whether it just tells that its sender leads. */
+/** @param {import('../types.js').Message} message @returns {boolean} Whether the message is a heartbeat. */
 export const isHeartbeat = ({ type, reply, entries }) => !reply && HEARTBEATS.has(type) && !entries?.length;
 
-/** @param {string} type The type of a message. @returns {Protocol} */
+/** @param {string} type A message type. @returns {Protocol} */
 export const protocolOfMessage = (type) => OF_MESSAGE[type] ?? PROTOCOLS[USUAL];
 
 /**
  * @param {Protocol} protocol
  * @param {number|string} term
  * @param {boolean} [short]
- * @returns {string} For example "term 2" or "ballot 11".
+ * @returns {string} The term with the protocol's name for it, for example "term 2" or "ballot 11".
  */
 export function termText({ term: name }, term, short = false) {
   return t(short ? `fact.${name}.short` : `fact.${name}`, { term });
 }
 
-/** How many colours there are for terms. After the last one they repeat. */
+/** The number of term colors, after which they repeat. */
 const TERM_COLOURS = 8;
 
 /**
  * @param {number} term
  * @param {Pick<Protocol, 'owned'>} protocol
- * @returns {number} The number of its colour, 1…TERM_COLOURS; 0 for term 0. Terms that belong to a node have the colour
- *   of that node.
+ * @returns {number} The term's color index, from 1 to TERM_COLORS; 0 for term 0. A term that belongs to a node has that
+ *   node's color.
  */
 export function termColour(term, { owned }) {
   const which = owned ? term % 10 : term;
@@ -174,7 +187,7 @@ export function termColour(term, { owned }) {
 
 /**
  * @param {{type: string, term: number}} message
- * @returns {number} The number of the colour of the node to which its term belongs; 0 if terms belong to nobody.
+ * @returns {number} The color index of the node that owns the message's term; 0 if the protocol's terms have no owner.
  */
 export function ownerOf({ type, term }) {
   const protocol = protocolOfMessage(type);
@@ -182,11 +195,12 @@ export function ownerOf({ type, term }) {
 }
 
 /**
- * @param {string} role A role, or what else is known about a node.
- * @param {number} place The place of the node in the ring, from 1. The term that it knows may belong to another one.
+ * @param {string} role A role, or another node state such as "crashed".
+ * @param {number} place The node's 1-based ring position. Its current term cannot be used, because it may belong to
+ *   another node.
  * @param {Pick<Protocol, 'owned'>} protocol
- * @returns {number} The number of the colour of a node that asks with a term of its own; 0 for all other nodes, which
- *   have the colour of their role.
+ * @returns {number} The color index of a node that is proposing with its own term; 0 for other nodes, which use their
+ *   role's color.
  */
 export const askerColour = (role, place, protocol) =>
   protocol.owned && isAsking(role) ? termColour(place, protocol) : 0;
@@ -198,13 +212,16 @@ const OWNED = new Set(
     .flatMap(({ roles, messages }) => [...Object.keys(roles).filter(isAsking), ...Object.keys(messages)]),
 );
 
-/** @param {string} sign A role or a type of message. @returns {boolean} Whether its colour tells whose term it is. */
+/**
+ * @param {string} sign A role or a message type.
+ * @returns {boolean} Whether it is drawn in the color of the term's owner.
+ */
 export const hasOwnersColour = (sign) => OWNED.has(sign);
 
 /**
  * @param {Protocol} protocol
- * @param {string} field A field of a node.
- * @returns {string} What its runs call it: the term is the ballot in Paxos.
+ * @param {string} field A node field.
+ * @returns {string} The protocol's label for the field. In Paxos, for example, the term is the ballot.
  */
 export const fieldLabel = ({ line }, field) => line.find(({ name }) => name === field)?.label ?? field;
 
@@ -213,7 +230,7 @@ const ORDERS = new Set(Object.values(PROTOCOLS).flatMap(({ orders }) => orders))
 
 /**
  * @param {Protocol} protocol
- * @param {string} command The name of a command.
- * @returns {boolean} Whether the protocol knows this command. Most commands belong to no protocol.
+ * @param {string} command A command name.
+ * @returns {boolean} Whether the protocol supports the command. Most commands work with every protocol.
  */
 export const knows = ({ orders }, command) => !ORDERS.has(command) || orders.includes(command);

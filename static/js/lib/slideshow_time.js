@@ -1,5 +1,5 @@
 /**
- * The timing of a presentation: how long it has lasted, and how much is left.
+ * Computes and formats a slideshow's elapsed and remaining time.
  *
  * @module lib/slideshow_time
  */
@@ -14,10 +14,10 @@ export function minutesAndSeconds(ms) {
 }
 
 /**
- * @param {ReadonlyArray<number|null>} planned The planned seconds of each step; null if nothing is planned.
- * @param {number} step The current step, from 0.
- * @param {number} inStep How long the current step has been shown, ms.
- * @returns {number} The planned time for the rest, ms. If a step takes longer than planned, the others keep their time.
+ * @param {ReadonlyArray<number|null>} planned The planned duration of each step, in seconds; null if unplanned.
+ * @param {number} step The current step, 0-based.
+ * @param {number} inStep The time spent on the current step, ms.
+ * @returns {number} The planned time remaining, ms. Overrunning a step does not shorten the later ones.
  */
 export function timeLeft(planned, step, inStep) {
   const ahead = planned.slice(step + 1).reduce((/** @type {number} */ sum, each) => sum + (each ?? 0), 0);

@@ -1,25 +1,25 @@
 /**
- * The browser's storage. If storage is forbidden (as in some embedded pages) or full, nothing is remembered and
- * everything else still works.
+ * Safe access to browser storage. If storage is blocked (as in some embedded pages) or full, nothing is saved and the
+ * page still works.
  *
  * @module lib/storage
  */
 
 /**
- * @typedef {() => Pick<Storage, 'getItem'|'setItem'|'removeItem'>} StorageArea A function, because even reading
- *   `localStorage` may be forbidden.
+ * @typedef {() => Pick<Storage, 'getItem'|'setItem'|'removeItem'>} StorageArea A getter for a storage area, because
+ *   even accessing `localStorage` may throw.
  */
 
-/** Shared by all pages, and permanent. @type {StorageArea} */
+/** Persistent storage shared by all tabs. @type {StorageArea} */
 export const browserStorage = () => localStorage;
 
-/** Belongs to one tab, and survives a reload. @type {StorageArea} */
+/** Per-tab storage that survives a reload. @type {StorageArea} */
 export const tabStorage = () => sessionStorage;
 
 /**
  * @param {string} key
  * @param {StorageArea} [shelf]
- * @returns {string|null} Null if nothing is stored or reading is forbidden.
+ * @returns {string|null} The stored string; null if there is none or storage is blocked.
  */
 export function readStored(key, shelf = browserStorage) {
   try {
@@ -31,9 +31,9 @@ export function readStored(key, shelf = browserStorage) {
 
 /**
  * @param {string} key
- * @param {string|null} text Null removes it.
+ * @param {string|null} text The string to store; null removes the key.
  * @param {StorageArea} [shelf]
- * @returns {boolean} Whether it could be stored.
+ * @returns {boolean} Whether the write succeeded.
  */
 export function writeStored(key, text, shelf = browserStorage) {
   try {
@@ -48,7 +48,7 @@ export function writeStored(key, text, shelf = browserStorage) {
 /**
  * @param {string} key
  * @param {StorageArea} [shelf]
- * @returns {any} The stored value; null if there is none or it is damaged.
+ * @returns {any} The parsed JSON value; null if it is missing or corrupt.
  */
 export function readStoredValue(key, shelf = browserStorage) {
   try {
@@ -60,9 +60,9 @@ export function readStoredValue(key, shelf = browserStorage) {
 
 /**
  * @param {string} key
- * @param {any} value Anything that JSON can hold; null removes it.
+ * @param {any} value Any JSON-serializable value; null removes the key.
  * @param {StorageArea} [shelf]
- * @returns {boolean} Whether it could be stored.
+ * @returns {boolean} Whether the write succeeded.
  */
 export function writeStoredValue(key, value, shelf = browserStorage) {
   return writeStored(key, value === null ? null : JSON.stringify(value), shelf);

@@ -1,5 +1,5 @@
 /**
- * Remembers in which rooms this browser has taught.
+ * Records the rooms in which this browser has taught a class.
  *
  * @module lib/taught_rooms
  */
@@ -11,10 +11,10 @@ import { browserStorage, readStoredValue, writeStoredValue } from './storage.js'
 const KEY = 'raftviz:classes';
 const MOST = 10;
 
-/** @returns {Taught[]} The latest first. */
+/** @returns {Taught[]} The recorded rooms, most recent first. */
 export const taughtRooms = () => readStoredValue(KEY, browserStorage) ?? [];
 
-/** @param {string} room @param {string} [title] Without a title the room is forgotten. */
+/** @param {string} room @param {string} [title] The room's title. If omitted, the room is removed from the list. */
 export function rememberTaught(room, title) {
   const others = taughtRooms().filter((each) => each.room !== room);
   const all = title === undefined ? others : [{ room, title }, ...others];

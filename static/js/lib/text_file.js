@@ -1,5 +1,5 @@
 /**
- * Reads a text file that a person chose, whatever encoding their system uses.
+ * Reads a user-selected text file in UTF-8 or UTF-16.
  *
  * @module lib/text_file
  */
@@ -8,7 +8,8 @@ import { t } from './i18n.js';
 
 /**
  * @param {Uint8Array} bytes
- * @returns {string} The encoding from the byte-order mark. Without one, a zero byte at the start also means UTF-16.
+ * @returns {string} The encoding indicated by the byte order mark. Without one, a zero in the first two bytes indicates
+ *   UTF-16.
  */
 function encodingOf([first, second]) {
   if ((first === 0xff && second === 0xfe) || (first > 0 && second === 0)) return 'utf-16le';
@@ -18,8 +19,8 @@ function encodingOf([first, second]) {
 
 /**
  * @param {Blob} file
- * @returns {Promise<string>} The text without a byte-order mark. Rejects with a message for the person if the encoding
- *   is not supported.
+ * @returns {Promise<string>} The text without a byte order mark. Rejects with a user-facing message if the encoding is
+ *   not supported.
  */
 export async function readText(file) {
   const bytes = new Uint8Array(await file.arrayBuffer());

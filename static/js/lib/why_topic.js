@@ -1,5 +1,5 @@
 /**
- * The topic of a "why?" question. An element has it in its attribute `data-ask`.
+ * Encodes and decodes the topic of a "why?" question, which elements carry in their `data-ask` attribute.
  *
  * @module lib/why_topic
  */
@@ -8,16 +8,16 @@
 
 /**
  * @param {Topic} topic
- * @param {...(string|number)} parts node: its id. field: node, field. entry: node, index. pair: node, key. message,
- *   link, client: its id. event: its number. all: nothing, because it asks about everything that waits.
- * @returns {string} The value for the attribute `data-ask`.
+ * @param {...(string|number)} parts The topic's arguments. node, message, link, client: its id. field: node, field.
+ *   entry: node, index. pair: node, key. event: its number. all: none, because it covers everything that is blocked.
+ * @returns {string} The value for the `data-ask` attribute.
  */
 export function whyTopic(topic, ...parts) {
   return JSON.stringify([topic, ...parts]);
 }
 
 /**
- * @param {string} text The value from `whyTopic`.
+ * @param {string} text A value returned by `whyTopic`.
  * @returns {[Topic, ...any[]]}
  */
 export function parseTopic(text) {
@@ -26,7 +26,7 @@ export function parseTopic(text) {
 
 /**
  * @param {import('../types.js').Selection|null} selection
- * @returns {string|null} The topic in the form of `whyTopic`.
+ * @returns {string|null} The selection's topic, encoded as by `whyTopic`; null if nothing is selected.
  */
 export function topicOfSelection(selection) {
   if (selection?.kind === 'entry') {

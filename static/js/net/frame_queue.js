@@ -1,6 +1,6 @@
 /**
- * Delivers frames in order, each exactly once. A frame that comes too early waits while the missing ones are requested.
- * A frame that was already delivered is dropped.
+ * Delivers frames in order, exactly once. An out-of-order frame is buffered while the missing events are requested, and
+ * a duplicate is dropped.
  *
  * @module net/frame_queue
  */
@@ -8,24 +8,23 @@
 /** @typedef {import('../types.js').Frame} Frame */
 
 /**
- * How many frames may wait for missing ones. Beyond that they are dropped, because the answer to the request contains
- * their events too.
+ * The maximum number of buffered frames. Further frames are dropped, because the resync response includes their events.
  */
 const MOST_WAITING = 256;
 
 /**
  * @typedef {object} FrameQueue
  * @property {(frame: Frame) => void} accept
- * @property {(branch: string) => void} filled Says that the missing frames of a branch have arrived, or that the
- *   request for them failed.
- * @property {() => void} clear Forgets the waiting frames.
+ * @property {(branch: string) => void} filled Retries a branch's buffered frames after its missing events have arrived
+ *   or the request has failed.
+ * @property {() => void} clear Discards all buffered frames.
  */
 
 /**
  * @param {object} options
- * @param {(branch: string) => number} options.last The last event that the store has of a branch.
+ * @param {(branch: string) => number} options.last Returns the last stored event of a branch.
  * @param {(frame: Frame) => void} options.deliver Receives the frames that continue the stored events.
- * @param {(branch: string, have: number) => void} options.gap Requests what is missing; called once for each gap.
+ * @param {(branch: string, have: number) => void} options.gap Requests the missing events; called once per gap.
  * @returns {FrameQueue}
  */
 export function createFrameQueue({ last, deliver, gap }) {

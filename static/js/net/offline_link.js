@@ -1,6 +1,6 @@
 /**
- * Replaces the socket in an exported page. It answers the requests that the saved session can answer, and says that
- * everything else needs a server.
+ * Replaces the socket in an exported page. It serves requests from the recorded session, and rejects those that need a
+ * server.
  *
  * @module net/offline_link
  */
@@ -13,11 +13,11 @@ import { unpack } from './socket.js';
 /** @typedef {import('./socket.js').Link} Link */
 /**
  * @typedef {{open: any, branches: Record<string, any>, save: any, why: Record<string, Baked>}} Recorded The recorded
- *   answers, by request.
+ *   responses, by request.
  */
 
 /**
- * What waited on a branch, up to event `last`.
+ * The recorded "why?" diagnoses of a branch, up to event `last`.
  * @typedef {{
  *   last: number,
  *   waits: Array<import('../store/waits.js').Wait>,
@@ -25,14 +25,14 @@ import { unpack } from './socket.js';
  * }} Baked
  */
 
-/** The address under which the page holds the session. */
+/** The URL under which the recording is embedded in the page. */
 const ADDRESS = 'recording';
 
 /**
  * @param {Baked} baked
  * @param {number} seq
- * @returns {{ok: true, waits: import('../store/waits.js').Wait[]}} Throws a RequestError if the page does not hold
- *   this.
+ * @returns {{ok: true, waits: import('../store/waits.js').Wait[]}} The response to a `why` request at event `seq`.
+ *   Throws a RequestError if the recording does not cover that event.
  */
 export function waitsAt({ last, waits, changes }, seq) {
   if (seq > last) {

@@ -1,6 +1,6 @@
 /**
- * Unpacks the frames of a room. The server packs each frame once for everybody, with a dictionary of typical events
- * that this page fetches once. So a frame takes few bytes and can still be read without the ones before it.
+ * Decompresses a room's frames. The server compresses each frame once for all clients, using a dictionary of typical
+ * events that the page fetches once. Frames are therefore small and can be decoded independently.
  *
  * @module net/packed_frames
  */
@@ -8,21 +8,21 @@
 /** @typedef {import('../types.js').Frame} Frame */
 /** @typedef {import('../types.js').WireEvent} WireEvent */
 
-/** A frame begins with the id of its dictionary. */
+/** The length of the dictionary id at the start of a frame, in bytes. */
 const ID_BYTES = 4;
 
-/** The most bytes in a block of the deflate format that is not compressed. */
+/** The maximum size of an uncompressed deflate block, in bytes. */
 const BLOCK = 0xffff;
 
 /**
  * @param {Uint8Array} dictionary
- * @returns {Uint8Array} The dictionary as the beginning of a deflate stream. Browsers cannot be given a dictionary, but
- *   what comes after this beginning can refer to it.
+ * @returns {Uint8Array} The dictionary as the first block of a deflate stream. Browsers do not support preset
+ *   dictionaries, but later blocks can refer back to this one.
  */
 function asBeginning(dictionary) {
   if (dictionary.length > BLOCK) throw new Error('the dictionary is too long');
   const head = new DataView(new ArrayBuffer(5));
-  head.setUint8(0, 0); // Not the last block, and not compressed.
+  head.setUint8(0, 0); // A non-final, uncompressed block.
   head.setUint16(1, dictionary.length, true);
   head.setUint16(3, ~dictionary.length & BLOCK, true);
   const whole = new Uint8Array(5 + dictionary.length);
@@ -32,9 +32,9 @@ function asBeginning(dictionary) {
 }
 
 /**
- * @param {Array<[number, string, string|null, number|null, any, any, any?]>} events As raftviz/server/wire/frames.py
- *   writes them.
- * @param {number} first The number of the first one.
+ * @param {Array<[number, string, string|null, number|null, any, any, any?]>} events Compact events, as encoded by
+ *   raftviz/server/wire/frames.py.
+ * @param {number} first The sequence number of the first event.
  * @returns {WireEvent[]}
  */
 export function wholeEvents(events, first) {
@@ -48,17 +48,17 @@ export function wholeEvents(events, first) {
 }
 
 /**
- * Every part is handed over at once. A Blob or a Response would come back to the event loop several times for each
- * frame. On a slow page each time waits for a picture to be drawn, so frames would come in faster than they are read.
- * @param {Uint8Array[]} parts Of a deflate stream.
- * @param {number} skipped How many bytes of its content to leave out.
+ * Decompresses a deflate stream, writing all chunks at once. A Blob or Response would need several turns of the event
+ * loop per frame. On a slow page each turn waits for a paint, so frames would arrive faster than they are decoded.
+ * @param {Uint8Array[]} parts The chunks of a raw deflate stream.
+ * @param {number} skipped The number of leading output bytes to discard.
  * @returns {Promise<string>}
  */
 async function inflated(parts, skipped) {
   const { readable, writable } = new DecompressionStream('deflate-raw');
   const writer = writable.getWriter();
   const written = Promise.all([...parts.map((part) => writer.write(/** @type {any} */ (part))), writer.close()]);
-  written.catch(() => {}); // Reading fails as well.
+  written.catch(() => {}); // The reader reports the same error.
   const decoder = new TextDecoder();
   const reader = readable.getReader();
   let text = '';
@@ -85,7 +85,7 @@ export function createUnpacker(fetchDictionary) {
     if (!found) {
       found = fetchDictionary(id).then((text) => ({ beginning: asBeginning(text), length: text.length }));
       known.set(id, found);
-      found.catch(() => known.delete(id)); // The next frame tries again.
+      found.catch(() => known.delete(id)); // Retry with the next frame.
     }
     return found;
   }

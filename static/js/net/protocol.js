@@ -1,15 +1,15 @@
 /**
- * The names of all socket messages, and the limits of requests. The server has them in raftviz/server/wire/messages.py.
+ * Socket message names and request limits. The server's counterpart is raftviz/server/wire/messages.py.
  *
  * @module net/protocol
  */
 
 import { describe } from '../lib/error_text.js';
 
-/** The version of the protocol that this page uses. */
+/** The version of the socket protocol. */
 export const PROTOCOL = 1;
 
-/** From the page to the server; each one is answered. */
+/** Requests from the page to the server. Each gets a response. */
 export const REQUEST = Object.freeze({
   open: 'open',
   do: 'do',
@@ -39,7 +39,7 @@ export const REQUEST = Object.freeze({
   delete: 'delete',
 });
 
-/** From the server to the page. */
+/** Messages that the server pushes to the page. */
 export const PUSH = Object.freeze({
   frame: 'frame',
   branch: 'branch',
@@ -52,17 +52,17 @@ export const PUSH = Object.freeze({
 });
 
 /**
- * How long to wait for an answer, ms. It includes the time in which the server runs a whole lesson for `open`, or a run
- * under other rules for `variant`. To carry out a `session` of hours anew takes minutes.
+ * Request timeouts, ms. They allow for the server to run a whole lesson for `open`, or to replay a run under other
+ * rules for `variant`. Replaying a `session` that lasted hours takes minutes.
  */
 export const PATIENCE = Object.freeze({ open: 30000, session: 900000, variant: 30000, other: 10000 });
 
-/** The longest request worth sending, in bytes. The server accepts at most 512 KiB. */
+/** The maximum request size, in bytes. The server accepts at most 512 KiB. */
 export const LONGEST_REQUEST = 520_000;
 
 /** @typedef {import('../types.js').WireError} WireError */
 
-/** A request that the server refused, or that did not reach it. */
+/** A request that the server rejected or never received. */
 export class RequestError extends Error {
   /** @param {WireError} error */
   constructor(error) {

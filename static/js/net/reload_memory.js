@@ -1,13 +1,13 @@
 /**
- * What a page needs after a reload. The tab remembers its room and the position in it; the browser remembers the tokens
- * of rooms.
+ * Persists the state that a page needs after a reload. The room and position are stored per tab, and room tokens per
+ * browser.
  *
  * @module net/reload_memory
  */
 
 import { browserStorage, readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js';
 
-/** How many tokens are stored. The oldest ones belong to rooms that are long gone. */
+/** The maximum number of stored tokens. The oldest belong to rooms that expired long ago. */
 const MOST_TOKENS = 50;
 
 const TOKENS = 'raftviz:tokens';
@@ -21,18 +21,18 @@ const TOKENS = 'raftviz:tokens';
  *   rate: number,
  *   answers: Record<string, number>,
  *   compare?: string|null,
- * }} Place `compare` is what was compared with, as it is written in an address.
+ * }} Place A saved position. `compare` is the comparison target, in URL form.
  */
 
-/** The branch that belongs to the lesson itself. */
+/** The id of the lesson's own branch. */
 const OWN = 'main';
 
 /**
- * Two sandboxes can have the same address. A reload, the back button and a change of language lead to the one that was
- * there; a link and a form lead to a new one.
+ * Returns a timestamp that identifies the current history entry, to distinguish sandboxes with the same URL. A reload,
+ * the back button or a language change returns to the same sandbox; a link or form opens a new one.
  * @param {Pick<History, 'state'|'replaceState'>} history
- * @param {number} now ms since 1970.
- * @returns {number} When this entry of the tab's history was opened.
+ * @param {number} now The current time, ms since the epoch.
+ * @returns {number} The time at which the history entry was first opened.
  */
 export function openingOf(history, now) {
   const known = history.state?.opened;
@@ -42,13 +42,15 @@ export function openingOf(history, now) {
 }
 
 /**
- * @param {string} page What the tab shows. Each of these has its own room.
- * @param {string} [edition] The edition of the lesson on the server; empty for the first one.
+ * @param {string} page A key for the displayed page. Each key has its own room.
+ * @param {string} [edition] The lesson's edition on the server; empty for the first.
  */
 export function createReloadMemory(page, edition = '') {
   const key = `raftviz:place:${page}`;
   return {
-    /** @returns {Place|null} The same position in a new room, if an earlier edition of the lesson was open. */
+    /**
+     * @returns {Place|null} The saved position. Its room is cleared if it was saved for another edition of the lesson.
+     */
     place() {
       const place = readStoredValue(key, tabStorage);
       return place?.branch === OWN && (place.edition ?? '') !== edition ? { ...place, room: '' } : place;

@@ -1,6 +1,6 @@
 /**
- * The page's connection to its room: it enters the room, receives what happens there, and enters it again after a lost
- * connection. It writes to the store and reports what happened, but makes no other decisions.
+ * The page's connection to its room. It joins the room, receives updates, and rejoins after a disconnect. It only
+ * writes to the store and notifies listeners.
  *
  * @module net/room
  */
@@ -19,7 +19,7 @@ import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
 /** @typedef {import('./socket.js').Link} Link */
 
 /**
- * The room to enter, and what to create if there is none.
+ * The room to join, and what to create if it does not exist.
  * @typedef {object} Wanted
  * @property {string|null} room
  * @property {string|null} token
@@ -29,48 +29,48 @@ import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
  *   | {session: Record<string, any>}
  *   | {draft: string}
  *   | null
- * )} fresh Null: only this room will do.
- * @property {boolean} [kept] The browser has the run of this room. So no other room is created before the person asks
- *   for one.
+ * )} fresh What to create if the room does not exist; null to create nothing.
+ * @property {boolean} [kept] Whether the browser has a saved run for this room. If so, no new room is created until the
+ *   user asks for one.
  */
 
 /**
- * Called when something has arrived.
+ * Callbacks for updates from the room.
  * @typedef {object} Listeners
- * @property {(answer: Opened, again: boolean) => void} opened `again` means that it is the same room after a lost
- *   connection.
+ * @property {(answer: Opened, again: boolean) => void} opened `again` is true when rejoining the same room after a
+ *   disconnect.
  * @property {(connection: Connection, message: string|null) => void} connection
- * @property {(oldLast: number) => void} grew The active branch has new events, or time has passed on it.
- * @property {() => void} switched Another branch is active.
+ * @property {(oldLast: number) => void} grew Called when the active branch has new events or its time has advanced.
+ * @property {() => void} switched Called when the active branch changes.
  * @property {(playing: Playing) => void} playing
- * @property {(message: string, lasts?: boolean) => void} notice `lasts` says that rooms stand still from now on, or no
- *   longer.
+ * @property {(message: string, lasts?: boolean) => void} notice `lasts` is true when all rooms have stalled, and false
+ *   when they resume.
  */
 
 /**
- * Called when there is news about the class in the room.
+ * Callbacks for classroom updates.
  * @typedef {object} ClassListeners
  * @property {(told: import('../store/classroom.js').Told) => void} classTold
- * @property {(place: import('../store/classroom.js').Place) => void} placed The teacher has moved.
- * @property {() => void} dismissed This page may no longer steer.
- * @property {() => void} ended The teacher has ended the class.
- * @property {() => void} slow The connection is too slow for everything, so the server has left something out.
+ * @property {(place: import('../store/classroom.js').Place) => void} placed Called when the teacher's position changes.
+ * @property {() => void} dismissed Called when this page's co-presenter access is revoked.
+ * @property {() => void} ended Called when the teacher ends the class.
+ * @property {() => void} slow Called when the server skipped updates because the connection is too slow.
  */
 
 /**
  * @typedef {object} Room
  * @property {(name: keyof typeof REQUEST, request?: Record<string, any>) => Promise<any>} ask
- * @property {(id: string) => Promise<void>} switchTo Makes a branch active for everybody in the room.
+ * @property {(id: string) => Promise<void>} switchTo Makes a branch active for the whole room.
  * @property {(id: string) => Promise<void>} visit Shows a branch on this page only.
  * @property {() => void} start
- * @property {() => void} again Tries a busy server again at once.
- * @property {(next: Wanted) => void} carryOn Enters another room in place of one that no longer exists.
+ * @property {() => void} again Retries a busy server immediately.
+ * @property {(next: Wanted) => void} carryOn Joins a replacement for a room that no longer exists.
  */
 
-/** How long a request waits until the room has been entered, ms. After that it fails for lack of a connection. */
+/** How long a request waits for the room to be joined before it fails as offline, ms. */
 const ENTRANCE_WAIT = 10_000;
 
-/** How long to wait before trying a busy server again, ms. The text `veil.busy.words` mentions this time. */
+/** The retry delay for a busy server, ms. The text `veil.busy.words` mentions this value. */
 const BUSY_WAIT = 10_000;
 
 /**
@@ -83,18 +83,18 @@ const BUSY_WAIT = 10_000;
  */
 export function createRoom(link, store, wanted, listeners, later = (callback, ms) => void setTimeout(callback, ms)) {
   let { room, token } = wanted;
-  /** Whether this page has been in the room. If so, it does not accept another one. */
+  /** Whether this page has ever joined the room. If so, it does not fall back to a new room. */
   let entered = false;
   let over = false;
-  /** Whether the room has been entered since the connection was made. Before that, it accepts no requests. */
+  /** Whether the room has been joined on the current connection. Requests wait until then. */
   let inside = false;
-  /** Requests that wait until the room has been entered. @type {Set<(error?: RequestError) => void>} */
+  /** The requests that are waiting for the room to be joined. @type {Set<(error?: RequestError) => void>} */
   const waiting = new Set();
-  /** Whether another room is being entered in place of one that no longer exists. */
+  /** Whether the page is joining a replacement for a room that no longer exists. */
   let carrying = false;
-  /** The branch that the room shows to everybody. */
+  /** The room's active branch, shared by all clients. */
   let common = '';
-  /** Messages that arrived while the answer of the room was still being unpacked. @type {Array<() => void>} */
+  /** Messages that arrived while the join response was being decompressed. @type {Array<() => void>} */
   let early = [];
 
   /** @param {() => void} change */
@@ -116,14 +116,14 @@ export function createRoom(link, store, wanted, listeners, later = (callback, ms
     new RequestError({ code: 'offline', message: t('error.offline'), remedy: t('error.offline.remedy') });
 
   /**
-   * @param {RequestError} [error] Why the room could not be entered; without an error the waiting requests continue.
+   * @param {RequestError} [error] The reason that joining failed. If omitted, the waiting requests proceed.
    */
   function admit(error) {
     inside = !error;
     for (const go of [...waiting]) go(error);
   }
 
-  /** @returns {Promise<void>} Resolves when the room has been entered; rejects if that takes too long. */
+  /** @returns {Promise<void>} Resolves when the room is joined; rejects on timeout. */
   function entrance() {
     return new Promise((resolve, reject) => {
       const go = (/** @type {RequestError|undefined} */ error) => {
@@ -137,14 +137,13 @@ export function createRoom(link, store, wanted, listeners, later = (callback, ms
   }
 
   /**
-   * Sends a request once the room has been entered. A laptop that wakes up has lost its connection, and a click may
-   * come before the new one.
+   * Sends a request once the room is joined. After a laptop wakes from sleep, a click may precede the reconnect.
    * @type {Link['request']}
    */
   async function request(name, message) {
     for (;;) {
       if (over) throw ended();
-      // The page can save the run by itself, so that request need not wait.
+      // Fail fast, because the page can save the run without the server.
       if (!inside && name === REQUEST.save) throw away();
       if (!inside) await entrance();
       try {
@@ -232,11 +231,11 @@ export function createRoom(link, store, wanted, listeners, later = (callback, ms
     }
   }
 
-  /** A request that is repeated until it succeeds. @type {(() => void)|null} */
+  /** The pending retry, if the server is busy. @type {(() => void)|null} */
   let retry = null;
 
   /**
-   * The server has no capacity at the moment.
+   * Reports that the server is busy and schedules a retry.
    * @param {string} message
    * @param {() => void} ask
    */
@@ -276,7 +275,7 @@ export function createRoom(link, store, wanted, listeners, later = (callback, ms
   /**
    * @template Message
    * @param {(message: Message) => void} take
-   * @returns {(message: Message) => void} The same request, after the room has been entered.
+   * @returns {(message: Message) => void} A handler that buffers messages until the room is first joined.
    */
   const once = (take) => (message) => {
     if (entered) take(message);

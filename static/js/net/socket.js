@@ -1,5 +1,5 @@
 /**
- * The socket connection: requests return promises, and messages from the server call listeners.
+ * The socket connection. Requests return promises, and server pushes are passed to listeners.
  *
  * @module net/socket
  */
@@ -14,21 +14,21 @@ import { LONGEST_REQUEST, PATIENCE, PUSH, RequestError } from './protocol.js';
 
 /**
  * @typedef {object} Link
- * @property {(name: string, request: Record<string, any>) => Promise<any>} request Resolves with the answer, or rejects
- *   with a RequestError; `unsent` means that it was never sent.
+ * @property {(name: string, request: Record<string, any>) => Promise<any>} request Resolves with the response, or
+ *   rejects with a RequestError. The code `unsent` means that the request was never sent.
  * @property {(name: string, take: (message: any) => void) => void} on
- * @property {(take: () => void) => void} onConnect Called each time that a connection is made.
+ * @property {(take: () => void) => void} onConnect Registers a callback for every successful connection.
  * @property {(take: () => void) => void} onDisconnect
- * @property {(take: () => void) => void} onUnreached Called if several attempts have failed to reach the server. The
- *   attempts continue.
- * @property {(take: (message: string) => void) => void} onRefused Called if the server accepts no more connections.
- *   Only `start` tries again.
+ * @property {(take: () => void) => void} onUnreached Registers a callback for when several connection attempts have
+ *   failed. The attempts continue.
+ * @property {(take: (message: string) => void) => void} onRefused Registers a callback for when the server rejects the
+ *   connection. Only `start` retries.
  * @property {() => void} start
  * @property {() => void} stop
  */
 
 /**
- * @param {string} packed JSON, compressed with deflate, in base64: the form in which the server sends long answers.
+ * @param {string} packed Deflate-compressed JSON in base64, as the server sends large responses.
  * @returns {Promise<any>}
  */
 export function unpack(packed) {
@@ -36,12 +36,12 @@ export function unpack(packed) {
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate'))).json();
 }
 
-/** From this length on, in characters, a session is sent compressed. */
+/** The length from which a session is sent compressed, in characters. */
 const LONG_SESSION = 100_000;
 
 /**
  * @param {Record<string, any>} request
- * @returns {Promise<Record<string, any>>} The same request, with a long session in a form that fits into a message.
+ * @returns {Promise<Record<string, any>>} The request with a large session compressed, so that it fits in one message.
  */
 async function withShortSession({ session, ...request }) {
   const text = JSON.stringify(session);
@@ -53,20 +53,20 @@ async function withShortSession({ session, ...request }) {
 }
 
 /**
- * Whether a websocket failed. Some filters refuse websockets; others accept them but deliver nothing. The next pages of
- * this tab then start without one, and switch to it if it works.
+ * The storage key that records a WebSocket failure. Some network filters reject WebSockets; others accept them but
+ * deliver nothing. Later pages in this tab then start with polling and upgrade if possible.
  */
 const BLOCKED = 'raftviz:websocket-blocked';
 
 /**
- * The number of failed attempts after which the page reports it. The first attempt uses a websocket, the next one does
- * not.
+ * The number of failed connection attempts before the page reports the problem. The first attempt uses a WebSocket, and
+ * the next uses polling.
  */
 const TRIES = 3;
 
 /**
- * The time limit for an attempt to connect, ms: for the first one, for one after a lost connection, and for those after
- * a failed one. A proxy may take 6 s to notice that a process of the server is frozen, and then tries another.
+ * Connection timeouts, ms: for the first attempt, after a disconnect, and after a failed attempt. A proxy may take 6 s
+ * to detect a frozen server process and try another.
  */
 const TIMEOUT = Object.freeze({ first: 5000, again: 8000, later: 20000 });
 
@@ -81,11 +81,16 @@ export function createLink() {
     reconnectionDelayMax: 4000,
   });
 
-  /** What is done with a frame. @type {(frame: any) => void} */
+  /** The frame handler. @type {(frame: any) => void} */
   let takeFrame = () => {};
-  /** Messages are taken in their order, also while a frame is still being unpacked. @type {Promise<void>|null} */
+  /**
+   * The tail of the queue that keeps messages in order while a frame is being decompressed.
+   * @type {Promise<void>|null}
+   */
   let unpacking = null;
-  /** What came over a connection that is lost is not taken any more: the answer to the next one says it again. */
+  /**
+   * Counts disconnects. Queued messages from an old connection are dropped, because rejoining resends their content.
+   */
   let connections = 0;
 
   /** @param {() => void|Promise<void>} take */
@@ -93,7 +98,7 @@ export function createLink() {
     const from = connections;
     const mine = (unpacking ?? Promise.resolve())
       .then(() => (from === connections ? take() : undefined))
-      .catch(() => {}); // A missing frame is requested again.
+      .catch(() => {}); // The frame queue requests a missing frame again.
     unpacking = mine;
     void mine.then(() => {
       if (unpacking === mine) unpacking = null;
@@ -105,7 +110,7 @@ export function createLink() {
     if (!answer.ok) throw new Error(`no dictionary ${id}`);
     return new Uint8Array(await answer.arrayBuffer());
   });
-  // The library knows binary messages only as parts of others. One that comes by itself is a packed frame.
+  // Socket.IO supports binary data only as attachments. A standalone binary message is a compressed frame.
   const { decoder } = /** @type {any} */ (socket.io);
   const decode = decoder.add.bind(decoder);
   decoder.add = (/** @type {any} */ data) => {
@@ -131,9 +136,9 @@ export function createLink() {
     socket.io.timeout(TIMEOUT.later);
   }
   socket.on('connect_error', () => {
-    if (socket.active) missed(); // Otherwise the server was reached but refused.
+    if (socket.active) missed(); // Otherwise the server was reached but rejected the connection.
   });
-  // The library waits for ever if a connection is made and then delivers nothing.
+  // Socket.IO waits forever on a connection that opens but delivers nothing.
   socket.io.on('open', () => {
     const { engine } = socket.io;
     const silent = setTimeout(() => {
@@ -151,8 +156,7 @@ export function createLink() {
     if (engine.transport.name === 'websocket') through();
     else engine.once('upgrade', through);
   });
-  // The socket would send old requests again before the room is entered. So they are dropped, and `request` reports the
-  // failure.
+  // Drop buffered requests, which Socket.IO would resend before the room is rejoined. `request` reports the failure.
   socket.on('disconnect', () => void (socket.sendBuffer = []));
 
   /** @type {Link['request']} */

@@ -1,6 +1,5 @@
 /**
- * The runs of rooms in the browser's storage. A room exists only in the memory of the server, so the browser keeps the
- * latest runs, one for each room.
+ * Backs up the latest runs in browser storage, one per room, so that a run survives the loss of its room.
  *
  * @module net/stored_runs
  */
@@ -11,20 +10,20 @@ import { browserStorage, readStored, readStoredValue, writeStored, writeStoredVa
 
 const RUN = 'raftviz:run:';
 
-/** The rooms with a stored run, the latest first. */
+/** The storage key for the list of rooms with a stored run, most recent first. */
 const RUNS = 'raftviz:runs';
 
 const CARRIED = 'raftviz:carried';
 
-/** How many runs are stored. */
+/** The maximum number of stored runs. */
 const MOST_RUNS = 8;
 
-/** How many replaced rooms are remembered. */
+/** The maximum number of recorded room replacements. */
 const MOST_CARRIED = 20;
 
 /**
- * The longest run that is stored, in characters; no room allows a longer one. Browsers allow about five million
- * characters for all pages of a site.
+ * The maximum length of a stored run, in characters; no room allows a longer one. Browsers allow about five million
+ * characters per site.
  */
 const LONGEST_RUN = 500_000;
 
@@ -37,7 +36,7 @@ function rooms(shelf) {
   return Array.isArray(list) ? list.filter(isText) : [];
 }
 
-/** @param {StorageArea} shelf @returns {string[][]} Pairs of a room and the room that replaced it. */
+/** @param {StorageArea} shelf @returns {string[][]} Pairs of a room and its replacement. */
 function carried(shelf) {
   const list = readStoredValue(CARRIED, shelf);
   return Array.isArray(list) ? list.filter((each) => Array.isArray(each) && each.every(isText)) : [];
@@ -57,11 +56,11 @@ export function forgetRun(room, shelf = browserStorage) {
 }
 
 /**
- * If there is no space, the oldest runs are removed.
+ * Stores a room's run, evicting the oldest runs if there is not enough space.
  * @param {string} room
  * @param {Record<string, any>} session
  * @param {StorageArea} [shelf]
- * @returns {boolean} Whether it could be stored.
+ * @returns {boolean} Whether the run was stored.
  */
 export function storeRun(room, session, shelf = browserStorage) {
   const text = JSON.stringify(session);
@@ -81,14 +80,14 @@ export function storeRun(room, session, shelf = browserStorage) {
 /**
  * @param {string} room
  * @param {StorageArea} [shelf]
- * @returns {string|null} The stored text, unchanged.
+ * @returns {string|null} The room's stored run as unparsed JSON; null if there is none.
  */
 export const storedRun = (room, shelf = browserStorage) => readStored(RUN + room, shelf);
 
 /**
  * @param {string} room
  * @param {StorageArea} [shelf]
- * @returns {string|null} The room in which another page of this browser continued the run.
+ * @returns {string|null} The room in which another page of this browser resumed the run; null if there is none.
  */
 export const successorOf = (room, shelf = browserStorage) =>
   carried(shelf).find(([from]) => from === room)?.[1] ?? null;

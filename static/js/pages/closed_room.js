@@ -1,6 +1,6 @@
 /**
- * The page of a room that no longer exists. If this browser still has the run of that room, the page offers to continue
- * or to save it.
+ * The error page for a room that no longer exists. If this browser has the room's run, the page offers to resume or
+ * download it.
  *
  * @module pages/closed_room
  */
@@ -15,12 +15,15 @@ import { downloadSession } from '../export/session_file.js';
 
 /** @typedef {import('../store/saved_run.js').SavedRun} SavedRun */
 
-/** @param {string} path The path of the page's address. @returns {string|null} The id of the room. */
+/**
+ * @param {string} path The path of the page's URL.
+ * @returns {string|null} The room id in the path; null if there is none.
+ */
 export const roomIn = (path) => /\/room\/([\w-]+)$/.exec(path)?.[1] ?? null;
 
 /**
  * @param {string} room
- * @param {Element} actions The element with the other buttons of the page.
+ * @param {Element} actions The container of the page's buttons.
  */
 export function offerKeptRun(room, actions) {
   const run = parseRun(storedRun(room));

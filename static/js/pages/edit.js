@@ -1,6 +1,6 @@
 /**
- * The page for writing a lesson: an editor for the YAML, a list of mistakes, and a preview. The server checks the text
- * a moment after each change. The text stays in the browser.
+ * The lesson editor page: a YAML editor, a problem list and a preview. The server validates the text shortly after each
+ * edit, and the draft is saved in the browser.
  *
  * @module pages/edit
  */
@@ -38,7 +38,7 @@ fetch(urlOf('/api/lesson-schema.json'))
     () => {},
   );
 
-/** The lines at which the steps of the previewed lesson begin. @type {number[]} */
+/** The first line of each step in the previewed lesson. @type {number[]} */
 let lines = [];
 let framed = false;
 /** @type {any} */
@@ -56,7 +56,7 @@ addEventListener('message', ({ origin, source, data }) => {
   frame.contentWindow?.postMessage({ theme: theme.theme() }, location.origin);
   show();
 });
-// The preview may have sent its message before this page listened.
+// The preview may have sent its ready message before this page was listening.
 frame.contentWindow?.postMessage({ raftviz: 'ready?' }, location.origin);
 
 const trial = createDraftCheck({
@@ -99,7 +99,7 @@ const trial = createDraftCheck({
   },
 });
 
-/** The exercise in the editor, and its text as nobody has changed it. @type {{id: string, text: string}|null} */
+/** The open exercise and its original text. @type {{id: string, text: string}|null} */
 let exercise = null;
 
 const code = createCodeEditor(part('code'), {
@@ -133,7 +133,7 @@ async function fetchText(path) {
 /** @param {string} path @param {string} said */
 const load = async (path, said) => replace(await fetchText(path), said);
 
-/** @param {string} id @param {string} [kept] What a person has written in it before. */
+/** @param {string} id @param {string} [kept] The user's saved work on the exercise. */
 async function openExercise(id, kept) {
   const fresh = await fetchText(`exercises/${id}`);
   replace(kept || fresh, t(kept ? 'edit.exercise.kept' : 'edit.exercise'));

@@ -1,6 +1,6 @@
 /**
- * A lesson within another page: the stage, the text of the step, and a few playback controls. It fetches the whole run
- * once and needs no room, no socket and no storage.
+ * A lesson embedded in another page: the stage, the step's text and basic playback controls. It fetches the whole run
+ * once and needs no room, socket or storage.
  *
  * @module pages/embed
  */
@@ -24,12 +24,11 @@ import { describeNode } from '../views/stage/node_description.js';
 
 /** @typedef {import('../types.js').Opened} Opened */
 
-/** Speed: virtual seconds per real second. */
+/** The playback rate, in virtual seconds per real second. */
 const RATE = 1 / 50;
 
 /**
- * The smallest size of the stage's layout, px. In less space the stage is scaled down, so that the labels do not
- * overlap.
+ * The minimum layout size of the stage, px. In less space the stage is scaled down, so that labels do not overlap.
  */
 const LEAST = Object.freeze({ width: 530, height: 320 });
 
@@ -55,7 +54,7 @@ const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
 const count = html('span', { class: 'embed-count' });
 const title = html('h2');
-/** Says that the step in the address does not exist. It disappears at the first move. */
+/** The notice that the step in the URL does not exist. It disappears on the first navigation. */
 const note = html('p', { class: 'embed-note', role: 'status', hidden: true });
 const words = html('div', { class: 'embed-text', role: 'group', 'aria-label': t('lesson.body'), tabindex: 0 });
 part('words').append(html('p', { class: 'embed-step' }, [count]), note, title, words);
@@ -85,7 +84,7 @@ part('transport').append(back, play, next, bar);
 let store = createStore(texts);
 const still = createStillStage(part('stage'));
 let player = createPlayer(store.journal(), RATE, prefersLessMotion);
-/** Questions are not asked here, because there is no space for an answer. */
+/** Questions are treated as answered, because there is no space to show them. */
 let lessonPlayer = createLessonPlayer(player, store.lesson, () => true);
 const uiState = createUiState();
 let size = { width: 0, height: 0 };
@@ -99,7 +98,7 @@ function act(move) {
   loop.request();
 }
 
-/** The text of a step without markup. There is space for the first paragraph only. @param {string} markup */
+/** Returns the paragraphs of a step's HTML as plain text. @param {string} markup */
 function paragraphs(markup) {
   const parsed = new DOMParser().parseFromString(markup, 'text/html');
   return [...parsed.body.children].map((each) => each.textContent?.trim() ?? '').filter(Boolean);
@@ -167,7 +166,7 @@ function take({ session, events }) {
   loop.request();
 }
 
-/** Goes to the step that the address names. */
+/** Goes to the step and event specified in the URL. */
 function stand() {
   const lesson = store.lesson();
   if (lesson) goToStep(lesson, lessonPlayer, uiState, page.step);
@@ -178,7 +177,7 @@ function stand() {
   if (page.plays) lessonPlayer.play(wallNow());
 }
 
-/** Begins to fill the available space. */
+/** Starts fitting the stage to the available space. */
 function unfold() {
   style(part('stage'), '--k', 1);
   new ResizeObserver(
@@ -200,7 +199,7 @@ function unfold() {
   document.body.dataset.ready = '';
 }
 
-/** The lesson editor sends its lesson to this page at each change, with the step to show. */
+/** Listens to the lesson editor, which sends the run and the step to show after each edit. */
 function listen() {
   const ready = () => window.parent.postMessage({ raftviz: 'ready' }, location.origin);
   addEventListener('message', ({ origin, source, data }) => {

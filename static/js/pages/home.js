@@ -1,6 +1,6 @@
 /**
- * The home page and the error pages: the colour theme and the lessons. When the browser is idle, it also completes the
- * sandbox form and adds the place to open saved sessions.
+ * The entry point of the home and error pages. It sets up the theme and the lesson catalog and, when the browser is
+ * idle, the sandbox form and the session file picker.
  *
  * @module pages/home
  */
@@ -45,7 +45,7 @@ const [actions] = document.querySelectorAll('.page-error .page-actions');
 if (actions) {
   import('./closed_room.js').then(
     ({ offerKeptRun, roomIn }) => offerKeptRun(roomIn(location.pathname) ?? '', actions),
-    () => {}, // Somebody has left the page, or the server is gone.
+    () => {}, // The user left the page, or the server is unreachable.
   );
 }
 
@@ -53,7 +53,7 @@ const places = document.getElementById('open-rooms');
 if (places && taughtRooms().length > 0) {
   import('./open_rooms.js').then(
     ({ offerOpenRooms }) => offerOpenRooms(places, taughtRooms()),
-    () => {}, // The page works without them.
+    () => {}, // The page works without the room list.
   );
 }
 

@@ -1,6 +1,6 @@
 /**
- * The page of a room. It connects all parts with each other: the link to the server, the store, the cursor, the views
- * and the keys.
+ * The entry point of the room page. It wires together the server connection, the store, the cursor, the views and the
+ * keyboard shortcuts.
  *
  * @module pages/main
  */
@@ -46,13 +46,13 @@ import { documentLines, lineText } from '../views/notation.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
-/** After a longer absence the page does not replay what it missed, ms. */
+/** The time in the background after which the page skips missed events instead of replaying them, ms. */
 const LONG_AWAY = 1000;
 
-/** How long the page waits for the room before it shows an empty one, ms. Drawing takes time from connecting. */
+/** How long the page waits for the room before drawing an empty one, ms. Drawing earlier would delay connecting. */
 const EMPTY_AFTER = 300;
 
-/** How long after the page was opened the tour may still come by itself, ms. */
+/** How long after page load the tour may still open automatically, ms. */
 const TOUR_UNTIL = 120_000;
 
 const tongue = document.documentElement.lang;
@@ -64,14 +64,14 @@ const [words, lessonTexts] = await Promise.all([
 ]);
 setLanguage(tongue, words);
 
-/** The run that is contained in the address. */
+/** The run embedded in the URL. */
 const packed = page.kind === 'run' ? await openLinkedRun(location.hash) : null;
 const texts = packed ? await fetchTexts(packed.texts) : lessonTexts;
 
-/** What the address says after its "?". @param {string} name */
+/** Returns a query parameter of the URL. @param {string} name */
 const asked = (name) => new URLSearchParams(location.search).get(name);
 
-/** What this tab remembers of the page that is open; the room in its address can change. */
+/** Returns the reload storage for the current page. Call it again when the room in the URL changes. */
 function openMemory() {
   const { kind, lesson, step, room: id, config, branch, event, edition } = page;
   const compare = asked('compare');
@@ -122,7 +122,7 @@ let explain = createPhrases({});
 /** @returns {Model} */
 const model = () => createModel(store, player, lessonPlayer, uiState, explain);
 
-/** Time that stops while the page is in the background. */
+/** A clock that stops while the page is in the background. */
 const pageTime = createPageTime();
 const pageNow = () => pageTime.at(wallNow());
 
@@ -153,7 +153,7 @@ function draw(wall) {
 
 const loop = createFrameLoop(draw);
 
-/** Missed events are not replayed: a page that follows the room goes directly to the present. */
+/** Resumes the page in the foreground. After a long absence, a live page jumps to the present. */
 function lookedAtAgain() {
   const missed = pageTime.goOn(wallNow());
   if (missed > LONG_AWAY && player.following()) {
@@ -184,7 +184,7 @@ function newRoom() {
   return page.kind === 'sandbox' ? { sandbox: JSON.parse(page.config || '{}') ?? {} } : null;
 }
 
-/** Whether nothing has happened in the room yet. */
+/** Returns whether no virtual time has passed in the room yet. */
 const isUntouched = () => store.journal().timeAt(store.journal().end()) === 0;
 
 const runKeeper = createRunKeeper({ store, player, lessonPlayer, uiState, changed }, before, {
@@ -218,7 +218,7 @@ const wantedRoom = page.room || before?.room || null;
 const handedOn = /^#steer=([\w-]+)$/.exec(location.hash)?.[1];
 if (wantedRoom && handedOn) {
   memory.keepToken(wantedRoom, handedOn);
-  history.replaceState(null, '', location.pathname + location.search); // The key is for this person alone.
+  history.replaceState(null, '', location.pathname + location.search); // Remove the secret key from the address bar.
 }
 const room = createRoom(
   link,
@@ -247,11 +247,11 @@ if (problem) {
   uiState.connection = 'error';
   uiState.error = problem;
 } else {
-  // What follows takes a while, and the server has its answer ready by then.
+  // Connect early, so that the server can prepare its response during the rest of the setup.
   room.start();
 }
 
-/** @returns {string[]} The state at the cursor in the notation of the document. */
+/** @returns {string[]} The cluster state at the cursor, as lines of text. */
 function stateLines() {
   const now = model();
   const step = now.lesson?.steps[now.step];
@@ -261,7 +261,7 @@ function stateLines() {
 /** @returns {Promise<boolean>} */
 const copyState = () => copy(stateLines().join('\n'));
 
-/** @returns {{p0: number, p1: number}|null} The range of time that the space-time diagram shows. */
+/** @returns {{p0: number, p1: number}|null} The displayed time window of the space-time diagram. */
 function diagramWindow() {
   const [p0, p1] = (document.getElementById('spacetime')?.dataset.window ?? '').split(' ').map(Number);
   return p1 > p0 ? { p0, p1 } : null;
@@ -308,8 +308,8 @@ const classroom = withClassActions(
 const { handlers } = classroom;
 const dispatch = createDispatch(handlers, (action) => {
   changed();
-  // New visitors get the tour when they have seen something happen, and only if they are in charge. Later, or beside a
-  // comparison, it would interrupt them.
+  // Offer the tour to a first-time presenter at the first pause, after something has happened. Later, or during a
+  // comparison, it would be an interruption.
   const pauses = action.type === 'pause' || (action.type === 'toggle' && shown?.playing);
   const welcome = performance.now() < TOUR_UNTIL && uiState.compare === null;
   if (pauses && welcome && store.role() === 'presenter' && firstTime('tour')) whenIdle(dialogs.tour);
@@ -337,7 +337,8 @@ listenToQuestions(dispatch);
 addEventListener('pagehide', () => {
   if (!uiState.room || (uiState.connection === 'gone' && !uiState.kept)) return;
   lessonPlayer.rejoin();
-  const onItsWay = store.lesson() && player.moving() ? player.target() : null; // A step is there whole after a reload.
+  // After a reload, resume at the end of the step.
+  const onItsWay = store.lesson() && player.moving() ? player.target() : null;
   memory.keep({
     room: uiState.room,
     branch: store.active(),
@@ -359,7 +360,7 @@ setTimeout(() => {
 }, EMPTY_AFTER);
 changed();
 
-/** For measurements, and for people who use the console: `raftviz.seek(p)` moves the cursor and draws at once. */
+/** A console API, also used for benchmarks: `raftviz.seek(p)` moves the cursor and draws immediately. */
 Object.assign(window, {
   raftviz: {
     store,

@@ -1,6 +1,6 @@
 /**
- * On the first page: the rooms in which this browser has taught and that are still open. So a teacher whose tab is gone
- * finds the class again.
+ * Lists on the home page the open rooms in which this browser has taught, so that a teacher who closed the tab can find
+ * the class again.
  *
  * @module pages/open_rooms
  */
@@ -9,12 +9,12 @@ import { html } from '../lib/dom.js';
 import { rememberTaught } from '../lib/taught_rooms.js';
 import { urlOf } from '../lib/urls.js';
 
-/** How many rooms are offered, at most. */
+/** The maximum number of rooms listed. */
 const MOST = 3;
 
 /**
- * @param {HTMLElement} root A paragraph that introduces them.
- * @param {import('../lib/taught_rooms.js').Taught[]} rooms The latest first.
+ * @param {HTMLElement} root The paragraph to which the links are appended.
+ * @param {import('../lib/taught_rooms.js').Taught[]} rooms The candidate rooms, most recent first.
  */
 export async function offerOpenRooms(root, rooms) {
   for (const { room, title } of rooms.slice(0, MOST)) {

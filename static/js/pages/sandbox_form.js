@@ -1,5 +1,5 @@
 /**
- * Completes the sandbox form of the home page: the rules of the chosen protocol, and its deliberate mistakes.
+ * Adds the selected protocol's rules and injectable bugs to the home page's sandbox form.
  *
  * @module pages/sandbox_form
  */
@@ -18,7 +18,7 @@ export function fillSandboxForm(form) {
   const radios = [...form.querySelectorAll('.protocols input')].map((each) => /** @type {HTMLInputElement} */ (each));
   const chosen = () => protocolNamed(radios.find(({ checked }) => checked)?.value);
 
-  /** Offers what the chosen protocol knows. */
+  /** Shows the fields that the selected protocol supports. */
   function arrange() {
     const protocol = chosen();
     for (const tick of ticks) {

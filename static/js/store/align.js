@@ -1,6 +1,6 @@
 /**
- * Aligns two runs: which moment of one corresponds to which moment of the other. Events that are the same in both runs,
- * above all commands, are matched. Between and after them virtual time decides.
+ * Aligns two runs by mapping each moment of one to a moment of the other. Events common to both runs, mainly commands,
+ * serve as anchors. Between and after the anchors, virtual time determines the mapping.
  *
  * @module store/align
  */
@@ -13,27 +13,28 @@ import { COMMAND_GAP } from '../lib/presentation_gaps.js';
 
 /**
  * @typedef {object} Pair Two matching commands.
- * @property {number} a The number of the event.
- * @property {number|null} b Its number in the other run; null if that goes without the command.
- * @property {number} [time] The virtual time at which the other run goes on without it, µs.
+ * @property {number} a The command's event in this run.
+ * @property {number|null} b The command's event in the other run; null if that run skipped it.
+ * @property {number} [time] The virtual time at which the other run skipped the command, µs.
  */
 
-/** @typedef {{p: number, seq: number}} Spot A presentation time, and the last event to show there. */
+/** @typedef {{p: number, seq: number}} Spot A presentation time, and the last event to show at that time. */
 
 /**
  * @typedef {object} Alignment
- * @property {(spot: Spot) => Spot} toB The corresponding moment of the other run.
- * @property {(p: number) => number} toA The corresponding moment of this run.
- * @property {number} same How many events are the same in both runs, counted from the first.
+ * @property {(spot: Spot) => Spot} toB Maps a moment of this run to the other run.
+ * @property {(p: number) => number} toA Maps a presentation time of the other run to this run.
+ * @property {number} same The length of the runs' common prefix, in events.
  */
 
-/** Presentation times are whole µs, so a smaller difference means the same moment. */
+/** The tolerance for comparing presentation times, which are whole µs. */
 const NEAR = 0.01;
 
 /**
  * @param {WireEvent} a
  * @param {WireEvent} b
- * @returns {boolean} The first event describes how the run was created, so it always matches.
+ * @returns {boolean} Whether the events are identical. The first event describes how the run was created, so only its
+ *   kind is compared.
  */
 function equal(a, b) {
   if (a.seq === 1) return a.kind === b.kind;
@@ -49,7 +50,7 @@ function equal(a, b) {
 /**
  * @param {WireEvent|undefined} a
  * @param {WireEvent|undefined} b
- * @returns {boolean} Whether the same thing happened, even if at another time.
+ * @returns {boolean} Whether the events are the same apart from their time and state changes.
  */
 function alike(a, b) {
   return a?.kind === b?.kind && a?.node === b?.node && JSON.stringify(a?.data) === JSON.stringify(b?.data);
@@ -58,7 +59,7 @@ function alike(a, b) {
 /**
  * @param {Journal} a
  * @param {Journal} b
- * @param {number} [from] So many events are known to be the same.
+ * @param {number} [from] The number of leading events already known to be identical.
  */
 export function countSameEvents(a, b, from = 0) {
   let same = Math.max(from, a.first - 1);
@@ -75,7 +76,7 @@ export function countSameEvents(a, b, from = 0) {
 
 /**
  * @param {Journal} journal
- * @returns {number[]} The numbers of its commands. The first event does not count, because no person caused it.
+ * @returns {number[]} The sequence numbers of the command events, excluding the first event, which no user caused.
  */
 const commandsOf = (journal) =>
   journal.events.filter(({ kind, seq }) => kind === 'command' && seq > 1).map(({ seq }) => seq);
@@ -83,9 +84,9 @@ const commandsOf = (journal) =>
 /**
  * @param {Journal} a A run.
  * @param {Journal} b The same commands under other rules.
- * @param {ReadonlyArray<{seq: number, now: number}>} skipped Commands of `a` that were not possible in `b`, and the
- *   virtual time of `b` there.
- * @param {readonly number[]} [added] Commands of `b` that go along with the one before them.
+ * @param {ReadonlyArray<{seq: number, now: number}>} skipped The commands of `a` that `b` skipped, with the virtual
+ *   time of `b` at each.
+ * @param {readonly number[]} [added] Extra commands in `b`, each of which belongs to the preceding command.
  * @returns {Pair[]}
  */
 export function pairsOfVariant(a, b, skipped, added = []) {
@@ -105,8 +106,8 @@ export function pairsOfVariant(a, b, skipped, added = []) {
  * @param {Journal} a
  * @param {Journal} b
  * @param {number} at The last event that both branches share.
- * @param {boolean} inStep Whether to match the first commands on both branches after that, then the second ones, and so
- *   on. This is right if time does not pass between commands.
+ * @param {boolean} inStep Whether to pair the commands after the fork by position. This is correct if no time passes
+ *   between commands.
  * @returns {Pair[]}
  */
 export function pairsOfBranches(a, b, at, inStep) {
@@ -122,13 +123,13 @@ export function pairsOfBranches(a, b, at, inStep) {
  * @param {readonly Branch[]} branches
  * @param {string} one
  * @param {string} other
- * @returns {{branch: string, at: number}|null} Their closest common ancestor, and the last event that both share with
- *   it; null if they have none.
+ * @returns {{branch: string, at: number}|null} The closest common ancestor, and the last event that both branches share
+ *   with it; null if there is none.
  */
 export function commonAncestor(branches, one, other) {
   /**
    * @param {string} id
-   * @returns {Map<string, number>} Each of its ancestors, with the last event that it shares with it.
+   * @returns {Map<string, number>} The branch and its ancestors, each with the last event shared with the branch.
    */
   function line(id) {
     const found = new Map();
@@ -154,7 +155,7 @@ export function commonAncestor(branches, one, other) {
 /**
  * @param {Journal} journal
  * @param {number} time Virtual time, µs.
- * @returns {number} The last presentation time at which virtual time is not later than this.
+ * @returns {number} The last presentation time whose virtual time is at most `time`.
  */
 function pAtTime(journal, time) {
   let low = 0;
@@ -168,10 +169,10 @@ function pAtTime(journal, time) {
   return low;
 }
 
-/** @typedef {{from: number, to: number}} Anchor Two presentation times that correspond. */
+/** @typedef {{from: number, to: number}} Anchor A pair of corresponding presentation times. */
 
 /**
- * @param {Anchor[]} anchors In order of time.
+ * @param {Anchor[]} anchors Sorted by time.
  * @param {Journal} source
  * @param {Journal} target
  * @param {number} p
@@ -196,9 +197,9 @@ function carry(anchors, source, target, p) {
 /**
  * @param {Journal} a
  * @param {Journal} b
- * @param {Pair[]} pairs In order of time.
- * @param {boolean} tied Whether the ends of the runs correspond too.
- * @returns {Anchor[]} From a to b: each command, and the moment before the pause that precedes each command.
+ * @param {Pair[]} pairs Sorted by time.
+ * @param {boolean} tied Whether the ends of the runs also correspond.
+ * @returns {Anchor[]} Anchors from `a` to `b`: one at each command, and one at the start of the pause before it.
  */
 function anchorsOf(a, b, pairs, tied) {
   /** @type {Anchor[]} */
@@ -212,7 +213,7 @@ function anchorsOf(a, b, pairs, tied) {
     if (pair.a < a.first || (pair.b ?? b.first) < b.first) return;
     const from = a.pOf(pair.a);
     if (pair.b === null) {
-      // A command that the other run does not have takes no time there. All that went before it has happened.
+      // A skipped command takes no time in the other run, where all earlier events have already happened.
       const next = pairs.slice(i).find((each) => each.b !== null)?.b ?? null;
       const most = next === null ? b.end() : b.pOf(next) - COMMAND_GAP;
       const waits = Math.min(most, pAtTime(b, pair.time ?? 0));
@@ -229,10 +230,10 @@ function anchorsOf(a, b, pairs, tied) {
 }
 
 /**
- * @param {Journal} a The run that the playback controls move.
+ * @param {Journal} a The run under playback control.
  * @param {Journal} b
- * @param {{pairs: Pair[], tied: boolean, known?: number}} held How the runs match; `known` events are known to be the
- *   same.
+ * @param {{pairs: Pair[], tied: boolean, known?: number}} held The matching commands. `known` is the number of leading
+ *   events already known to be identical.
  * @returns {Alignment}
  */
 export function alignRuns(a, b, { pairs, tied, known = 0 }) {
@@ -240,7 +241,7 @@ export function alignRuns(a, b, { pairs, tied, known = 0 }) {
   const forth = anchorsOf(a, b, pairs, tied);
   const back = forth.map(({ from, to }) => ({ from: to, to: from }));
 
-  /** The first event that happened at the same moment as this one. @param {Journal} journal @param {number} seq */
+  /** Returns the first event at the same moment as event `seq`. @param {Journal} journal @param {number} seq */
   function firstOf(journal, seq) {
     const p = journal.pOf(seq);
     let first = seq;
@@ -249,7 +250,7 @@ export function alignRuns(a, b, { pairs, tied, known = 0 }) {
   }
 
   /**
-   * Within a moment with many events: up to the event that corresponds to the one in this run.
+   * Returns the other run's event that corresponds to `seq`, within a moment that has several events.
    * @param {number} seq An event of the moment in this run.
    * @param {number} last The last event of the moment in the other run.
    */

@@ -9,7 +9,7 @@
  * @param {readonly Item[]} items Sorted by `keyOf`.
  * @param {number} key
  * @param {(item: Item) => number} keyOf
- * @returns {number} How many items have a key of at most `key`, which is the position of the first larger one.
+ * @returns {number} The number of items whose key is at most `key`, which is the index of the first larger item.
  */
 export function countUpTo(items, key, keyOf) {
   let low = 0;
@@ -26,9 +26,9 @@ export function countUpTo(items, key, keyOf) {
 const itself = (value) => value;
 
 /**
- * @param {readonly number[]} times Presentation times, which never decrease.
+ * @param {readonly number[]} times Presentation times in non-decreasing order.
  * @param {number} p
- * @returns {number} How many events happened at or before p.
+ * @returns {number} The number of events at or before `p`.
  */
 export function positionAt(times, p) {
   return countUpTo(times, p, itself);

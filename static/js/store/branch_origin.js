@@ -1,5 +1,5 @@
 /**
- * Where a branch left the run that was given: the script of a lesson, or the start of a sandbox. Pure functions.
+ * Pure functions that find where a branch diverged from a lesson's script or from the start of a sandbox.
  *
  * @module store/branch_origin
  */
@@ -11,16 +11,16 @@ import { lastGivenEvent } from './undo_groups.js';
 /** @typedef {import('../types.js').LessonInfo} LessonInfo */
 
 /**
- * @typedef {{seq: number, step: LessonStep|null}} Origin The last event before a person did something, and the step of
- *   the lesson that was left; null if there was none.
+ * @typedef {{seq: number, step: LessonStep|null}} Origin The last event before the user's first action, and the lesson
+ *   step at that point, or null if there is none.
  */
 /** @typedef {import('../types.js').LessonStep} LessonStep */
 
 /**
  * @param {Branch[]} branches
  * @param {string} branch
- * @param {LessonInfo|null} lesson The lesson of the session.
- * @param {number} stood The step that was shown last. It decides if several steps end at the same event.
+ * @param {LessonInfo|null} lesson The session's lesson.
+ * @param {number} stood The last displayed step, which breaks the tie if several steps end at the same event.
  * @returns {Origin}
  */
 export function branchOrigin(branches, branch, lesson, stood) {

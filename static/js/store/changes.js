@@ -1,8 +1,8 @@
 /**
- * Applies the changes of events to the visible state.
+ * Applies event changes to the visible state.
  *
- * A path of length 3 that begins with "nodes" sets a field, even to null, except for the fields in RARE. Every other
- * path sets a value, or removes it if the value is null. Log positions are 0-based and are removed from the end.
+ * A path of length 3 that starts with "nodes" sets a field, even to null, unless the field is optional. Any other path
+ * sets a value, or removes it if the value is null. Log positions are 0-based, and entries are removed from the end.
  *
  * @module store/changes
  */
@@ -14,11 +14,11 @@
 /** @type {View} The state before the first event. */
 export const EMPTY = Object.freeze({ time: 0, seq: 0, options: {}, nodes: {}, messages: {}, links: {}, clients: {} });
 
-/** Fields that a node only has if they say something unusual. @type {ReadonlyArray<string|number>} */
+/** Optional node fields, which are removed when set to null. @type {ReadonlyArray<string|number>} */
 const RARE = ['backup', 'options'];
 
 /**
- * A person can type any key, even "__proto__", which a normal assignment would lose.
+ * Sets an own property. Keys are user input and may be "__proto__", which a plain assignment would lose.
  * @param {any} container
  * @param {string|number} key
  * @param {any} value
@@ -34,7 +34,7 @@ function put(container, key, value) {
 /**
  * @param {any} container
  * @param {Set<object>} owned
- * @returns {any} The container itself if this batch created it, otherwise a copy that belongs to the batch.
+ * @returns {any} The container itself if this batch created it, otherwise a shallow copy owned by the batch.
  */
 function own(container, owned) {
   if (owned.has(container)) return container;
@@ -44,7 +44,7 @@ function own(container, owned) {
 }
 
 /**
- * @param {View} view Belongs to the batch, so it may be changed.
+ * @param {View} view The state to modify in place, owned by the batch.
  * @param {Change} change
  * @param {Set<object>} owned
  */
@@ -70,15 +70,15 @@ function applyChange(view, change, owned) {
 }
 
 /**
- * Applies events one after another. The new state shares every unchanged part with the given one, which stays as it
- * was.
+ * Returns the state after applying events in order. The input state is not modified, and shares all unchanged parts
+ * with the result.
  *
  * @param {View} view
  * @param {readonly WireEvent[]} events
- * @param {number} [from] The position in `events` to start at.
- * @param {number} [to] The position to stop before.
+ * @param {number} [from] The start index in `events`.
+ * @param {number} [to] The end index, exclusive.
  * @param {(event: WireEvent, view: View) => void} [seen] Called after each event with the current state, which it must
- *   not keep.
+ *   not retain.
  * @returns {View}
  */
 export function applyEvents(view, events, from = 0, to = events.length, seen) {

@@ -1,5 +1,5 @@
 /**
- * What the page knows about the class in its room: what the server tells, and what this person has chosen.
+ * Classroom state: the data from the server and the user's own choices.
  *
  * @module store/classroom
  */
@@ -8,28 +8,28 @@
 /** @typedef {import('../types.js').Question} Question */
 
 /**
- * A question for the class. `counts` and `right` are only there for the teacher, or after the question is closed.
+ * A question for the class. Students receive `counts` and `right` only after it is closed.
  * @typedef {object} ClassQuestion
  * @property {number} id
  * @property {boolean} open
  * @property {string} text
  * @property {string[]} choices
- * @property {'ask'|'predict'|'nodes'} [kind] Where it comes from: a question or a prediction of the lesson, or the
- *   servers on the stage. Absent if the teacher has typed it.
- * @property {number} [step] The step of the lesson that asks it.
- * @property {number[]} [counts] How many people have chosen each choice.
+ * @property {'ask'|'predict'|'nodes'} [kind] The question's source: a lesson question, a lesson prediction, or a choice
+ *   among the nodes. Absent if the teacher typed the choices.
+ * @property {number} [step] The lesson step that the question belongs to.
+ * @property {number[]} [counts] The number of votes for each choice.
  * @property {number} [right]
  */
 
 /**
- * Where the teacher is. `seq` is null at the end of the branch, wherever that is by then.
+ * The teacher's position. A null `seq` means the current end of the branch.
  * @typedef {object} Place
- * @property {string} [by] The page that tells it.
+ * @property {string} [by] The id of the page that sent the position.
  * @property {string} branch
  * @property {number|null} seq
- * @property {number} [step] The step of the lesson.
- * @property {boolean} [ended] Whether the summary of the lesson is shown.
- * @property {boolean} [goes] Whether the step is being played.
+ * @property {number} [step] The lesson step.
+ * @property {boolean} [ended] Whether the lesson summary is shown.
+ * @property {boolean} [goes] Whether the step is playing.
  * @property {number} rate
  * @property {number|null} outcome The step whose outcome is shown.
  * @property {Selection|null} selection
@@ -37,18 +37,18 @@
  * @property {string|null} tab
  * @property {string|null} [swapped] See store/lesson_screen.js.
  * @property {string|null} compare
- * @property {number} [dismissed] The last question whose card the teacher has closed.
+ * @property {number} [dismissed] The id of the last question that the teacher dismissed.
  */
 
 /**
- * @typedef {object} Told What the server tells about the class.
- * @property {boolean} taught Whether the room has a code.
+ * @typedef {object} Told The class state that the server sends.
+ * @property {boolean} taught Whether the room has a join code.
  * @property {boolean} away Whether the teacher is away.
- * @property {string[]} acts The commands that everybody may send.
+ * @property {string[]} acts The commands that students may send.
  * @property {ClassQuestion|null} question
- * @property {string|null} [code] For the teacher only, like the next two.
- * @property {number} [people] How many people watch.
- * @property {number} [helpers] How many links to steer were handed on.
+ * @property {string|null} [code] The join code. Like the next two fields, it is sent only to the teacher.
+ * @property {number} [people] The number of viewers.
+ * @property {number} [helpers] The number of co-presenter links issued.
  */
 
 /**
@@ -61,9 +61,9 @@
  *   from: string|null,
  *   over: boolean,
  * }} Classroom
- *   `following` means that this page goes where the teacher is. `votes` are this person's answers by question,
- *   `dismissed` the last question whose card was closed, and `from` the room of the class from which this room was
- *   copied. `over` means that the teacher has ended the class.
+ *   The page's classroom state. `following` is true while the page follows the teacher. `votes` holds the user's
+ *   answers by question id, `dismissed` is the last dismissed question, and `from` is the class room that this room was
+ *   copied from. `over` is true once the teacher has ended the class.
  */
 
 /** @returns {Classroom} */
@@ -84,14 +84,14 @@ export const noClassroom = () => ({
 /**
  * @param {Classroom} classroom
  * @param {'presenter'|'viewer'} role
- * @returns {boolean} Whether the page shows anything about a class.
+ * @returns {boolean} Whether the page shows the classroom UI.
  */
 export const hasClass = (classroom, role) => role === 'viewer' || classroom.taught || classroom.from !== null;
 
 /**
  * @param {Classroom} classroom
  * @param {'presenter'|'viewer'} role
- * @param {string} command The name of a command.
- * @returns {boolean} Whether this person may send it.
+ * @param {string} command A command name.
+ * @returns {boolean} Whether the user may send the command.
  */
 export const mayDo = ({ acts, away }, role, command) => role === 'presenter' || (!away && acts.includes(command));

@@ -1,25 +1,25 @@
 /**
- * The only module that reads the wall clock. It also has the two ways in which the cursor moves with time: at a fixed
- * speed, and following a live run.
+ * The only module that reads the wall clock. It also implements the cursor's two ways of moving: at a fixed rate, and
+ * following a live run.
  *
  * @module store/clock
  */
 
-/** @returns {number} Wall time, ms; it never decreases. */
+/** @returns {number} Monotonic wall time, ms. */
 export function wallNow() {
   return performance.now();
 }
 
-/** @returns {number} The current time in ms since 1970, rounded. */
+/** @returns {number} The current time in whole ms since the epoch. */
 export function dateNow() {
   return Math.round(performance.timeOrigin + performance.now());
 }
 
 /**
- * @typedef {object} PageTime Wall time that stops while the page is in the background, so that playing pauses.
- * @property {(wall: number) => number} at The page time at a wall time, ms.
+ * @typedef {object} PageTime A clock that stops while the page is in the background, which pauses playback.
+ * @property {(wall: number) => number} at Converts wall time to page time, ms.
  * @property {(wall: number) => void} hold
- * @property {(wall: number) => number} goOn Continues, and returns how long it was paused, ms.
+ * @property {(wall: number) => number} goOn Resumes the clock, and returns how long it was paused, ms.
  */
 
 /** @returns {PageTime} */
@@ -43,25 +43,26 @@ export function createPageTime() {
 const US_PER_MS = 1000;
 
 /**
- * How far a live cursor stays behind the newest event, ms of wall time. Frames may be late by this much without a stop.
+ * The jitter buffer: how far a live cursor trails the newest event, ms of wall time. Frames can be this late without
+ * stalling playback.
  */
 export const JITTER = 150;
 
-/** The time in which a live cursor corrects its distance, ms of wall time. */
+/** The time over which a live cursor corrects its lag, ms of wall time. */
 const SETTLING = 500;
 
-/** The same if it is far behind. */
+/** The correction time when the cursor is far behind, ms of wall time. */
 const CATCHING_UP = 150;
 
 /**
  * @typedef {object} RateClock
- * @property {(now: number) => number} at The presentation time at a wall time, ms.
- * @property {(rate: number, now: number) => void} setRate Changes the speed from the current position on.
+ * @property {(now: number) => number} at Returns the presentation time at a wall time given in ms.
+ * @property {(rate: number, now: number) => void} setRate Changes the rate from the current position on.
  * @property {() => number} rate
  */
 
 /**
- * p = base + rate × elapsed. Each change of the rate sets a new base, so that errors do not add up.
+ * Creates a clock for which p = base + rate × elapsed. Each rate change resets the base, so errors do not accumulate.
  * @param {number} p The start position.
  * @param {number} rate Virtual seconds per real second.
  * @param {number} now Wall time, ms.
@@ -85,14 +86,14 @@ export function createClock(p, rate, now) {
 }
 
 /**
- * Moves the cursor for one frame while it follows a live run. New events arrive in batches, so the cursor keeps a small
- * distance to the last one and changes its speed gently. It never overtakes the known events and never moves backwards.
+ * Returns the cursor's position for the next frame of a live run. Events arrive in batches, so the cursor trails the
+ * newest one slightly and adjusts its speed gradually. It never passes the head or moves backward.
  *
- * @param {number} p The position of the cursor.
- * @param {number} head The last known moment of the branch.
- * @param {number} rate The speed of the server.
+ * @param {number} p The cursor's current position.
+ * @param {number} head The latest known presentation time of the branch.
+ * @param {number} rate The server's playback rate.
  * @param {number} elapsed Wall time since the last frame, ms.
- * @param {number} [buffer] The distance to keep, ms of wall time.
+ * @param {number} [buffer] The target lag, ms of wall time.
  * @returns {number}
  */
 export function followHead(p, head, rate, elapsed, buffer = JITTER) {

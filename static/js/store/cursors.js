@@ -1,5 +1,5 @@
 /**
- * Remembers the position of the cursor on each branch, so that a person who returns to a branch finds it as before.
+ * Saves the cursor position of each branch, and restores it when the user returns to the branch.
  *
  * @module store/cursors
  */
@@ -12,8 +12,8 @@
 /**
  * @param {Branch[]} branches
  * @param {string} branch
- * @param {string} from A branch that may descend from it.
- * @returns {number|undefined} The event of the branch at which the other one left it.
+ * @param {string} from A possible descendant of `branch`.
+ * @returns {number|undefined} The event of `branch` at which `from` diverged; undefined if `from` is not a descendant.
  */
 function leftAt(branches, branch, from) {
   const other = branches.find(({ id }) => id === from);
@@ -25,8 +25,8 @@ function leftAt(branches, branch, from) {
  * @param {Player} player
  * @param {LessonPlayer} lessonPlayer
  * @param {Pick<import('./store.js').Store, 'active'|'branches'|'lesson'>} store
- * @returns {{take: (journal: Journal) => void, isOnActive: () => boolean}} `take` shows the journal of the active
- *   branch, and `isOnActive` says whether the cursor is on that branch, though maybe in an older journal of it.
+ * @returns {{take: (journal: Journal) => void, isOnActive: () => boolean}} `take` displays the active branch's journal.
+ *   `isOnActive` returns whether the cursor is on the active branch, possibly in an older journal.
  */
 export function createCursors(player, lessonPlayer, store) {
   /** @type {WeakMap<Journal, {seq: number, step: number}>} */
@@ -43,7 +43,7 @@ export function createCursors(player, lessonPlayer, store) {
       left.set(old, { seq: player.seq(), step: lessonPlayer.step() });
       player.use(journal);
       const place = left.get(journal);
-      // After a reload the page has not been on the lesson yet, but on a branch that left it.
+      // After a reload on a fork, the lesson's branch has no saved position, so use the fork point.
       const seq = place?.seq ?? (store.lesson() ? leftAt(store.branches(), shown, from) : undefined);
       if (seq !== undefined) player.seekSeq(seq);
       lessonPlayer.locate(place?.step ?? lessonPlayer.stood());

@@ -1,6 +1,6 @@
 /**
- * Finds the differences between two runs at corresponding moments, and the moments at which a difference begins. Runs
- * of different protocols are compared by what their nodes do and hold: a term says nothing about a ballot.
+ * Finds the differences between two runs at corresponding moments, and the moments at which differences first appear.
+ * Runs of different protocols are compared by node behavior and data, because terms and ballots are not comparable.
  *
  * @module store/differences
  */
@@ -22,35 +22,35 @@ import { kindOf, voteOf } from '../lib/protocol.js';
  */
 
 /**
- * @typedef {object} Difference A field of a node with different values in the two runs.
+ * @typedef {object} Difference A node field whose value differs between the two runs.
  * @property {NodeId} node
  * @property {Field} field
  * @property {any} a
  * @property {any} b
  */
 
-/** @typedef {{p: number, seq: number}} TurningPoint A moment at which a new difference begins. */
+/** @typedef {{p: number, seq: number}} TurningPoint A moment at which a new difference appears. */
 
 /** @param {NodeView} node @returns {'crashed'|'paused'|'up'} */
 const up = (node) => (node.crashed ? 'crashed' : node.paused ? 'paused' : 'up');
 
 /**
- * The end of a log, described as briefly as a person needs it.
- * @typedef {{last: number, term: number|null, from: number|null}} LogEnd `from` is the first index with different
- *   entries, if both logs end in the same way. Without a term, only the commands of the logs are compared.
+ * A short summary of the end of a log.
+ * @typedef {{last: number, term: number|null, from: number|null}} LogEnd `from` is the first differing index if both
+ *   logs end with the same index and term. If `term` is null, only the commands are compared.
  */
 
 /** @param {NodeView} node @returns {number} The term of the last entry; 0 for an empty log. */
 const lastTerm = (node) => node.log[node.log.length - 1]?.term ?? node.snapshot?.term ?? 0;
 
-/** @param {import('../types.js').Entry} entry @returns {object} The entry without the numbers of its leader. */
+/** @param {import('../types.js').Entry} entry @returns {object} The entry without its term and counter. */
 const commandOf = ({ term, counter, ...command }) => command;
 
 /**
  * @param {NodeView} a
  * @param {NodeView} b
- * @param {boolean} across Whether they run different protocols.
- * @returns {{a: LogEnd, b: LogEnd}|null} Null if the logs are the same.
+ * @param {boolean} across Whether the runs use different protocols.
+ * @returns {{a: LogEnd, b: LogEnd}|null} Summaries of both logs; null if the logs are equal.
  */
 function logs(a, b, across) {
   if (a.log === b.log) return null;
@@ -68,7 +68,7 @@ function logs(a, b, across) {
   return { a: { ...ours, from }, b: { ...theirs, from } };
 }
 
-/** @param {NodeView} node @returns {string} Its keys and values, in the order of the keys. */
+/** @param {NodeView} node @returns {string} The node's key-value pairs, sorted by key. */
 const stored = ({ stateMachine }) =>
   Object.keys(stateMachine)
     .sort()
@@ -80,7 +80,7 @@ const stored = ({ stateMachine }) =>
  * @param {NodeView|undefined} a
  * @param {NodeView|undefined} b
  * @param {boolean} across
- * @returns {Difference[]} The most important differences first.
+ * @returns {Difference[]} The node's differences, most important first.
  */
 function ofNode(id, a, b, across) {
   if (a === b) return [];
@@ -116,9 +116,9 @@ function ofNode(id, a, b, across) {
 }
 
 /**
- * @param {boolean} [across] Whether the runs are of different protocols.
- * @returns {(a: View, b: View) => Difference[]} Returns the differences of each node, in ring order. Nodes that have
- *   not changed since the last call are not compared again.
+ * @param {boolean} [across] Whether the runs use different protocols.
+ * @returns {(a: View, b: View) => Difference[]} A function that returns the differences of all nodes, in ring order. It
+ *   caches the results for unchanged nodes.
  */
 export function createDifferences(across = false) {
   /** @type {Map<NodeId, {a: NodeView|undefined, b: NodeView|undefined, found: Difference[]}>} */
@@ -137,15 +137,15 @@ export function createDifferences(across = false) {
   };
 }
 
-/** @param {Difference[]} found @returns {string} The same text for the same differences. */
+/** @param {Difference[]} found @returns {string} A key that is equal for equal differences. */
 const signature = (found) => JSON.stringify(found);
 
 /**
  * @param {Journal} a
  * @param {Journal} b
  * @param {Alignment} alignment
- * @param {boolean} [across] Whether the runs are of different protocols.
- * @returns {TurningPoint[]} All moments of `a` at which a new difference begins, in order.
+ * @param {boolean} [across] Whether the runs use different protocols.
+ * @returns {TurningPoint[]} All moments of `a` at which a new difference appears, in order.
  */
 export function turningPoints(a, b, alignment, across = false) {
   const moments = [...a.presentation.times, ...b.presentation.times.map((p) => alignment.toA(p))].sort(

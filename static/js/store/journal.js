@@ -1,7 +1,6 @@
 /**
- * The events of one branch, with the time at which each one is shown and the state after each one. New events are only
- * added at the end. In a long session the oldest are removed, so that the page needs no more memory after an hour than
- * after ten minutes; the server still has them.
+ * The event log of one branch, with each event's presentation time and resulting state. Events are only appended. In a
+ * long session the oldest are evicted to bound memory use; the server still has them.
  *
  * @module store/journal
  */
@@ -19,10 +18,10 @@ import { createPresentation } from './presentation_time.js';
 /** @typedef {import('../types.js').NodeId} NodeId */
 /** @typedef {import('./presentation_time.js').Presentation} Presentation */
 
-/** From this many events on, the oldest are removed. */
+/** The number of events above which the oldest are evicted. */
 const MOST = 200_000;
 
-/** The share of the events that stays then. */
+/** The fraction of that limit retained after eviction. */
 const STAYING = 0.75;
 
 /**
@@ -31,34 +30,33 @@ const STAYING = 0.75;
  * @property {Presentation} presentation
  * @property {Mark[]} marks
  * @property {Record<NodeId, RoleSpan[]>} roles
- * @property {number} first The number of the first stored event.
- * @property {number} most From how many events on `shorten` removes some.
- * @property {(events: readonly WireEvent[], start?: View) => Journal} with A journal that also has the events before
- *   the first stored one. `start` is the state before these.
- * @property {() => number} last The number of the last stored event; first - 1 if there is none.
- * @property {() => View} head The state after all events.
- * @property {() => number} end The presentation time of the end, including the time that has passed since the last
- *   event.
- * @property {() => number} now The virtual time of the end, µs.
- * @property {(events: readonly WireEvent[], now?: number) => void} append Adds the next events; `now` is the virtual
- *   time at the end. Throws if a number is missing.
- * @property {(seq: number) => View} viewAt The state after an event.
- * @property {(seq: number) => number} pOf The presentation time of an event.
- * @property {(p: number) => number} seqAt The last event at or before a presentation time.
- * @property {(p: number) => number} timeAt The virtual time at a presentation time, µs.
+ * @property {number} first The sequence number of the first stored event.
+ * @property {number} most The number of events above which `shorten` evicts.
+ * @property {(events: readonly WireEvent[], start?: View) => Journal} with Returns a new journal with earlier events
+ *   prepended. `start` is the state before those events.
+ * @property {() => number} last Returns the sequence number of the last stored event; first - 1 if there is none.
+ * @property {() => View} head Returns the state after all events.
+ * @property {() => number} end Returns the presentation time at the end, including time elapsed since the last event.
+ * @property {() => number} now Returns the virtual time at the end, µs.
+ * @property {(events: readonly WireEvent[], now?: number) => void} append Appends events; `now` is the virtual time at
+ *   the end. Throws if there is a gap in the sequence.
+ * @property {(seq: number) => View} viewAt Returns the state after an event.
+ * @property {(seq: number) => number} pOf Returns the presentation time of an event.
+ * @property {(p: number) => number} seqAt Returns the last event at or before a presentation time.
+ * @property {(p: number) => number} timeAt Returns the virtual time at a presentation time, µs.
  * @property {(seq: number) => WireEvent|undefined} event
- * @property {(seq: number) => Journal} fork A separate journal that contains nothing after `seq`.
- * @property {(seq: number) => void} shorten Removes the oldest events if there are too many, but none after `seq`.
+ * @property {(seq: number) => Journal} fork Returns a copy of the journal truncated after `seq`.
+ * @property {(seq: number) => void} shorten Evicts the oldest events if there are too many, but none after `seq`.
  */
 
 /**
- * @param {{view: View, seq: number}|null} [snapshot] As an answer of the server has it, if the beginning is left out.
- * @returns {View|undefined} The state before the answer's events.
+ * @param {{view: View, seq: number}|null} [snapshot] The snapshot in a server response that omits the earliest events.
+ * @returns {View|undefined} The state before the response's events.
  */
 export const stateBefore = (snapshot) => (snapshot ? { ...snapshot.view, seq: snapshot.seq } : undefined);
 
 /**
- * @param {View} [start] The state before the first event, if the beginning is not stored.
+ * @param {View} [start] The state before the first event, if earlier events are not stored.
  * @param {number} [startP] The presentation time of that state.
  * @returns {Journal}
  */

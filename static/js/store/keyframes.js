@@ -1,5 +1,5 @@
 /**
- * Stores the state at regular distances, so that any other state can be computed from a few events.
+ * Stores the state at regular intervals, so that any other state can be computed by applying a few events.
  *
  * @module store/keyframes
  */
@@ -9,29 +9,29 @@ import { applyEvents } from './changes.js';
 /** @typedef {import('../types.js').View} View */
 /** @typedef {import('../types.js').WireEvent} WireEvent */
 
-/** The number of events between two stored states. */
+/** The number of events between keyframes. */
 export const DISTANCE = 256;
 
-/** How many recently computed states are also remembered. */
+/** The number of recently computed states to cache. */
 const RECENT = 6;
 
 /**
  * @typedef {object} Keyframes
- * @property {(view: View) => void} keep Stores a state if it is at a regular distance.
- * @property {(position: number, events: readonly WireEvent[]) => View} at The state after `position` events. It is the
- *   same object as long as it is remembered.
- * @property {(position: number) => View} forget Removes the states before `position`, which must be at a regular
- *   distance. The state there becomes the new base, and is returned.
+ * @property {(view: View) => void} keep Stores a state if it falls on a keyframe boundary.
+ * @property {(position: number, events: readonly WireEvent[]) => View} at Returns the state after `position` events.
+ *   The same object is returned while it is cached.
+ * @property {(position: number) => View} forget Evicts the states before `position`, which must be a keyframe boundary.
+ *   Returns the state there, which becomes the new base.
  */
 
 /**
- * @param {View} start The state before the first stored event. All positions are relative to its number.
+ * @param {View} start The state before the first stored event. All positions are relative to its sequence number.
  * @returns {Keyframes}
  */
 export function createKeyframes(start) {
   let base = start;
   const kept = [base];
-  /** @type {View[]} The latest first. */
+  /** @type {View[]} Most recent first. */
   let recent = [];
 
   /** @param {View} view */

@@ -1,6 +1,6 @@
 /**
- * What one server knows about the others. It learns only from messages that reach it, and forgets everything when it
- * crashes.
+ * Tracks what one node knows about the others. A node learns only from the messages delivered to it, and loses this
+ * knowledge when it crashes.
  *
  * @module store/knowledge
  */
@@ -13,21 +13,24 @@ import { REPLIES, REQUESTS } from './reports.js';
 /** @typedef {import('../types.js').WireEvent} WireEvent */
 
 /**
- * What was heard from one other server; null if it is unknown. The object never changes.
+ * An immutable record of what a node has heard from one peer. Unknown fields are null.
  * @typedef {object} Heard
- * @property {number} at When the last message from it arrived, µs of virtual time.
- * @property {number} seq The event at which it arrived.
- * @property {Role|'listening'|null} role "listening" is the role of its protocol that does so.
+ * @property {number} at The arrival time of the peer's last message, µs of virtual time.
+ * @property {number} seq The event that delivered that message.
+ * @property {Role|'listening'|null} role "listening" stands for the protocol's passive role, such as follower.
  * @property {number|null} term
  * @property {NodeId|null} votedFor
  * @property {number|null} commitIndex
- * @property {number} last Its log has at least this many entries.
- * @property {number} match Up to this index its log is the same as that of the receiver, according to its own message.
- * @property {Record<number, number>} terms The known terms of its entries, by index.
- * @property {Record<number, Entry>} entries The known entries.
+ * @property {number} last A lower bound on the length of the peer's log.
+ * @property {number} match The index up to which the peer has reported that its log matches the receiver's.
+ * @property {Record<number, number>} terms The known terms of the peer's entries, by index.
+ * @property {Record<number, Entry>} entries The peer's known entries, by index.
  */
 
-/** @typedef {Readonly<Record<NodeId, Heard>>} Knowledge By server. A server that is missing has sent nothing. */
+/**
+ * @typedef {Readonly<Record<NodeId, Heard>>} Knowledge Records by peer. A peer that has not been heard from has no
+ *   record.
+ */
 
 /** @type {Knowledge} */
 export const NOTHING = Object.freeze({});
@@ -37,13 +40,13 @@ const SILENT = { role: null, term: null, votedFor: null, commitIndex: null, last
 
 /**
  * @param {Knowledge} known
- * @param {WireEvent} event A message that arrived.
+ * @param {WireEvent} event A message delivery.
  * @returns {Knowledge}
  */
 function hear(known, event) {
   const message = event.data;
   const before = known[message.from] ?? SILENT;
-  // In a new term, uncommitted entries may have been removed.
+  // Uncommitted entries may have been removed in a new term.
   const was =
     before.term !== null && message.term > before.term
       ? { ...SILENT, term: before.term, commitIndex: before.commitIndex }
@@ -54,14 +57,14 @@ function hear(known, event) {
 
 /**
  * @param {Knowledge} known
- * @param {WireEvent} event An event at the node that learns.
- * @returns {Knowledge} The same object if it learned nothing.
+ * @param {WireEvent} event An event at the observing node.
+ * @returns {Knowledge} The updated knowledge; the same object if the node learned nothing.
  */
 export function learn(known, event) {
   if (event.kind === 'message_delivered') return hear(known, event);
   if (event.kind === 'crashed') return NOTHING;
   if (event.kind !== 'log_truncated') return known;
-  // If its own log changes, earlier statements about matching logs are no longer valid.
+  // Truncating the node's own log invalidates match indexes beyond the truncation point.
   const upTo = event.data.from - 1;
   return Object.fromEntries(
     Object.entries(known).map(([id, heard]) => [id, heard.match > upTo ? { ...heard, match: upTo } : heard]),
@@ -69,8 +72,8 @@ export function learn(known, event) {
 }
 
 /**
- * @returns {(events: readonly WireEvent[], first: number, id: NodeId, seq: number) => Knowledge} Returns a function
- *   that tells what the node knows after event `seq`. Moving forward only processes the new events.
+ * @returns {(events: readonly WireEvent[], first: number, id: NodeId, seq: number) => Knowledge} A function that
+ *   returns a node's knowledge after event `seq`. Moving forward processes only the new events.
  */
 export function createKnowledge() {
   /** @type {readonly WireEvent[]|null} */

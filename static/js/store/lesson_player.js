@@ -1,6 +1,5 @@
 /**
- * Moves through a lesson step by step: it plays the events of the next step and then stops. Everything happens on this
- * page.
+ * Plays a lesson step by step, stopping after the events of each step. Playback is local to the page.
  *
  * @module store/lesson_player
  */
@@ -10,28 +9,31 @@ import { stepAt } from './queries.js';
 /** @typedef {import('../types.js').LessonInfo} LessonInfo */
 /** @typedef {import('../types.js').LessonStep} LessonStep */
 /**
- * @typedef {{step: number, from: number, end: number}} Aside A run that shows the outcome of a prediction: the step
- *   with the question (from 0), and the events before and at the end of what is shown.
+ * @typedef {{step: number, from: number, end: number}} Aside A temporary run that shows a prediction's outcome: the
+ *   0-based step with the question, the event at which the run forks, and its last event.
  */
 /** @typedef {import('../types.js').WireEvent} WireEvent */
 /** @typedef {import('./journal.js').Journal} Journal */
 /** @typedef {import('./player.js').Player} Player */
 
-/** The longest time for a step, ms. Where seconds of virtual time pass, the text would be far ahead of the picture. */
+/**
+ * The maximum duration of a step, ms. Without it, a step that spans seconds of virtual time would lag far behind its
+ * text.
+ */
 const LONGEST_STEP = 20_000;
 
-/** The longest time for showing the outcome of a prediction, ms. */
+/** The maximum duration of a prediction's outcome, ms. */
 const LONGEST_ASIDE = 8000;
 
 /**
- * How long a step is shown before the next one is played, ms: at least, for each character, for each Chinese character,
- * and at most.
+ * The reading time before autoplay advances, ms: the minimum, the time per character and per CJK character, and the
+ * maximum.
  */
 const READING = Object.freeze({ least: 1500, perCharacter: 40, perWide: 120, most: 15000 });
 
 /**
  * @param {LessonStep} step
- * @returns {number} The time that a person needs to read the text of the step, ms.
+ * @returns {number} The estimated time to read the step's text, ms.
  */
 export function readingTime(step) {
   const text = `${step.title} ${step.html.replace(/<[^>]*>/g, '')}`;
@@ -41,32 +43,31 @@ export function readingTime(step) {
 
 /**
  * @typedef {object} LessonPlayer
- * @property {() => number} step The current step; -1 without a lesson.
- * @property {() => boolean} ended Whether the summary after the last step is shown.
- * @property {() => boolean} playing Whether it continues by itself.
- * @property {() => 'reading'|'question'|null} waiting What it waits for before it continues: time to read, or an
- *   answer.
- * @property {() => number} stood The current step. Outside the lesson it is the last step that was shown.
- * @property {() => ReadonlySet<number>} seen The steps that were shown.
- * @property {(steps: Iterable<number>) => void} recall Adds steps that were shown in an earlier visit.
+ * @property {() => number} step Returns the current step; -1 without a lesson.
+ * @property {() => boolean} ended Returns whether the lesson summary is shown.
+ * @property {() => boolean} playing Returns whether autoplay is on.
+ * @property {() => 'reading'|'question'|null} waiting Returns what autoplay is waiting for: reading time or an answer.
+ * @property {() => number} stood Returns the current step or, outside the lesson, the last step shown.
+ * @property {() => ReadonlySet<number>} seen Returns the viewed steps.
+ * @property {(steps: Iterable<number>) => void} recall Marks the steps from an earlier visit as viewed.
  * @property {(now: number) => void} next
  * @property {() => void} back
- * @property {(index: number) => void} go Goes to the end of a step.
- * @property {(now: number) => void} play Plays the following steps, one after another.
+ * @property {(index: number) => void} go Jumps to the end of a step.
+ * @property {(now: number) => void} play Starts autoplay of the remaining steps.
  * @property {() => void} stop
- * @property {(hint?: number) => void} locate Finds the current step after the cursor was moved in another way. If
- *   several steps end there, the hint decides.
- * @property {() => Aside|null} aside What is shown instead of the run of the lesson.
- * @property {(index: number, events: WireEvent[], time: number, now: number) => void} show Plays the outcome of a
- *   prediction: its events, up to a virtual time in µs.
- * @property {() => void} rejoin Returns to the run of the lesson, where it was left.
- * @property {(step: number, now: number) => void} answered Says that a question has been answered.
- * @property {(now: number) => boolean} tick Returns whether the current step has changed.
+ * @property {(hint?: number) => void} locate Updates the current step after the cursor was moved externally. The hint
+ *   breaks the tie if several steps end at the cursor.
+ * @property {() => Aside|null} aside Returns the prediction outcome shown instead of the lesson's run, if any.
+ * @property {(index: number, events: WireEvent[], time: number, now: number) => void} show Plays a prediction's
+ *   outcome: its events, up to a virtual time in µs.
+ * @property {() => void} rejoin Leaves a prediction's outcome and returns to the lesson's run.
+ * @property {(step: number, now: number) => void} answered Notifies the player that a step's question was answered.
+ * @property {(now: number) => boolean} tick Advances autoplay, and returns whether the current step changed.
  */
 
 /**
  * @param {Player} player
- * @param {() => LessonInfo|null} lessonOf Returns the lesson if the current branch is its own run.
+ * @param {() => LessonInfo|null} lessonOf Returns the lesson if the active branch is the lesson's own run.
  * @param {(step: number) => boolean} isAnswered
  * @returns {LessonPlayer}
  */
@@ -77,14 +78,14 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
   const seen = new Set();
   let ended = false;
   /**
-   * What is shown instead of the run of the lesson, with the position to return to.
+   * The displayed prediction outcome, and the journal to return to.
    * @type {{own: Journal, aside: Aside}|null}
    */
   let left = null;
   let playing = false;
-  /** When playing continues, wall time in ms; null while the cursor moves. @type {number|null} */
+  /** When autoplay advances, ms of wall time; null while the cursor is moving. @type {number|null} */
   let resume = null;
-  /** The step at whose question it stopped; -1 for none. */
+  /** The step whose question paused autoplay; -1 if there is none. */
   let asked = -1;
 
   function steps() {
@@ -114,7 +115,8 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
     resume = null;
     asked = -1;
     const seq = player.seq();
-    if (hint !== undefined && hint >= 0 && !lessonOf()) stood = hint; // The step that was left before a reload.
+    // The step at which the user left the lesson before a reload.
+    if (hint !== undefined && hint >= 0 && !lessonOf()) stood = hint;
     stand(hint !== undefined && steps()[hint]?.end === seq ? hint : stepAt(lessonOf(), seq));
   }
 

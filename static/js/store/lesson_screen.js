@@ -1,13 +1,13 @@
 /**
- * What a lesson wishes of the screen: which panel has the large place, which one is open, what a step speaks of, and
- * what the lesson has not introduced yet.
+ * Computes the layout that a lesson step requests: the focused panel, the open panel, the highlighted items, and the
+ * features hidden until they are introduced.
  *
  * @module store/lesson_screen
  */
 
 /** @typedef {import('./lesson_texts.js').LessonStep} LessonStep */
 
-/** The panels as lessons call them, and their ids on the page. @type {Readonly<Record<string, string>>} */
+/** Panel element ids, by the name used in lessons. @type {Readonly<Record<string, string>>} */
 export const PANELS = Object.freeze({
   diagram: 'spacetime',
   logs: 'panel-logs',
@@ -18,28 +18,29 @@ export const PANELS = Object.freeze({
   safety: 'panel-safety',
 });
 
-/** What else a lesson can introduce. */
+/** The features other than panels that a lesson can introduce. */
 const OTHERS = ['term', 'votedFor', 'commitIndex', 'nextIndex', 'messages', 'signs', 'time', 'tools'];
 
 const ALL = [...Object.keys(PANELS), ...OTHERS];
 
 /**
  * @typedef {object} Screen
- * @property {string[]} hidden What the lesson has not introduced yet, or leaves to a later one, as lessons call it.
- * @property {string[]} absent The ids of the panels among them.
- * @property {boolean} gradual Whether the lesson introduces things step by step.
- * @property {boolean} large Whether the panels have the place of the cluster.
+ * @property {string[]} hidden The features that are not introduced yet or are left to a later lesson, by the name used
+ *   in lessons.
+ * @property {string[]} absent The element ids of the hidden panels.
+ * @property {boolean} gradual Whether the lesson has features left to introduce.
+ * @property {boolean} large Whether the panels occupy the main area instead of the cluster.
  * @property {string|null} panel The id of the panel that the step opens.
- * @property {string[]} marked The nodes and entries that the step speaks of: "node3", "node3 4".
- * @property {string|null} beside The protocol under which the same commands are shown beside this run.
+ * @property {string[]} marked The nodes and entries that the step highlights: "node3", "node3 4".
+ * @property {string|null} beside The protocol of a side-by-side run of the same commands.
  */
 
 /**
- * @typedef {object} Reader What the reader has chosen, and on what.
- * @property {boolean} phone Whether the page has room for only one thing beside the text.
- * @property {boolean} everything Whether the screen shows what the lesson has not introduced yet, too.
- * @property {string|null} swapped The cluster and the panels have changed places as long as the lesson wishes this
- *   panel to be large; "" stands for the cluster.
+ * @typedef {object} Reader The user's device and layout preferences.
+ * @property {boolean} phone Whether the screen fits only one view beside the text.
+ * @property {boolean} everything Whether to show features that the lesson has not introduced yet.
+ * @property {string|null} swapped The focus for which the user swapped the cluster and the panels: a panel name, or ""
+ *   for the cluster. The swap applies while the step has that focus.
  */
 
 /** @type {string[]} */
@@ -47,8 +48,9 @@ const NOTHING = [];
 
 /**
  * @param {LessonStep[]} steps
- * @param {number} at The step, from 0.
- * @returns {string[]} What no step so far has introduced; empty if the lesson introduces nothing at all.
+ * @param {number} at The 0-based step.
+ * @returns {string[]} The features not introduced up to this step; empty if the lesson does not introduce features
+ *   gradually.
  */
 export function notYetShown(steps, at) {
   if (steps.every(({ shows }) => !shows)) return NOTHING;
@@ -57,11 +59,12 @@ export function notYetShown(steps, at) {
 }
 
 /**
- * Beside the cluster, a phone has no room for a panel. So the one that a step opens takes its place, and so do the logs
- * where a step speaks of them. The state is in the cluster, too.
+ * Returns the view that a step puts in the main area. A phone has no room for a panel beside the cluster, so there the
+ * step's panel, or the logs if the step highlights entries, replaces the cluster. The state panel does not, because the
+ * cluster also shows the state.
  * @param {LessonStep|undefined} step
  * @param {boolean} phone
- * @returns {string} The panel that the step wishes to be large; "" for the cluster.
+ * @returns {string} The name of a panel; "" for the cluster.
  */
 export function focusOf(step, phone) {
   if (!step || step.focus) return step?.focus ?? '';
@@ -71,8 +74,8 @@ export function focusOf(step, phone) {
 }
 
 /**
- * @returns {(lesson: {steps: LessonStep[]}|null, at: number, reader: Reader) => Screen} Returns the same object as long
- *   as nothing changes.
+ * @returns {(lesson: {steps: LessonStep[]}|null, at: number, reader: Reader) => Screen} A function that computes the
+ *   layout, and returns the same object while its inputs are unchanged.
  */
 export function createScreens() {
   /** @type {(Reader & {steps: LessonStep[]|null, at: number, screen: Screen})|null} */

@@ -1,6 +1,5 @@
 /**
- * Translates a lesson into the page's language. A room has no language, so the page replaces the texts that the room
- * sends.
+ * Applies a lesson's translation. Rooms are language-independent, so the page replaces the text that the room sends.
  *
  * @module store/lesson_texts
  */
@@ -18,29 +17,28 @@ import { fetchResource } from '../lib/fetching.js';
 /**
  * @typedef {{file: string, line: number, node: string|null, field: string, expected: string, got: string}}
  *   Failure
- *   An expectation of the lesson's author that did not hold: the expectation, its place in the file, and the actual
- *   value.
+ *   A failed lesson expectation: its location in the file, and the expected and actual values.
  */
 
 /**
  * @typedef {object} LessonStep
  * @property {number} index 0-based.
  * @property {string} title
- * @property {string} html Safe HTML, made by the server from Markdown without raw HTML.
+ * @property {string} html Safe HTML, rendered by the server from Markdown with raw HTML disabled.
  * @property {string[]} sources
  * @property {{document: string, paper: string}|null} [differs]
  * @property {number} start The first event of the step. An empty step has end = start - 1.
  * @property {number} end The last event of the step.
- * @property {string[]} lines The state in the notation of the document, with the comments of the step.
- * @property {Failure[]} failures Expectations that did not hold.
+ * @property {string[]} lines The cluster state as lines of text, with the step's comments.
+ * @property {Failure[]} failures The failed expectations.
  * @property {Ask|null} [ask]
  * @property {Predict|null} [predict]
- * @property {string[]} [shows] What the step introduces; see store/lesson_screen.js.
- * @property {string[]} [hides] What a later lesson explains.
- * @property {string} [focus] The panel that has the place of the cluster.
+ * @property {string[]} [shows] The features that the step introduces; see store/lesson_screen.js.
+ * @property {string[]} [hides] The features left to a later lesson.
+ * @property {string} [focus] The panel that replaces the cluster in the main area.
  * @property {string} [panel] The panel that is open beside the cluster.
- * @property {string[]} [mark] The nodes and entries that the step speaks of.
- * @property {string} [beside] The protocol under which the same commands are shown beside this run.
+ * @property {string[]} [mark] The nodes and entries that the step highlights.
+ * @property {string} [beside] The protocol of a side-by-side run of the same commands.
  */
 
 /**
@@ -50,23 +48,23 @@ import { fetchResource } from '../lib/fetching.js';
  * @property {string} summary
  * @property {string} level
  * @property {string[]} sources
- * @property {number} number Its position among the lessons, from 1.
- * @property {number} of How many lessons there are.
+ * @property {number} number The lesson's 1-based position in the catalog.
+ * @property {number} of The total number of lessons.
  * @property {string|null} [next] The id of the next lesson.
  * @property {string|null} [nextTitle] The title of the next lesson.
- * @property {string} [goal] What a person can do after the lesson.
- * @property {number|null} [minutes] How long the lesson takes, in minutes.
- * @property {string} [recap] A summary of the lesson: safe HTML, like the text of a step.
- * @property {string} [try] Experiments to try: safe HTML, like the text of a step.
- * @property {Lead[]} [leads] The lessons that can follow.
- * @property {Lead[]} [builds] The lessons that it builds on.
+ * @property {string} [goal] The learning objective.
+ * @property {number|null} [minutes] The estimated duration, in minutes.
+ * @property {string} [recap] A summary of the lesson, as safe HTML.
+ * @property {string} [try] Suggested experiments, as safe HTML.
+ * @property {Lead[]} [leads] The suggested follow-up lessons.
+ * @property {Lead[]} [builds] The prerequisite lessons.
  * @property {LessonStep[]} steps
  */
 
-/** @typedef {{id: string, title: string}} Lead A lesson that can follow. */
+/** @typedef {{id: string, title: string}} Lead A reference to another lesson. */
 
 /**
- * The texts of a lesson in another language. They replace those of the lesson, as far as they exist.
+ * A lesson's translation. Each field that is present replaces the lesson's own.
  * @typedef {Pick<LessonInfo, 'title'|'summary'|'goal'|'recap'|'try'|'nextTitle'|'leads'|'builds'> &
  * {steps: Array<Partial<LessonStep>>}} LessonTexts
  */
@@ -74,9 +72,9 @@ import { fetchResource } from '../lib/fetching.js';
 /** @typedef {import('../types.js').Session} Session */
 
 /**
- * @param {Session} session As the room sent it.
+ * @param {Session} session The session as the room sent it.
  * @param {LessonTexts|null} texts
- * @returns {Session} The same session if there is nothing to replace.
+ * @returns {Session} The translated session; the same object if no translation applies.
  */
 export function withTexts(session, texts) {
   const { lesson } = session;
@@ -90,8 +88,9 @@ export function withTexts(session, texts) {
 }
 
 /**
- * @param {string|undefined} address Empty if the lesson is written in the page's language.
- * @returns {Promise<LessonTexts|null>} Null if they are not available; then the lesson stays in its own language.
+ * @param {string|undefined} address The URL of the translation; empty if the lesson is written in the page's language.
+ * @returns {Promise<LessonTexts|null>} The translation; null if it is unavailable, in which case the lesson keeps its
+ *   original language.
  */
 export async function fetchTexts(address) {
   if (!address) return null;

@@ -1,5 +1,5 @@
 /**
- * Finds the important moments for the time line, and which role each node had when.
+ * Derives the timeline marks and each node's role history from events.
  *
  * @module store/marks
  */
@@ -17,12 +17,12 @@ import { isWord, t } from '../lib/i18n.js';
 
 /**
  * @param {WireEvent} event
- * @returns {string} A name for the configuration. Each server reports the same configuration once, but only one mark is
- *   needed.
+ * @returns {string} A key for the event's configuration. Every node reports the same configuration, but only one mark
+ *   is needed.
  */
 const configured = ({ data }) => `members ${data.index} ${data.members}`;
 
-/** Commands that only let time pass, or whose effect has its own mark. */
+/** Commands that get no mark, because they only advance time or their effect has its own mark. */
 const TOLD = new Set([
   'advance',
   'run_until',
@@ -51,7 +51,8 @@ const TOLD = new Set([
 
 /**
  * @param {Record<string, any>|undefined} command
- * @returns {Pick<Mark, 'kind'|'label'>|null} The mark of a command whose effect has none, in the words of its button.
+ * @returns {Pick<Mark, 'kind'|'label'>|null} The mark for a command, labeled like its button; null if the command gets
+ *   no mark.
  */
 function done(command) {
   const [name] = Object.keys(command ?? {});
@@ -116,12 +117,12 @@ export function markOf(event, p, known) {
 }
 
 /**
- * Adds the mark of an event. If several similar events happen at the same moment, such as the many cut links of a
- * partition, they share one mark.
+ * Appends an event's mark. Similar events at the same moment, such as the link cuts of a partition, share one mark.
  * @param {Mark[]} marks
  * @param {WireEvent} event
  * @param {number} p
- * @param {Set<string>} known The links that are cut, as "from>to", and the configurations that already have a mark.
+ * @param {Set<string>} known The cut links, as "from>to", and the configurations that already have a mark. Updated in
+ *   place.
  */
 export function addMark(marks, event, p, known) {
   const mark = markOf(event, p, known);
@@ -139,7 +140,7 @@ export function addMark(marks, event, p, known) {
 }
 
 /**
- * Adds a span for each node whose role, term or crashed state an event changed.
+ * Appends a role span for each node whose role, term or crash state the event changed.
  * @param {Record<NodeId, RoleSpan[]>} roles
  * @param {WireEvent} event
  * @param {View} view The state after the event.

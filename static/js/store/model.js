@@ -1,6 +1,6 @@
 /**
- * Creates the model for a frame: everything that the screen shows at one moment. It combines the store, the position of
- * the cursor, and the choices of the person.
+ * Builds the model for a frame, which holds everything on screen at one moment. It combines the store, the cursor
+ * position and the UI state.
  *
  * @module store/model
  */
@@ -25,7 +25,7 @@ import { createStretches } from './time_window.js';
 /** @typedef {import('./journal.js').Journal} Journal */
 
 /**
- * What the person has chosen, and the messages for the person.
+ * The user's selections, and the messages shown to the user.
  * @typedef {Pick<
  *   Model,
  *   (
@@ -38,10 +38,10 @@ import { createStretches } from './time_window.js';
  * {stretches: import('./time_window.js').Stretches, round: import('./prediction_round.js').Round|null}} UiState
  */
 
-/** Remembers that a reader wants to see everything in every lesson. */
+/** The storage key for the preference to show all features in every lesson. */
 export const EVERYTHING = 'raftviz:everything';
 
-/** @type {Session} Shown before the session has arrived. */
+/** @type {Session} A placeholder shown until the session arrives. */
 const NO_SESSION = {
   kind: 'sandbox',
   title: '',
@@ -87,7 +87,7 @@ export function createUiState() {
 /**
  * @param {Journal} journal
  * @param {number} seq
- * @returns {number} The state before the command at the cursor, to compare with.
+ * @returns {number} The event just before the last command at or before `seq`.
  */
 function beforeCommand(journal, seq) {
   for (let at = seq; at >= journal.first; at -= 1) {
@@ -99,7 +99,7 @@ function beforeCommand(journal, seq) {
 /**
  * @param {Journal} journal
  * @param {number} seq
- * @returns {number} The state before everything that happened at the same moment as the event.
+ * @returns {number} The last event before the moment of event `seq`.
  */
 function beforeMoment(journal, seq) {
   return journal.first - 1 + positionAt(journal.presentation.times, journal.pOf(seq) - 0.001);
@@ -109,7 +109,7 @@ function beforeMoment(journal, seq) {
  * @param {Store} store
  * @param {Player} player
  * @param {LessonPlayer} lessonPlayer
- * @returns {View|null} The state to compare with, to highlight what changed.
+ * @returns {View|null} The baseline state for highlighting changes.
  */
 function previousView(store, player, lessonPlayer) {
   const journal = player.journal();
@@ -125,7 +125,7 @@ function previousView(store, player, lessonPlayer) {
 }
 
 /**
- * The last result, so that an unchanged guess stays the same object.
+ * Caches the last result, so that an unchanged guess keeps its identity.
  * @type {{round: UiState['round'], view: View|null, shown: Model['guess']}}
  */
 let latest = { round: null, view: null, shown: null };

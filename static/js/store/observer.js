@@ -1,6 +1,6 @@
 /**
- * Reduces the model to what one server knows about the cluster. Other servers appear as in their last messages.
- * Messages in flight, links, and the roles of other servers are hidden.
+ * Restricts the model to one node's view of the cluster. Other nodes appear as of their last messages. In-flight
+ * messages, links and the other nodes' role histories are hidden.
  *
  * @module store/observer
  */
@@ -16,7 +16,7 @@ import { createKnowledge } from './knowledge.js';
 /** @typedef {import('./knowledge.js').Knowledge} Knowledge */
 
 /**
- * What a server has heard from another one, and when, µs. Unknown values are null.
+ * What a node has heard from a peer, and when, in µs. Unknown values are null.
  * @typedef {{
  *   at: number,
  *   seq: number,
@@ -30,9 +30,9 @@ import { createKnowledge } from './knowledge.js';
 /**
  * @param {NodeView} own
  * @param {Heard} heard
- * @returns {number} The last index up to which the other log is known to be the same as the observer's own. It comes
- *   from the other server's own statement, or from the last entry with the same index and term: then all entries before
- *   it are the same, too (Log Matching, Raft §5.3).
+ * @returns {number} The last index up to which the peer's log is known to match the observer's. It comes from the
+ *   peer's own report, or from the last entry with the same index and term, which implies that all earlier entries
+ *   match (Log Matching, Raft §5.3).
  */
 export function agreement(own, heard) {
   let upTo = Math.min(heard.match, lastIndex(own));
@@ -46,7 +46,8 @@ export function agreement(own, heard) {
  * @param {NodeView} own
  * @param {Heard} heard
  * @param {Model['protocol']} protocol
- * @returns {Entry[]} The known part of the other log. Of some entries only their existence or their term is known.
+ * @returns {Entry[]} The known part of the peer's log. For some entries only the term, or only their existence, is
+ *   known.
  */
 function logOf(own, heard, { matching }) {
   const same = matching ? agreement(own, heard) : heard.match;
@@ -54,7 +55,7 @@ function logOf(own, heard, { matching }) {
     const index = i + 1;
     const term = heard.terms[index] ?? 0;
     const mine = entryAt(own, index);
-    // Under every protocol, entries with the same index and term are the same.
+    // In every protocol, entries with the same index and term are identical.
     const known = [index <= same ? mine : null, heard.entries[index], mine].find(
       (each, place) => each && (place === 0 || each.term === term),
     );
@@ -66,7 +67,7 @@ function logOf(own, heard, { matching }) {
  * @param {NodeView} own
  * @param {Heard|undefined} heard
  * @param {Model['protocol']} protocol
- * @returns {NodeView} What the stage may show of another node.
+ * @returns {NodeView} The peer's state as far as the observer knows it.
  */
 function observedNode(own, heard, protocol) {
   const log = heard && !own.crashed ? logOf(own, heard, protocol) : [];
@@ -107,7 +108,10 @@ function observedNode(own, heard, protocol) {
   };
 }
 
-/** @returns {(model: Model) => Model} Returns the model unchanged if no observer is chosen. */
+/**
+ * @returns {(model: Model) => Model} A function that restricts a model to its observer's view, or returns it unchanged
+ *   if no observer is selected.
+ */
 export function createObserverModel() {
   const knownAt = createKnowledge();
   /**

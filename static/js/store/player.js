@@ -1,6 +1,6 @@
 /**
- * The cursor of one branch and its movements: it rests, plays to an event at some speed, or follows a live run. It
- * knows nothing about lessons or servers, and receives the wall time as an argument.
+ * The playback cursor of one branch. It is either stopped, playing to an event, or following a live run. It is
+ * independent of lessons and the server, and takes the wall time as an argument.
  *
  * @module store/player
  */
@@ -13,60 +13,61 @@ import { LINGER } from './queries.js';
 /** @typedef {import('./clock.js').RateClock} RateClock */
 /** @typedef {import('./queries.js').Rest} Rest */
 
-/** How long a lost message is still visible where the cursor stopped, ms of wall time. */
+/** How long a dropped message takes to fade after the cursor stops, ms of wall time. */
 export const FADING = 1000;
 
-/** How long the cursor may run on after a person has paused a live run, ms of wall time. */
+/** How long the cursor may keep moving after the user pauses a live run, ms of wall time. */
 export const RUN_OUT = 250;
 
-/** So little is run out to in any case, µs of presentation time: then the cursor rests at the end. */
+/** After a pause, the cursor always plays to the end if it is at most this far away, µs of presentation time. */
 const SLIGHT = 50_000;
 
 /**
  * @typedef {object} Player
- * @property {(journal: Journal) => void} use Switches to another branch and moves to its end.
+ * @property {(journal: Journal) => void} use Switches to another journal and jumps to its end.
  * @property {() => Journal} journal
  * @property {() => number} p
  * @property {() => number} seq
- * @property {() => number|null} target The event where it rests or will arrive; null while it follows a branch that may
- *   still grow.
- * @property {() => number} reveal The furthest event that was shown on this branch.
+ * @property {() => number|null} target Returns the event at which the cursor is or will stop; null while it follows a
+ *   branch that may still grow.
+ * @property {() => number} reveal Returns the furthest event shown on this branch.
  * @property {() => number} rate
  * @property {(rate: number, now: number) => void} setRate
  * @property {(p: number) => void} seek Jumps to a presentation time.
  * @property {(seq: number) => void} seekSeq Jumps to the state after an event.
  * @property {(seq: number, now: number, options?: MoveOptions) => void} moveTo Plays forward to an event.
- * @property {(now: number) => void} live Follows the end of the branch while it grows.
- * @property {(behind: number) => void} stayBehind How much further than usual it stays behind the end that it follows,
- *   ms of wall time.
- * @property {() => void} drain Plays to the end and stops there. The branch no longer grows by itself.
- * @property {(now: number) => void} pause As `drain`, but what takes longer than a moment stays ahead of the cursor.
- *   Until `drain` is called, the branch may still grow.
- * @property {() => void} release Goes to the end if the cursor rests where a pause has left it, and shows what comes.
+ * @property {(now: number) => void} live Follows the end of the branch as it grows.
+ * @property {(behind: number) => void} stayBehind Sets an extra lag behind the end of a live branch, ms of wall time.
+ * @property {() => void} drain Plays to the end and stops. Call it when the branch has stopped growing.
+ * @property {(now: number) => void} pause Like `drain`, but stops after a short time even if the end is not reached.
+ *   The branch may still grow until `drain` is called.
+ * @property {() => void} release Ends a pause so that new events play, jumping to the end if the cursor is still where
+ *   the pause left it.
  * @property {() => void} halt Stops at the current position.
  * @property {() => void} finish Jumps to the target of the current movement.
- * @property {(oldLast: number, now: number, longest?: number) => void} grew Says that the journal has grown since
- *   `oldLast`. If the cursor was at the end, it plays the new events within `longest` ms.
- * @property {(now: number) => boolean} tick Moves the cursor for one frame; returns whether it has moved.
- * @property {() => Rest} rest Where the cursor stopped, and how far the messages that were lost there have faded.
- * @property {() => void} settle Hides all messages that ended before this position.
- * @property {() => boolean} fading Whether a lost message is still fading while the cursor rests.
- * @property {() => boolean} moving Whether the next frame may move it.
- * @property {() => boolean} following Whether it follows a branch that may still grow.
- * @property {() => boolean} atHead Whether it is at the end, follows it, is on the way there, or rests where a pause
- *   has left it.
+ * @property {(oldLast: number, now: number, longest?: number) => void} grew Notifies the player that the journal has
+ *   grown past `oldLast`. If the cursor was at the end, plays the new events within `longest` ms.
+ * @property {(now: number) => boolean} tick Advances the cursor by one frame, and returns whether anything changed.
+ * @property {() => Rest} rest Returns where the cursor stopped, and how far the messages dropped there have faded.
+ * @property {() => void} settle Hides all messages that ended before the current position.
+ * @property {() => boolean} fading Returns whether a dropped message is still fading while the cursor is stopped.
+ * @property {() => boolean} moving Returns whether the cursor may move in the next frame.
+ * @property {() => boolean} following Returns whether the cursor follows a branch that may still grow.
+ * @property {() => boolean} atHead Returns whether the cursor is at the end, following it, moving to it, or where a
+ *   pause left it.
  */
 
 /**
  * @typedef {object} MoveOptions
- * @property {number} [longest] The longest wall time for the movement, ms; the speed increases if necessary.
- * @property {() => void} [arrived] Called when the movement is complete, but not if another one has replaced it.
+ * @property {number} [longest] The maximum duration of the movement, ms of wall time. The rate is increased if
+ *   necessary.
+ * @property {() => void} [arrived] Called when the movement completes, but not if another movement replaces it.
  */
 
 /**
  * @param {Journal} firstJournal
  * @param {number} firstRate
- * @param {() => boolean} [still] Whether the person wants no motion; then every movement is a jump.
+ * @param {() => boolean} [still] Returns whether the user prefers reduced motion, in which case movements become jumps.
  * @returns {Player}
  */
 export function createPlayer(firstJournal, firstRate, still = () => false) {
@@ -81,15 +82,15 @@ export function createPlayer(firstJournal, firstRate, still = () => false) {
   let move = null;
   let ticked = 0;
   let buffer = JITTER;
-  /** When the cursor rests at the latest after a pause, wall time in ms. */
+  /** The deadline for stopping after a pause, ms of wall time. */
   let restBy = Infinity;
-  /** Whether the branch may still grow although a person has paused it. */
+  /** Whether the user has paused but the branch may still grow. */
   let paused = false;
-  /** Where the cursor has come to rest since. @type {number|null} */
+  /** The position at which the cursor stopped after a pause. @type {number|null} */
   let pausedAt = null;
   /** @type {Rest} */
   let rest = { p, fade: 1 };
-  /** When the fading began, wall time in ms; null before its first frame. @type {number|null} */
+  /** When the fade started, ms of wall time; null before its first frame. @type {number|null} */
   let faded = null;
 
   /**
@@ -112,7 +113,7 @@ export function createPlayer(firstJournal, firstRate, still = () => false) {
   }
 
   /**
-   * The cursor has jumped. Messages that were lost shortly before stay visible according to their time, except at the
+   * Updates the fade state after a jump. Recently dropped messages stay visible according to their age, except at the
    * end of the branch.
    */
   function landed() {
@@ -121,7 +122,7 @@ export function createPlayer(firstJournal, firstRate, still = () => false) {
     else rest = { p: -Infinity, fade: 0 };
   }
 
-  /** The cursor has stopped after a movement. Messages that were lost on the way now fade. */
+  /** Starts fading recently dropped messages after a movement ends. */
   function arriveAtRest() {
     const { deaths } = journal.presentation;
     const last = deaths[countUpTo(deaths, p, (arrow) => Number(arrow.p1)) - 1];
@@ -140,7 +141,7 @@ export function createPlayer(firstJournal, firstRate, still = () => false) {
     return true;
   }
 
-  /** The cursor moves again, so fading messages disappear. */
+  /** Hides fading messages when the cursor starts moving again. */
   function leave() {
     if (rest.fade < 1 && rest.p >= 0) rest = { p: rest.p, fade: 1 };
   }

@@ -1,6 +1,6 @@
 /**
- * Free prediction: what happens next in a run, which visible values it changes, which values a person can choose, and
- * whether a guess was right. Pure functions.
+ * Pure functions for free prediction: finding the next visible changes in a run, listing the values that the user can
+ * guess, and scoring a guess.
  *
  * @module store/prediction
  */
@@ -14,13 +14,13 @@ import { lastIndex } from '../lib/log.js';
 /** @typedef {import('../types.js').WireEvent} WireEvent */
 
 /**
- * @typedef {'state'|'term'|'votedFor'|'log'|'commitIndex'} Field A field that a person can predict, in the paper's
- *   words; for the log it is its last index.
+ * @typedef {'state'|'term'|'votedFor'|'log'|'commitIndex'} Field A predictable field, named as in the Raft paper. `log`
+ *   stands for the last log index.
  */
 
-/** @typedef {{node: NodeId, field: Field, value: string}} Guess A field of a node and its new value. */
+/** @typedef {{node: NodeId, field: Field, value: string}} Guess A node field and its predicted value. */
 
-/** @typedef {{node: NodeId, field: Field, from: string, to: string}} VisibleChange A visible change. */
+/** @typedef {{node: NodeId, field: Field, from: string, to: string}} VisibleChange A change to a predictable field. */
 
 /** @typedef {'right'|'partly'|'wrong'} Mark */
 
@@ -28,13 +28,13 @@ import { lastIndex } from '../lib/log.js';
 
 export const FIELDS = /** @type {const} */ (['state', 'term', 'votedFor', 'log', 'commitIndex']);
 
-/** How many events without a visible change are skipped when the next change is looked for. */
+/** The maximum number of turns to scan for a visible change. */
 const PATIENCE = 6;
 
 /**
  * @param {NodeView} node
  * @param {Field} field
- * @returns {string} The value as the stage shows it.
+ * @returns {string} The field's value as displayed on the stage.
  */
 export function shownAs(node, field) {
   if (field === 'state') return node.crashed ? 'crashed' : node.state;
@@ -45,7 +45,7 @@ export function shownAs(node, field) {
 /**
  * @param {View} before
  * @param {View} after
- * @returns {VisibleChange[]} In the order of nodes and fields. New nodes are left out.
+ * @returns {VisibleChange[]} The visible changes, ordered by node and field. New nodes are omitted.
  */
 export function changesBetween(before, after) {
   return Object.keys(after.nodes).flatMap((node) =>
@@ -62,7 +62,7 @@ export function changesBetween(before, after) {
  * @param {number} term
  * @param {View} view
  * @param {Protocol} protocol
- * @returns {number[]} The terms that may follow. If terms belong to nodes, it is the next one of each node.
+ * @returns {number[]} The plausible next terms. If terms belong to nodes, these include each node's next term.
  */
 function laterTerms(term, { nodes }, { owned }) {
   const known = Object.values(nodes).map((each) => each.term);
@@ -82,7 +82,7 @@ function laterTerms(term, { nodes }, { owned }) {
  * @param {NodeId} id
  * @param {Field} field
  * @param {Protocol} protocol
- * @returns {string[]} The values that the field could have later, without the current one.
+ * @returns {string[]} The plausible next values of the field, excluding the current one.
  */
 export function fittingValues(view, id, field, protocol) {
   const node = view.nodes[id];
@@ -100,7 +100,7 @@ export function fittingValues(view, id, field, protocol) {
     values = laterTerms(node.term, view, protocol);
   } else if (field === 'commitIndex') {
     values = [0, ...upTo(node.commitIndex + 1, Math.max(...others.map(lastIndex)) + 1)];
-  } // A crash makes the node forget it.
+  } // A crash resets the commit index to 0.
   else {
     values = [...upTo(Math.max(0, lastIndex(node) - 2), lastIndex(node) + 2), ...others.map(lastIndex)];
   }
@@ -116,9 +116,8 @@ function upTo(low, high) {
 /**
  * @param {{event: (seq: number) => WireEvent|undefined, viewAt: (seq: number) => View, last: () => number}} journal
  * @param {number} seq
- * @returns {number|null} The last event of the next turn. A turn is something that happens together with everything
- *   that it causes at the same moment. A turn without a visible change is skipped if another one follows soon. Null at
- *   the end of the run.
+ * @returns {number|null} The last event of the next turn, or null at the end of the run. A turn is an event and all of
+ *   its immediate effects. A few turns without a visible change are skipped.
  */
 export function nextTurn(journal, seq) {
   const before = journal.viewAt(seq);
@@ -133,7 +132,7 @@ export function nextTurn(journal, seq) {
 /**
  * @param {{event: (seq: number) => WireEvent|undefined}} journal
  * @param {number} start
- * @returns {number} The last event that follows from `start` at the same moment.
+ * @returns {number} The last event that `start` causes at the same moment.
  */
 function endOfTurn({ event }, start) {
   const first = event(start);
@@ -149,9 +148,10 @@ function endOfTurn({ event }, start) {
 }
 
 /**
- * @param {Guess|null} guess Null is the guess that nothing changes.
+ * @param {Guess|null} guess The guess; null predicts no change.
  * @param {readonly VisibleChange[]} changes
- * @returns {Mark} `right` if node, field and value are correct; `partly` if the node changes, but in another way.
+ * @returns {Mark} `right` if the node, field and value are correct; `partly` if the node changes in another way;
+ *   otherwise `wrong`.
  */
 export function judge(guess, changes) {
   if (!guess) return changes.length === 0 ? 'right' : 'wrong';

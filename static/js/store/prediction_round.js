@@ -1,5 +1,5 @@
 /**
- * The state of free prediction: the current guess, the events that it is about, and the score.
+ * The state of free prediction: the current guess, the events that it covers, and the score.
  *
  * @module store/prediction_round
  */
@@ -22,20 +22,20 @@ import { FIELDS, changesBetween, fittingValues, judge } from './prediction.js';
  *   to: number,
  *   mark: Mark|null,
  *   changes: VisibleChange[],
- * }} Turn A guess about the events up to `to`; `mark` is null until they have arrived.
+ * }} Turn A guess about the events up to `to`. `mark` is null until those events have arrived.
  */
 
 /**
- * @typedef {object} ShownRound What the screen shows of it.
+ * @typedef {object} ShownRound The display state of free prediction.
  * @property {Score} score
- * @property {Turn|null} turn The latest one.
+ * @property {Turn|null} turn The latest turn.
  * @property {readonly Field[]} fields
- * @property {(node: string, field: Field) => string[]} fitting The possible new values of a field.
+ * @property {(node: string, field: Field) => string[]} fitting Returns the plausible next values of a field.
  */
 
 /**
- * @typedef {{score: Score, turn: Turn|null, weighed?: Guess|null}} Round What is remembered while free prediction is
- *   on; `weighed` is a guess that has been put together but not submitted.
+ * @typedef {{score: Score, turn: Turn|null, weighed?: Guess|null}} Round The state while free prediction is on.
+ *   `weighed` is a guess that has been composed but not submitted.
  */
 
 /** @returns {Round} */
@@ -45,7 +45,7 @@ export const newRound = () => ({ score: { right: 0, partly: 0, wrong: 0 }, turn:
  * @param {Round} round
  * @param {Omit<Turn, 'mark'|'changes'>} turn
  * @param {Journal} journal
- * @returns {Round} With this turn, and with its result if its events have arrived. There is no pending guess any more.
+ * @returns {Round} The round with this turn, scored if its events have arrived. The pending guess is cleared.
  */
 export function withTurn(round, turn, journal) {
   if (journal.last() < turn.to) return { score: round.score, turn: { ...turn, mark: null, changes: [] } };
@@ -58,8 +58,7 @@ export function withTurn(round, turn, journal) {
  * @param {Round|null} round
  * @param {View} view
  * @param {import('../lib/protocol.js').Protocol} protocol
- * @returns {Guess|null|undefined} The guess that has been put together and can still be right; undefined if there is
- *   none.
+ * @returns {Guess|null|undefined} The unsubmitted guess if it is still possible; otherwise undefined.
  */
 export function pendingGuess(round, view, protocol) {
   const weighed = round?.weighed;

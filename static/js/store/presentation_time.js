@@ -1,10 +1,10 @@
 /**
- * Presentation time is the time along which the cursor moves.
+ * Computes presentation time, the axis along which the cursor moves.
  *
- * In virtual time, a command and all its immediate effects happen at a single moment, and a message that a command
- * delivers early would never be seen in flight. So presentation time adds a pause before each command, and lets an
- * early delivery wait until its message has been visible for a while. A message that a person drops ends where it is.
- * Presentation time depends on the journal only.
+ * In virtual time, a command and its immediate effects are simultaneous, and a message that a command delivers early
+ * would never be seen in flight. Presentation time therefore inserts a pause before each command, and delays an early
+ * delivery until the message has been visible for a while. A message that the user drops ends at its current position.
+ * Presentation time depends only on the journal.
  *
  * @module store/presentation_time
  */
@@ -17,7 +17,7 @@ import { ARRIVAL_GAP, COMMAND_GAP, SHORTEST_FLIGHT } from '../lib/presentation_g
 
 /**
  * @param {WireEvent} event
- * @returns {number} The pause before this event, although no virtual time passes.
+ * @returns {number} The pause to insert before the event, µs.
  */
 function gapBefore(event) {
   if (event.kind !== 'command' || event.seq <= 1) return 0;
@@ -30,19 +30,19 @@ function gapBefore(event) {
  * @property {number[]} times The presentation time of each stored event, by position.
  * @property {Arrow[]} arrows All messages, sorted by p0.
  * @property {Map<number, Arrow>} byId
- * @property {() => number} longest The longest flight so far, including expected ones, µs.
- * @property {Arrow[]} deaths The messages that were dropped, sorted by p1.
+ * @property {() => number} longest Returns the longest flight time so far, including expected ones, µs.
+ * @property {Arrow[]} deaths The dropped messages, sorted by p1.
  * @property {(event: WireEvent) => number} add Adds an event and returns its presentation time.
  * @property {(messages: Record<string, Message>) => void} adopt Adds the messages that were in flight before the first
  *   event.
- * @property {(seq: number, count: number) => void} forget Removes what ended by event `seq`, and the times of the first
- *   `count` events.
+ * @property {(seq: number, count: number) => void} forget Evicts the messages that ended by event `seq`, and the times
+ *   of the first `count` events.
  */
 
 /**
  * @param {Message} message
  * @param {number} time Virtual time, µs.
- * @returns {number} Its position according to virtual time, 0 at the sender, 1 at the receiver.
+ * @returns {number} The message's position at that time: 0 at the sender, 1 at the receiver.
  */
 export function flightProgress(message, time) {
   const whole = message.arrives - message.sent;
@@ -52,9 +52,9 @@ export function flightProgress(message, time) {
 
 /**
  * @param {Message} message
- * @param {number} time The virtual time of its end, µs.
+ * @param {number} time The virtual time at which the message was delivered or dropped, µs.
  * @param {boolean} delivered
- * @returns {boolean} Whether it ended earlier than expected.
+ * @returns {boolean} Whether the message ended earlier than scheduled.
  */
 function endsEarly(message, time, delivered) {
   const natural = !delivered && message.lost ? (message.sent + message.arrives) / 2 : message.arrives;
@@ -63,8 +63,8 @@ function endsEarly(message, time, delivered) {
 
 /**
  * @param {Message} message
- * @param {WireEvent} event The event that drops it.
- * @returns {number} How far it came, 1 at the receiver.
+ * @param {WireEvent} event The event that drops the message.
+ * @returns {number} The position at which the message is dropped: 0 at the sender, 1 at the receiver.
  */
 function reachOf(message, event) {
   const { why } = event.data;

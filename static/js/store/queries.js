@@ -1,5 +1,5 @@
 /**
- * Reads information from a journal at the position of the cursor. Pure functions.
+ * Pure functions that query a journal at the cursor.
  *
  * @module store/queries
  */
@@ -20,14 +20,14 @@ import { flightProgress } from './presentation_time.js';
 /** @typedef {import('../types.js').NodeId} NodeId */
 /** @typedef {import('./journal.js').Journal} Journal */
 
-/** All lists of nodes so far, so that the same nodes always give the same list. @type {Map<string, NodeId[]>} */
+/** Interned node lists, so that equal lists are the same object. @type {Map<string, NodeId[]>} */
 const rings = new Map();
 
 /**
  * @param {View} view
  * @param {Session} session
- * @returns {NodeId[]} The nodes that exist at the cursor, in ring order. Nodes that were added later come last. Before
- *   the first event these are the nodes that the session will start with.
+ * @returns {NodeId[]} The nodes at the cursor in ring order, with added nodes last. Before the first event, the
+ *   session's initial nodes.
  */
 export function nodesAt(view, session) {
   const found = Object.keys(view.nodes);
@@ -39,23 +39,24 @@ export function nodesAt(view, session) {
   return ids;
 }
 
-/** How long a lost message stays visible, µs of presentation time. */
+/** How long a dropped message stays visible, µs of presentation time. */
 export const LINGER = 5000;
 
-/** A small value that means: the message has just ended and is no longer in flight. */
+/** The minimum fade of a dropped message, which distinguishes it from an in-flight one. */
 const JUST_DEAD = 0.001;
 
 /**
- * @typedef {object} Rest Where the cursor stopped. Messages that were lost there fade although no time passes.
+ * @typedef {object} Rest The position at which the cursor stopped. Messages dropped there fade even though no time
+ *   passes.
  * @property {number} p Presentation time.
- * @property {number} fade From 0 to 1.
+ * @property {number} fade The fade progress, from 0 to 1.
  */
 
 /** @type {Rest} */
 const RESTLESS = Object.freeze({ p: -Infinity, fade: 0 });
 
 /**
- * The text next to a message, created once.
+ * Cached message labels.
  * @type {WeakMap<Message, {label: string, detail: string, plain: string}>}
  */
 const beside = new WeakMap();
@@ -72,7 +73,7 @@ function wordsFor(message) {
 
 /**
  * @param {Arrow} arrow
- * @param {Message} message Its state at the cursor.
+ * @param {Message} message The message's state at the cursor.
  * @param {number} fraction
  * @param {number} fade
  * @returns {Flight}
@@ -111,7 +112,7 @@ function fractionAt(arrow, message, p, time) {
  * @param {View} view The state at the cursor.
  * @param {number} p
  * @param {Rest} [rest]
- * @returns {Flight[]} The messages in flight, followed by those that were lost shortly before.
+ * @returns {Flight[]} The in-flight messages, followed by the recently dropped ones.
  */
 export function flightsAt(journal, view, p, rest = RESTLESS) {
   const { byId, deaths } = journal.presentation;
@@ -136,7 +137,7 @@ export function flightsAt(journal, view, p, rest = RESTLESS) {
 /**
  * @param {LessonInfo|null} lesson
  * @param {number} seq
- * @returns {number} The step that the event belongs to; the first one if several steps end there. -1 without a lesson.
+ * @returns {number} The step that contains the event, or the first of several that end there; -1 without a lesson.
  */
 export function stepAt(lesson, seq) {
   if (!lesson || !lesson.steps.length) return -1;
@@ -148,8 +149,8 @@ export function stepAt(lesson, seq) {
  * @param {Journal} journal
  * @param {number} seq
  * @param {1|-1} direction
- * @returns {number|null} The next or previous event that has a sentence; a timer that is set, for example, has none.
- *   Null if there is none.
+ * @returns {number|null} The next or previous event that has narration, skipping events such as `timer_set`; null if
+ *   there is none.
  */
 export function neighbourEvent(journal, seq, direction) {
   for (let at = seq + direction; at >= journal.first && at <= journal.last(); at += direction) {

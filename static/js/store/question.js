@@ -1,5 +1,5 @@
 /**
- * Turns the topic of a "why?" question into a question about the state at the cursor.
+ * Converts the topic of a "why?" question into a question about the state at the cursor.
  *
  * @module store/question
  */
@@ -13,7 +13,8 @@ import { parseTopic } from '../lib/why_topic.js';
  * @param {Pick<Journal, 'presentation'>} journal
  * @param {number} id
  * @param {number} at
- * @returns {Question|null} For a lost message it asks why it was lost, for any other why it was sent.
+ * @returns {Question|null} A question about why the message was dropped, if it was, or else why it was sent; null for
+ *   an unknown message.
  */
 function ofMessage({ presentation }, id, at) {
   const arrow = presentation.byId.get(id);
@@ -24,10 +25,10 @@ function ofMessage({ presentation }, id, at) {
 }
 
 /**
- * @param {string} text The topic in the form of lib/why_topic.js.
+ * @param {string} text A topic, encoded by lib/why_topic.js.
  * @param {Pick<Journal, 'presentation'>} journal
  * @param {number} at The event at the cursor.
- * @returns {Question|null} Null if nothing is known about the topic.
+ * @returns {Question|null} The question; null if the topic is an unknown message.
  */
 export function questionOf(text, journal, at) {
   const [topic, first, second] = parseTopic(text);

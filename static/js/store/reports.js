@@ -1,5 +1,5 @@
 /**
- * What each message reveals about its sender, under every protocol. Types of messages have other names in each.
+ * Defines what each message type of each protocol reveals about its sender. No two protocols share a message type.
  *
  * @module store/reports
  */
@@ -9,15 +9,15 @@
 /** @typedef {import('../types.js').Entry} Entry */
 
 /**
- * @param {Record<number, any>} facts By index.
+ * @param {Record<number, any>} facts Values by log index.
  * @param {number} upTo
  */
 const within = (facts, upTo) => Object.fromEntries(Object.entries(facts).filter(([index]) => Number(index) <= upTo));
 
 /**
  * @param {Known} was
- * @param {Entry[]} entries Entries that the sender has.
- * @param {number} [committed] Up to where it calls them committed, if it says so.
+ * @param {Entry[]} entries Entries that the sender is known to have.
+ * @param {number} [committed] The sender's commit index, if the message includes it.
  * @returns {News}
  */
 function holding(was, entries, committed) {
@@ -39,8 +39,8 @@ function holding(was, entries, committed) {
 const confirming = (was, match) => ({ match: Math.max(was.match, match), last: Math.max(was.last, match) });
 
 /**
- * What each kind of request reveals about its sender, apart from the term. A candidate reveals the end of its log, a
- * leader its entries, and a reply how far the logs agree.
+ * What each request type reveals about its sender, apart from the term. A candidate reveals the end of its log, and a
+ * leader its entries.
  * @type {Record<string, (message: Record<string, any>, was: Known) => News>}
  */
 export const REQUESTS = {
@@ -52,7 +52,7 @@ export const REQUESTS = {
     terms: { ...within(was.terms, last), [last]: lastLogTerm },
     entries: within(was.entries, last),
   }),
-  // A pre-vote asks for the term after the current one.
+  // A pre-vote carries the term after the sender's current one.
   PreVote: ({ term, lastLogIndex: last, lastLogTerm }, was) => ({
     role: 'precandidate',
     term: term - 1,
@@ -73,17 +73,17 @@ export const REQUESTS = {
     terms: { ...was.terms, [lastIncludedIndex]: lastIncludedTerm },
   }),
   TimeoutNow: () => ({ role: 'leader' }),
-  // Paxos. Only a log of decisions says which of them are chosen.
+  // Paxos. Only Multi-Paxos messages report which slots are chosen.
   Prepare: () => ({ role: 'preparing' }),
   Accept: ({ entries, chosen }, was) => ({
     role: chosen === undefined ? 'proposing' : 'leader',
     ...holding(was, entries, chosen),
   }),
   Learn: ({ entries }, was) => ({
-    role: was.role === 'proposing' ? 'listening' : was.role, // Its value is chosen.
+    role: was.role === 'proposing' ? 'listening' : was.role, // The sender's value has been chosen.
     ...holding(was, entries),
   }),
-  // ZAB. Whoever wants to lead may have begun to or not, and its epoch may be one that nobody follows yet.
+  // ZAB. A prospective leader may or may not be leading yet, and its epoch may have no followers.
   Notification: ({ state }) => ({ role: state === 'looking' ? 'looking' : null }),
   FollowerInfo: () => ({ role: 'looking' }),
   LeaderInfo: (_message, was) => ({ role: null, term: was.term }),
@@ -97,7 +97,7 @@ export const REQUESTS = {
 /** @type {Record<string, (message: Record<string, any>, was: Known) => News>} */
 export const REPLIES = {
   RequestVote: ({ to, voteGranted }) => (voteGranted ? { role: 'follower', votedFor: to } : {}),
-  // A positive answer repeats the term of the request.
+  // A granted pre-vote echoes the request's term.
   PreVote: ({ voteGranted }, was) => (voteGranted ? { term: was.term } : {}),
   AppendEntries({ success, matchIndex, reason }, was) {
     if (success) return { role: 'follower', ...confirming(was, matchIndex) };

@@ -1,6 +1,6 @@
 /**
- * Creates the saved form of a run from what the room has sent: how the cluster was created, and the commands on each
- * branch. The server saves the same, with digests of the final states in addition.
+ * Builds a run's save format from the room's data: the cluster configuration and each branch's commands. The server
+ * saves the same data, plus digests of the final states.
  *
  * @module store/saved_run
  */
@@ -14,12 +14,12 @@
 /**
  * @typedef {object} SavedRun
  * @property {'raftviz-session'} format
- * @property {1|2} version A run in the browser's storage may still have format 1.
+ * @property {1|2} version A run in browser storage may still have version 1.
  * @property {string} [title]
  * @property {string} [lesson]
  * @property {Record<string, any>} cluster
  * @property {SavedBranch[]} branches Parents first.
- * @property {{branch: string, event: number}} moment The position at which it opens.
+ * @property {{branch: string, event: number}} moment The position at which the run opens.
  */
 
 /** @param {Branch} branch @returns {SavedBranch} */
@@ -29,10 +29,10 @@ function savedBranch({ id, name, parent, at, log, last }) {
 }
 
 /**
- * @param {Session|null} session As the room sent it.
+ * @param {Session|null} session The session as the room sent it.
  * @param {Branch[]} branches
  * @param {{branch: string, event: number}} moment
- * @returns {SavedRun|null} Null if the room has not sent enough.
+ * @returns {SavedRun|null} The run in save format; null if the room's data is incomplete.
  */
 export function savedRun(session, branches, moment) {
   if (!session?.cluster || !branches.length || !branches.every(({ log }) => log)) return null;
@@ -50,7 +50,7 @@ export function savedRun(session, branches, moment) {
 
 /**
  * @param {SavedRun} saved
- * @returns {SavedRun} The same run with only the branch of its moment and the ancestors of that branch.
+ * @returns {SavedRun} A copy of the run with only the branch at which it opens and that branch's ancestors.
  */
 export function withAncestorsOnly(saved) {
   /** @type {SavedBranch[]} */
@@ -67,15 +67,15 @@ export function withAncestorsOnly(saved) {
 
 /**
  * @param {SavedRun} saved
- * @returns {boolean} Whether it contains anything that a person did. An unchanged lesson need not be saved.
+ * @returns {boolean} Whether the run contains any user commands. An unmodified lesson need not be saved.
  */
 export function worthKeeping({ lesson, branches: [first, ...others] }) {
   return others.some(({ log }) => log.length) || (lesson === undefined && first.log.length > 0);
 }
 
 /**
- * @param {string|null} text The stored text.
- * @returns {SavedRun|null} Null if it is not a complete run. The server checks the details.
+ * @param {string|null} text The stored JSON.
+ * @returns {SavedRun|null} The run; null if it is malformed. The server does the full validation.
  */
 export function parseRun(text) {
   try {

@@ -1,6 +1,6 @@
 /**
- * Everything that the page knows about its room: the session, the branches, and a journal for each branch that was
- * opened. Only the link to the server writes to it.
+ * The page's copy of the room state: the session, the branches, and a journal for each opened branch. Only the server
+ * connection writes to it.
  *
  * @module store/store
  */
@@ -20,36 +20,36 @@ import { savedRun } from './saved_run.js';
 /**
  * @typedef {object} Store
  * @property {() => Session|null} session
- * @property {(seq: number) => import('./saved_run.js').SavedRun|null} saved The run in its saved form, opened at an
- *   event of the active branch; null if there is none.
+ * @property {(seq: number) => import('./saved_run.js').SavedRun|null} saved Returns the run in save format, set to open
+ *   at an event of the active branch; null if there is none.
  * @property {() => Branch[]} branches
- * @property {() => string} active The id of the active branch.
+ * @property {() => string} active Returns the id of the active branch.
  * @property {() => 'presenter'|'viewer'} role
- * @property {() => Playing} playing Whether and how the server plays.
- * @property {() => Journal} journal The journal of the active branch.
- * @property {() => LessonInfo|null} lesson The lesson, if the active branch is its own run.
- * @property {(id: string) => number} last The last stored event of a branch; 0 if there is none.
- * @property {(answer: Opened) => void} opened Stores the answer to `open`.
+ * @property {() => Playing} playing Returns the server's playback state.
+ * @property {() => Journal} journal Returns the journal of the active branch.
+ * @property {() => LessonInfo|null} lesson Returns the lesson if the active branch is the lesson's own run.
+ * @property {(id: string) => number} last Returns the last stored event of a branch; 0 if there is none.
+ * @property {(answer: Opened) => void} opened Stores the response to `open`.
  * @property {(branch: string, answer: Pick<Opened, 'events'|'snapshot'|'from'|'log'>, now?: number) => void}
- *   loaded Stores the events and commands of a branch from an answer.
- * @property {(branch: string, answer: Pick<Opened, 'events'|'snapshot'>) => void} earlier Stores the events that come
- *   before the first stored one.
- * @property {(frame: Frame) => void} frame Stores a frame that continues the known events.
- * @property {(branch: Branch, active: string, gone?: string) => void} branched `gone` is a branch that was left before
- *   anything happened on it.
+ *   loaded Stores a branch's events and commands from a response.
+ * @property {(branch: string, answer: Pick<Opened, 'events'|'snapshot'>) => void} earlier Prepends earlier events to a
+ *   branch.
+ * @property {(frame: Frame) => void} frame Appends a frame that continues the stored events.
+ * @property {(branch: Branch, active: string, gone?: string) => void} branched Adds or updates a branch and sets the
+ *   active one. `gone` is an empty, abandoned branch to remove.
  * @property {(id: string) => void} activate
  * @property {(role: 'presenter'|'viewer') => void} setRole
  * @property {(playing: Playing) => void} setPlaying
  */
 
 /**
- * @param {import('../types.js').LessonTexts|null} [texts] The texts of the lesson in the page's language.
+ * @param {import('../types.js').LessonTexts|null} [texts] The lesson's translation into the page's language.
  * @returns {Store}
  */
 export function createStore(texts = null) {
   /** @type {Session|null} */
   let session = null;
-  /** The session as the room sent it, without translation. @type {Session|null} */
+  /** The untranslated session, as the room sent it. @type {Session|null} */
   let told = null;
   let room = '';
   /** @type {Branch[]} */

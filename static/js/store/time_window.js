@@ -1,46 +1,46 @@
 /**
- * Decides which range of time the space-time diagram and the scrub bar show. It is the whole session, a page that
- * changes when the cursor leaves it, or the range that a person chose.
+ * Chooses the time window of the space-time diagram and the scrub bar: the whole session, a window that pages to follow
+ * the cursor, or a window that the user selected.
  *
  * @module store/time_window
  */
 
 /** @typedef {import('../types.js').Stretch} Stretch */
 
-/** The usual range for a running cluster, µs: about a dozen rounds of heartbeats. */
+/** The default window length for a running cluster, µs: about a dozen heartbeat intervals. */
 export const USUAL = 700_000;
 
-/** The smallest range, µs: a single message fills it. */
+/** The minimum window length, µs: about one message flight. */
 export const LEAST = 10_000;
 
-/** Lessons with at most this many messages are shown completely. */
+/** Lessons with at most this many messages are shown in full. */
 const WHOLE = 400;
 
-/** The free space at the end of a growing session, so that not every frame moves everything. */
+/** The headroom factor for a growing session, so that the scale does not change on every frame. */
 const ROOM = 1.03;
 
-/** The free space at the end of a new page, as a fraction of it. */
+/** The maximum empty fraction at the end of a new window. */
 const AHEAD = 0.5;
 
 /**
  * @param {Stretch} stretch
  * @param {number} p
- * @returns {boolean} Whether p is in the range.
+ * @returns {boolean} Whether `p` is in the window.
  */
 function isWithin({ p0, p1 }, p) {
   return p >= p0 && p <= p1;
 }
 
 /**
- * The range that is shown if a person has not chosen one. A short session is shown completely. Otherwise it is a page
- * around the cursor that changes when the cursor leaves it.
- * @param {Stretch|null} held The range of the last frame.
+ * Returns the automatic time window. A short session is shown in full. Otherwise the window surrounds the cursor, and
+ * moves when the cursor leaves it.
+ * @param {Stretch|null} held The previous frame's window.
  * @param {readonly [number, number]} span The first and last presentation time of the branch.
  * @param {number} p The position of the cursor.
- * @param {number} length The longest range.
- * @param {number} least The shortest range, so that a new session fills it from the left.
- * @param {boolean} [going] Whether the cursor moves by itself; then the page changes a little earlier.
- * @returns {Stretch} The range of the last frame if nothing has to move.
+ * @param {number} length The maximum window length.
+ * @param {number} least The minimum window length, so that a new session fills it from the left.
+ * @param {boolean} [going] Whether playback is running, in which case the window moves slightly earlier.
+ * @returns {Stretch} The window; the previous object if it need not move.
  */
 export function followCursor(held, span, p, length, least, going = true) {
   const [begin, end] = span;
@@ -59,11 +59,11 @@ export function followCursor(held, span, p, length, least, going = true) {
 }
 
 /**
- * The range of a whole session that grows, in steps.
+ * Returns the window that covers a whole growing session. It grows in increments.
  * @param {Stretch|null} held
  * @param {readonly [number, number]} span
- * @param {number} [ahead] How far a page may extend beyond the end, µs.
- * @returns {Stretch} The range of the last frame as long as it has space.
+ * @param {number} [ahead] The extra space to include after the end, µs.
+ * @returns {Stretch} The window; the previous object while the session still fits.
  */
 export function growingRange(held, [begin, end], ahead = 0) {
   const p1 = Math.max(begin + USUAL, begin + (end - begin) * ROOM, end + ahead);
@@ -72,8 +72,8 @@ export function growingRange(held, [begin, end], ahead = 0) {
 
 /**
  * @param {Stretch} stretch
- * @param {number} factor A factor below 1 shows a shorter range.
- * @param {number} p The time that stays at its position on the screen.
+ * @param {number} factor The scale factor for the window length; below 1 zooms in.
+ * @param {number} p The time that keeps its position on the screen.
  * @returns {Stretch}
  */
 export function zoomed({ p0, p1 }, factor, p) {
@@ -85,7 +85,7 @@ export function zoomed({ p0, p1 }, factor, p) {
 /**
  * @param {Stretch} stretch
  * @param {Stretch} whole
- * @returns {Stretch} The range, moved and shortened so that it is within the whole.
+ * @returns {Stretch} The window, clamped to lie within `whole`.
  */
 export function within({ p0, p1 }, whole) {
   const length = Math.min(Math.max(LEAST, p1 - p0), whole.p1 - whole.p0);
@@ -94,25 +94,28 @@ export function within({ p0, p1 }, whole) {
 }
 
 /**
- * @typedef {object} Facts What the range depends on.
+ * @typedef {object} Facts The inputs that determine the time window.
  * @property {string} branch
  * @property {readonly [number, number]} span
  * @property {number} p
- * @property {boolean} going Whether the cursor moves by itself.
- * @property {boolean} auto Whether time can pass by itself, so that the session grows.
+ * @property {boolean} going Whether playback is running.
+ * @property {boolean} auto Whether timers fire automatically, so that the session grows.
  * @property {boolean} lesson
  * @property {number} arrows The number of messages.
  */
 
-/** @typedef {{stretch: Stretch, whole: Stretch}} Shown They are the same object if everything is shown. */
+/**
+ * @typedef {{stretch: Stretch, whole: Stretch}} Shown The visible window and the full range. They are the same object
+ *   if everything is visible.
+ */
 
 /**
  * @typedef {object} Stretches
  * @property {(facts: Facts) => Shown} at
- * @property {(factor: number, p?: number) => void} zoom Zooms around p, or around the cursor if p is left out; 0 shows
- *   everything.
+ * @property {(factor: number, p?: number) => void} zoom Zooms around `p`, which defaults to the cursor. A factor of 0
+ *   shows everything.
  * @property {(stretch: Stretch) => void} show
- * @property {(share: number) => void} pan Moves the range by a fraction of its length.
+ * @property {(share: number) => void} pan Moves the window by a fraction of its length.
  */
 
 /** @returns {Stretches} */
@@ -121,9 +124,9 @@ export function createStretches() {
   let held = null;
   /** @type {Stretch|null} */
   let whole = null;
-  /** The length that a person chose, µs; 0 is the usual one, Infinity is everything. */
+  /** The window length that the user selected, µs; 0 for the default, Infinity for everything. */
   let chosen = 0;
-  /** Whether a person has moved the range away from the cursor. It stays there until the cursor reaches it or jumps. */
+  /** Whether the user panned away from the cursor. The window stays put until the cursor enters it or jumps. */
   let away = false;
   let branch = '';
   let p = -1;

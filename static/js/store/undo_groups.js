@@ -1,17 +1,17 @@
 /**
- * Remembers which commands belonged to one gesture, because they are undone together.
+ * Groups the commands of one gesture, so that they are undone together.
  *
  * @module store/undo_groups
  */
 
 /** @typedef {import('../types.js').Branch} Branch */
-/** @typedef {{branch: string, seq: number}} Place The position after this event of this branch. */
+/** @typedef {{branch: string, seq: number}} Place The position after an event of a branch. */
 
 /**
  * @param {Branch[]} branches
  * @param {Place} place
- * @returns {Place} The same position on the branch that created the event, because a branch shares its past with its
- *   parent.
+ * @returns {Place} The same position on the branch that created the event, which is an ancestor if the event precedes
+ *   the fork.
  */
 export function ownPlace(branches, { branch, seq }) {
   const found = branches.find(({ id }) => id === branch);
@@ -22,7 +22,8 @@ export function ownPlace(branches, { branch, seq }) {
 /**
  * @param {Branch[]} branches
  * @param {string} branch
- * @returns {number} The last event that no person caused: the start of a sandbox, or the part that comes from a lesson.
+ * @returns {number} The last event that no user caused: the start of a sandbox, or the end of the part inherited from a
+ *   lesson.
  */
 export function lastGivenEvent(branches, branch) {
   const found = branches.find(({ id }) => id === branch);
@@ -36,8 +37,8 @@ export function lastGivenEvent(branches, branch) {
  *   note: (branch: string, first: number, last: number) => void,
  *   begin: (branches: Branch[], command: Place) => number,
  * }}
- *   `note` says that the events from `first` to `last` came from one gesture. `begin` returns the first event that
- *   belongs together with a command.
+ *   `note` records that the events from `first` to `last` came from one gesture. `begin` returns the first event of a
+ *   command's group.
  */
 export function createUndoGroups() {
   /** @type {Array<{branch: string, first: number, last: number}>} */

@@ -1,5 +1,6 @@
 /**
- * What waited at a moment, as the server reports it, and which of it answers a "why?" question. Pure functions.
+ * Pure functions that select, from the server's diagnosis of what was blocked at a moment, the parts that answer a
+ * "why?" question.
  *
  * @module store/waits
  */
@@ -9,20 +10,20 @@
 /** @typedef {import('../types.js').View} View */
 
 /**
- * @typedef {object} Wait Something that waits.
+ * @typedef {object} Wait The diagnosis of something that is blocked.
  * @property {Array<string|number>} about ["entry", node, first, last], ["client", id], ["node", id], ["members"],
  *   ["link", from, to] or ["cluster"].
- * @property {Say} say The reason.
- * @property {string[]} [sources] Where the rules for it are written.
- * @property {Say} [ends] What would end it.
- * @property {Array<Record<string, any>>} [helps] The commands that would end it, in order.
- * @property {Array<{needed: number, members: Record<string, string>}>} [counts] Who agrees, for each set of members
- *   whose majority is needed.
- * @property {[number, number]} [terms] The terms of the entry and of the leader, if a rule compares them.
+ * @property {Say} say The reason that it is blocked.
+ * @property {string[]} [sources] Citations for the relevant rules.
+ * @property {Say} [ends] What would unblock it.
+ * @property {Array<Record<string, any>>} [helps] The commands that would unblock it, in order.
+ * @property {Array<{needed: number, members: Record<string, string>}>} [counts] Each member's status, for every
+ *   configuration whose majority is needed.
+ * @property {[number, number]} [terms] The entry's term and the leader's term, if a rule compares them.
  * @property {boolean} [main] Whether it explains why the whole cluster makes no progress.
  */
 
-/** Fields of a node whose question is answered by what the node waits for. */
+/** The node fields for which a question is answered by what the node is waiting for. */
 const OF_NODE = new Set([
   'state',
   'votesGranted',
@@ -45,9 +46,9 @@ export const momentOf = (question) => (question.kind === 'event' ? null : questi
 
 /**
  * @param {Question} question
- * @param {Wait[]} waits Everything that waited at that moment.
+ * @param {Wait[]} waits All diagnoses at that moment.
  * @param {View} view The state at that moment.
- * @returns {Wait[]} The part that answers the question.
+ * @returns {Wait[]} The diagnoses that answer the question.
  */
 export function waitsFor(question, waits, view) {
   /** @param {Array<string|number>} topic */

@@ -1,5 +1,5 @@
 /**
- * Tells screen readers what happens: only the latest important event, and not too often.
+ * Announces events to screen readers. Announcements are throttled, and only the latest important event is read.
  *
  * @module ui/announce
  */
@@ -11,15 +11,15 @@ import { t } from '../lib/i18n.js';
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../types.js').WireEvent} WireEvent */
 
-/** The shortest time between two announcements, ms. */
+/** The minimum interval between announcements, ms. */
 export const QUIET = 1500;
 
-/** How many skipped events are searched for an important one. */
+/** The maximum number of skipped events to search for an important one. */
 const LOOK_BACK = 200;
 
 /**
  * @param {WireEvent} event
- * @returns {number} 0 means not worth an announcement; a higher number is more important.
+ * @returns {number} The event's priority. Higher is more important, and 0 means that it is not announced.
  */
 function weight(event) {
   switch (event.kind) {
@@ -102,7 +102,7 @@ export function announcementFor(model, previous) {
 }
 
 /**
- * @param {Element} region The live region.
+ * @param {Element} region The ARIA live region.
  * @param {(callback: () => void, ms: number) => void} [later]
  * @returns {{update: (model: Model, previous: Model|null) => void}}
  */

@@ -1,7 +1,6 @@
 /**
- * Lets a person ask "why?" about anything on the page. The attribute `data-ask` of an element says what it shows.
- * Elements of the class `ask` react to a click and to Enter. All of them react to the key W while they have the focus,
- * and have a context menu.
+ * Lets the user ask "why?" about any element with a `data-ask` attribute, which holds the topic. All such elements have
+ * a context menu and respond to W while focused. Those with the class `ask` also respond to a click and to Enter.
  *
  * @module ui/ask_why
  */
@@ -13,7 +12,7 @@ import { t } from '../lib/i18n.js';
 
 /**
  * @param {EventTarget|null} target
- * @returns {HTMLElement|SVGElement|null} The element there that shows a value.
+ * @returns {HTMLElement|SVGElement|null} The closest element with a `data-ask` attribute.
  */
 function shower(target) {
   const found = target instanceof Element ? target.closest('[data-ask]') : null;
@@ -22,14 +21,14 @@ function shower(target) {
 
 /**
  * @param {EventTarget|null} target
- * @returns {string|null} The topic of the element, in the form of lib/why_topic.js.
+ * @returns {string|null} The target's topic, encoded by lib/why_topic.js; null if it has none.
  */
 export function topicAt(target) {
   return shower(target)?.dataset.ask ?? null;
 }
 
 /**
- * Listens to the whole page.
+ * Installs the page-wide listeners and the context menu for "why?" questions.
  * @param {Dispatch} dispatch
  * @param {Document} [page]
  */
@@ -69,7 +68,7 @@ export function listenToQuestions(dispatch, page = document) {
     opener = found;
     item.textContent = t('tab.why');
     menu.showPopover();
-    // If the context menu is opened by a key, the event has no position.
+    // A context menu event from the keyboard has no coordinates.
     const box = found.getBoundingClientRect();
     const [x, y] = event.clientX || event.clientY ? [event.clientX, event.clientY] : [box.left, box.bottom];
     menu.style.left = `${Math.max(4, Math.min(x, innerWidth - menu.offsetWidth - 4))}px`;
@@ -79,8 +78,7 @@ export function listenToQuestions(dispatch, page = document) {
   const close = () => {
     if (menu.matches(':popover-open')) menu.hidePopover();
   };
-  // The menu is closed here and not by the browser, which would take the button that appears over it for a click
-  // outside.
+  // Close the menu manually. The browser's light dismiss would treat the click that opened it as an outside click.
   page.addEventListener('pointerdown', (event) => {
     if (event.target instanceof Node && !menu.contains(event.target)) close();
   });

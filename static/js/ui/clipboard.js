@@ -6,7 +6,7 @@
 
 /**
  * @param {string} text
- * @returns {Promise<boolean>} Whether it worked. Pages without https need the older way.
+ * @returns {Promise<boolean>} Whether the copy succeeded. Pages without HTTPS fall back to `execCommand`.
  */
 export async function copy(text) {
   try {

@@ -1,5 +1,5 @@
 /**
- * Remembers what a person has already seen in this browser.
+ * Tracks which one-time features the user has seen in this browser.
  *
  * @module ui/first_time
  */
@@ -8,7 +8,8 @@ import { readStored, writeStored } from '../lib/storage.js';
 
 /**
  * @param {string} what
- * @returns {boolean} Whether this is the first time. If storage is forbidden, the answer is always no.
+ * @returns {boolean} Whether this is the first call for the feature in this browser; always false if storage is
+ *   blocked.
  */
 export function firstTime(what) {
   const key = `raftviz:seen:${what}`;

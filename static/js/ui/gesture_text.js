@@ -1,6 +1,6 @@
 /**
- * Describes a gesture of several commands in one sentence. A line that cuts five links, for example, is one action, so
- * the screen and screen readers describe it as one.
+ * Summarizes a multi-command gesture in one sentence. For example, drawing a line that cuts five links is one action,
+ * so it is displayed and announced once.
  *
  * @module ui/gesture_text
  */
@@ -9,8 +9,7 @@ import { t } from '../lib/i18n.js';
 
 /**
  * @param {Array<Record<string, any>>} commands
- * @returns {string|null} What they come to; null if each command has its own sentence, or if they are of
- *   different kinds.
+ * @returns {string|null} The summary; null if the commands' own narration suffices or they are of different kinds.
  */
 export function gestureText(commands) {
   if (commands.length === 1 && 'duel' in commands[0]) return t('gesture.did.duel');

@@ -1,5 +1,5 @@
 /**
- * The dialog that explains the keys and the signs on the stage.
+ * The help dialog, with the keyboard shortcuts and the stage legend.
  *
  * @module ui/help
  */
@@ -12,7 +12,7 @@ import { BINDINGS } from './keys.js';
 import { createSigns } from './legend_help.js';
 
 /**
- * Keys of single parts of the page. Each part listens to its own ones while it has the focus.
+ * Keys that individual widgets handle while they have the focus.
  * @type {ReadonlyArray<{shown: string, label: import('../lib/i18n.js').Word}>}
  */
 const AT_FOCUS = Object.freeze([
@@ -22,13 +22,12 @@ const AT_FOCUS = Object.freeze([
   { shown: 'Shift F10', label: 'keys.focus.menu' },
 ]);
 
-/** Actions that an exported page cannot do, because they need a server. */
+/** Actions that are unavailable in an exported page, because they need a server. */
 const OF_SERVERS = new Set(['compare', 'leaveCompare', 'otherSide', 'swapSides', 'undo', 'redo']);
 
 /**
  * @param {() => void} tour
- * @returns {{show: (protocol: import('../lib/protocol.js').Protocol) => void}} The dialog that explains the keys and
- *   the signs on the stage.
+ * @returns {{show: (protocol: import('../lib/protocol.js').Protocol) => void}} The help dialog.
  */
 export function createHelp(tour) {
   /** @param {ReadonlyArray<{shown: string, label: import('../lib/i18n.js').Word}>} keys */

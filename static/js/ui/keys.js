@@ -1,5 +1,5 @@
 /**
- * The keyboard shortcuts. The same table defines what the keys do and what the help lists.
+ * The keyboard shortcuts. One table defines both the bindings and the list in the help dialog.
  *
  * @module ui/keys
  */
@@ -12,10 +12,10 @@ import { topicAt } from './ask_why.js';
 /**
  * @typedef {object} Binding
  * @property {string} key As in KeyboardEvent.key.
- * @property {boolean} [shift] Whether Shift must be held; left out if the key itself shows it.
+ * @property {boolean} [shift] Whether Shift must be held; omitted if it does not matter or the key implies it.
  * @property {boolean} [ctrl] Whether Ctrl (or ⌘) must be held.
- * @property {string} shown How the help writes the key.
- * @property {import('../lib/i18n.js').Word} label What it does, as a key of the text catalogue.
+ * @property {string} shown The key's name in the help dialog.
+ * @property {import('../lib/i18n.js').Word} label The translation key of the description.
  * @property {Action} action
  */
 
@@ -60,8 +60,8 @@ export const BINDINGS = Object.freeze([
 ]);
 
 /**
- * Elements that use some keys themselves. Such a key has no other effect while the element has the focus, also with
- * Shift unless the list says otherwise.
+ * Elements that handle some keys themselves. Those keys trigger no shortcut while the element has the focus, even with
+ * Shift, unless `shifted` is false.
  * @type {ReadonlyArray<{selector: string, keys: string[]|null, shifted?: boolean}>}
  */
 const THEIRS = [
@@ -84,7 +84,7 @@ const THEIRS = [
 
 /**
  * @param {{key: string, shiftKey: boolean, ctrlKey: boolean, altKey: boolean, metaKey: boolean}} pressed
- * @returns {Action|null} The action of the key on this page, regardless of the focus.
+ * @returns {Action|null} The action bound to the key, regardless of the focus; null if there is none.
  */
 export function actionFor(pressed) {
   if (pressed.altKey) return null;
@@ -104,10 +104,10 @@ export function actionFor(pressed) {
 /**
  * @param {Element} target
  * @param {{key: string, shiftKey: boolean}} pressed
- * @returns {boolean} Whether the element with the focus uses this key itself.
+ * @returns {boolean} Whether the focused element handles this key itself.
  */
 function usedBy(target, { key, shiftKey }) {
-  if (target.closest('dialog:not([open])')) return false; // It keeps the focus for a frame after it has closed.
+  if (target.closest('dialog:not([open])')) return false; // A dialog keeps the focus for one frame after it closes.
   return THEIRS.some(
     ({ selector, keys, shifted = true }) =>
       (shifted || !shiftKey) && (keys === null ? key !== 'Escape' : keys.includes(key)) && target.matches(selector),
@@ -115,14 +115,14 @@ function usedBy(target, { key, shiftKey }) {
 }
 
 /**
- * Listens to the keyboard for the whole page.
+ * Installs the page-wide keyboard shortcuts.
  * @param {Dispatch} dispatch
  * @param {Document} [page]
  */
 export function listenToKeys(dispatch, page = document) {
   /**
-   * The button that was pressed with a pointer last. It keeps the focus, but the next press of the space bar is meant
-   * for Play, not for the same button again.
+   * The button last pressed with a pointer. It keeps the focus, but Space should toggle playback rather than press it
+   * again.
    * @type {Element|null}
    */
   let pressed = null;

@@ -1,5 +1,5 @@
 /**
- * Explains the signs on the stage, for the help.
+ * The legend of stage icons in the help dialog.
  *
  * @module ui/legend_help
  */
@@ -13,7 +13,7 @@ import { isWord, t } from '../lib/i18n.js';
 
 const STANDINGS = /** @type {const} */ (['learner', 'outside']);
 
-/** The signs that a node can have: the kind, the state, and the key of the explanation. */
+/** The node icons: CSS class, disk state, and legend key. */
 const NODE_SIGNS = /** @type {const} */ ([
   ['node-disk', 'written', 'written'],
   ['node-disk', 'unwritten', 'unwritten'],
@@ -35,7 +35,7 @@ const row = (sign, name, meaning) =>
     html('td', {}, [html('b', { text: name }), ` ${meaning}`]),
   ]);
 
-/** The colours of several nodes next to each other, for a sign that has the colour of one node. */
+/** Returns a striped gradient of several node colors, for icons that take the color of a node. */
 const owners = () =>
   svg('defs', {}, [
     svg(
@@ -100,7 +100,7 @@ const messageSign = (type) =>
     html('span', { class: 'message-dot' }),
   ]);
 
-/** A dot for each of several nodes, in its colour. */
+/** Returns an icon with three dots in different node colors. */
 const ownerSign = () =>
   svg(
     'svg',
@@ -110,7 +110,7 @@ const ownerSign = () =>
 
 /**
  * @param {import('../lib/protocol.js').Protocol} protocol
- * @returns {HTMLElement} The signs that occur in its runs.
+ * @returns {HTMLElement} A table of the icons that the protocol uses.
  */
 export function createSigns(protocol) {
   const roles = /** @type {import('../types.js').Role[]} */ (Object.keys(protocol.roles));

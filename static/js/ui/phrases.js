@@ -1,5 +1,5 @@
 /**
- * Turns `say: [key, params]` of an event into a sentence. The server uses the same catalogue.
+ * Renders an event's `say: [key, params]` as a sentence, using the same narration catalog as the server.
  *
  * @module ui/phrases
  */
@@ -19,7 +19,7 @@ import { fillIn } from '../lib/i18n.js';
  * @param {Catalogue} catalogue
  * @param {string} key
  * @param {Record<string, Told>} params
- * @returns {string} Empty if the catalogue does not have the key.
+ * @returns {string} The rendered phrase; empty if the catalog lacks the key.
  */
 function phrase(catalogue, key, params) {
   return Object.hasOwn(catalogue, key) ? fillIn(catalogue[key].text, places(catalogue, params)) : '';
@@ -28,14 +28,14 @@ function phrase(catalogue, key, params) {
 /**
  * @param {Catalogue} catalogue
  * @param {Record<string, Told>} params
- * @returns {Record<string, string>} The text for each place of the sentence.
+ * @returns {Record<string, string>} The text for each placeholder.
  */
 function places(catalogue, params) {
   return Object.fromEntries(Object.entries(params).map(([name, value]) => [name, told(catalogue, value)]));
 }
 
 /**
- * The text for one place. A list is joined as the language does it, and groups are separated by a line.
+ * Formats one placeholder value. Lists are joined according to the language, and groups are separated by "|".
  * @param {Catalogue} catalogue
  * @param {Told} value
  * @returns {string}
@@ -53,7 +53,7 @@ function told(catalogue, value) {
 
 /**
  * @param {Catalogue} catalogue
- * @returns {(event: WireEvent) => Sentence|null} Stores its results: the same event always gives the same object.
+ * @returns {(event: WireEvent) => Sentence|null} A function that returns an event's narration, cached per event.
  */
 export function createPhrases(catalogue) {
   /** @type {WeakMap<WireEvent, Sentence>} */
@@ -73,7 +73,8 @@ export function createPhrases(catalogue) {
 
 /**
  * @param {string} address
- * @returns {Promise<Catalogue>} Empty if it is not available; then events are called by their kind.
+ * @returns {Promise<Catalogue>} The narration catalog; empty if it is unavailable, in which case events are labeled by
+ *   their kind.
  */
 export async function fetchCatalogue(address) {
   try {

@@ -1,5 +1,5 @@
 /**
- * The light or dark theme. It follows the system until a person chooses one.
+ * The light or dark theme. It follows the system setting until the user selects one.
  *
  * @module ui/theme
  */
@@ -10,7 +10,7 @@ import { readStored, writeStored } from '../lib/storage.js';
 
 const KEY = 'raftviz:theme';
 
-/** @returns {Theme|null} The last choice. */
+/** @returns {Theme|null} The saved theme; null if there is none. */
 function remembered() {
   const chosen = readStored(KEY);
   return chosen === 'light' || chosen === 'dark' ? chosen : null;

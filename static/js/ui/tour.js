@@ -1,5 +1,5 @@
 /**
- * A short tour of the page for new visitors. It is loaded when it is first used.
+ * A short tour of the page for new visitors. Loaded on first use.
  *
  * @module ui/tour
  */
@@ -8,12 +8,13 @@ import { attr, html, style, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 
 /** @typedef {import('../lib/i18n.js').Word} Word */
-/** @typedef {{x: number, y: number, width: number, height: number}} Box px. */
+/** @typedef {{x: number, y: number, width: number, height: number}} Box A rectangle, px. */
 
 /**
  * @typedef {object} Stop
- * @property {'stage'|'time'|'lesson'|'tools'|'why'|'share'} name Its texts are `tour.NAME.title` and `tour.NAME`.
- * @property {string[]} at Selectors; the card points at the first element that is visible.
+ * @property {'stage'|'time'|'lesson'|'tools'|'why'|'share'} name The stop's translation keys are `tour.NAME.title` and
+ *   `tour.NAME`.
+ * @property {string[]} at Selectors. The card points at the first visible match.
  */
 
 /** @type {ReadonlyArray<Stop>} */
@@ -25,13 +26,13 @@ const COURSE = Object.freeze([
   { name: 'share', at: ['#share-button', '#header'] },
 ]);
 
-/** A sandbox has tools in the place where a lesson has its text. @type {Stop} */
+/** The stop that replaces the lesson stop in a sandbox. @type {Stop} */
 const TOOLS = { name: 'tools', at: ['.tools', '#stage-tools'] };
 
-/** The distance between the highlighting frame and its element, px. */
+/** The padding between the highlight and its element, px. */
 const OFF = 4;
 
-/** @param {string[]} selectors @returns {Element|null} The first of the elements that exists, scrolled into view. */
+/** @param {string[]} selectors @returns {Element|null} The first visible match, scrolled into view. */
 function seen(selectors) {
   for (const each of selectors) {
     const found = document.querySelector(each);
@@ -93,7 +94,7 @@ export function createTour({ place }) {
     text(title, t(`tour.${name}.title`));
     text(words, t(`tour.${name}`));
     text(next, t(at === stops.length - 1 ? 'tour.done' : 'tour.next'));
-    // Keep the element with the focus on the page, or the focus would be lost.
+    // Use aria-disabled, because disabling the focused button would lose the focus.
     attr(back, 'aria-disabled', at === 0 ? 'true' : null);
     skip.hidden = at === stops.length - 1;
     point();
@@ -129,7 +130,7 @@ export function createTour({ place }) {
   };
   addEventListener('resize', () => {
     follow();
-    setTimeout(follow, 200); // The panels find their new places a little later.
+    setTimeout(follow, 200); // The panels finish their layout slightly later.
   });
 
   return {
