@@ -1,4 +1,4 @@
-// The texts for the tests: English, as the page would have fetched them.
+// Loads the English UI strings for all tests.
 
 import { readFileSync } from 'node:fs';
 

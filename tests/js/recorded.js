@@ -1,4 +1,4 @@
-/** Answers that Python recorded (tests/fixtures/make_wire.py), and a simple journal to compare with. */
+/** Test helpers: server responses recorded by tests/fixtures/make_wire.py, and a naive reference for the journal. */
 
 import { readFileSync } from 'node:fs';
 import { createJournal } from '../../static/js/store/journal.js';
@@ -27,7 +27,7 @@ export function journalOf(answer) {
 }
 
 /**
- * The expected state: copies everything and applies all events from the beginning, rule by rule.
+ * Returns the state after event `seq` by applying every change from the start, as a reference for the journal.
  * @param {import('../../static/js/types.js').WireEvent[]} events
  * @param {number} seq
  * @returns {any}
@@ -55,9 +55,9 @@ export function stateByHand(events, seq) {
 }
 
 /**
- * A random number generator with the same numbers every time (mulberry32).
+ * Returns a seeded random number generator (mulberry32).
  * @param {number} seed
- * @returns {(below: number) => number} A whole number from 0 to below - 1.
+ * @returns {(below: number) => number} A function that returns an integer from 0 to `below` - 1.
  */
 export function numbers(seed) {
   let state = seed;
@@ -70,7 +70,7 @@ export function numbers(seed) {
 }
 
 /**
- * An event that changes nothing, for tests that do not depend on its content.
+ * Returns an event that changes no state, with `fields` overriding the defaults.
  * @param {number} seq
  * @param {Partial<import('../../static/js/types.js').WireEvent>} [fields]
  * @returns {import('../../static/js/types.js').WireEvent}

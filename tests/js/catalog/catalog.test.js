@@ -7,7 +7,7 @@ import MiniSearch from 'minisearch';
 
 const LEVELS = ['beginner', 'advanced'];
 
-test('all words that were typed must be found, however they are written', () => {
+test('search requires every word and ignores case, accents and character width', () => {
   const entry = { text: fold('Electing a leader 选举领导者 Raft §5.2 beginner Café'), level: 'beginner' };
   const found = (/** @type {string} */ q, level = '') => matches(entry, { q, level });
   assert.deepEqual(
@@ -23,7 +23,7 @@ test('all words that were typed must be found, however they are written', () => 
   assert.deepEqual(wordsOf('  Two  Words '), ['two', 'words']);
 });
 
-test('the address keeps the search, and nothing else of its own', () => {
+test('the search query round-trips through the URL and preserves other parameters', () => {
   assert.deepEqual(queryIn('?q=two+words&level=advanced', LEVELS), { q: 'two words', level: 'advanced' });
   assert.deepEqual(queryIn('?level=expert', LEVELS), { q: '', level: '' });
   assert.equal(queryIn(`?q=${'x'.repeat(200)}`, LEVELS).q.length, 80);
@@ -47,52 +47,48 @@ const at = (/** @type {number} */ step, /** @type {number} */ when, done = false
   at: when,
 });
 
-test('where one stands in a lesson', () => {
+test("derives a lesson's state and completion from its stored progress", () => {
   assert.equal(progressIn(undefined, 10).state, 'new');
-  assert.equal(progressIn(at(1, 5), 10).state, 'new', 'looked at, no more');
+  assert.equal(progressIn(at(1, 5), 10).state, 'new', 'only opened');
   assert.equal(progressIn(at(1, 5, false, 1), 10).state, 'begun');
   assert.deepEqual(progressIn(at(5, 5), 10), { state: 'begun', step: 5, seen: 5, share: 0.5, right: 0, asked: 0 });
   assert.deepEqual(
     progressIn({ ...at(10, 5), seen: [0, 9] }, 10),
     { state: 'begun', step: 2, seen: 2, share: 0.2, right: 0, asked: 0 },
-    'only its end was looked at',
+    'only the first and last steps were seen',
   );
-  assert.deepEqual([progressIn(at(9, 5), 6).step, progressIn(at(9, 5), 6).share], [6, 1], 'it has fewer steps now');
+  assert.deepEqual([progressIn(at(9, 5), 6).step, progressIn(at(9, 5), 6).share], [6, 1], 'the lesson was shortened');
   assert.deepEqual([progressIn(at(3, 5, true), 10).state, progressIn(at(3, 5, true), 10).share], ['done', 1]);
 });
 
-test('the lesson to go on with', () => {
+test('recommends the lesson in progress, then its successor, then the first unfinished one', () => {
   assert.deepEqual(recommended(PATH, {}), { id: 'a', step: 1, first: true });
-  assert.deepEqual(
-    recommended(PATH, { gone: at(4, 9) }),
-    { id: 'a', step: 1, first: true },
-    'a lesson that is no more',
-  );
+  assert.deepEqual(recommended(PATH, { gone: at(4, 9) }), { id: 'a', step: 1, first: true }, 'a removed lesson');
   assert.deepEqual(
     recommended(PATH, { a: at(4, 1), b: at(3, 2) }),
     { id: 'b', step: 3, first: false },
-    'the one begun last',
+    'the most recently started lesson',
   );
   assert.deepEqual(
     recommended(PATH, { a: at(10, 9, true), b: at(3, 2) }),
     { id: 'b', step: 3, first: false },
-    'what is begun comes first',
+    'a lesson in progress comes first',
   );
   assert.deepEqual(
     recommended(PATH, { a: at(10, 1, true) }),
     { id: 'c', step: 1, first: false },
-    'where the one done leads',
+    'the successor of the finished lesson',
   );
   assert.deepEqual(
     recommended(PATH, { b: at(8, 1, true) }),
     { id: 'a', step: 1, first: false },
-    'it leads nowhere: the earliest',
+    'no successor: the first unfinished lesson',
   );
   assert.equal(recommended(PATH, { a: at(1, 1, true), b: at(1, 2, true), c: at(1, 3, true) }), null);
   assert.deepEqual(countDone(PATH, { a: at(1, 1, true), b: at(3, 2), c: at(1, 2) }), { done: 1, begun: 1 });
 });
 
-test('typing errors find what was meant, and only where nothing has the word', () => {
+test('corrects a typo only if no lesson contains the typed word', () => {
   const entries = ['a network partition 分区', 'electing a leader: an election 选出领导者', 'the log'].map((text) => ({
     text,
     level: '',

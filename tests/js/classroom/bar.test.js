@@ -7,7 +7,7 @@ const PLACE = /** @type {any} */ ({});
 
 for (const { who, role = 'viewer', connection = 'open', says, ...classroom } of [
   { who: 'a student who follows', says: 'with' },
-  { who: 'a student who looks around', place: PLACE, says: 'alone' },
+  { who: 'a student who navigates independently', place: PLACE, says: 'alone' },
   { who: 'a student whose teacher is away', away: true, says: 'away' },
   {
     who: 'a student whose teacher has ended the class',
@@ -21,7 +21,7 @@ for (const { who, role = 'viewer', connection = 'open', says, ...classroom } of 
   { who: 'a teacher whose room is gone', role: 'presenter', taught: true, connection: 'gone', says: 'gone' },
   { who: 'a student in a cluster of their own', role: 'presenter', from: 'r', connection: 'gone', says: 'own' },
 ]) {
-  test(`the bar of ${who} says "${says}"`, () => {
+  test(`the class bar shows "${says}" for ${who}`, () => {
     const model = /** @type {any} */ ({ role, connection, classroom: { ...noClassroom(), ...classroom } });
     assert.equal(standing(model), says);
   });

@@ -39,7 +39,7 @@ for (const { who, question = OF_LESSON, votes = {}, shown } of [
     shown: [NOTHING, NOTHING, NOTHING],
   },
 ]) {
-  test(`${who} sees on the card which choices are right and wrong, and why`, () => {
+  test(`${who} sees the expected marks and explanations on the choices`, () => {
     const places = ASK.choices.map((_, place) => shownOf(classOf(votes), /** @type {any} */ (question), place));
     assert.deepEqual(places, shown);
   });
@@ -48,28 +48,28 @@ for (const { who, question = OF_LESSON, votes = {}, shown } of [
 const NUMBERS = { ...ASK, choices: ['1', '2', '3', '4'], answer: '3' };
 
 for (const { who, now = {}, votes = {}, places } of [
-  { who: 'a student who is asked', now: { open: true }, places: [0, 1, 2, 3] },
+  { who: 'a student with an open question', now: { open: true }, places: [0, 1, 2, 3] },
   { who: 'a student who may still change the answer', now: { open: true }, votes: { 1: 3 }, places: [0, 1, 2, 3] },
   { who: 'a student whose answer was wrong', votes: { 1: 3 }, places: [3, 2, 0, 1] },
   { who: 'a student whose answer was right', votes: { 1: 2 }, places: [2, 0, 1, 3] },
   { who: 'a student without an answer, or the teacher,', places: [0, 1, 2, 3] },
-  { who: 'a student, where no answer is right,', now: { right: undefined }, votes: { 1: 3 }, places: [0, 1, 2, 3] },
+  { who: 'a student, if no answer is correct,', now: { right: undefined }, votes: { 1: 3 }, places: [0, 1, 2, 3] },
 ]) {
-  test(`the card of ${who} has the choices in the order ${places.join()}`, () => {
+  test(`${who} sees the choices in the order ${places.join()}`, () => {
     const question = { ...OF_LESSON, choices: NUMBERS.choices, ...now };
     assert.deepEqual(placesOf(classOf(votes, { ask: NUMBERS }), /** @type {any} */ (question)), places);
   });
 }
 
 for (const { who, question = OF_LESSON, role = 'presenter', step = 3, buttons } of [
-  { who: 'a teacher who asks', question: { ...OF_LESSON, open: true }, buttons: 'back close next' },
+  { who: 'a teacher with an open question', question: { ...OF_LESSON, open: true }, buttons: 'back close next' },
   { who: 'a teacher at the first step', question: { ...OF_LESSON, open: true }, step: 0, buttons: 'close next' },
-  { who: 'a teacher who has closed it', buttons: 'back table away next' },
+  { who: 'a teacher with a closed question', buttons: 'back table away next' },
   { who: 'a teacher with a question of their own', question: { id: 2, open: true }, buttons: 'close' },
-  { who: 'a student who is asked', question: { ...OF_LESSON, open: true }, role: 'viewer', buttons: '' },
+  { who: 'a student with an open question', question: { ...OF_LESSON, open: true }, role: 'viewer', buttons: '' },
   { who: 'a student who sees the answer', role: 'viewer', buttons: 'away' },
 ]) {
-  test(`the card of ${who} has the buttons "${buttons}"`, () => {
+  test(`${who} gets the buttons "${buttons}" on the question card`, () => {
     const model = /** @type {any} */ ({ role, step, lesson: {} });
     assert.equal(buttonsOf(model, /** @type {any} */ (question)).join(' '), buttons);
   });

@@ -33,7 +33,7 @@ function run(told) {
   return journal;
 }
 
-test('a run beside itself stands where it stands, at every event', () => {
+test('aligning a run with itself maps every event to itself', () => {
   const twin = journalOf(recorded('sandbox'));
   const self = journalOf(recorded('sandbox'));
   const one = alignRuns(twin, self, { pairs: pairsOfVariant(twin, self, []), tied: true });
@@ -44,7 +44,7 @@ test('a run beside itself stands where it stands, at every event', () => {
   assert.deepEqual(turningPoints(twin, self, one), []);
 });
 
-test('each command stands beside itself under other rules, and its end beside its end', () => {
+test('aligns the start and end of each command with its replay under other rules', () => {
   const carried = pairs.flatMap(({ a, b }) => (b === null ? [] : [{ a, b }]));
   assert.ok(skipped.size > 0 && carried.length > 10);
   assert.equal(pairs.length - carried.length, skipped.size);
@@ -62,7 +62,7 @@ test('each command stands beside itself under other rules, and its end beside it
   assert.equal(beside.toA(paper.end()), document.end());
 });
 
-test('where one command comes to several on the other side, it stands beside the first of them', () => {
+test('aligns a command that expands to several commands with the first of them', () => {
   const here = run([
     [0, 'command'],
     [10, 'command', { command: { duel: ['node1', 'node2'] } }],
@@ -80,7 +80,7 @@ test('where one command comes to several on the other side, it stands beside the
   ]);
 });
 
-test('the other side waits while a command is shown that it goes without', () => {
+test('the other run pauses during a command that it skips', () => {
   const [first] = skipped;
   const p = document.pOf(first);
   const before = beside.toB({ p: document.pOf(first - 1), seq: first - 1 });
@@ -90,7 +90,7 @@ test('the other side waits while a command is shown that it goes without', () =>
   assert.equal(at.p, beside.toB({ p: p - 1000, seq: document.seqAt(p - 1000) }).p);
 });
 
-test('while a command is shown that it goes without, all that went before it has happened on the other side', () => {
+test('during a skipped command, the other run shows all events that precede it', () => {
   const a = run([
     [0, 'command'],
     [1000, 'command'],
@@ -116,11 +116,11 @@ test('while a command is shown that it goes without, all that went before it has
   for (const [now, rests] of cases) {
     const two = alignRuns(a, b, { pairs: pairsOfVariant(a, b, [{ seq: 4, now }]), tied: true });
     const found = a.events.map(({ seq }) => two.toB({ p: a.pOf(seq), seq }).seq);
-    assert.deepEqual(found, rests, `it goes on at ${now}`);
+    assert.deepEqual(found, rests, `resumes at ${now}`);
   }
 });
 
-test('the way forth never goes back, and the way back meets it', () => {
+test('the forward mapping is monotonic and the reverse mapping inverts it', () => {
   let [p, seq] = [-1, -1];
   for (let at = 0; at <= document.end(); at += 137) {
     const spot = beside.toB({ p: at, seq: document.seqAt(at) });
@@ -131,7 +131,7 @@ test('the way forth never goes back, and the way back meets it', () => {
   }
 });
 
-test('branches are the same up to where they parted, and keep virtual time after it', () => {
+test('branches are identical up to the fork and aligned by virtual time after it', () => {
   const a = run([
     [0, 'command'],
     [1000, 'x'],
@@ -149,13 +149,13 @@ test('branches are the same up to where they parted, and keep virtual time after
   assert.equal(free.same, 2);
   assert.equal(countSameEvents(a, b), 2);
   assert.equal(free.toB({ p: a.pOf(2), seq: 2 }).seq, 2);
-  assert.equal(free.toB({ p: a.pOf(3), seq: 3 }).seq, 2, 'at 2000 nothing has happened there');
-  assert.equal(free.toB({ p: a.pOf(4), seq: 4 }).seq, 4, 'at 9000 the event of 4000 has');
+  assert.equal(free.toB({ p: a.pOf(3), seq: 3 }).seq, 2, 'the other run has no new event by 2000');
+  assert.equal(free.toB({ p: a.pOf(4), seq: 4 }).seq, 4, 'the event at 4000 has happened by 9000');
   const inStep = alignRuns(a, b, { pairs: pairsOfBranches(a, b, 2, true), tied: false });
-  assert.equal(inStep.toB({ p: a.pOf(3), seq: 3 }).seq, 3, 'the first command beside the first');
+  assert.equal(inStep.toB({ p: a.pOf(3), seq: 3 }).seq, 3, 'the first commands are aligned');
 });
 
-test('inside a moment each side shows what happened on both, and the rest at its end', () => {
+test('within one instant, aligns shared events and shows the remaining ones at its end', () => {
   const a = run([
     [0, 'command'],
     [5, 'command'],
@@ -174,7 +174,7 @@ test('inside a moment each side shows what happened on both, and the rest at its
   assert.deepEqual([1, 2, 3, 4, 5].map(at), [1, 2, 2, 4, 4]);
 });
 
-test('kinship is the closest common ancestor and what both have of it', () => {
+test('finds the closest common ancestor of two branches and their last shared event', () => {
   const branch = (/** @type {string} */ id, /** @type {string|null} */ parent, /** @type {number|null} */ at) => ({
     id,
     name: id,
@@ -195,15 +195,11 @@ test('kinship is the closest common ancestor and what both have of it', () => {
   assert.deepEqual(commonAncestor(all, 'b2', 'b3'), { branch: 'b1', at: 20 });
   assert.deepEqual(commonAncestor(all, 'b2', 'b4'), { branch: 'main', at: 30 });
   assert.deepEqual(commonAncestor(all, 'b3', 'b3'), { branch: 'b3', at: 90 });
-  assert.deepEqual(
-    commonAncestor(all, 'b3', 'b4'),
-    { branch: 'main', at: 20 },
-    'it left its parent before its parent left main',
-  );
+  assert.deepEqual(commonAncestor(all, 'b3', 'b4'), { branch: 'main', at: 20 }, 'b3 forked before its parent did');
   assert.equal(commonAncestor(all, 'b1', 'gone'), null);
 });
 
-test('what differs is told field by field, and only that', () => {
+test('reports only the node fields that differ', () => {
   const differ = createDifferences();
   const view = document.viewAt(document.last());
   assert.deepEqual(differ(view, view), []);
@@ -217,7 +213,7 @@ test('what differs is told field by field, and only that', () => {
       b,
     ]);
   assert.deepEqual(fields({}), []);
-  assert.deepEqual(fields({ timers: {}, leader: 'nobody' }), [], 'what is not drawn beside a node is left out');
+  assert.deepEqual(fields({ timers: {}, leader: 'nobody' }), [], 'fields that are not displayed are ignored');
   assert.deepEqual(fields({ term: node.term + 1, votedFor: 'x' }), [
     ['term', node.term, node.term + 1],
     ['votedFor', node.votedFor ?? null, 'x'],
@@ -225,7 +221,7 @@ test('what differs is told field by field, and only that', () => {
   assert.deepEqual(
     fields({ crashed: true, state: 'candidate' }).map(([field]) => field),
     ['up'],
-    'one that is down has no role',
+    'a crashed node has no role',
   );
   assert.deepEqual(fields({ commitIndex: node.commitIndex + 1 }), [
     ['commitIndex', node.commitIndex, node.commitIndex + 1],
@@ -238,7 +234,7 @@ test('what differs is told field by field, and only that', () => {
   );
 });
 
-test('logs of the same end may hold different entries', () => {
+test('detects different entries in logs with the same last index and term', () => {
   const differ = createDifferences();
   const view = document.viewAt(document.last());
   const [id] = Object.keys(view.nodes);
@@ -259,7 +255,7 @@ test('logs of the same end may hold different entries', () => {
   ]);
 });
 
-test('under the paper the first difference is the leader that steps down, and each turn is one', () => {
+test("under the paper's rules the runs first diverge when the leader steps down, and differ at every turning point", () => {
   const turns = turningPoints(document, paper, beside);
   const differ = createDifferences();
   assert.ok(turns.length > 2);
@@ -278,7 +274,7 @@ test('under the paper the first difference is the leader that steps down, and ea
   for (let seq = 1; seq <= before; seq += 1) assert.deepEqual(told({ p: document.pOf(seq), seq }), [], `event ${seq}`);
 });
 
-test('what a server has of its own differs in words', () => {
+test('describes differences in per-node options', () => {
   const node = { log: [], term: 0, votedFor: null, state: 'follower', commitIndex: 0, crashed: false, paused: false };
   const view = (/** @type {object} */ more) => /** @type {any} */ ({ nodes: { a: { ...node, ...more } } });
   const found = createDifferences()(view({ options: { pre_vote: true, max_inflight: 2 } }), view({}));
@@ -287,7 +283,7 @@ test('what a server has of its own differs in words', () => {
   ]);
 });
 
-test('runs of different protocols differ in what their nodes do and hold, not in terms', () => {
+test('compares runs of different protocols by role and content, ignoring terms', () => {
   const entry = (/** @type {number} */ index, /** @type {number} */ term, /** @type {object} */ command) => ({
     index,
     term,
@@ -300,7 +296,7 @@ test('runs of different protocols differ in what their nodes do and hold, not in
   const view = (/** @type {object} */ node) => /** @type {any} */ ({ nodes: { node1: node } });
   /** @type {Array<[what: string, theirs: object, words: string|null]>} */
   const cases = [
-    ['the same by other names', {}, null],
+    ['equivalent state', {}, null],
     ['the same with a counter', { log: [entry(1, 31, { counter: 1, ...x })] }, null],
     ['another role', { state: 'leader' }, 'candidate | leader'],
     ['a longer log', { log: [entry(1, 31, x), entry(2, 31, x)] }, 'log to 1 | to 2'],
@@ -315,7 +311,7 @@ test('runs of different protocols differ in what their nodes do and hold, not in
   }
 });
 
-test('what a run can be compared with depends on its protocol', () => {
+test('the available comparisons depend on the protocol', () => {
   assert.equal(protocolIn('protocol:multipaxos')?.name, 'multipaxos');
   assert.equal(protocolIn('protocol:zap'), null);
   assert.equal(protocolIn('paper'), null);
@@ -323,7 +319,7 @@ test('what a run can be compared with depends on its protocol', () => {
   assert.deepEqual(ruleSetsOf(protocolNamed('multipaxos')), []);
 });
 
-test('a count is the latest one up to the event that is shown', () => {
+test('returns the latest count at or before the current event', () => {
   const { here, there } = answer.counts;
   assert.equal(countAt(here, 'messages', 0), null);
   for (const [steps, journal] of [
@@ -337,7 +333,7 @@ test('a count is the latest one up to the event that is shown', () => {
   }
 });
 
-test('where nothing came of a request, a word stands in place of its round trips', () => {
+test('shows the failure instead of a round-trip count for an unsuccessful request', () => {
   /** @type {any} */
   const steps = {
     round_trips: [

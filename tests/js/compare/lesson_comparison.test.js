@@ -3,26 +3,26 @@ import { test } from 'node:test';
 
 import { createLessonComparison } from '../../../static/js/compare/lesson_comparison.js';
 
-/** Each step: what it asks for, what the reader has chosen before it comes, and what is compared with then. */
+/** Each step lists the comparison it requests, the reader's choice before the step, and the expected comparison. */
 const READINGS = {
-  'opens with its first step, stays, and closes after its last': [
+  'opens at its first step and closes after its last': [
     [null, undefined, null],
     ['zab', undefined, 'protocol:zab'],
     ['zab', undefined, 'protocol:zab'],
     ['multipaxos', undefined, 'protocol:multipaxos'],
     [null, undefined, null],
   ],
-  'does not open again what the reader has closed, until a step asks for another': [
+  'stays closed after the reader closes it, until a step requests another': [
     ['zab', undefined, 'protocol:zab'],
     ['zab', null, null],
     ['multipaxos', undefined, 'protocol:multipaxos'],
   ],
-  "leaves the reader's own comparison": [
+  "does not replace the reader's own comparison": [
     [null, 'branch:b2', 'branch:b2'],
     ['zab', undefined, 'branch:b2'],
     [null, undefined, 'branch:b2'],
   ],
-  'leaves what the reader chose meanwhile': [
+  'does not override a later choice by the reader': [
     ['zab', undefined, 'protocol:zab'],
     [null, 'prevote', 'prevote'],
     ['zab', undefined, 'prevote'],
@@ -31,7 +31,7 @@ const READINGS = {
 };
 
 for (const [name, steps] of Object.entries(READINGS)) {
-  test(`the comparison of a lesson ${name}`, () => {
+  test(`a lesson's comparison ${name}`, () => {
     const uiState = { compare: /** @type {string|null} */ (null) };
     const { update } = createLessonComparison(
       uiState,
@@ -46,7 +46,7 @@ for (const [name, steps] of Object.entries(READINGS)) {
   });
 }
 
-test('the comparison of a lesson closes at its end', () => {
+test("a lesson's comparison closes when the lesson ends", () => {
   /** @type {string[]} */
   const done = [];
   const uiState = { compare: null };
@@ -60,19 +60,18 @@ test('the comparison of a lesson closes at its end', () => {
 });
 
 /**
- * What the page begins with on a step that asks for ZAB, and what the lesson does there, on the next step, which asks
- * for ZAB too, on one that asks for nothing, and on one that asks for Multi-Paxos.
+ * The initial comparison, and the expected calls on four steps that request ZAB, ZAB, nothing and Multi-Paxos.
  * @type {Array<[name: string, first: string|null|undefined, done: string[][]]>}
  */
 const BEGINNINGS = [
-  ['opens its own', undefined, [['protocol:zab'], [], ['closed'], ['protocol:multipaxos']]],
-  ['knows its own again after a reload', 'protocol:zab', [[], [], ['closed'], ['protocol:multipaxos']]],
-  ['leaves what was chosen', 'prevote', [[], [], [], []]],
-  ['does not open again what was closed', null, [[], [], [], ['protocol:multipaxos']]],
+  ['opens by default', undefined, [['protocol:zab'], [], ['closed'], ['protocol:multipaxos']]],
+  ['is recognized after a reload', 'protocol:zab', [[], [], ['closed'], ['protocol:multipaxos']]],
+  ["does not override the reader's choice", 'prevote', [[], [], [], []]],
+  ['stays closed if the reader closed it', null, [[], [], [], ['protocol:multipaxos']]],
 ];
 
 for (const [name, first, expected] of BEGINNINGS) {
-  test(`at first the comparison of a lesson ${name}`, () => {
+  test(`on page load, a lesson's comparison ${name}`, () => {
     const uiState = { compare: /** @type {string|null} */ (null) };
     /** @type {string[]} */
     let done = [];

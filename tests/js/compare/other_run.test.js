@@ -17,7 +17,7 @@ import { event } from '../recorded.js';
 const answer = JSON.parse(readFileSync(new URL('../../fixtures/wire/variant.json', import.meta.url), 'utf8'));
 
 /**
- * Answers as the server does that has come to event `last` of the other run, and to event `upto` of this one.
+ * Returns a fake server that has reached event `last` of the other run and event `upto` of this one.
  * @param {number} last
  * @param {number} upto
  * @returns {import('../../../static/js/compare/other_run.js').Ask}
@@ -40,7 +40,7 @@ function serverAt(last, upto) {
   });
 }
 
-test('the other run grows piece by piece into the same as at once', async () => {
+test('fetching the other run incrementally gives the same result as fetching it at once', async () => {
   const model = /** @type {any} */ ({ branch: 'main', last: 90, branches: [], span: [0, 0], timeAt: () => 0 });
   const none = createJournal();
   let other = await fetchOtherRun(serverAt(40, 50), model, none, 'paper');
@@ -57,10 +57,10 @@ test('the other run grows piece by piece into the same as at once', async () => 
   assert.equal(isBehind(other, model), false);
   const longer = { ...model, last: answer.upto + 1 };
   assert.ok(isBehind(other, longer));
-  assert.equal(isBehind({ ...other, ended: true }, longer), false, 'it is not asked for what it cannot have');
+  assert.equal(isBehind({ ...other, ended: true }, longer), false, 'an ended run is not fetched again');
 });
 
-test('a run that rests is followed in time, as long as something is left to happen on the other side', () => {
+test('keeps fetching the other run while this one is idle, until the other is idle too', () => {
   /** @type {any} */
   const other = { what: 'protocol:raft', of: 'main', upto: 7, until: 300_000, quiet: false };
   /** @param {number} now */
@@ -79,12 +79,12 @@ test('a run that rests is followed in time, as long as something is left to happ
   }
 });
 
-test('while both runs go on, each moment stands beside the same virtual time, and stays there', () => {
+test('the runs stay aligned by virtual time while both grow', () => {
   const [here, there] = [createJournal(), createJournal()];
   const align = createAligner();
   const command = { kind: 'command', data: { command: { heal: true } } };
   const message = { id: 1, type: 'x', reply: false, from: 'a', to: 'b', sent: 1000, arrives: 15_000 };
-  // A message that is delivered early takes its time here, and there is none there.
+  // A message delivered early takes presentation time in this run and has no counterpart in the other.
   here.append(
     [
       event(1, { kind: 'command' }),
@@ -121,7 +121,7 @@ test('while both runs go on, each moment stands beside the same virtual time, an
   assert.deepEqual(apart(4), [0, 0, 0, 0]);
 });
 
-test('one request follows the other, and slow answers make it wait and this run stay further behind', async () => {
+test('sends one request at a time, and backs off and lags further after slow responses', async () => {
   let wall = 0;
   const pace = createPace(() => wall);
   /** @type {Array<[took: number, pause: number, behind: number]>} */
@@ -138,16 +138,16 @@ test('one request follows the other, and slow answers make it wait and this run 
       wall += took;
     });
     assert.equal(pace.behind(), behind);
-    assert.ok(pace.ready(false), 'who has paused need not wait');
+    assert.ok(pace.ready(false), 'no delay while paused');
     wall += pause - 1;
     assert.equal(pace.ready(true), false);
     wall += 1;
   }
   await assert.rejects(pace.ask(() => Promise.reject(new Error('away'))));
-  assert.equal(pace.ready(false), false, 'but not at once after a failure');
+  assert.equal(pace.ready(false), false, 'no immediate retry after a failure');
 });
 
-test('of what is done otherwise there, only that is told which has come so far', () => {
+test('reports skipped commands and node mappings only up to the current event', () => {
   const other = /** @type {any} */ ({
     skipped: [{ seq: 9 }],
     parts: [

@@ -13,7 +13,7 @@ import { createStore } from '../../../static/js/store/store.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
 import { event, recorded } from '../recorded.js';
 
-/** A page without a screen: the store, the cursor, and a server that records its requests. */
+/** Returns a headless page: a store, a player, and a fake server that records requests. */
 function page(/** @type {'election'|'sandbox'} */ name, /** @type {'presenter'|'viewer'} */ role = 'presenter') {
   const store = createStore();
   store.opened({ ...recorded(name), role });
@@ -79,7 +79,7 @@ function page(/** @type {'election'|'sandbox'} */ name, /** @type {'presenter'|'
 }
 
 /**
- * Runs a command as the server would: it sends new events, on a new branch if necessary.
+ * Makes the fake server handle commands by sending a new event, on a new branch if necessary.
  * @param {ReturnType<typeof page>} uiState
  */
 function serve({ store, player, answers, noticed }) {
@@ -109,7 +109,7 @@ function serve({ store, player, answers, noticed }) {
   };
 }
 
-test('Play at the head asks the server; behind it, it replays first', async () => {
+test('Play sends a request at the head, and replays up to the head first when behind it', async () => {
   const uiState = page('sandbox');
   uiState.dispatch({ type: 'play' });
   assert.deepEqual(uiState.asked, [['play', { rate: 1 / 20 }]]);
@@ -122,7 +122,7 @@ test('Play at the head asks the server; behind it, it replays first', async () =
   assert.deepEqual(uiState.asked, [['play', { rate: 1 / 20 }]]);
 });
 
-test('a run that rests can be played and has a word for a step while the one beside it goes on', async () => {
+test('an idle run can be played while the compared run continues, and stepping it shows a notice', async () => {
   const { uiState, asked, answers, dispatch, settle } = page('sandbox');
   uiState.along = { goesOn: true, at: (model) => model };
   dispatch({ type: 'play' });
@@ -135,7 +135,7 @@ test('a run that rests can be played and has a word for a step while the one bes
   assert.equal(uiState.error, null);
 });
 
-test('a new cluster runs at once, unless it waits for a client', async () => {
+test('a new cluster starts playing immediately unless it needs a client request', async () => {
   for (const protocol of ['raft', 'multipaxos', 'zab', 'paxos']) {
     const uiState = page('sandbox');
     Object.assign(/** @type {any} */ (uiState.store.session()), { cluster: { protocol } });
@@ -145,14 +145,14 @@ test('a new cluster runs at once, unless it waits for a client', async () => {
   }
 });
 
-test('Play while the server plays is to catch up', () => {
+test('Play catches up with the head if the server is already playing', () => {
   const uiState = page('sandbox');
   uiState.store.setPlaying({ on: true, rate: 1 });
   uiState.dispatch({ type: 'play' });
   assert.deepEqual([uiState.asked.length, uiState.player.following()], [0, true]);
 });
 
-test('seeking while live stops the server where one steers, and only following where one watches', () => {
+test('seeking while live pauses the server for a presenter, but only stops following for a viewer', () => {
   for (const role of /** @type {const} */ (['presenter', 'viewer'])) {
     const uiState = page('sandbox', role);
     uiState.store.setPlaying({ on: true, rate: 1 });
@@ -167,7 +167,7 @@ test('seeking while live stops the server where one steers, and only following w
   }
 });
 
-test("acting at the head of one's own branch names no point; in the past and in a lesson it does", async () => {
+test("a command includes a position in the past or in a lesson, but not at the head of the user's branch", async () => {
   const uiState = page('sandbox');
   serve(uiState);
   uiState.dispatch({ type: 'command', command: { crash: 'node1' } });
@@ -186,7 +186,7 @@ test("acting at the head of one's own branch names no point; in the past and in 
   assert.deepEqual(lesson.asked[0][1].at, { branch: 'main', seq: lesson.store.last('main') });
 });
 
-test('commands sent together stay together: one branch, not one each', async () => {
+test('commands dispatched together share one branch', async () => {
   const uiState = page('election');
   serve(uiState);
   uiState.dispatch({ type: 'lessonStep', index: 2 });
@@ -209,7 +209,7 @@ test('commands sent together stay together: one branch, not one each', async () 
   assert.equal(uiState.player.seq(), seq + 3);
 });
 
-test('what is refused is told, and the next command goes its way', async () => {
+test('shows the error of a rejected command and clears it on the next command', async () => {
   const uiState = page('sandbox');
   uiState.answers.do = () => {
     throw new Error('do.timeout: there is no node9; use node1');
@@ -223,7 +223,7 @@ test('what is refused is told, and the next command goes its way', async () => {
   assert.equal(uiState.uiState.error, null);
 });
 
-test('a step at the head of a sandbox makes the next thing happen; elsewhere it only looks', async () => {
+test('Step advances the simulation at the head of a sandbox and only moves the cursor elsewhere', async () => {
   const uiState = page('sandbox');
   uiState.dispatch({ type: 'stepBack' });
   const seq = uiState.player.seq();
@@ -236,7 +236,7 @@ test('a step at the head of a sandbox makes the next thing happen; elsewhere it 
   assert.deepEqual(uiState.asked, [['do', { command: { step: 1 } }]]);
 });
 
-test('steps pressed quickly do not get lost', () => {
+test('does not drop rapid step presses', () => {
   const uiState = page('election');
   uiState.dispatch({ type: 'toStart' });
   const worth = uiState
@@ -248,7 +248,7 @@ test('steps pressed quickly do not get lost', () => {
   assert.equal(uiState.player.seq(), worth[4]);
 });
 
-test('the next election and the next commit of what is recorded', () => {
+test('seeks to the next recorded election or commit without a request', () => {
   const uiState = page('sandbox');
   uiState.dispatch({ type: 'toStart' });
   uiState.dispatch({ type: 'nextElection' });
@@ -258,7 +258,7 @@ test('the next election and the next commit of what is recorded', () => {
   assert.deepEqual(uiState.asked, []);
 });
 
-test('at the head, time passes to the next election and to the next commit, also while the server plays', async () => {
+test('at the head, pauses the server and runs until the next election or commit', async () => {
   const uiState = page('sandbox');
   serve(uiState);
   const { nodes } = uiState.model().view;
@@ -277,7 +277,7 @@ test('at the head, time passes to the next election and to the next commit, also
   ]);
 });
 
-test('where no election and no commit comes, a sentence tells what would bring one', () => {
+test('explains why no election or commit is coming', () => {
   const node = (/** @type {any} */ fields) => ({ crashed: false, state: 'follower', term: 1, log: [], ...fields });
   const leads = node({ state: 'leader', commitIndex: 0 });
   const follows = node({ commitIndex: 0 });
@@ -301,7 +301,7 @@ test('where no election and no commit comes, a sentence tells what would bring o
   }
 });
 
-test('time that would pass in vain is told in the words of the page', async () => {
+test('shows an explanation instead of an error when run_until is rejected', async () => {
   const uiState = page('sandbox');
   uiState.answers.do = () => {
     throw new RequestError({ code: 'refused', message: 'did not come about', where: 'run_until' });
@@ -312,7 +312,7 @@ test('time that would pass in vain is told in the words of the page', async () =
   assert.match(String(uiState.uiState.notice), /^node\d leads, so no election is due/);
 });
 
-test('on a branch that left its lesson, Next leads back to the lesson', async () => {
+test('Next returns to the lesson from a branch that left it', async () => {
   const uiState = page('election');
   serve(uiState);
   uiState.dispatch({ type: 'command', command: { crash: 'node1' } });
@@ -323,13 +323,13 @@ test('on a branch that left its lesson, Next leads back to the lesson', async ()
   assert.equal(uiState.store.active(), 'main');
 });
 
-test('who watches can look at another branch, on this page only', async () => {
+test('a viewer can visit another branch without switching the room', async () => {
   const watching = page('sandbox', 'viewer');
   watching.dispatch({ type: 'branch', id: 'b1' });
   assert.deepEqual(watching.asked, [['visit', 'b1']]);
 });
 
-test('Escape lets go of one thing at a time', () => {
+test('Escape clears the error, notice, selection and tool one at a time', () => {
   const uiState = page('sandbox');
   Object.assign(uiState.uiState, { error: 'e', notice: 'n', selection: { kind: 'node', id: 'node1' }, tool: 'cut' });
   const left = [];
@@ -346,7 +346,7 @@ test('Escape lets go of one thing at a time', () => {
   ]);
 });
 
-test('what to compare with: the step before in a lesson, the moment before in a cluster that runs', () => {
+test('the previous view is the preceding step in a lesson and the preceding instant in a sandbox', () => {
   const lesson = page('election');
   lesson.dispatch({ type: 'lessonStep', index: 1 });
   assert.equal(lesson.model().previous?.nodes.node1.state, 'follower');
@@ -359,7 +359,7 @@ test('what to compare with: the step before in a lesson, the moment before in a 
   assert.equal(changed.length, 1);
 });
 
-/** Answers requests for the outcome of a prediction during a test. */
+/** Stubs `fetch` with a prediction outcome while `run` executes. */
 async function withOutcome(/** @type {any} */ answer, /** @type {(asked: string[]) => Promise<void>} */ run) {
   const known = globalThis.fetch;
   /** @type {string[]} */
@@ -377,7 +377,7 @@ async function withOutcome(/** @type {any} */ answer, /** @type {(asked: string[
   }
 }
 
-/** The first election, at the step that asks for a prediction. */
+/** Returns a page on the election lesson, at the step that asks for a prediction. */
 function asking() {
   const uiState = page('election');
   const { steps } = /** @type {any} */ (uiState.store.lesson());
@@ -398,7 +398,7 @@ function asking() {
   };
 }
 
-test('a wrong prediction is answered by what happens; a right one when asked', async () => {
+test('shows the outcome automatically after a wrong prediction and on request after a correct one', async () => {
   const { uiState, step, wrong, right, later, events } = asking();
   await withOutcome({ events, now: 0 }, async (asked) => {
     uiState.dispatch({ type: 'answer', step: step.index, choice: right });
@@ -418,7 +418,7 @@ test('a wrong prediction is answered by what happens; a right one when asked', a
   });
 });
 
-test('what cannot be fetched is said, and can be asked for again', async () => {
+test('reports a failed outcome fetch and retries on the next request', async () => {
   const { uiState, step, later, events } = asking();
   await withOutcome(null, async () => {
     uiState.dispatch({ type: 'outcome', step: step.index });
@@ -432,7 +432,7 @@ test('what cannot be fetched is said, and can be asked for again', async () => {
   });
 });
 
-test('a command given while something else is shown is carried out where the lesson stood', async () => {
+test("a command given while an outcome is shown runs at the lesson's position", async () => {
   const { uiState, step, later, events } = asking();
   await withOutcome({ events, now: 0 }, async () => {
     uiState.dispatch({ type: 'outcome', step: step.index });
@@ -443,33 +443,33 @@ test('a command given while something else is shown is carried out where the les
   assert.deepEqual(uiState.asked, [['do', { command: { crash: 'node1' }, at: { branch: 'main', seq: step.end } }]]);
 });
 
-test('to try it out is to go on from the state at hand', async () => {
+test('trying it out forks at the current position', async () => {
   const { uiState, step } = asking();
   uiState.dispatch({ type: 'tryOut' });
   assert.deepEqual(uiState.asked, [['fork', { at: { branch: 'main', seq: step.end } }]]);
 });
 
-test('a guess that was put together is given by going on, by an event or by a step of the lesson', () => {
+test('Step and Next each submit a pending guess exactly once', () => {
   for (const type of /** @type {const} */ (['step', 'next'])) {
     const uiState = page('election');
     uiState.dispatch({ type: 'lessonStep', index: 0 });
     uiState.dispatch({ type: 'predict' });
     uiState.dispatch({ type });
     uiState.run(5000);
-    assert.equal(uiState.model().guess?.turn, null, 'nobody guessed');
+    assert.equal(uiState.model().guess?.turn, null, 'no guess was made');
     uiState.dispatch({ type: 'lessonStep', index: 0 });
     uiState.dispatch({ type: 'weigh', guess: { node: 'node1', field: 'state', value: 'candidate' } });
     uiState.dispatch({ type });
     uiState.run(5000);
     const { guess, step, seq } = uiState.model();
     assert.deepEqual([guess?.turn?.mark, guess?.score, step], ['right', { right: 1, partly: 0, wrong: 0 }, 1], type);
-    assert.ok(seq >= Number(guess?.turn?.to), 'the turn is in sight, and so is its verdict');
+    assert.ok(seq >= Number(guess?.turn?.to), 'the turn and its grade are visible');
     uiState.dispatch({ type });
-    assert.deepEqual(uiState.model().guess?.score, { right: 1, partly: 0, wrong: 0 }, 'a guess is given once');
+    assert.deepEqual(uiState.model().guess?.score, { right: 1, partly: 0, wrong: 0 }, 'a guess is submitted once');
   }
 });
 
-test('a branch knows at which step it left the lesson, also after all that was done is taken back', () => {
+test('a branch and its descendants remember the step at which they left the lesson', () => {
   const uiState = page('election');
   const { steps } = /** @type {any} */ (uiState.store.lesson());
   uiState.dispatch({ type: 'lessonStep', index: 2 });

@@ -9,7 +9,7 @@ import { createStore } from '../../../static/js/store/store.js';
 import { recorded } from '../recorded.js';
 
 /**
- * A page in a room, without a screen. What it does is noted in `done`, what it asks the room in `asked`.
+ * Returns a headless page in a room. It records side effects in `done` and requests in `asked`.
  * @param {'lesson'|'sandbox'} kind
  * @param {'presenter'|'viewer'} role
  * @param {Record<string, any>} [more]
@@ -92,7 +92,7 @@ const PLACE = {
   compare: null,
 };
 
-test('a student is where the teacher is: at the step, the moment, the panel and the comparison', async () => {
+test("a student follows the teacher's step, event, panel and comparison", async () => {
   const { classroom, lessonPlayer, player, uiState, store, done, settle } = page('lesson', 'viewer');
   const steps = /** @type {any} */ (store.lesson()).steps;
   classroom.placed({ ...PLACE, step: 4, seq: steps[4].end, tab: 'panel-events', compare: 'paper' });
@@ -106,10 +106,10 @@ test('a student is where the teacher is: at the step, the moment, the panel and 
   assert.equal(player.seq(), steps[4].start);
   classroom.placed({ ...PLACE, step: 5, seq: steps[5].end, goes: true });
   await settle();
-  assert.equal(lessonPlayer.step(), 4, 'the moment was another one, so it jumps and does not play');
+  assert.equal(lessonPlayer.step(), 4, 'jumps instead of playing from a different position');
 });
 
-test('the next step is played and not jumped to', async () => {
+test("a student's page plays the next step instead of jumping to it", async () => {
   const { classroom, lessonPlayer, player, store, settle } = page('lesson', 'viewer');
   const steps = /** @type {any} */ (store.lesson()).steps;
   classroom.placed({ ...PLACE, step: 1, seq: steps[1].end, goes: true });
@@ -119,7 +119,7 @@ test('the next step is played and not jumped to', async () => {
   assert.ok(player.moving());
 });
 
-test('who looks around alone is left alone, until the way back', async () => {
+test('a student who navigates independently stops following until rejoining the class', async () => {
   const { classroom, dispatch, lessonPlayer, uiState, store, settle } = page('lesson', 'viewer');
   const steps = /** @type {any} */ (store.lesson()).steps;
   assert.ok(uiState.classroom.following);
@@ -133,7 +133,7 @@ test('who looks around alone is left alone, until the way back', async () => {
   assert.equal(lessonPlayer.step(), 6);
 });
 
-test('a teacher tells where the page is, if there is anybody', async () => {
+test("the teacher's page sends throttled position updates once students are present", async () => {
   const { classroom, dispatch, asked, later, model, settle } = page('lesson', 'presenter');
   classroom.part.update(model());
   assert.equal(asked.length, 0);
@@ -143,13 +143,13 @@ test('a teacher tells where the page is, if there is anybody', async () => {
   assert.equal(asked[0][1].place.step, 0);
   dispatch({ type: 'next' });
   classroom.part.update(model());
-  assert.equal(asked.length, 1, 'not more often than anybody could see');
+  assert.equal(asked.length, 1, 'updates are throttled');
   later.shift()?.();
   await settle();
   assert.equal(asked[1][1].place.step, 1);
 });
 
-test('of two devices that steer, the one that was used last leads', async () => {
+test('with two presenter devices, the most recently used one leads', async () => {
   const { classroom, dispatch, asked, lessonPlayer, store, model, settle, later } = page('lesson', 'presenter');
   const steps = /** @type {any} */ (store.lesson()).steps;
   classroom.told({ taught: true, away: false, acts: [], question: null, code: '1', people: 1, helpers: 1 });
@@ -164,7 +164,7 @@ test('of two devices that steer, the one that was used last leads', async () => 
   assert.equal(asked.find(([name]) => name === 'show')?.[1].place.step, 3);
 });
 
-test('a question of the lesson is put to the class once, and ends with the step', async () => {
+test('a lesson question is sent to the class once and closes when the step ends', async () => {
   const { classroom, dispatch, asked, lessonPlayer, store, model, settle } = page('lesson', 'presenter');
   const steps = /** @type {any} */ (store.lesson()).steps;
   const at = steps.findIndex((/** @type {any} */ { ask, predict }) => ask || predict);
@@ -188,7 +188,7 @@ test('a question of the lesson is put to the class once, and ends with the step'
   classroom.told({ ...told, question: { ...ended, counts: question.choices.map(() => 0) } });
   lessonPlayer.go(at);
   classroom.part.update(model());
-  assert.equal(questions().length, 2, 'nobody had answered, so it is put again');
+  assert.equal(questions().length, 2, 'an unanswered question is sent again');
 
   dispatch({ type: 'next' });
   await settle();
@@ -197,10 +197,14 @@ test('a question of the lesson is put to the class once, and ends with the step'
   classroom.part.update(model());
   classroom.part.update(model());
   const closed = asked.filter(([name]) => name === 'close').map(([, request]) => request);
-  assert.deepEqual(closed, [{ question: 1 }, { question: 2 }], 'the teacher has gone on before it came');
+  assert.deepEqual(
+    closed,
+    [{ question: 1 }, { question: 2 }],
+    'closes a question that arrives after the teacher moved on',
+  );
 });
 
-test('the answers disappear for everybody once the teacher has gone on or put them away', async () => {
+test('dismisses the results for all students once the teacher moves on', async () => {
   const question = { id: 3, open: false, text: '?', choices: ['a'], counts: [1] };
   const told = { taught: true, away: false, acts: [], question, code: '1', people: 1, helpers: 0 };
   const teacher = page('lesson', 'presenter');
@@ -220,7 +224,7 @@ test('the answers disappear for everybody once the teacher has gone on or put th
   assert.equal(there.uiState.classroom.dismissed, 3);
 });
 
-test('who has only looked at something on the stage follows again', async () => {
+test('a student resumes following after deselecting, unless they also moved the cursor', async () => {
   const { dispatch, uiState } = page('lesson', 'viewer');
   const look = () => dispatch({ type: 'select', selection: { kind: 'node', id: 'node2' } });
   look();
@@ -233,7 +237,7 @@ test('who has only looked at something on the stage follows again', async () => 
   assert.ok(!uiState.classroom.following);
 });
 
-test('an answer counts for oneself once the question is closed', async () => {
+test("records a student's answer only after the question closes", async () => {
   const { classroom, dispatch, asked, uiState, settle } = page('lesson', 'viewer');
   const question = { id: 4, open: true, text: '?', choices: ['a', 'b'], kind: /** @type {const} */ ('ask'), step: 2 };
   classroom.told({ taught: true, away: false, acts: [], question });
@@ -245,7 +249,7 @@ test('an answer counts for oneself once the question is closed', async () => {
   assert.deepEqual(uiState.answers, { 2: 1 });
 });
 
-test('a click on a server answers a question about servers, and opens no menu', async () => {
+test('clicking a node answers a question about nodes instead of selecting it', async () => {
   const { classroom, dispatch, asked, done, settle } = page('sandbox', 'viewer');
   const question = { id: 1, open: true, text: '?', choices: ['node1', 'node2'], kind: /** @type {const} */ ('nodes') };
   classroom.told({ taught: true, away: false, acts: [], question });
@@ -255,7 +259,7 @@ test('a click on a server answers a question about servers, and opens no menu', 
   assert.ok(!done.includes('select'));
 });
 
-test('who watches tries things in a room of their own', async () => {
+test('a viewer who tries something out gets a copy of the room', async () => {
   const { dispatch, asked, done, settle } = page('lesson', 'viewer');
   dispatch({ type: 'tryOut' });
   await settle();
@@ -263,7 +267,7 @@ test('who watches tries things in a room of their own', async () => {
   assert.deepEqual(done, ['token own secret', '/room/own?class=r']);
 });
 
-test('a question that nobody can answer any more disappears with the room', () => {
+test('dismisses an open question when the room is gone, but not while reconnecting', () => {
   const { classroom, uiState, model } = page('lesson', 'viewer');
   const question = { id: 5, open: true, text: '?', choices: ['a', 'b'] };
   classroom.told({ taught: true, away: false, acts: [], question });

@@ -11,26 +11,30 @@ import { createStore } from '../../../static/js/store/store.js';
 import { createUndo } from '../../../static/js/controllers/undo.js';
 import { event, recorded } from '../recorded.js';
 
-/** How many events the room has. */
+/** The number of events in the room. */
 const LAST = 120_000;
 
-/** How many of them a page gets that comes late, and how many at once when it asks for earlier ones. */
+/** The number of events sent to a late joiner, and per request for earlier events. */
 const LATE = 10_000;
 const PART = 50_000;
 
-/** An event every ms. @param {number} from @param {number} to */
+/** Returns one event per millisecond. @param {number} from @param {number} to */
 const events = (from, to) =>
   Array.from({ length: to - from }, (_, i) =>
     event(from + i + 1, { time: (from + i + 1) * 1000, kind: from + i + 1 === 70_000 ? 'command' : 'applied' }),
   );
 
-/** The answer of the room: events up to `to`, and the state before them. @param {number} to @param {number} count */
+/**
+ * Returns a response with `count` events up to `to` and the snapshot before them.
+ * @param {number} to
+ * @param {number} count
+ */
 function part(to, count) {
   const seq = Math.max(0, to - count);
   return { snapshot: seq ? { view: { ...EMPTY, time: seq * 1000 }, seq } : null, events: events(seq, to) };
 }
 
-/** A page that came late to a room. */
+/** Returns a page that joined the room late. */
 function latePage() {
   const store = createStore();
   const session = recorded('sandbox');
@@ -52,16 +56,16 @@ function latePage() {
   return { store, player, uiState, room, changed() {}, asked, model };
 }
 
-test('a moment that the page does not have is fetched, as far back as necessary', async () => {
+test('fetches earlier events until the requested one is loaded', async () => {
   const page = latePage();
   assert.equal(page.model().first, LAST - LATE + 1);
   await goBackTo(page, 50_000);
   assert.deepEqual([page.model().seq, page.model().first, page.model().time], [50_000, 10_001, 50_000_000]);
   await goBackTo(page, 60_000);
-  assert.equal(page.asked.length, 2, 'what the page has is not fetched again');
+  assert.equal(page.asked.length, 2, 'loaded events are not fetched again');
 });
 
-test('who goes elsewhere while earlier events come stays there', async () => {
+test('keeps the cursor in place if the user seeks while earlier events load', async () => {
   const page = latePage();
   const back = goBackTo(page, 50_000);
   page.player.seekSeq(LAST);
@@ -69,7 +73,7 @@ test('who goes elsewhere while earlier events come stays there', async () => {
   assert.equal(page.player.seq(), LAST);
 });
 
-test('a branch from an early moment has an overview, because much came before its first event on the page', () => {
+test('a branch forked before the first loaded event is marked as partial', () => {
   const { store, player, model } = latePage();
   const at = LAST - LATE;
   store.branched({ ...store.branches()[0], id: 'b1', parent: 'main', at, last: at }, 'b1');
@@ -77,14 +81,14 @@ test('a branch from an early moment has an overview, because much came before it
   assert.deepEqual([model().events.length, model().first, model().partial], [0, at + 1, true]);
 });
 
-test('a command can be undone that the page no longer has', async () => {
+test('undoes a command that is no longer loaded', async () => {
   const page = latePage();
   const { undo } = createUndo({ ...page, arrival: async () => {} });
   assert.equal(await undo(), true);
   assert.deepEqual(page.asked.at(-1), ['fork', { at: { branch: 'main', seq: 69_999 } }]);
 });
 
-test('of a long branch, the comparison fetches the time that this run shows', async () => {
+test('comparing with a long branch fetches only the time range of the current run', async () => {
   const { store, model, room } = latePage();
   const main = store.branches()[0];
   for (const [first, at] of [
@@ -97,8 +101,8 @@ test('of a long branch, the comparison fetches the time that this run shows', as
     const branches = [main, { ...main, id: 'b1', parent: 'main', at, last: 35_000 }];
     const page = { ...model(), branch: 'b1', branches, span: /** @type {[number, number]} */ ([0, own.end()]) };
     const other = await fetchOtherRun(room.ask, { ...page, timeAt: own.timeAt }, own, 'branch:main');
-    assert.ok(other.journal.timeAt(0) <= own.timeAt(0), `from ${first}: it begins with this run or before`);
-    assert.ok(other.journal.now() > own.now() && other.journal.last() < LAST, 'it goes on a little longer');
+    assert.ok(other.journal.timeAt(0) <= own.timeAt(0), `from ${first}: starts no later than this run`);
+    assert.ok(other.journal.now() > own.now() && other.journal.last() < LAST, 'extends slightly past this run');
     assert.equal(isBehind(other, { ...page, timeAt: own.timeAt }), false);
   }
 });

@@ -10,26 +10,30 @@ import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { event, recorded } from '../recorded.js';
 
-/** How many events a page may lack and still gets each of them, and how many it gets otherwise. */
+/** The largest gap that the server fills completely, and the number of recent events it sends for a larger one. */
 const MOST = 1000;
 const LATEST = 300;
 
-/** The speed of the room: virtual seconds per real second. There is an event every virtual ms. */
+/** The room's speed in virtual seconds per real second. One event occurs per virtual millisecond. */
 const RATE = 10;
 
 /**
- * A page in a room that plays. `playFor` and `breakFor` take real ms.
+ * Returns a page in a playing room. `playFor` and `breakFor` take real milliseconds.
  * @param {'presenter'|'viewer'} role
  */
 async function pageInRoom(role) {
   const sandbox = recorded('sandbox');
   const main = { ...sandbox.branches[0], last: 0, now: 0 };
-  /** Its time is in virtual ms. */
+  /** The fake server's state. `now` is in virtual milliseconds. */
   const server = { now: 0, branches: [main], branch: 'main', playing: { on: true, rate: RATE } };
   const events = (/** @type {number} */ from, /** @type {number} */ to) =>
     Array.from({ length: to - from }, (_, i) => event(from + i + 1, { time: (from + i + 1) * 1000 }));
   const last = () => server.now;
-  /** What a page lacks that has the events up to `have`. @param {number} have @param {number} most */
+  /**
+   * Returns the events after `have`, or a snapshot and the latest events if more than `most` are missing.
+   * @param {number} have
+   * @param {number} most
+   */
   function since(have, most = MOST) {
     const seq = last() - have <= most ? have : last() - LATEST;
     const cut = seq > have;
@@ -130,14 +134,14 @@ async function pageInRoom(role) {
     settle,
     last,
     now: () => clock,
-    /** Somebody who steers goes on from an event on another branch. @param {number} at */
+    /** Simulates a presenter forking a new branch at event `at`. @param {number} at */
     branchOff(at) {
       server.branches = [main, { ...main, id: 'b1', parent: 'main', at }];
       server.branch = 'b1';
     },
-    /** The server stops playing, as nothing is left to happen. */
+    /** Simulates the server stopping because the cluster is idle. */
     rest: () => takers.playing({ on: false, rate: RATE, why: 'quiet' }),
-    /** The server says whether rooms stand still. @param {boolean} lasts */
+    /** Simulates a notice that rooms have stalled or resumed. @param {boolean} lasts */
     still: (lasts) => takers.notice({ message: lasts ? 'nothing goes on' : 'all goes on', lasts }),
     /** @param {number} ms */
     async breakFor(ms, meanwhile = () => {}) {
@@ -156,24 +160,23 @@ const SHORT = 60;
 const LONG = 6000;
 
 /**
- * Where the page is when the connection breaks, and where it is once the connection is back: with the room, or still at
- * the same event.
+ * The page's state before the disconnect, and whether it stays at its event after reconnecting instead of catching up.
  * @type {Array<[state: string, role: 'presenter'|'viewer', before: (page: Page) => void, stays?: boolean]>}
  */
 const STATES = [
   ['following at the end', 'viewer', () => {}],
   ['following, far behind', 'viewer', ({ player, now }) => (player.seekSeq(100), player.live(now()))],
-  ['steering, far behind', 'presenter', ({ player, now }) => (player.seekSeq(100), player.live(now()))],
-  ['coming to rest after a pause that the room never heard of', 'presenter', ({ player, now }) => player.pause(now())],
+  ['presenting, far behind', 'presenter', ({ player, now }) => (player.seekSeq(100), player.live(now()))],
+  ['stopping after a pause that never reached the server', 'presenter', ({ player, now }) => player.pause(now())],
   [
-    'on the way to the end',
+    'moving to the head',
     'viewer',
     ({ player, now }) => (player.seekSeq(100), player.moveTo(player.journal().last(), now())),
   ],
-  ['looking back', 'viewer', ({ player }) => player.seekSeq(100), true],
-  ['looking back while steering', 'presenter', ({ player }) => player.seekSeq(100), true],
+  ['viewing the past', 'viewer', ({ player }) => player.seekSeq(100), true],
+  ['viewing the past as a presenter', 'presenter', ({ player }) => player.seekSeq(100), true],
   [
-    'following a teacher who looks back',
+    'following a teacher who views the past',
     'viewer',
     ({ player, uiState }) => {
       player.seekSeq(100);
@@ -183,12 +186,12 @@ const STATES = [
 ];
 
 for (const [state, role, before, stays = false] of STATES) {
-  test(`after a lost connection: ${state}`, async () => {
+  test(`restores the position after a reconnect: ${state}`, async () => {
     for (const ms of [SHORT, LONG]) {
       const page = await pageInRoom(role);
       before(page);
       await page.breakFor(ms);
-      assert.equal(page.player.journal(), page.store.journal(), `${ms} ms: it shows what has arrived`);
+      assert.equal(page.player.journal(), page.store.journal(), `${ms} ms: shows the received events`);
       assert.equal(page.player.seq(), stays ? 100 : page.last(), `${ms} ms: at once`);
       page.playFor(1000);
       const { behind, live } = page.model();
@@ -199,7 +202,7 @@ for (const [state, role, before, stays = false] of STATES) {
   });
 }
 
-test('where nothing is left to happen it says so, and of both sides if two runs are compared', async () => {
+test('shows a notice when the cluster is idle, covering both runs in a comparison', async () => {
   for (const [goesOn, words] of /** @type {const} */ ([
     [null, /by itself\. $/],
     [false, /on either side/],
@@ -211,7 +214,7 @@ test('where nothing is left to happen it says so, and of both sides if two runs 
   }
 });
 
-test('why rooms stand still is said until they go on, or until the page has entered anew', async () => {
+test('shows a stall notice until rooms resume or the page reconnects', async () => {
   const page = await pageInRoom('viewer');
   const said = () => [page.uiState.notice, page.uiState.trouble];
   page.still(true);
@@ -223,7 +226,7 @@ test('why rooms stand still is said until they go on, or until the page has ente
   assert.equal(page.uiState.trouble, null);
 });
 
-test('after a lost connection: the room shows another branch, and so does whoever did not choose one', async () => {
+test("after a reconnect, switches to the room's branch unless the user is visiting another", async () => {
   const page = await pageInRoom('viewer');
   page.player.seekSeq(100);
   await page.breakFor(SHORT, () => page.branchOff(50));
@@ -239,7 +242,7 @@ test('after a lost connection: the room shows another branch, and so does whoeve
   assert.deepEqual([page.store.active(), page.player.seq()], ['b1', page.last()]);
 });
 
-test('after a lost connection: a lesson stays at its step, and at its moment', async () => {
+test('after a reconnect, a lesson keeps its position', async () => {
   const page = await pageInRoom('viewer');
   page.answers.open = () => recorded('partition');
   await page.breakFor(SHORT);
@@ -250,14 +253,14 @@ test('after a lost connection: a lesson stays at its step, and at its moment', a
   }
 });
 
-test('a page that was sent less because it did not keep up goes on with the room, or stays where it looks', async () => {
+test('after a resync, a slow client keeps following the room or stays at its earlier event', async () => {
   for (const stays of [false, true]) {
     const page = await pageInRoom('viewer');
     if (stays) page.player.seekSeq(100);
     for (let times = 0; times < 3; times += 1) {
       page.playFor(500, false);
       page.playFor(20);
-      if (stays) assert.equal(page.player.seq(), 100, 'also before the room has sent again what led there');
+      if (stays) assert.equal(page.player.seq(), 100, 'stays in place while earlier events reload');
     }
     await page.settle();
     page.playFor(1000);
@@ -268,7 +271,7 @@ test('a page that was sent less because it did not keep up goes on with the room
   }
 });
 
-test('until the room has sent again what led to an earlier moment, one stays there or goes to the end', async () => {
+test('while earlier events reload, the user can stay at the old event or jump to the head', async () => {
   for (const goes of [false, true]) {
     const page = await pageInRoom('viewer');
     const { earlier } = page.answers;

@@ -4,26 +4,26 @@ import { createLessonAddress } from '../../../static/js/controllers/lesson_url.j
 
 /**
  * @typedef {object} Case
- * @property {string} opened What follows the "?" of the address.
- * @property {Array<number|null>} read The steps that are shown, from 0; null is a run of the reader's own.
- * @property {string} then What follows the "?" at the end.
- * @property {number} written How often the address was changed.
+ * @property {string} opened The initial query string.
+ * @property {Array<number|null>} read The zero-based steps shown, in order; null stands for the reader's own branch.
+ * @property {string} then The expected final query string.
+ * @property {number} written The expected number of URL updates.
  */
 
 /** @type {Record<string, Case>} */
 const CASES = {
   'a reader who stays': { opened: '', read: [0, 0], then: '', written: 0 },
-  'a reader who goes on': { opened: '', read: [0, 1, 2], then: 'step=3', written: 2 },
+  'a reader who advances': { opened: '', read: [0, 1, 2], then: 'step=3', written: 2 },
   'a reader who goes back': { opened: 'step=5', read: [4, 3], then: 'step=4', written: 1 },
   'a step that does not exist': { opened: 'step=99', read: [21], then: 'step=22', written: 1 },
   'an event': { opened: 'event=40', read: [6, 6], then: 'event=40', written: 0 },
-  'an event that is left': { opened: 'step=7&event=40', read: [6, 7], then: 'step=8', written: 1 },
+  'leaving a linked event': { opened: 'step=7&event=40', read: [6, 7], then: 'step=8', written: 1 },
   'a comparison': { opened: 'step=3&compare=paper', read: [2, 3], then: 'step=4&compare=paper', written: 1 },
-  'a run of its own': { opened: 'step=3', read: [2, null, null], then: 'step=3', written: 0 },
+  "the reader's own branch": { opened: 'step=3', read: [2, null, null], then: 'step=3', written: 0 },
 };
 
 for (const [name, { opened, read, then, written }] of Object.entries(CASES)) {
-  test(`the address of a lesson names the step that is read: ${name}`, (context) => {
+  test(`the lesson URL tracks the current step: ${name}`, (context) => {
     context.mock.timers.enable({ apis: ['setTimeout'] });
     const asked = Object.fromEntries(new URLSearchParams(opened));
     const location = { href: `http://localhost/lesson/x${opened && '?'}${opened}` };
@@ -48,7 +48,7 @@ for (const [name, { opened, read, then, written }] of Object.entries(CASES)) {
     const left = new URLSearchParams(then);
     assert.deepEqual([asked.step ?? null, asked.event ?? null], [left.get('step'), left.get('event')]);
 
-    // Who drags the knob through the whole lesson changes the address once.
+    // Scrubbing through the whole lesson updates the URL only once.
     for (const step of [9, 10, 11, 12]) {
       show(step);
       context.mock.timers.tick(100);

@@ -6,7 +6,7 @@ import { createStore } from '../../../static/js/store/store.js';
 import { LONGEST_SESSION, fitToServer } from '../../../static/js/export/links.js';
 import { recorded } from '../recorded.js';
 
-/** @param {Record<string, any>} saved As the server saves it, because only the server computes digests. */
+/** @param {Record<string, any>} saved A run as saved by the server, which alone computes digests. */
 function withoutDigests(saved) {
   return { ...saved, branches: saved.branches.map((/** @type {any} */ { digest, ...rest }) => rest) };
 }
@@ -18,7 +18,7 @@ function opened(name) {
   return store;
 }
 
-/** A browser's storage with limited space, in characters. @param {number} [most] */
+/** Returns a fake Web Storage object with a quota of `most` characters. @param {number} [most] */
 function shelf(most = Infinity) {
   /** @type {Map<string, string>} */
   const held = new Map();
@@ -47,14 +47,14 @@ const RUN = {
   ],
 };
 
-test('what the page puts together is what the server saves', () => {
+test('the run that the page assembles matches the one that the server saves', () => {
   for (const name of /** @type {const} */ (['election', 'sandbox'])) {
     const { saved } = recorded(name);
     assert.deepEqual(opened(name).saved(saved.moment.event), withoutDigests(saved));
   }
 });
 
-test('what frames and branches tell of what was done is in the run', () => {
+test('the saved run includes command logs from frames and new branches', () => {
   const store = opened('sandbox');
   const before = store.saved(1)?.branches[0].log ?? [];
   const last = store.last('main');
@@ -76,13 +76,13 @@ test('what frames and branches tell of what was done is in the run', () => {
   assert.equal(savedRun(null, [], { branch: '', event: 0 }), null);
 });
 
-test('a room in place of another begins with nothing of it', () => {
+test("opening a different room discards the previous room's events", () => {
   const store = opened('sandbox');
   store.opened({ ...recorded('election'), room: 'other' });
   assert.equal(store.last('main'), recorded('election').events.length);
 });
 
-test('only what somebody did is worth keeping', () => {
+test('autosaves a run only if the user did something', () => {
   const bare = { ...RUN, branches: [{ ...RUN.branches[0], log: [] }] };
   assert.equal(worthKeeping(RUN), true);
   assert.equal(worthKeeping(bare), false);
@@ -91,7 +91,7 @@ test('only what somebody did is worth keeping', () => {
   assert.equal(worthKeeping({ ...done, lesson: 'election' }), false);
 });
 
-test('a run too long for one message is carried on by the branch in view, or not at all', () => {
+test('trims an oversized run to the current branch and its ancestors, or returns null if it still does not fit', () => {
   assert.equal(fitToServer(RUN), RUN);
   const long = {
     ...RUN,
@@ -105,7 +105,7 @@ test('a run too long for one message is carried on by the branch in view, or not
   assert.equal(fitToServer({ ...RUN, title: '字'.repeat(LONGEST_SESSION / 2) }), null);
 });
 
-test('the latest runs are kept, one for each room, and read only where they are whole', () => {
+test('stores one run for each of the most recent rooms and rejects malformed data', () => {
   const storage = shelf();
   const at = () => storage;
   for (let number = 0; number < 12; number += 1) storeRun(`room${number}`, RUN, at);
@@ -135,7 +135,7 @@ test('the latest runs are kept, one for each room, and read only where they are 
   }
 });
 
-test('where storage is full the oldest go, where it is forbidden nothing is kept', () => {
+test('evicts the oldest runs when storage is full and stores nothing when it is blocked', () => {
   const size = JSON.stringify(RUN).length;
   const storage = shelf(size * 2 + 20);
   for (const room of ['a', 'b', 'c']) {

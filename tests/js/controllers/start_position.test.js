@@ -12,7 +12,7 @@ import { mergeProgress, storeProgress, currentProgress, readProgress } from '../
 const question = { question: '?', choices: ['a', 'b'], answer: 'a', why: '' };
 const lesson = /** @type {any} */ ({ id: 'x', steps: [{ ask: question }, {}, { predict: question }, {}] });
 
-/** Provides the storage of a browser while `run` is running. @param {(read: () => any) => void} run */
+/** Installs a fake `localStorage` while `run` executes. @param {(read: () => any) => void} run */
 function withBrowser(run) {
   const held = new Map();
   Object.assign(globalThis, {
@@ -29,7 +29,10 @@ function withBrowser(run) {
   }
 }
 
-/** @param {string|undefined} asked @returns {[number[], Record<string, number>]} What a new visit begins with. */
+/**
+ * @param {string|undefined} asked
+ * @returns {[number[], Record<string, number>]} The seen steps and the answers restored on a new visit.
+ */
 function visit(asked) {
   /** @type {number[]} */
   const seen = [];
@@ -38,7 +41,7 @@ function visit(asked) {
   return [seen, uiState.answers];
 }
 
-test('what was answered and seen is there again at a step; a lesson that is done is begun anew from its start', () =>
+test('restores seen steps and answers, but clears the answers when a finished lesson is restarted', () =>
   withBrowser((read) => {
     assert.deepEqual(visit('3'), [[], {}]);
     storeProgress('x', currentProgress({ step: 2, seen: new Set([0, 2]), answers: { 0: 1, 2: 0 } }, lesson), 1);
@@ -50,7 +53,7 @@ test('what was answered and seen is there again at a step; a lesson that is done
     assert.deepEqual(visit('1')[1], { 0: 1, 2: 0 });
   }));
 
-test('answers that no longer fit, and a lesson of another length, are passed over', () =>
+test('ignores invalid stored answers and progress with a different step count', () =>
   withBrowser(() => {
     storeProgress('x', currentProgress({ step: 0, seen: new Set([0]), answers: { 0: 5, 1: 0, 2: 1 } }, lesson), 1);
     assert.deepEqual(visit('1')[1], { 2: 1 });
@@ -58,14 +61,14 @@ test('answers that no longer fit, and a lesson of another length, are passed ove
     assert.deepEqual(visit('1'), [[], {}]);
   }));
 
-test('done is what was seen whole: the last step alone is not', () => {
+test('seeing only the last step does not complete a lesson', () => {
   const last = currentProgress({ step: 3, seen: new Set([3]), answers: {} }, lesson);
   assert.deepEqual([last.done, last.step], [false, 4]);
   const old = { step: 3, of: 4, right: 0, asked: 0, done: false, at: 0 };
-  assert.equal(mergeProgress(old, last, 1).done, true, 'kept before steps were: all up to the furthest were shown');
+  assert.equal(mergeProgress(old, last, 1).done, true, 'legacy progress counts all steps up to the furthest as seen');
 });
 
-test('a step that a lesson does not have is answered by the nearest, and by a line', () => {
+test('clamps an out-of-range step and shows a notice', () => {
   /** @type {Array<[string|undefined, number, RegExp|null]>} */
   const cases = [
     [undefined, 0, null],
@@ -83,7 +86,7 @@ test('a step that a lesson does not have is answered by the nearest, and by a li
   }
 });
 
-test('an address of an earlier edition of a lesson, whose events had other numbers, leads to its step', () => {
+test('detects an outdated URL whose event is outside its step', () => {
   const told = /** @type {any} */ ({ steps: [{ end: 10 }, { end: 20 }, { end: 20 }, { end: 35 }] });
   /** @type {Array<[string|undefined, number, boolean]>} */
   const cases = [
@@ -106,7 +109,7 @@ test('an address of an earlier edition of a lesson, whose events had other numbe
   assert.equal(isOutsideStep(null, '2', 9), false, 'a sandbox has no steps');
 });
 
-test('an event that there is not is answered by the last, and by a line: in a live room it may still come', () => {
+test('shows a notice for an event past the end, worded differently for lessons and live rooms', () => {
   /** @type {Array<[number, boolean, RegExp|null]>} */
   const cases = [
     [0, true, null],
@@ -131,7 +134,7 @@ test('an event that there is not is answered by the last, and by a line: in a li
   assert.equal(uiState.notice, 'said before');
 });
 
-test('a reload brings the comparison back as it was, and the address names the first one', () => {
+test('a reload restores the comparison, falling back to the one in the URL', () => {
   const branches = [{ id: 'main' }, { id: 'b1' }];
   /** @type {Array<[before: string|null|undefined, asked: string|null, found: string|null|undefined]>} */
   const cases = [

@@ -1,4 +1,4 @@
-/** What waits: which part answers a question, and how the server is asked. */
+/** Tests for wait diagnosis: matching waits to questions, and requesting them from the server. */
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
@@ -24,7 +24,7 @@ const waits = [
 ].map((each) => ({ about: each, say: [String(each), {}], main: each.length < 3 }));
 const view = /** @type {any} */ ({ nodes: { a: { commitIndex: 2 }, b: { commitIndex: 3 } } });
 
-test('a question is answered by what waits there', () => {
+test('selects the waits that are relevant to a question', () => {
   /** @type {Array<[any, string[]]>} */
   const table = [
     [{ kind: 'entry', node: 'a', index: 2 }, ['entry,a,2,4']],
@@ -51,7 +51,7 @@ test('a question is answered by what waits there', () => {
   }
 });
 
-test('a page without a server holds the answers, each once', () => {
+test('an offline page looks up precomputed waits by event', () => {
   /** @type {import('../../../static/js/net/offline_link.js').Baked} */
   const baked = {
     last: 9,
@@ -74,7 +74,7 @@ test('a page without a server holds the answers, each once', () => {
   assert.throws(() => at(10), /this page tells what waits up to event 9; run it in raftviz/);
 });
 
-/** A page that asks the server; `answer` answers the oldest open request. */
+/** Returns a headless page whose requests stay in `open` until the test settles them. */
 function page() {
   const answer = recorded('partition');
   const journal = journalOf(answer);
@@ -106,7 +106,7 @@ function page() {
   return { uiState, open, done, asking, settle, player, last: journal.last() };
 }
 
-test('an answer that comes late for another question is dropped, and none is asked for twice', async () => {
+test('ignores a late response to an earlier question and caches responses', async () => {
   const { uiState, open, asking, settle, last } = page();
   const ask = (/** @type {string} */ name) =>
     asking.why({ type: 'why', question: { kind: 'client', id: name, at: name === 'ann' ? 5 : last } });
@@ -127,14 +127,14 @@ test('an answer that comes late for another question is dropped, and none is ask
   assert.deepEqual(uiState.waits, { branch: 'main', found: [], problem: null });
   ask('ann');
   await settle();
-  assert.equal(open.length, 2, 'it is known');
+  assert.equal(open.length, 2, 'the response is cached');
   assert.deepEqual(
     /** @type {any} */ (uiState).waits.found.map((/** @type {Wait} */ wait) => wait.about),
     [['client', 'ann']],
   );
 });
 
-test('where the server cannot say, it is asked anew the next time', async () => {
+test('retries a failed request on the next question', async () => {
   const { uiState, open, asking, settle } = page();
   asking.ask({ type: 'ask', about: whyTopic('all') });
   open[0].reject(new Error('offline'));
@@ -144,13 +144,13 @@ test('where the server cannot say, it is asked anew the next time', async () => 
   assert.equal(open.length, 2);
 });
 
-test('what ends a wait is done at the moment that it was told of, and then it is asked again', async () => {
+test('runs a suggested fix only at the diagnosed event, then repeats the question', async () => {
   const { uiState, open, done, asking, settle, last, player } = page();
   const remedy = () => asking.remedy({ type: 'remedy', commands: [{ restart: 'a' }, { heartbeat: 'a' }] });
   asking.why({ type: 'why', question: { kind: 'client', id: 'ann', at: 7 } });
   remedy();
   await settle();
-  assert.deepEqual([done, player.seq()], [[], last], 'nothing is done in the past, and nobody is taken there');
+  assert.deepEqual([done, player.seq()], [[], last], 'does not run the fix or seek from another event');
   player.seekSeq(7);
   remedy();
   await settle();
@@ -158,7 +158,7 @@ test('what ends a wait is done at the moment that it was told of, and then it is
   assert.deepEqual([uiState.question, open.length], [{ kind: 'client', id: 'ann', at: last }, 2]);
 });
 
-test('what waits here follows the moment once it rests, and other questions keep theirs', async () => {
+test('the overall diagnosis follows the cursor once it stops, while other questions keep their event', async () => {
   const { uiState, open, asking, settle, last, player } = page();
   asking.ask({ type: 'ask', about: whyTopic('all') });
   player.seekSeq(5);
@@ -174,7 +174,7 @@ test('what waits here follows the moment once it rests, and other questions keep
   );
   open[0].resolve({ waits });
   await settle();
-  assert.equal(uiState.waits, null, 'the answer for the moment before comes too late');
+  assert.equal(uiState.waits, null, 'the response for the earlier event is ignored');
   open[1].resolve({ waits });
   await settle();
   assert.equal(/** @type {any} */ (uiState).waits.found.length, 4);
@@ -185,7 +185,7 @@ test('what waits here follows the moment once it rests, and other questions keep
   assert.deepEqual(uiState.question, { kind: 'client', id: 'ann', at: 7 });
 });
 
-test('without a connection it says so at once, and asks once that is back, though the room goes on', async () => {
+test('reports a lost connection immediately and retries after reconnecting, even during playback', async () => {
   const { uiState, open, asking, player } = page();
   player.moving = () => true;
   uiState.connection = 'reconnecting';

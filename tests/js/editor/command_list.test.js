@@ -5,20 +5,24 @@ import { anotherCommand, enterInList, hasDash } from '../../../static/js/editor/
 
 const HEAD = 'steps:\n  - title: One\n    do:\n';
 
-/** What stands there after Enter at the mark |, which is gone; null where Enter does what it always does. */
+/** Each case has the text before and after Enter at the cursor (|), or null if Enter has its default behavior. */
 for (const [what, before, after] of [
   [
-    'begins the next command',
+    'starts the next command',
     `${HEAD}      - timeout: node1|\n    expect:`,
     `${HEAD}      - timeout: node1\n      - \n    expect:`,
   ],
-  ['does so after braces', `${HEAD}      - write: {key: x}|`, `${HEAD}      - write: {key: x}\n      - `],
-  ['ends the list after an empty one', `${HEAD}      - settle: true\n      - |`, `${HEAD}      - settle: true\n`],
-  ['is itself within a command', `${HEAD}      - time|out: node1`, null],
-  ['is itself within braces', `${HEAD}      - write: {key: x,|`, null],
-  ['is itself where a command goes on below', `${HEAD}      - write:|`, null],
-  ['is itself in a step', 'steps:\n  - title: One|', null],
-  ['is itself after an empty step', 'steps:\n  - |', null],
+  [
+    'starts the next command after braces',
+    `${HEAD}      - write: {key: x}|`,
+    `${HEAD}      - write: {key: x}\n      - `,
+  ],
+  ['ends the list after an empty command', `${HEAD}      - settle: true\n      - |`, `${HEAD}      - settle: true\n`],
+  ['is not intercepted inside a command', `${HEAD}      - time|out: node1`, null],
+  ['is not intercepted inside braces', `${HEAD}      - write: {key: x,|`, null],
+  ['is not intercepted in a multiline command', `${HEAD}      - write:|`, null],
+  ['is not intercepted in a step', 'steps:\n  - title: One|', null],
+  ['is not intercepted after an empty step', 'steps:\n  - |', null],
 ]) {
   test(`Enter ${what}`, () => {
     const position = String(before).indexOf('|');
@@ -28,7 +32,7 @@ for (const [what, before, after] of [
   });
 }
 
-test('a dash that is typed by habit after the one that stands there is too many', () => {
+test('detects that a command line already has its dash', () => {
   const begun = `${HEAD}      - `;
   assert.equal(hasDash(begun, begun.length), true);
   for (const other of [`${HEAD}      `, `${HEAD}      - a`, 'steps:\n  - ']) {
@@ -46,15 +50,15 @@ for (const [where, before, after] of [
     `      - timeout: a\n      - \n      - settle: true`,
   ],
   [
-    'after one of several lines',
+    'after a multiline one',
     `${HEAD}      - write:\n          k|ey: x\n          value: 1${TAIL}`,
     `      - write:\n          key: x\n          value: 1\n      - `,
   ],
-  ['where an empty one stands', `${HEAD}      - settle: true\n      - ${TAIL}|`, `      - settle: true\n      - `],
+  ['by reusing an empty one', `${HEAD}      - settle: true\n      - ${TAIL}|`, `      - settle: true\n      - `],
   ['in an empty list', `|${HEAD}${TAIL.slice(1)}`, '      - '],
-  ['in a list that is not set in', `${HEAD}    - settle: true${TAIL}|`, `    - settle: true\n    - `],
+  ['in an unindented list', `${HEAD}    - settle: true${TAIL}|`, `    - settle: true\n    - `],
 ]) {
-  test(`a button begins another command ${where}`, () => {
+  test(`the button inserts a new command ${where}`, () => {
     const position = before.indexOf('|');
     const text = before.replace('|', '');
     const change = anotherCommand(text, position);
@@ -63,6 +67,6 @@ for (const [where, before, after] of [
   });
 }
 
-test('where there is no list of commands, none is begun', () => {
+test('inserts no command if there is no command list', () => {
   assert.equal(anotherCommand('id: a\n', 3), null);
 });

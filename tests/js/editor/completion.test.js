@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import { nodesOf, placeAt, suggestions, usualValue } from '../../../static/js/editor/completion.js';
 
-/** A schema with the same structure as that of lessons. */
+/** A reduced version of the lesson schema. */
 const SCHEMA = {
   type: 'object',
   required: ['id', 'steps'],
@@ -47,7 +47,7 @@ const SCHEMA = {
   },
 };
 
-/** @param {string} text A bar stands for the cursor. @returns {string[]} */
+/** @param {string} text The text, with | marking the cursor. @returns {string[]} */
 function offered(text) {
   const position = text.indexOf('|');
   const place = placeAt(text.replace('|', ''), position);
@@ -55,15 +55,15 @@ function offered(text) {
 }
 
 for (const [name, text, wanted] of /** @type {Array<[string, string, string[]]>} */ ([
-  ['keys of a lesson, needed ones first', '|', ['id', 'steps', 'level', 'cluster']],
+  ['lesson keys, required ones first', '|', ['id', 'steps', 'level', 'cluster']],
   ['no key twice', 'id: a\nlevel: beginner\n|', ['steps', 'cluster']],
-  ['values of a choice', 'level: |', ['beginner', 'advanced']],
-  ['keys of a mapping below', 'cluster:\n  |', ['nodes', 'timers']],
+  ['enum values', 'level: |', ['beginner', 'advanced']],
+  ['keys of a nested mapping', 'cluster:\n  |', ['nodes', 'timers']],
   ['keys in braces', 'cluster: {nodes: 3, |', ['timers']],
   ['values in braces', 'cluster: {timers: |', ['manual', 'auto']],
   ['keys of a step', 'steps:\n  - |', ['title', 'do', 'expect']],
-  ['more keys of a step', 'steps:\n  - title: A\n    |', ['do', 'expect']],
-  ['the second step is not the first', 'steps:\n  - title: A\n  - |', ['title', 'do', 'expect']],
+  ['the remaining keys of a step', 'steps:\n  - title: A\n    |', ['do', 'expect']],
+  ['all keys in a second step', 'steps:\n  - title: A\n  - |', ['title', 'do', 'expect']],
   ['commands in a list', 'steps:\n  - do:\n      - |', ['timeout', 'heal']],
   ['commands in brackets and braces', 'steps:\n  - do: [{|', ['timeout', 'heal']],
   ['the value of a command', 'steps:\n  - do: {heal: |', ['true']],
@@ -73,19 +73,19 @@ for (const [name, text, wanted] of /** @type {Array<[string, string, string[]]>}
   ['true or false', 'steps:\n  - expect:\n      node1:\n        crashed: |', ['true', 'false']],
   ['nothing in a comment', 'id: a # |', []],
 ])) {
-  test(`completion: ${name}`, () => {
+  test(`completion offers ${name}`, () => {
     assert.deepEqual(offered(text), wanted);
   });
 }
 
-test('a command is described by what it does', () => {
+test('a suggested command includes its description', () => {
   const place = /** @type {import('../../../static/js/editor/completion.js').Place} */ (
     placeAt('steps:\n  - do: {', 16)
   );
   assert.equal(suggestions(SCHEMA, place)[0].detail, 'its timer fires');
 });
 
-test('a command is complete at once where its value can be known', () => {
+test('completes a command with a default value if one is known', () => {
   /** @type {Array<[text: string, key: string, value: string]>} */
   const cases = [
     ['steps:\n  - do:\n      - ', 'heal', 'true'],
@@ -100,11 +100,11 @@ test('a command is complete at once where its value can be known', () => {
   }
 });
 
-test('completion: nothing in a block of text', () => {
+test('offers no completions inside a block scalar', () => {
   assert.equal(placeAt('steps:\n  - say: |\n      a', 25), null);
 });
 
-test('the nodes of a lesson', () => {
+test("reads the node names from a lesson's text", () => {
   assert.deepEqual(nodesOf('cluster: {nodes: 2}'), ['node1', 'node2']);
   assert.deepEqual(nodesOf('cluster:\n  nodes: [A, "B"]'), ['A', 'B']);
   assert.deepEqual(nodesOf(''), ['node1', 'node2', 'node3']);

@@ -7,7 +7,7 @@ import { setLanguage } from '../../../static/js/lib/i18n.js';
 const words = JSON.parse(readFileSync(new URL('../../../static/words/zh.json', import.meta.url), 'utf8'));
 const answer = { ok: true, failures: [], warnings: [] };
 
-test("a warning stands on its line in the page's language, and the lesson is good", () => {
+test('shows a localized warning on its line without failing the lesson', () => {
   setLanguage('zh', words);
   const warning = {
     line: 2,
@@ -23,7 +23,7 @@ test("a warning stands on its line in the page's language, and the lesson is goo
   ]);
 });
 
-test('what does not hold comes before what may not be meant', () => {
+test('lists failed expectations before warnings', () => {
   setLanguage('zh', words);
   const failure = { line: 9, node: 'node1', field: 'state', expected: 'leader', got: 'follower' };
   const { state, problems } = outcomeOf({ ...answer, failures: [failure], warnings: [{ line: 2, message: 'hm' }] });
@@ -37,7 +37,7 @@ test('what does not hold comes before what may not be meant', () => {
   );
 });
 
-test('a lesson that the server has no time for is tried again by itself', async (context) => {
+test('retries automatically when the server is busy or rate-limits the check', async (context) => {
   context.mock.timers.enable({ apis: ['setTimeout'] });
   Object.assign(globalThis, { window: globalThis });
   const refusals = ['drafts.fast', 'drafts.busy'];

@@ -20,12 +20,12 @@ for (const { what, text, solved } of [
   { what: 'other expectations', text: TASK.replace('leader: node3', 'leader: none'), solved: false },
   { what: 'no expectations', text: TASK.slice(0, TASK.indexOf('    expect')), solved: false },
 ]) {
-  test(`a text that holds, with ${what}, ${solved ? 'solves' : 'does not solve'} the exercise`, () => {
+  test(`a passing lesson with ${what} ${solved ? 'solves' : 'does not solve'} the exercise`, () => {
     assert.equal(solves(TASK, text), solved);
   });
 }
 
-test('after an exercise comes the next one that the editor offers', () => {
+test("finds the next exercise in the editor's list", () => {
   const offered = [
     { value: '', text: 'Begin with …' },
     { value: 'lessons/b', text: 'A lesson' },

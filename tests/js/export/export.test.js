@@ -1,4 +1,4 @@
-/** The dialog "Take away": files are well-formed, links can be packed and unpacked, and frames have the right times. */
+/** Tests for the export dialog: well-formed files, link encoding, and video frame timing. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -57,7 +57,7 @@ function screen(name) {
   };
 }
 
-test('what people typed is text in the picture', () => {
+test('escapes user input in SVG', () => {
   for (const [raw, written] of [
     ['<script>', '&lt;script&gt;'],
     ['a & "b"', 'a &amp; &quot;b&quot;'],
@@ -74,7 +74,7 @@ test('what people typed is text in the picture', () => {
   );
 });
 
-test('colours are told as SVG 1.1 knows them', () => {
+test('converts colors to SVG 1.1 paint and opacity', () => {
   for (const [computed, told] of /** @type {const} */ ([
     ['rgb(27, 127, 90)', { paint: '#1b7f5a', opacity: 1 }],
     ['rgba(27, 127, 90, 0.5)', { paint: '#1b7f5a', opacity: 0.5 }],
@@ -87,18 +87,18 @@ test('colours are told as SVG 1.1 knows them', () => {
   }
 });
 
-test('numbers are short and never say minus nothing', () => {
+test('rounds numbers to two decimals without producing negative zero', () => {
   assert.deepEqual([1.2345, -0.001, 3].map(decimals), ['1.23', '0', '3']);
 });
 
-test('long titles are cut with an ellipsis, and Chinese letters count as wide', () => {
+test('truncates long titles with an ellipsis and counts Chinese characters as wide', () => {
   assert.equal(shorten('short', 200, 12), 'short');
   const shortened = shorten('a title that is far too long for its line', 80, 12);
   assert.ok(shortened.endsWith('…') && widthOf(shortened, 12) <= 80);
   assert.equal(widthOf('选举', 10), 20);
 });
 
-test('the pen leaves what a canvas would show', () => {
+test('the SVG canvas converts drawing calls to paths', () => {
   const { context, parts } = createSvgCanvas();
   context.fillStyle = 'rgb(1, 2, 3)';
   context.globalAlpha = 0.5;
@@ -115,7 +115,7 @@ test('the pen leaves what a canvas would show', () => {
   ]);
 });
 
-test('the diagram of the screen comes out as paths, each within numbers', () => {
+test('exports the diagram as paths with finite coordinates', () => {
   const { model } = screen('partition');
   const now = model();
   const { context, parts } = createSvgCanvas();
@@ -131,7 +131,7 @@ test('the diagram of the screen comes out as paths, each within numbers', () => 
   for (const each of parts()) assert.ok(!/NaN|undefined|Infinity/.test(toXml(each)));
 });
 
-test('heartbeats merge into one faint shape below everything else, which stays as clear as it was', () => {
+test('merges heartbeats into one faint path below the other messages', () => {
   const { model } = screen('sandbox');
   const now = model();
   const size = { width: 800, height: 160, scale: 1, dense: 1 };
@@ -150,7 +150,7 @@ test('heartbeats merge into one faint shape below everything else, which stays a
   const lines = (/** @type {{d: string}} */ { d }) => d.split('M').length - 1;
   const all = drawn(now.arrows);
   const merged = all.findIndex((each) => lines(each) === quiet.length);
-  assert.ok(merged >= 0 && all[merged].opacity < 1, 'all in one');
+  assert.ok(merged >= 0 && all[merged].opacity < 1, 'merged into one path');
   const loud = drawn(others).filter(({ d }) => /^M[^M]+L[^L]+$/.test(d));
   assert.ok(loud.length > 5);
   for (const { d } of loud) assert.ok(all.findIndex((each) => each.d === d) > merged, 'on top');
@@ -161,16 +161,16 @@ test('heartbeats merge into one faint shape below everything else, which stays a
     const rows = now.nodes.map((_, i) => rowY(i, now.nodes.length, size));
     const [from, to] = [arrow.message.from, arrow.message.to].map((id) => rows[now.nodes.indexOf(id)]);
     const x = (((arrow.p0 + endOf(arrow, now.last)) / 2) * size.width) / now.span[1];
-    assert.ok(nearestArrow(now, window, size, x, (from + to) / 2), 'each can be pointed at');
+    assert.ok(nearestArrow(now, window, size, x, (from + to) / 2), 'every arrow can be hovered');
   }
 });
 
-test('an arc is a share of its circle, from the top', () => {
+test('an arc covers the given fraction of a circle, starting at the top', () => {
   assert.equal(arcPath(10, 0.25), 'M0 -10A10 10 0 0 1 10 0');
   assert.match(arcPath(10, 0.75), /^M0 -10A10 10 0 1 1 -10 0$/);
 });
 
-test('a moment is a function of presentation time alone', () => {
+test('the exported model depends only on presentation time', () => {
   const { store, model } = screen('sandbox');
   const journal = store.journal();
   /** @type {import('../../../static/js/types.js').Model} */
@@ -186,7 +186,7 @@ test('a moment is a function of presentation time alone', () => {
   }
 });
 
-test('a virtual time is found where it is first reached', () => {
+test('maps a virtual time to the first presentation time that reaches it', () => {
   const journal = journalOf(recorded('partition'));
   for (const time of [0, 10_000, 77_000, journal.now()]) {
     const p = pOfTime(journal, time);
@@ -196,7 +196,7 @@ test('a virtual time is found where it is first reached', () => {
   assert.equal(pOfTime(journal, journal.now() + 1), journal.end());
 });
 
-test('the axis has every round time of one step, as close as labels have room everywhere', () => {
+test('axis ticks cover the range at a round interval without overlapping labels', () => {
   for (const [name, p0, p1] of /** @type {const} */ ([
     ['partition', 0, 1],
     ['partition', 0.3, 0.55],
@@ -213,16 +213,16 @@ test('the axis has every round time of one step, as close as labels have room ev
       assert.deepEqual(
         times,
         times.map((_, i) => times[0] + i * step),
-        'none is left out',
+        'no tick is missing',
       );
       const [first, last] = [span.p0, span.p1].map((p) => journal.timeAt(p) / 1000);
-      assert.ok(times[0] - first < step && last - Number(times.at(-1)) < step + 1, 'nor at the ends');
+      assert.ok(times[0] - first < step && last - Number(times.at(-1)) < step + 1, 'no tick is missing at the ends');
       marks.slice(1).forEach((mark, i) => assert.ok(mark.from - marks[i].to >= 12, `${name}: ${mark.said}`));
     }
   }
 });
 
-test('an axis is called stretched where a command took room, and where nothing but time passed it is not', () => {
+test('an axis counts as stretched only where commands add presentation time', () => {
   const journal = journalOf(recorded('partition'));
   const end = journal.end();
   assert.equal(isStretched(journal, { p0: 0, p1: end }), true);
@@ -230,10 +230,10 @@ test('an axis is called stretched where a command took room, and where nothing b
   const until = journal.fork(journal.events[quiet].seq);
   const [p0, p1] = [until.end() - 900, until.end()];
   assert.equal(isStretched(until, { p0, p1 }), false);
-  assert.equal(isStretched(until, { p0, p1: p1 * 10 }), false, 'what lies beyond the end does not count');
+  assert.equal(isStretched(until, { p0, p1: p1 * 10 }), false, 'time past the end is ignored');
 });
 
-test('what became of a message under way is not told before it is seen', () => {
+test('does not reveal the fate of a message that is still in flight', () => {
   const { store, model } = screen('partition');
   const journal = store.journal();
   const now = model();
@@ -244,7 +244,7 @@ test('what became of a message under way is not told before it is seen', () => {
     const seen = arrow.sentSeq;
     const known = journal.pOf(seen);
     assert.equal(endOf(arrow, Number(arrow.endSeq)), arrow.p1);
-    assert.equal(endOf(arrow, seen), arrow.p0 + 2 * (Number(arrow.p1) - arrow.p0), 'straight on to its addressee');
+    assert.equal(endOf(arrow, seen), arrow.p0 + 2 * (Number(arrow.p1) - arrow.p0), 'continues to its recipient');
     const drawn = (/** @type {number|null} */ until) => {
       const { context, parts } = createSvgCanvas();
       drawDiagram(
@@ -269,20 +269,20 @@ test('what became of a message under way is not told before it is seen', () => {
     );
     assert.ok(
       [flown, rest].every((each) => each['stroke-dasharray'] === null),
-      'nor dashed',
+      'not dashed',
     );
     const to = String(rest.d).split(/[ L]/).at(-1);
     assert.equal(Number(to), rowY(now.nodes.indexOf(arrow.message.to), now.nodes.length, size));
     assert.ok(
       drawn(null).length > 1 && drawn(null)[0]['stroke-dasharray'] === null,
-      'on the screen, where the veil says it, it has an end',
+      'has an end on screen, where the overlay marks the future',
     );
     const signs = signsInDiagram({ ...now, arrows: [arrow] }, { p0: 0, p1: journal.end() }, seen);
     assert.deepEqual([signs.has('open'), signs.has('lost')], [true, false]);
   }
 });
 
-test('texts have their width whatever the font, and a halo beneath them', () => {
+test('text has a font-independent width and a halo behind it', () => {
   const width = (
     /** @type {string} */ said,
     /** @type {number} */ size,
@@ -308,7 +308,7 @@ test('texts have their width whatever the font, and a halo beneath them', () => 
   assert.equal(toXml(letters), '<text x="1" fill="#000000">a&lt;b</text>');
 });
 
-test('a step has a span of its own; what does nothing has none', () => {
+test("a step's span ends at its last event, and a step without events has none", () => {
   const { lessonPlayer, store, model } = screen('partition');
   const lesson = /** @type {import('../../../static/js/types.js').LessonInfo} */ (store.lesson());
   for (const step of lesson.steps) {
@@ -319,7 +319,7 @@ test('a step has a span of its own; what does nothing has none', () => {
   }
 });
 
-test('a film has its frames at both ends and evenly between, however fast the machine', () => {
+test('video frames are evenly spaced and include both endpoints', () => {
   const take = { span: { p0: 1000, p1: 41_000 }, rate: 1 / 50 };
   const frames = frameCount(take);
   assert.equal(frames, 2 * FRAMES_PER_SECOND + 1);
@@ -333,7 +333,7 @@ test('a film has its frames at both ends and evenly between, however fast the ma
   );
 });
 
-test('a film of a short stretch is slow enough to follow, unless a speed is chosen', () => {
+test('slows down the video of a short time window unless a speed is chosen', () => {
   const ms = (/** @type {number} */ count) => ({ p0: 5000, p1: 5000 + count * 1000 });
   for (const [choice, span, page, rate] of /** @type {const} */ ([
     ['follow', ms(10), 1 / 50, 1 / 400],
@@ -358,7 +358,7 @@ test('a film of a short stretch is slow enough to follow, unless a speed is chos
   }
 });
 
-test('the legend lists what occurs and nothing else', () => {
+test('the legend lists only the symbols that appear', () => {
   const { player, model, store } = screen('partition');
   player.seekSeq(2);
   const early = signsOnStage(model());
@@ -374,7 +374,7 @@ test('the legend lists what occurs and nothing else', () => {
   assert.ok(legend(whole, 200, INKS).height > legend(whole, 900, INKS).height);
 });
 
-test('bytes survive the way through an address', () => {
+test('bytes round-trip through URL-safe base64', () => {
   const next = numbers(7);
   for (let length = 0; length < 300; length += 13) {
     const bytes = Uint8Array.from({ length }, () => next(256));
@@ -385,7 +385,7 @@ test('bytes survive the way through an address', () => {
   for (const wrong of ['a b', 'a=', '<', 'ä']) assert.throws(() => fromBase64(wrong));
 });
 
-test('a run survives the way through a link', async () => {
+test('a run round-trips through a link', async () => {
   for (const session of [
     {},
     {
@@ -401,7 +401,7 @@ test('a run survives the way through a link', async () => {
   assert.ok((await pack({ log: Array(400).fill({ command: { step: 1 } }) })).length < 200);
 });
 
-test('a damaged or swollen link is refused', async () => {
+test('rejects a link that is corrupt or decompresses to an excessive size', async () => {
   const packed = await pack({ format: 'raftviz-session', a: 1 });
   await assert.rejects(unpack(packed.slice(0, -4)));
   await assert.rejects(unpack(`${packed.slice(0, 5)}AAAA${packed.slice(9)}`));
@@ -409,7 +409,7 @@ test('a damaged or swollen link is refused', async () => {
   for (const fragment of ['', '#', '#s=', '#s=a b', '#t=abc', '#s=abc&x']) assert.equal(packedIn(fragment), null);
 });
 
-test('links name what they open, whatever the names are', () => {
+test('builds links with URL-encoded room, branch, lesson and comparison', () => {
   const place = { origin: 'http://h', room: 'r1', lesson: null, branch: 'b 1', event: 7 };
   assert.equal(liveLink(place), 'http://h/room/r1');
   assert.equal(momentLink(place), 'http://h/room/r1?branch=b%201&event=7');
@@ -425,18 +425,18 @@ test('links name what they open, whatever the names are', () => {
   assert.equal(
     momentLink({ ...lesson, compare: 'branch:b1' }),
     'http://h/room/r1?branch=b%201&event=7&compare=branch%3Ab1',
-    'a branch is in its room alone',
+    'a branch exists only in its room',
   );
 });
 
-test('files have names that every system takes', () => {
+test('generates portable file names', () => {
   assert.equal(fileName('A/B: "c" <d>', 'event-7', 'svg'), 'raftviz-a-b-c-d-event-7.svg');
   assert.equal(fileName('网络分区', '', 'json'), 'raftviz-网络分区.json');
   assert.equal(fileName('../../..', '', 'gif'), 'raftviz.gif');
   assert.ok(fileName('long '.repeat(60), 'event-7', 'svg').length < 100);
 });
 
-test('the run beside this one is shown over the same time, under its own name', () => {
+test('exports the compared run over the same time range, under its own name', () => {
   const journal = journalOf(recorded('partition'));
   const there = journalOf(recorded('sandbox'));
   const model = /** @type {any} */ ({ seq: 90 });
@@ -457,5 +457,5 @@ test('the run beside this one is shown over the same time, under its own name', 
   assert.deepEqual([here.model, here.journal, here.sheet], [model, journal, { ...sheet, name: 'Raft' }]);
   assert.deepEqual([other.model, other.journal], [beside.model, there]);
   assert.deepEqual({ ...other.sheet, seen: 0 }, { ...sheet, name: 'ZAB', span: { p0: 0, p1: 40_000 }, seen: 0 });
-  assert.ok(other.sheet.seen >= 70, 'all that the screen shows');
+  assert.ok(other.sheet.seen >= 70, 'includes everything on screen');
 });

@@ -34,7 +34,7 @@ const STAGES = [
 ];
 
 for (const [what, nodes, width, height, shown] of STAGES) {
-  test(`on ${what} clients are beside the nodes, and those who spoke last stay`, () => {
+  test(`on ${what}, shows the most recently active clients without overlaps`, () => {
     const stage = stageOf(nodes, width, height);
     const list = placeClients(FOUR, stage);
     assert.equal(list.map(({ id }) => id).join(' '), shown);
@@ -53,7 +53,7 @@ for (const [what, nodes, width, height, shown] of STAGES) {
   });
 }
 
-test('a client says less where the whole text would cover something, and nothing rather than that', () => {
+test("shortens or hides a client's text to avoid overlaps", () => {
   /** @type {Array<[width: number, height: number, said: Array<string|undefined>]>} */
   const cases = [
     [805, 500, ['unknown: x=1', 'unknown: x=1', 'unknown: x=1']],
@@ -75,7 +75,7 @@ test('a client says less where the whole text would cover something, and nothing
   }
 });
 
-test('the smallest stages have their nodes apart from one another', () => {
+test('nodes do not overlap on the smallest stages', () => {
   for (const [nodes, width, height, scale] of [
     [3, 226, 130, 0.8],
     [3, 226, 100, 0.8],

@@ -22,7 +22,7 @@ const cutBoth = (/** @type {string[][]} */ pairs) =>
     ]),
   );
 
-test('a line around a node crosses just its links, and one beside all crosses none', () => {
+test("a line past a node crosses only that node's links, and a line outside the ring crosses none", () => {
   const { x, y } = places.node1;
   const below = y + radius + 20;
   assert.deepEqual(
@@ -32,7 +32,7 @@ test('a line around a node crosses just its links, and one beside all crosses no
   assert.deepEqual(crossedLinks({ x: 1, y: 1 }, { x: 1, y: 500 }, IDS, places), []);
 });
 
-test('a line cuts what is whole, also one way; it mends where all that it crosses is cut', () => {
+test('a line cuts intact and one-way links, and heals only if every crossed link is cut', () => {
   /** @type {Array<[string, string]>} */
   const pairs = [
     ['node1', 'node2'],
@@ -51,7 +51,7 @@ test('a line cuts what is whole, also one way; it mends where all that it crosse
   assert.equal(planCut([], {}).kind, 'none');
 });
 
-test('a node let go where it stood stays; outside all sides it has one of its own', () => {
+test('a node dropped in place stays, and one dropped outside all sides is isolated', () => {
   const at = places.node2;
   assert.deepEqual(dropTarget({ x: at.x + 10, y: at.y }, 'node2', [IDS], ground), { kind: 'stay' });
   assert.deepEqual(dropTarget({ x: 880, y: 20 }, 'node2', [IDS], ground), { kind: 'own' });
@@ -61,7 +61,7 @@ test('a node let go where it stood stays; outside all sides it has one of its ow
   });
 });
 
-test('a node let go over a side joins it, and in the middle all come together', () => {
+test('a node dropped on a side joins it, and one dropped in the center merges all sides', () => {
   const groups = [['node1', 'node3', 'node4', 'node5'], ['node2']];
   assert.deepEqual(dropTarget(places.node2, 'node3', groups, ground), { kind: 'join', ids: ['node2'] });
   assert.deepEqual(dropTarget(center, 'node3', groups, ground), { kind: 'all' });
@@ -89,7 +89,7 @@ test('a node let go over a side joins it, and in the middle all come together', 
   assert.deepEqual(regroup('node3', groups, { kind: 'stay' }), groups);
 });
 
-test('what results is one command, or none where nothing would change', () => {
+test('regrouping produces one command, or none if nothing changes', () => {
   const groups = [
     ['node1', 'node4', 'node5'],
     ['node2', 'node3'],
@@ -104,7 +104,7 @@ test('what results is one command, or none where nothing would change', () => {
   );
 });
 
-test('a place in the past that branches share belongs to the one where it happened', () => {
+test('attributes a shared event to the branch on which it occurred', () => {
   const branch = (
     /** @type {string} */ id,
     /** @type {string|null} */ parent,
@@ -119,7 +119,7 @@ test('a place in the past that branches share belongs to the one where it happen
   assert.equal(
     lastGivenEvent([branch('main', null, null, true), ...branches.slice(1)], 'b2'),
     30,
-    'what a lesson brought is not taken back',
+    'lesson events cannot be undone',
   );
   const deeds = createUndoGroups();
   deeds.note('b1', 33, 36);
@@ -129,7 +129,7 @@ test('a place in the past that branches share belongs to the one where it happen
   );
 });
 
-test('the tree has each branch below its parent, and arrow keys find their way', () => {
+test('the branch tree lists children below their parents and supports arrow keys', () => {
   const branch = (/** @type {string} */ id, /** @type {string|null} */ parent, at = 0) => ({
     id,
     name: id,
@@ -165,7 +165,7 @@ test('the tree has each branch below its parent, and arrow keys find their way',
   assert.deepEqual([treeStep(tree, 'b3', 'ArrowRight'), treeStep(tree, 'main', 'ArrowLeft')], [null, null]);
 });
 
-test('a line across several links is told as one: how many and which', () => {
+test('summarizes a gesture across several links in one message', () => {
   const cuts = [{ cut: ['node1', 'node3'] }, { cut: ['node2', 'node3'] }];
   assert.equal(gestureText(cuts), '2 links cut: node1–node3, node2–node3.');
   assert.equal(

@@ -13,31 +13,31 @@ import {
 import { termColour } from '../../../static/js/lib/protocol.js';
 import { changedPlaces } from '../../../static/js/views/parts/log_changes.js';
 
-test('only the columns on the screen are drawn', () => {
+test('draws only the visible columns', () => {
   assert.deepEqual(visibleColumns(0, 500, 100, 1000, 0), { first: 1, last: 5 });
   assert.deepEqual(visibleColumns(95_000, 500, 100, 1000, 2), { first: 949, last: 957 });
   assert.deepEqual(visibleColumns(0, 500, 100, 3, 2), { first: 1, last: 3 });
 });
 
-test('the panel has room for the longest log, the next entry and the leader’s pointers', () => {
+test('the column count covers the longest log, the next entry and the leader’s pointers', () => {
   assert.equal(columnCount([0, 0], [], 6), 6);
   assert.equal(columnCount([9, 2], [10], 6), 10);
   assert.equal(columnCount([2], [14], 6), 14);
   assert.equal(columnCount([1, 0], [], 6, 1), 1);
 });
 
-test('the tail stays in view until a person scrolls away', () => {
+test('follows the tail until the user scrolls away', () => {
   assert.equal(scrollToTail({ scroll: 500, width: 500, before: 1000, after: 1100 }), 600);
   assert.equal(scrollToTail({ scroll: 200, width: 500, before: 1000, after: 1100 }), 200);
 });
 
-test('terms take turns with the colours', () => {
+test('terms cycle through the color palette', () => {
   const colours = (/** @type {number[]} */ terms, owned = false) => terms.map((term) => termColour(term, { owned }));
   assert.deepEqual(colours([0, 1, 8, 9, 17]), [0, 1, 8, 1, 1]);
-  assert.deepEqual(colours([0, 11, 21, 13, 33], true), [0, 1, 1, 3, 3], 'a ballot has the colour of its node');
+  assert.deepEqual(colours([0, 11, 21, 13, 33], true), [0, 1, 1, 3, 3], 'a ballot has the color of its node');
 });
 
-test('what has changed comes into view, and no further than that needs', () => {
+test('scrolls the minimum distance needed to show changes', () => {
   /** @type {Array<[what: string, scroll: number, spots: Array<[number, number]>, scroll: number]>} */
   const cases = [
     ['nothing to show', 70, [], 70],
@@ -69,7 +69,7 @@ test('what has changed comes into view, and no further than that needs', () => {
       100,
     ],
     [
-      'too far apart: where most is',
+      'too far apart: shows the most changes',
       300,
       [
         [0, 10],
@@ -100,7 +100,7 @@ test('what has changed comes into view, and no further than that needs', () => {
   for (const [what, scroll, spots, wanted] of cases) assert.equal(scrollToShow(scroll, 100, spots), wanted, what);
 });
 
-test('rows share the height, and the leader’s keeps room for its copies', () => {
+test('rows share the height, with extra space for the leader’s replica counts', () => {
   /** @type {Array<[count: number, height: number, rows: import('../../../static/js/geometry/log_layout.js').Rows]>} */
   const cases = [
     [3, 400, { head: 18, gap: 3, row: 56, counted: 73 }],
@@ -115,25 +115,25 @@ test('rows share the height, and the leader’s keeps room for its copies', () =
   }
   const { head, gap, row, counted } = rowHeights(7, 138, 1);
   assert.ok(head + counted + 6 * (row + gap) <= 138);
-  assert.equal(rowHeights(3, 600, 1.5).row, 84, 'larger type has higher rows');
+  assert.equal(rowHeights(3, 600, 1.5).row, 84, 'a larger font has taller rows');
 });
 
-test('entries are written larger in high rows, and smaller in low ones', () => {
+test('the font size of entries scales with the row height', () => {
   assert.deepEqual(
     [15, 26, 40, 56].map((row) => Math.round(entryType(row, 1) * 10) / 10),
     [9.9, 11, 14.4, 17],
   );
 });
 
-test('columns are as wide as their entries need and as the panel allows', () => {
+test('column width depends on the entries and the available space', () => {
   /** @type {Array<[what: string, facts: Partial<Parameters<typeof columnWidth>[0]>, width: number]>} */
   const cases = [
     ['few entries share the panel', { columns: 2, wanted: 84 }, 100],
     ['long entries get wider columns', { columns: 2, wanted: 160 }, 166],
     ['a fraction of a pixel too long for six columns', { columns: 2, wanted: 83.2, usual: 60 }, 100],
     ['all columns fit, some entries are shortened', { columns: 4, wanted: 160 }, 125],
-    ['more columns than usual, seen whole in a lesson', { columns: 10, least: 30, whole: true }, 50],
-    ['too many to be seen whole, so as many as can be read', { columns: 30, least: 30, whole: true }, 31],
+    ['extra columns that all fit in a lesson', { columns: 10, least: 30, whole: true }, 50],
+    ['too many to fit: as many as stay legible', { columns: 30, least: 30, whole: true }, 31],
     ['too many to be measured', { columns: 30, least: Infinity, whole: true }, 100],
     ['while entries are added, the columns stay', { columns: 10, least: 30, whole: false }, 100],
   ];
@@ -159,7 +159,7 @@ const node = (fields) => ({
   ...fields,
 });
 
-test('what changed in the logs is entries, commits and the leader’s marks', () => {
+test('detects changed entries, commits and leader pointers', () => {
   const leader = node({ state: 'leader', nextIndex: { b: 3, c: 3 }, matchIndex: { b: 0, c: 2 } });
   const was = { a: leader, b: node({}), c: node({}) };
   /** @type {Array<[what: string, now: Record<string, any>, places: Array<[string, number]>]>} */
@@ -167,16 +167,16 @@ test('what changed in the logs is entries, commits and the leader’s marks', ()
     ['nothing', {}, []],
     ['a mark that moved back', { a: { ...leader, nextIndex: { b: 2, c: 3 } } }, [['b', 2]]],
     ['a match', { a: { ...leader, matchIndex: { b: 2, c: 2 } } }, [['b', 2]]],
-    ['an entry that came', { c: node({ log: [...was.c.log, entry(3, 2)] }) }, [['c', 3]]],
+    ['an appended entry', { c: node({ log: [...was.c.log, entry(3, 2)] }) }, [['c', 3]]],
     [
-      'entries that went',
+      'removed entries',
       { c: node({ log: [] }) },
       [
         ['c', 2],
         ['c', 1],
       ],
     ],
-    ['an entry in the place of another', { c: node({ log: [entry(1, 1), entry(2, 2)] }) }, [['c', 2]]],
+    ['a replaced entry', { c: node({ log: [entry(1, 1), entry(2, 2)] }) }, [['c', 2]]],
     [
       'a commit',
       { b: node({ commitIndex: 2 }) },

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { corners, shapePath, shapeOf } from '../../../static/js/geometry/message_shapes.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 
-test('messages of each purpose have a shape of their own, and all weigh about the same', () => {
+test('each message purpose has a distinct shape of similar area', () => {
   for (const { messages } of Object.values(PROTOCOLS)) {
     const own = Object.keys(messages).map(shapeOf);
     assert.equal(new Set(own).size, new Set(Object.values(messages)).size);

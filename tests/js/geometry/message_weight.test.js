@@ -7,7 +7,7 @@ import { crossSize, isQuiet, quietDots, quietOpacity } from '../../../static/js/
 const message = (fields) =>
   /** @type {import('../../../static/js/types.js').Message} */ ({ type: 'AppendEntries', reply: false, ...fields });
 
-test('only heartbeats and what merely confirms them are quiet', () => {
+test('only heartbeats and their plain acknowledgments are quiet', () => {
   assert.ok(isQuiet(message({ entries: [] })));
   assert.ok(isQuiet(message({ reply: true, success: true, prevLogIndex: 3, matchIndex: 3 })));
   for (const loud of [
@@ -24,7 +24,7 @@ test('only heartbeats and what merely confirms them are quiet', () => {
   }
 });
 
-test('the closer together heartbeats are, the fainter, down to almost nothing', () => {
+test('heartbeat opacity decreases with density but stays above zero', () => {
   const opacities = [1, 40, 100, 400, 4000, 40_000].map((count) => quietOpacity(count, 1000));
   assert.equal(opacities[0], opacities[1], 'a few are as clear as one');
   for (let i = 2; i < opacities.length; i += 1) assert.ok(opacities[i] <= opacities[i - 1]);
@@ -34,7 +34,7 @@ test('the closer together heartbeats are, the fainter, down to almost nothing', 
   assert.ok(quietOpacity(0, 0) > 0.5);
 });
 
-test('crosses of lost messages get smaller before they cover each other, and never vanish', () => {
+test('crosses for lost messages shrink with density, down to a minimum size', () => {
   assert.equal(crossSize(3, 1000), 1);
   assert.ok(crossSize(100, 1000) < 0.6);
   assert.equal(crossSize(100_000, 1000), 0.4);

@@ -27,7 +27,7 @@ const SIZES = [
 ];
 const names = (/** @type {number} */ count) => Array.from({ length: count }, (_, i) => `node${i + 1}`);
 
-test('nodes stand inside the stage, apart from one another, whatever their number', () => {
+test('nodes fit inside the stage without overlapping, for any cluster size', () => {
   for (const [width, height] of SIZES) {
     for (let count = 1; count <= 9; count += 1) {
       const { places, radius } = ringLayout(names(count), width, height);
@@ -52,7 +52,7 @@ test('nodes stand inside the stage, apart from one another, whatever their numbe
   }
 });
 
-test('larger type shrinks the discs rather than letting them touch', () => {
+test('nodes shrink instead of touching at a larger font scale', () => {
   for (let count = 3; count <= 9; count += 1) {
     const { places, radius } = ringLayout(names(count), 795, 430, 1.5);
     for (const a of Object.values(places)) {
@@ -63,7 +63,7 @@ test('larger type shrinks the discs rather than letting them touch', () => {
   }
 });
 
-test('the name of a small node keeps what tells it from others', () => {
+test('abbreviates the name of a small node but keeps its distinguishing part', () => {
   /** @type {Array<[id: string, radius: number, said: string]>} */
   const cases = [
     ['node12', 60, 'node12'],
@@ -77,14 +77,14 @@ test('the name of a small node keeps what tells it from others', () => {
   }
 });
 
-test('the ring is the same for the same arguments and keeps the declared order', () => {
+test('the ring layout is deterministic and preserves node order', () => {
   const ids = ['zoe', 'amy', 'bob', 'cid', 'dan'];
   assert.deepEqual(ringLayout(ids, 800, 500), ringLayout(ids, 800, 500));
   assert.deepEqual(Object.keys(ringLayout(ids, 800, 500).places), ids);
   assert.equal(ringAngles(5).length, 5);
 });
 
-test('three nodes make the triangle of the document: two on one side, one facing them', () => {
+test('three nodes form a triangle with two on the left and one on the right', () => {
   const { places } = ringLayout(names(3), 805, 500);
   assert.equal(places.node1.x, places.node2.x);
   assert.ok(places.node1.y < places.node3.y && places.node3.y < places.node2.y);
@@ -95,13 +95,13 @@ test('three nodes make the triangle of the document: two on one side, one facing
   );
 });
 
-test('labels go below the nodes on a phone, and larger type gets more room', () => {
+test('labels go below the nodes on a phone and get more space at a larger font scale', () => {
   assert.ok(Object.values(ringLayout(names(5), 374, 380).places).every((place) => place.side === 'below'));
   const usual = ringLayout(names(5), 1100, 600).places.node5.x;
   assert.ok(ringLayout(names(5), 1100, 600, 1.5).places.node5.x > usual);
 });
 
-test('a stage however low keeps the ring in its shape', () => {
+test('the ring keeps its vertical order on very short stages', () => {
   for (const [width, height] of [
     [354, 60],
     [390, 110],
@@ -133,7 +133,7 @@ test('a stage however low keeps the ring in its shape', () => {
   }
 });
 
-test('what is written beside the nodes covers neither a neighbour nor another label', () => {
+test('labels overlap neither other nodes nor other labels', () => {
   for (const [width, height] of SIZES) {
     for (let count = 3; count <= 9; count += 1) {
       const placed = ringLayout(names(count), width, height);
@@ -171,7 +171,7 @@ test('what is written beside the nodes covers neither a neighbour nor another la
   assert.ok(Object.values(phone.of).some(({ lines }) => lines === null));
 });
 
-test('on a phone held sideways nodes, terms and client keep apart, on one stage and on two', () => {
+test('nodes, terms and the client do not overlap on a landscape phone, with one stage or two', () => {
   for (const [width, height, scale] of [
     [431, 166, 1],
     [492, 196, 1],
@@ -213,7 +213,7 @@ test('on a phone held sideways nodes, terms and client keep apart, on one stage 
   }
 });
 
-test('the two lanes of a link lie side by side and end at the discs', () => {
+test('the two lanes of a link are parallel and end at the node edges', () => {
   const [a, b] = [
     { x: 0, y: 0 },
     { x: 100, y: 0 },
@@ -227,7 +227,7 @@ test('the two lanes of a link lie side by side and end at the discs', () => {
   assert.deepEqual(pointOnLane(there, 7), pointOnLane(there, 1));
 });
 
-test('a stroke crosses the links it passes over and no others', () => {
+test('detects whether two line segments cross', () => {
   const [a, b] = [
     { x: 0, y: 0 },
     { x: 10, y: 10 },
@@ -236,7 +236,7 @@ test('a stroke crosses the links it passes over and no others', () => {
   assert.ok(!linesCross(a, b, { x: 20, y: 0 }, { x: 30, y: 10 }));
 });
 
-test('a bow is straight where the way is free, else it keeps clear, and never leaves the stage', () => {
+test('a curve is straight if unobstructed, otherwise bends around nodes within the stage', () => {
   const stage = { width: 400, height: 400 };
   const [from, to] = [
     { x: 100, y: 100 },
@@ -260,7 +260,7 @@ test('a bow is straight where the way is free, else it keeps clear, and never le
   assert.deepEqual(bendAround(from, to, [other], 90, { width: 400, height: 120 }).x, 200);
 });
 
-test('the line from a client to its node goes through no other node, on a phone, a laptop and a projector', () => {
+test('the line from a client to a node avoids other nodes on phones, laptops and projectors', () => {
   for (const [width, height, scale] of [
     [390, 243, 1],
     [374, 380, 1],
@@ -287,7 +287,7 @@ test('the line from a client to its node goes through no other node, on a phone,
   }
 });
 
-test('on a small stage the ring takes all the space, and a client stands on neither a node nor a link', () => {
+test('on a small stage, the ring fills the height and the client stays clear of it', () => {
   for (const [width, height, scale] of [
     [390, 243, 1],
     [705, 436, 1.5],
@@ -308,7 +308,7 @@ test('on a small stage the ring takes all the space, and a client stands on neit
   }
 });
 
-test('the arc of a timer runs from full to empty, and stays full where it waits for a command', () => {
+test('a timer arc shrinks from full to empty, and stays full for a manual timer', () => {
   assert.equal(timerShareLeft({ set: 100, due: 300 }, 100), 1);
   assert.equal(timerShareLeft({ set: 100, due: 300 }, 250), 0.25);
   assert.equal(timerShareLeft({ set: 100, due: 300 }, 999), 0);
@@ -317,7 +317,7 @@ test('the arc of a timer runs from full to empty, and stays full where it waits 
 
 const cut = (/** @type {string[]} */ ...keys) => Object.fromEntries(keys.map((key) => [key, { cut: true }]));
 
-test('a one-way cut makes a side of the node that hears nothing', () => {
+test('a node whose incoming links are all cut forms its own side', () => {
   const found = partitionSides(names(3), cut('node1>node3', 'node2>node3'));
   assert.deepEqual(
     found.map((side) => side.name),
@@ -329,12 +329,12 @@ test('a one-way cut makes a side of the node that hears nothing', () => {
   );
 });
 
-test('a whole cluster has no sides, nor one whose nodes reach each other over others', () => {
+test('a cluster that is connected, even indirectly, has no sides', () => {
   assert.deepEqual(partitionSides(names(3), {}), []);
   assert.deepEqual(partitionSides(names(3), cut('node1>node3', 'node3>node1')), []);
 });
 
-test('an even split has no majority', () => {
+test('neither side of an even split has a majority', () => {
   const ids = names(4);
   const keys = ['node1', 'node2'].flatMap((a) => ['node3', 'node4'].flatMap((b) => [`${a}>${b}`, `${b}>${a}`]));
   assert.deepEqual(
@@ -343,7 +343,7 @@ test('an even split has no majority', () => {
   );
 });
 
-test('the area behind a side is its hull, or spots where a hull would cover a stranger', () => {
+test("a side's area is its convex hull, or separate spots if the hull would cover another side's node", () => {
   const square = [
     { x: 0, y: 0 },
     { x: 100, y: 0 },
@@ -365,7 +365,7 @@ test('the area behind a side is its hull, or spots where a hull would cover a st
 
 const box = (/** @type {number} */ x, /** @type {number} */ y) => ({ x, y, width: 10, height: 10 });
 
-test('labels never overlap: the heavier keeps its place, the lighter moves or folds away', () => {
+test('of overlapping labels, the higher-priority one stays and the other moves or is hidden', () => {
   const shown = placeLabels(
     [
       { id: 'light', weight: 0, places: [box(0, 0), box(50, 0)] },
@@ -383,7 +383,7 @@ test('labels never overlap: the heavier keeps its place, the lighter moves or fo
   );
 });
 
-test('a label stays where it was while that is free, and leaves neither the stage nor the nodes', () => {
+test('a label keeps its previous position if free, avoids obstacles and stays within bounds', () => {
   const places = [box(0, 0), box(50, 0)];
   assert.equal(placeLabels([{ id: 1, weight: 0, places, held: 1 }], []).get(1), 1);
   assert.equal(placeLabels([{ id: 1, weight: 0, places, held: 1 }], [box(52, 2)]).get(1), 0);
@@ -392,7 +392,7 @@ test('a label stays where it was while that is free, and leaves neither the stag
   assert.ok(textWidth('RequestVote', 13) > textWidth('vote', 13));
 });
 
-test('a card stands beside what it speaks of, whole and within the window', () => {
+test('places a card beside its target and inside the window', () => {
   const room = { width: 1000, height: 800 };
   const card = { width: 300, height: 160 };
   const of = (
@@ -418,7 +418,7 @@ test('a card stands beside what it speaks of, whole and within the window', () =
   assert.ok(whole.y > 400 && whole.y + whole.height <= 788);
 });
 
-test('the sign of a disk stands where no message leaves: below, or outward where a link goes straight down', () => {
+test('places the disk icon below its node, or outward if a link points straight down', () => {
   for (const [count, size, wanted] of /** @type {const} */ ([
     [3, { width: 900, height: 560 }, [1, 0, 0]],
     [3, { width: 380, height: 400 }, null],
@@ -451,7 +451,7 @@ test('the sign of a disk stands where no message leaves: below, or outward where
   }
 });
 
-test('messages that would cover each other on a lane pass each other at a distance, without a jump', () => {
+test('messages on the same lane sidestep each other smoothly', () => {
   assert.deepEqual(sidesteps([{ at: 10, size: 8 }]), [0]);
   assert.deepEqual(
     sidesteps([
@@ -476,7 +476,7 @@ test('messages that would cover each other on a lane pass each other at a distan
       [0, 2],
       [1, 2],
     ]) {
-      assert.ok(Math.hypot(three[i].at - three[j].at, steps[i] - steps[j]) >= 14, 'three at one place, too');
+      assert.ok(Math.hypot(three[i].at - three[j].at, steps[i] - steps[j]) >= 14, 'three messages stay apart');
     }
   }
 });

@@ -3,14 +3,14 @@ import { test } from 'node:test';
 
 import { firstAtLeast, marksToName, everyNth, toP, toX } from '../../../static/js/geometry/time_scale.js';
 
-test('a window maps time to pixels and back', () => {
+test('a time window maps time to pixels and back', () => {
   const window = { p0: 1000, p1: 3000 };
   assert.equal(toX(window, 2000, 400), 200);
   assert.equal(toP(window, 200, 400), 2000);
   assert.equal(toX({ p0: 5, p1: 5 }, 5, 400), 0);
 });
 
-test('the first place from a number on is found by halving', () => {
+test('binary search finds the first item at or above a value', () => {
   const items = [1, 3, 3, 7];
   const of = (/** @type {number} */ item) => item;
   assert.deepEqual(
@@ -19,14 +19,14 @@ test('the first place from a number on is found by halving', () => {
   );
 });
 
-test('too many arrows are thinned', () => {
+test('thins out arrows that exceed the limit', () => {
   assert.deepEqual(
     [0, 100, 101, 1000].map((count) => everyNth(count, 100)),
     [1, 1, 2, 10],
   );
 });
 
-test('of marks that would overlap the heavier is named', () => {
+test('labels only the higher-priority one of overlapping marks', () => {
   const marks = [
     { p: 0, kind: 'write' },
     { p: 10, kind: 'leader' },

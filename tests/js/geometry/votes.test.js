@@ -3,12 +3,12 @@ import { test } from 'node:test';
 
 import { voteDots } from '../../../static/js/geometry/vote_dots.js';
 
-/** The width of a dot's border, as in css/nodes.css, px. */
+/** The width of a dot's border in px, as in css/nodes.css. */
 const EDGE = 1.2;
 
 /**
- * @type {Array<[count: number, radius: number, top: number, rows: number[]]>} The sizes of nodes on a desktop, a laptop
- *   and a phone.
+ * @type {Array<[count: number, radius: number, top: number, rows: number[]]>} Node sizes on a desktop, a laptop and a
+ *   phone.
  */
 const STAGES = [
   [3, 58, 18, [3]],
@@ -26,7 +26,7 @@ const STAGES = [
 ];
 
 for (const [count, radius, top, rows] of STAGES) {
-  test(`${count} votes in a node of ${radius} px can be counted, and cover nothing`, () => {
+  test(`${count} vote dots fit in a node of radius ${radius} px without overlapping`, () => {
     for (const scale of [1, 1.5]) {
       const { r, dots, majority } = voteDots(count, radius * scale, top * scale, scale);
       const heights = [...new Set(dots.map(({ y }) => y))];
@@ -36,14 +36,14 @@ for (const [count, radius, top, rows] of STAGES) {
       );
       for (const [i, { x, y }] of dots.entries()) {
         assert.ok(Math.hypot(x, y) + r <= radius * scale, 'inside the node');
-        assert.ok(y - r >= top * scale - 0.01, 'below what is written');
+        assert.ok(y - r >= top * scale - 0.01, 'below the text');
         for (const other of dots.slice(i + 1)) {
           assert.ok(Math.hypot(x - other.x, y - other.y) - 2 * r >= EDGE, 'apart from the others');
         }
       }
       assert.ok(2 * r + EDGE >= 4.4, 'large enough to be seen');
       const before = dots.filter(({ x, y }) => y === heights[0] && x < majority.x).length;
-      assert.equal(before, Math.floor(count / 2) + 1, 'the line stands behind a majority');
+      assert.equal(before, Math.floor(count / 2) + 1, 'the line follows the majority');
       assert.ok(Math.hypot(majority.x, (majority.top + majority.bottom) / 2) <= radius * scale, 'and inside the node');
     }
   });

@@ -24,7 +24,10 @@ function ground({ ids, ring, radius, gap, scale, width, height, labels }) {
   return { ids, places: ring.places, center: ring.center, radius, gap, scale, width, height, texts: labels.texts };
 }
 
-/** @param {string[][]} sides @param {(from: number, to: number) => boolean} [cut] Which side does not reach which. */
+/**
+ * @param {string[][]} sides
+ * @param {(from: number, to: number) => boolean} [cut] Whether messages from one side to another are blocked.
+ */
 const links = (sides, cut = () => true) =>
   Object.fromEntries(
     sides.flatMap((from, i) =>
@@ -37,7 +40,7 @@ const links = (sides, cut = () => true) =>
 /** @param {Wall} wall @param {{x: number, y: number}} a @param {{x: number, y: number}} b */
 const crossings = ({ arms }, a, b) => arms.flatMap(({ points }) => meetings(points, a, b)).length;
 
-test('a wall is crossed by every link that it cuts, by no other, and touches no node', () => {
+test('a wall crosses exactly the cut links and touches no node', () => {
   for (const groups of ['12|3', '1|23', '12|34', '12|345', '1|2345', '123|4567', '12|34|5', '1|2|3', '12|345|67']) {
     const sides = split(groups);
     const layout = stage(sides.flat().length);
@@ -59,14 +62,14 @@ test('a wall is crossed by every link that it cuts, by no other, and touches no 
   }
 });
 
-test('a message stops at the wall, on whichever side of it the sender is', () => {
+test('a message stops at the wall from either direction', () => {
   const sides = split('1|2345');
   const { stops } = /** @type {Wall} */ (wallBetween(sides, links(sides), ground(stage(5))));
   assert.ok(Number(stops.get('node1>node3')) < 0.4);
   assert.ok(Number(stops.get('node3>node1')) > 0.6);
 });
 
-test('a wall that lets messages through in one direction has gaps, with arrows that point there', () => {
+test('a one-way wall has gaps with arrows in the open direction', () => {
   const sides = split('12|3');
   for (const [deaf, sign] of /** @type {const} */ ([
     [1, -1],
@@ -83,12 +86,12 @@ test('a wall that lets messages through in one direction has gaps, with arrows t
     const { path, arrows } = wallPath(wall.arms[0], 1);
     assert.ok(arrows.length > 1);
     assert.equal(path.match(/M/g)?.length, arrows.length + 1);
-    // node3 is on the right, so what it still sends goes to the left.
+    // node3 is on the right, so its outgoing messages travel left.
     for (const { angle } of arrows) assert.equal(Math.sign(Math.cos((angle * Math.PI) / 180)), sign);
   }
 });
 
-test('between sides that are not next to each other, only the gaps have a piece of wall', () => {
+test('draws separate wall segments between sides that interleave on the ring', () => {
   const sides = split('13|245');
   const layout = stage(5);
   const wall = /** @type {Wall} */ (wallBetween(sides, links(sides), ground(layout)));
@@ -100,7 +103,7 @@ test('between sides that are not next to each other, only the gaps have a piece 
   }
 });
 
-test('no wall is drawn where three sides hear each other in one direction, or where there are none', () => {
+test('draws no wall without sides or with one-way cuts between three sides', () => {
   const sides = split('1|2|3');
   assert.equal(wallBetween([], {}, ground(stage(3))), null);
   assert.equal(
@@ -113,7 +116,7 @@ test('no wall is drawn where three sides hear each other in one direction, or wh
   );
 });
 
-test('a dragged wall puts the first nodes that it passes over on its other side', () => {
+test('dragging a wall moves the nodes that it sweeps over to the other side', () => {
   const places = { a: { x: 0, y: 0 }, b: { x: 100, y: 0 }, c: { x: 200, y: 0 }, d: { x: 300, y: 0 } };
   const swept = (/** @type {number} */ to) =>
     sweptNodes(

@@ -5,7 +5,7 @@ import { choiceOrder } from '../../../static/js/lib/choice_order.js';
 
 const CHOICES = ['the leader', 'a majority', 'all nodes', 'nobody'];
 
-test('a room shows the choices in an order of its own, the same for everybody', () => {
+test('shuffles choices deterministically per room', () => {
   assert.deepEqual(choiceOrder(CHOICES, 'room1', 4), choiceOrder(CHOICES, 'room1', 4));
   const first = new Map();
   for (let room = 0; room < 400; room += 1) {
@@ -17,7 +17,7 @@ test('a room shows the choices in an order of its own, the same for everybody', 
   assert.equal(first.size, 4);
 });
 
-test('numbers keep their order', () => {
+test('does not shuffle numeric choices', () => {
   assert.deepEqual(choiceOrder(['1', '2', '3'], 'room1', 0), [0, 1, 2]);
   assert.deepEqual(choiceOrder(['50 ms', '100 ms'], 'room7', 3), [0, 1]);
 });

@@ -4,7 +4,7 @@ import { describe } from '../../../static/js/lib/error_text.js';
 import { setLanguage } from '../../../static/js/lib/i18n.js';
 import '../english.js';
 
-test("what the server refused is said in the page's language", () => {
+test("shows a server error in the page's language", () => {
   const error = {
     message: 'node1 is down',
     where: 'crash',
@@ -16,7 +16,7 @@ test("what the server refused is said in the page's language", () => {
   assert.equal(describe(error), 'node1 已停机');
 });
 
-test('what comes from elsewhere is said as it is, with its field', () => {
+test('shows an untranslated error verbatim, with its field and hint', () => {
   setLanguage('zh', { 'error.field': '{field}：{message}', 'error.remedy': '{message}；{remedy}' });
   assert.equal(describe({ message: 'it is late', remedy: 'go home', where: 'day.hour' }), 'hour：it is late；go home');
 });

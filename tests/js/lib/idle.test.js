@@ -3,7 +3,7 @@ import test from 'node:test';
 
 import { createWhenIdle, fetchWhenIdle } from '../../../static/js/lib/idle.js';
 
-test('a part is fetched once: in an idle moment, or when it is asked for before', async () => {
+test('loads a lazy module once, when idle or on first use', async () => {
   let fetched = 0;
   /** @type {Array<() => void>} */
   const waiting = [];
@@ -20,7 +20,7 @@ test('a part is fetched once: in an idle moment, or when it is asked for before'
   assert.equal(fetched, 2);
 });
 
-test('what could not be fetched is tried again by whoever asks next', async () => {
+test('retries a failed lazy load on the next request', async () => {
   let tries = 0;
   const get = fetchWhenIdle(
     async () => {
@@ -30,13 +30,13 @@ test('what could not be fetched is tried again by whoever asks next', async () =
     },
     (call) => call(),
   );
-  assert.equal(tries, 1, 'a failure in an idle moment is nobody’s');
+  assert.equal(tries, 1, 'an idle load starts without throwing');
   await assert.rejects(get(), /away 1/);
   await assert.rejects(get(), /away 2/);
   assert.equal(await get(), 'there');
 });
 
-test('a part that is created later shows the latest state', async () => {
+test('a lazily created view receives the latest state', async () => {
   /** @type {string[]} */
   const shown = [];
   /** @type {Array<() => void>} */
@@ -64,5 +64,5 @@ test('a part that is created later shows the latest state', async () => {
   other.update('closed');
   waiting[1]();
   await new Promise(setImmediate);
-  assert.deepEqual([created, shown.at(-1)], [2, 'closed'], 'it is ready before anybody needs it');
+  assert.deepEqual([created, shown.at(-1)], [2, 'closed'], 'created before it is needed');
 });

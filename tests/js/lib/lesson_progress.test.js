@@ -10,7 +10,7 @@ const journal = journalOf(answer);
 /** @param {number} seq @returns {any} */
 const at = (seq) => ({ seq, first: 1, last: journal.last(), events: journal.events, event: journal.event });
 
-test('an entry is committed, then applied, then answered where the client was told', () => {
+test('an entry is committed, then applied, then answered on the node that replies to the client', () => {
   const answeredAt = createAnsweredEntries();
   /** @type {string[]} */
   const stages = [];
@@ -24,37 +24,33 @@ test('an entry is committed, then applied, then answered where the client was to
   assert.equal(
     stageOf(journal.viewAt(last).nodes.node2, 1, answered('node2', 1)),
     'applied',
-    'the others answered nobody',
+    'other nodes did not reply to the client',
   );
   const read = answer.events.find(({ kind }) => kind === 'client_reply');
-  assert.equal(answeredAt(at((read?.seq ?? 0) - 1))('node1', 1), false, 'not before it was');
+  assert.equal(answeredAt(at((read?.seq ?? 0) - 1))('node1', 1), false, 'not answered before the reply');
   assert.equal(
     stageOf(/** @type {any} */ ({ commitIndex: 2, lastApplied: 2, heard: {} }), 1, true),
     'committed',
-    'of others no more is known',
+    'an observed node is only known to have committed',
   );
 });
 
-test('copies are counted up to the majority, in both halves of a joint configuration', () => {
+test('counts replicas against the majority, in both halves of a joint configuration', () => {
   const leader = /** @type {any} */ ({ matchIndex: { b: 2, c: 1, d: 0, e: 2 } });
   const all = ['a', 'b', 'c', 'd', 'e'];
   assert.equal(dotsOf(copiesOf('a', leader, 2, all)), '●●●|○○');
   assert.equal(dotsOf(copiesOf('a', leader, 3, all)), '●○○|○○');
   assert.equal(dotsOf(copiesOf('a', leader, 1, ['a'])), '●');
-  assert.equal(
-    dotsOf(copiesOf('a', leader, 2, ['a', 'b', 'c', 'd'])),
-    '●●○|○',
-    'half of an even number is no majority',
-  );
+  assert.equal(dotsOf(copiesOf('a', leader, 2, ['a', 'b', 'c', 'd'])), '●●○|○', 'exactly half is not a majority');
   assert.equal(dotsOf(copiesOf('a', { ...leader, members: ['a', 'b', 'd'], oldMembers: ['a'] }, 2, all)), '●●|○ + ●');
   assert.equal(
     dotsOf(copiesOf('a', { ...leader, members: ['b', 'd', 'e'], oldMembers: [] }, 2, all)),
     '●●|○',
-    'a leader outside does not count itself',
+    'a non-member leader does not count itself',
   );
 });
 
-test('what is not on the disk begins after what is', () => {
+test('finds the first entry that is not yet persisted', () => {
   const node = (/** @type {object} */ fields) =>
     unwrittenFrom(
       /** @type {any} */ ({ crashed: false, log: [{ index: 4 }, { index: 5 }], disk: { lastIndex: 4 }, ...fields }),

@@ -11,7 +11,7 @@ const entry = (/** @type {number} */ index) => ({ index, term: 2, noop: true });
 const node = (fields) =>
   /** @type {any} */ ({ term: 2, votedFor: 3, log: [], snapshot: null, crashed: false, ...fields });
 
-test('an entry is found by its index, wherever the log begins', () => {
+test('looks up entries by index in full and compacted logs', () => {
   const whole = node({ log: [entry(1), entry(2)] });
   const cut = node({ snapshot: { index: 3, term: 1 }, log: [entry(4), entry(5)] });
   assert.deepEqual([whole, cut, node({}), node({ snapshot: { index: 3, term: 1 } })].map(lastIndex), [2, 5, 0, 3]);
@@ -22,7 +22,7 @@ test('an entry is found by its index, wherever the log begins', () => {
   assert.equal(snapshotIndex(cut), 3);
 });
 
-test('a snapshot and its answer say what they bring', () => {
+test('labels InstallSnapshot requests and replies', () => {
   const snapshot = /** @type {any} */ ({
     type: 'InstallSnapshot',
     reply: false,
@@ -39,7 +39,7 @@ test('a snapshot and its answer say what they bring', () => {
 
 const disk = { term: 2, votedFor: 'node3', lastIndex: 0, lastTerm: 0, snapshotIndex: 0 };
 
-test('what is on the disk is compared in one notation, and what is not is named', () => {
+test('lists unpersisted fields and treats node IDs and node numbers as equal', () => {
   assert.equal(diskState(node({})), null);
   assert.equal(diskState(node({ disk })), 'written');
   assert.equal(diskState(node({ disk: { ...disk, votedFor: 'ann' }, votedFor: 'ann' })), 'written');
@@ -50,9 +50,9 @@ test('what is on the disk is compared in one notation, and what is not is named'
   assert.deepEqual(unwrittenFields(node({ disk: { ...disk, lastIndex: 4 }, log: [entry(1)] })), ['the end of the log']);
 });
 
-test('a disk that stands still says so, and what waits for it', () => {
+test('describes a stalled disk and its pending writes', () => {
   const still = node({ disk, stalled: true });
   assert.deepEqual([diskState(still), diskText(still)], ['stalled', 'disk stalled']);
   assert.equal(diskText(node({ disk, stalled: true, term: 3 })), 'disk stalled, not written: term');
-  assert.equal(diskState(node({ disk, crashed: true, term: 9 })), 'written', 'a node that is down holds nothing else');
+  assert.equal(diskState(node({ disk, crashed: true, term: 9 })), 'written', 'a crashed node has no volatile state');
 });

@@ -3,7 +3,7 @@ import test from 'node:test';
 
 import { moveAlong, moveTo } from '../../../static/js/lib/motion.js';
 
-/** @returns {any} An element that records its animations and its transform. */
+/** @returns {any} A fake element that records its animations and transform. */
 function element() {
   /** @type {any[]} */
   const made = [];
@@ -33,18 +33,18 @@ function element() {
   };
 }
 
-test('what glides stands still on one way, and is only told where', () => {
+test('moveAlong reuses one paused animation and only sets its progress', () => {
   const one = element();
   for (const share of [0, 0.25, 0.25, 0.5, 2, -1]) moveAlong(one, 'translateX(0px)', 'translateX(80px)', share);
   assert.equal(one.made.length, 1);
   const [way] = one.made;
   assert.deepEqual(way.frames, [{ transform: 'translateX(0px)' }, { transform: 'translateX(80px)' }]);
   assert.equal(way.stands, true);
-  assert.equal(way.set, 5, 'the same share twice is written once');
-  assert.equal(way.at, 0, 'no further than its ends');
+  assert.equal(way.set, 5, 'repeated progress is written once');
+  assert.equal(way.at, 0, 'progress is clamped');
 });
 
-test('another way takes the place of the first', () => {
+test('a new path cancels the previous animation', () => {
   const one = element();
   moveAlong(one, 'translateX(0px)', 'translateX(80px)', 0.5);
   moveAlong(one, 'translateX(0px)', 'translateX(90px)', 0.5);
@@ -56,7 +56,7 @@ test('another way takes the place of the first', () => {
   assert.equal(one.made[1].at, 500);
 });
 
-test('what is put glides no more', () => {
+test('moveTo cancels the animation', () => {
   const one = element();
   moveAlong(one, 'translateX(0px)', 'translateX(80px)', 0.5);
   moveTo(one, 'translateX(3px)');
@@ -66,7 +66,7 @@ test('what is put glides no more', () => {
   assert.equal(one.made.length, 2);
 });
 
-test('who is taken away glides no more once another begins', () => {
+test('starting an animation cancels those of detached elements', () => {
   const [one, other, staying] = [element(), element(), element()];
   for (const each of [one, staying]) moveAlong(each, 'translateX(0px)', 'translateX(80px)', 0.5);
   one.isConnected = false;

@@ -18,7 +18,7 @@ test('the title of a sandbox names its protocol unless it is Raft', () => {
   assert.equal(sandboxTitle(5, protocolNamed(undefined)), titles.raft);
 });
 
-test('the help explains the marks that the logs of a protocol have', () => {
+test('the help lists only the log markers of the current protocol', () => {
   const named = (/** @type {string} */ protocol) => logMarksOf(protocolNamed(protocol)).map(({ name }) => name);
   const explains = (/** @type {string} */ protocol, /** @type {string[]} */ names) =>
     names.filter((name) => named(protocol).some((each) => each === name));
@@ -29,8 +29,8 @@ test('the help explains the marks that the logs of a protocol have', () => {
   assert.deepEqual(explains('paxos', own), []);
 });
 
-test('the legend of what a node knows has only marks of its protocol', () => {
-  /** What is heard of another node has the fields of every protocol. @type {any} */
+test("the legend of a node's view lists only the markers of its protocol", () => {
+  /** An observed node has the fields of every protocol. @type {any} */
   const heard = { commitIndex: 0, lastApplied: 0, log: [], snapshot: null, nextIndex: {}, matchIndex: {}, heard: {} };
   const range = { first: 1, last: 4 };
   const named = (/** @type {string} */ protocol) => [
@@ -41,7 +41,7 @@ test('the legend of what a node knows has only marks of its protocol', () => {
   assert.deepEqual(named('multipaxos'), ['open', 'count', 'veiled']);
 });
 
-test('the legend explains members only where such an entry is on the screen', () => {
+test('the legend explains configuration entries only if one is visible', () => {
   const configuration = { members: ['node1'], old: [] };
   const node = /** @type {any} */ ({ commitIndex: 0, lastApplied: 0, log: [{ index: 3, term: 1, configuration }] });
   const explained = (/** @type {number} */ first, /** @type {number} */ last) =>
@@ -49,7 +49,7 @@ test('the legend explains members only where such an entry is on the screen', ()
   assert.deepEqual([explained(1, 3), explained(1, 2), explained(4, 9)], [true, false, false]);
 });
 
-test('a node that asks has the colour of its own ballot, and all other nodes that of their role', () => {
+test("a proposer has its ballot's color and other nodes have their role's color", () => {
   /** @type {Array<[protocol: string, role: any, place: number, colour: string]>} */
   const cases = [
     ['paxos', 'preparing', 1, 'owner-1'],
@@ -70,7 +70,7 @@ test('a node that asks has the colour of its own ballot, and all other nodes tha
   }
 });
 
-test('a node of ZAB that is elected but does not lead yet tells its phase', () => {
+test('a ZAB node shows its phase between election and broadcast', () => {
   /** @type {Array<[state: string, phase: string|undefined, words: string[]]>} */
   const cases = [
     ['looking', 'election', ['looking', 'looking', 'look.', 'look.']],

@@ -15,7 +15,7 @@ const forbidden = () => {
   throw new Error('SecurityError');
 };
 
-test('what was kept is found again, and null is nothing any more', () => {
+test('reads back stored values, and writing null removes the key', () => {
   const held = new Map();
   assert.equal(writeStored('a', 'text', shelf(held)), true);
   assert.equal(readStored('a', shelf(held)), 'text');
@@ -27,7 +27,7 @@ test('what was kept is found again, and null is nothing any more', () => {
   assert.equal(readStoredValue('b', shelf(held)), null);
 });
 
-test('storage that is forbidden, full or holds nonsense stops nobody', () => {
+test('tolerates blocked storage and malformed values', () => {
   assert.equal(readStored('a', forbidden), null);
   assert.equal(readStoredValue('a', forbidden), null);
   assert.equal(writeStored('a', 'text', forbidden), false);

@@ -17,20 +17,20 @@ const SAVED = {
   'UTF-8': [Buffer.from(text)],
   'UTF-8 with a byte-order mark': [Buffer.from([0xef, 0xbb, 0xbf]), Buffer.from(text)],
   'UTF-16': [Buffer.from([0xff, 0xfe]), little],
-  'UTF-16, big end first': [Buffer.from([0xfe, 0xff]), big],
-  'UTF-16 without a mark': [little],
-  'UTF-16 without a mark, big end first': [big],
+  'big-endian UTF-16': [Buffer.from([0xfe, 0xff]), big],
+  'UTF-16 without a byte-order mark': [little],
+  'big-endian UTF-16 without a byte-order mark': [big],
 };
 
 for (const [name, parts] of Object.entries(SAVED)) {
-  test(`a file in ${name} is read as it was saved`, async () => {
+  test(`decodes a file saved as ${name}`, async () => {
     const file = new Blob(parts.map((part) => new Uint8Array(part)));
     assert.equal(await readText(file), text);
     assert.deepEqual(await readSession(file), SESSION);
   });
 }
 
-test('another encoding is named, and how to save it', async () => {
+test('rejects other encodings with a hint to save as UTF-8', async () => {
   await assert.rejects(readText(new Blob([new Uint8Array([0x63, 0xe9, 0x20])])), /not UTF-8 text; save it as UTF-8/);
   assert.equal(await readText(new Blob([])), '');
 });

@@ -8,7 +8,7 @@ function at(dataset, href) {
   Object.assign(globalThis, { document: { documentElement: { dataset } }, location: { origin, hostname, href } });
 }
 
-test('links for others name the server as others reach it', () => {
+test("shared links use the server's externally reachable URL", () => {
   const shared = 'http://192.168.1.20:5000';
   at({ shared }, 'http://127.0.0.1:5000/lesson/election');
   assert.deepEqual([sharedHome(), sharedPage(), urlOf('/edit')], [shared, `${shared}/lesson/election`, '/edit']);

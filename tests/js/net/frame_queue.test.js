@@ -34,7 +34,7 @@ function openQueue() {
   return { held, gaps, queue };
 }
 
-test('frames in order are handed on', () => {
+test('delivers in-order frames', () => {
   const { held, gaps, queue } = openQueue();
   queue.accept(frame(1, 3));
   queue.accept(frame(4, 4));
@@ -43,7 +43,7 @@ test('frames in order are handed on', () => {
   assert.deepEqual(gaps, []);
 });
 
-test('a frame that comes again is dropped, one that overlaps is cut', () => {
+test('drops duplicate frames and trims overlapping ones', () => {
   const { held, queue } = openQueue();
   queue.accept(frame(1, 3));
   queue.accept(frame(1, 3));
@@ -51,7 +51,7 @@ test('a frame that comes again is dropped, one that overlaps is cut', () => {
   assert.deepEqual(held.main, [1, 2, 3, 4, 5]);
 });
 
-test('a gap is asked for once, and what waits follows it', () => {
+test('reports a gap once and delivers buffered frames after it is filled', () => {
   const { held, gaps, queue } = openQueue();
   queue.accept(frame(1, 2));
   queue.accept(frame(5, 6));
@@ -63,7 +63,7 @@ test('a gap is asked for once, and what waits follows it', () => {
   assert.deepEqual(held.main, [1, 2, 3, 4, 5, 6, 7, 8]);
 });
 
-test('frames in the wrong order are put right without the answer', () => {
+test('reorders frames without waiting for the resync', () => {
   const { held, gaps, queue } = openQueue();
   queue.accept(frame(3, 4));
   queue.accept(frame(1, 2));
@@ -71,7 +71,7 @@ test('frames in the wrong order are put right without the answer', () => {
   assert.deepEqual(gaps, [['main', 0]]);
 });
 
-test('a gap that stays is asked for again', () => {
+test('reports a gap again if it remains after a resync', () => {
   const { held, gaps, queue } = openQueue();
   queue.accept(frame(3, 4));
   queue.filled('main');
@@ -82,7 +82,7 @@ test('a gap that stays is asked for again', () => {
   ]);
 });
 
-test('branches do not wait for one another', () => {
+test('a gap on one branch does not block another', () => {
   const { held, queue } = openQueue();
   queue.accept(frame(4, 4));
   queue.accept(frame(1, 2, 'b1'));
@@ -91,7 +91,7 @@ test('branches do not wait for one another', () => {
   assert.deepEqual(held.b1, [1, 2, 3, 4, 5]);
 });
 
-test('whatever the order, losses and repetitions: in the end all is there once', () => {
+test('delivers every event exactly once despite reordering, loss and duplication', () => {
   for (let seed = 1; seed <= 60; seed += 1) {
     const next = numbers(seed);
     const { held, gaps, queue } = openQueue();

@@ -21,7 +21,7 @@ function pack(id) {
   return new Uint8Array([...Buffer.from(id, 'hex'), ...deflated]).buffer;
 }
 
-test('a frame is read with its dictionary, which is fetched once', async () => {
+test('decompresses frames and fetches their dictionary only once', async () => {
   /** @type {string[]} */
   const asked = [];
   const unpack = createUnpacker(async (id) => (asked.push(id), dictionary));
@@ -46,7 +46,7 @@ test('a frame is read with its dictionary, which is fetched once', async () => {
   });
 });
 
-test('a dictionary that could not be fetched is asked for again', async () => {
+test('retries a failed dictionary fetch on the next frame', async () => {
   let failed = false;
   const unpack = createUnpacker(async () => {
     if (failed) return dictionary;

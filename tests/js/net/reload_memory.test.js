@@ -15,25 +15,25 @@ const place = { room: 'r1', branch: 'main', seq: 9, step: 2, rate: 1, answers: {
 
 beforeEach(() => held.clear());
 
-test('a reload finds its room again', () => {
+test('a reload returns to the same room', () => {
   createReloadMemory('lesson:mine').keep(place);
   assert.deepEqual(createReloadMemory('lesson:mine').place(), place);
   createReloadMemory('lesson:other', 'a1').keep(place);
   assert.equal(createReloadMemory('lesson:other', 'a1').place()?.room, 'r1');
 });
 
-test("once the lesson's file has changed, it finds its step again in a room to come", () => {
+test('after the lesson file changes, a reload keeps the step but opens a new room', () => {
   createReloadMemory('lesson:mine', 'a1').keep(place);
   const found = createReloadMemory('lesson:mine', 'b2').place();
   assert.deepEqual([found?.room, found?.step, found?.seq], ['', 2, 9]);
 });
 
-test("what was done on a branch of one's own is not left for it", () => {
+test('after the lesson file changes, a reload keeps the room if the user is on their own branch', () => {
   createReloadMemory('lesson:mine', 'a1').keep({ ...place, branch: 'b1' });
   assert.equal(createReloadMemory('lesson:mine', 'b2').place()?.room, 'r1');
 });
 
-test('a sandbox that is opened anew is a new one, and a reload or the back button finds the old one', () => {
+test('each history entry has its own sandbox, which survives reloads and back navigation', () => {
   const entry = () => ({
     /** @type {any} */ state: null,
     replaceState(/** @type {any} */ state) {

@@ -5,7 +5,7 @@ import { createRoom } from '../../../static/js/net/room.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { event, recorded } from '../recorded.js';
 
-/** A small server: it answers as `answers` says, and sends what the test tells it to send. */
+/** Returns a room connected to a fake server. `answers` supplies its responses, and `takers` pushes its messages. */
 function openRoom(
   /** @type {{room?: string, fresh?: any, kept?: boolean}} */ {
     room = '',
@@ -72,7 +72,7 @@ function frame(first, last, branch = 'main') {
   return { branch, first, last, events, now: 1e6, playing: { on: false, rate: 1 } };
 }
 
-test('a room is opened, and opened again after a break with what is held', async () => {
+test('opens a room, and resumes from the last received event after a reconnect', async () => {
   const { room, takers, asked, told, answers, settle, store } = openRoom();
   room.start();
   await settle();
@@ -89,7 +89,7 @@ test('a room is opened, and opened again after a break with what is held', async
   assert.deepEqual(told, ['connecting', 'open', 'opened', 'reconnecting', 'open', 'opened again', `grew from ${LAST}`]);
 });
 
-test('a room that is no more is replaced for who wants any, and is the end for who was in it', async () => {
+test('replaces an expired room on first open if possible, and otherwise reports it as gone', async () => {
   const first = openRoom({ room: 'old' });
   first.answers.open = ({ room }) => (room ? { error: { code: 'gone', message: 'over' } } : recorded('election'));
   first.room.start();
@@ -107,7 +107,7 @@ test('a room that is no more is replaced for who wants any, and is the end for w
   assert.deepEqual(watcher.told, ['connecting', 'gone', 'stopped']);
 });
 
-test('a room that is no more is not replaced unasked where its run is kept, but by whoever carries on', async () => {
+test('replaces an expired room with a saved run only when the user chooses to continue', async () => {
   const { room, told, answers, settle, asked, store } = openRoom({ room: 'old', kept: true });
   const gone = { error: { code: 'gone', message: 'over' } };
   answers.open = () => gone;
@@ -131,7 +131,7 @@ test('a room that is no more is not replaced unasked where its run is kept, but 
   assert.deepEqual([...told.slice(6), store.last('main')], ['connecting', 'open', 'opened', LAST]);
 });
 
-test('what the server refuses for good is told', async () => {
+test('reports a permanent rejection and stops', async () => {
   const { room, told, answers, settle } = openRoom();
   answers.open = () => ({
     error: { code: 'lesson', message: 'there is no lesson', where: 'lesson', remedy: 'use one of these' },
@@ -141,7 +141,7 @@ test('what the server refuses for good is told', async () => {
   assert.deepEqual(told, ['connecting', 'error', 'stopped']);
 });
 
-test('a server that has no place is asked again, by itself or at once, and never twice', async () => {
+test('retries a full server automatically or on demand, without duplicate requests', async () => {
   const { room, takers, asked, told, answers, settle, later } = openRoom();
   answers.open = () => ({ error: { code: 'limit', message: 'this server has 1,000 rooms', remedy: 'try again' } });
   room.start();
@@ -168,7 +168,7 @@ test('a server that has no place is asked again, by itself or at once, and never
   assert.ok(crowd.told.includes('opened again'));
 });
 
-test('what is asked before the room was entered waits for it, and so does what never left', async () => {
+test('queues early and unsent requests until the room is open', async () => {
   const { room, takers, asked, told, answers, settle, later } = openRoom();
   /** @type {(answer: any) => void} */
   let answer = () => undefined;
@@ -212,7 +212,7 @@ test('what is asked before the room was entered waits for it, and so does what n
   assert.equal(asked.length, 5);
 });
 
-test('a gap is filled by a resync', async () => {
+test('fills a gap with a resync', async () => {
   const { room, takers, asked, answers, settle, store } = openRoom();
   room.start();
   await settle();
@@ -223,7 +223,7 @@ test('a gap is filled by a resync', async () => {
   assert.equal(store.last('main'), LAST + 5);
 });
 
-test("a fork begins with its parent's events, and becomes what is shown", async () => {
+test("a fork inherits its parent's events and becomes the active branch", async () => {
   const { room, takers, told, settle, store, asked } = openRoom();
   room.start();
   await settle();
@@ -244,7 +244,7 @@ test("a fork begins with its parent's events, and becomes what is shown", async 
   assert.equal(store.lesson(), null);
 });
 
-test('a branch that is not held is asked for before it is shown', async () => {
+test('fetches an unloaded branch before showing it', async () => {
   const { room, takers, told, answers, settle, store } = openRoom();
   room.start();
   await settle();
@@ -256,7 +256,7 @@ test('a branch that is not held is asked for before it is shown', async () => {
   assert.equal(told.at(-1), 'switched to b9');
 });
 
-test('one may switch back', async () => {
+test('switches back to an earlier branch', async () => {
   const { room, takers, asked, answers, settle, store } = openRoom();
   room.start();
   await settle();
@@ -284,7 +284,7 @@ test('one may switch back', async () => {
   assert.notEqual(store.lesson(), null);
 });
 
-test('a snapshot takes the place of what is held', async () => {
+test('a snapshot replaces the loaded events', async () => {
   const { room, takers, answers, settle, store } = openRoom();
   room.start();
   await settle();
@@ -301,7 +301,7 @@ test('a snapshot takes the place of what is held', async () => {
   assert.equal(store.journal().viewAt(30000).seq, 30000);
 });
 
-test('the end of the room is the end', async () => {
+test('does not reconnect after the room is gone', async () => {
   const { room, takers, told, settle } = openRoom();
   room.start();
   await settle();
@@ -312,7 +312,7 @@ test('the end of the room is the end', async () => {
   assert.deepEqual(told.slice(-2), ['gone', 'stopped']);
 });
 
-test('what comes while the room is still being entered is taken after it, in order', async () => {
+test('buffers messages while the room opens and handles them in order afterward', async () => {
   const { room, takers, told, answers, store } = openRoom();
   /** @type {(answer: any) => void} */
   let answer = () => undefined;

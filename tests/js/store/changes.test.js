@@ -15,26 +15,26 @@ const START = applyEvents(
   ),
 );
 
-test('a field of a node is set, null too', () => {
+test('sets a node field, including to null', () => {
   const next = applyEvents(START, one([['nodes', 'node1', 'votedFor'], null]));
   assert.equal(next.nodes.node1.votedFor, null);
   assert.equal(START.nodes.node1.votedFor, 1);
 });
 
-test('a field that only some nodes have goes again', () => {
+test('null removes an optional node field', () => {
   const copied = applyEvents(START, one([['nodes', 'node1', 'backup'], { term: 1 }]));
   assert.deepEqual(copied.nodes.node1.backup, { term: 1 });
   assert.ok(!('backup' in applyEvents(copied, one([['nodes', 'node1', 'backup'], null])).nodes.node1));
 });
 
-test('elsewhere null removes', () => {
+test('null removes a message or a state machine key', () => {
   const next = applyEvents(START, one([['messages', '4'], null], [['nodes', 'node1', 'stateMachine', 'a'], null]));
   assert.deepEqual(next.messages, {});
   assert.deepEqual(next.nodes.node1.stateMachine, {});
   assert.deepEqual(Object.keys(START.messages), ['4']);
 });
 
-test('a log grows and shrinks at its tail', () => {
+test('appends and removes entries at the tail of a log', () => {
   const more = applyEvents(
     START,
     one([['nodes', 'node1', 'log', 1], { index: 2, term: 1 }], [['nodes', 'node1', 'log', 2], { index: 3, term: 1 }]),
@@ -51,7 +51,7 @@ test('a log grows and shrinks at its tail', () => {
   assert.equal(more.nodes.node1.log.length, 3);
 });
 
-test('what no change touches keeps its identity', () => {
+test('unchanged objects keep their identity', () => {
   const next = applyEvents(START, one([['nodes', 'node1', 'term'], 2]));
   assert.equal(next.nodes.node2, START.nodes.node2);
   assert.equal(next.messages, START.messages);
@@ -59,14 +59,14 @@ test('what no change touches keeps its identity', () => {
   assert.notEqual(next.nodes.node1, START.nodes.node1);
 });
 
-test('no value that was given is ever written to', () => {
+test('does not mutate its input', () => {
   const answer = recorded('sandbox');
   const frozen = JSON.stringify(answer.events);
   applyEvents(applyEvents(EMPTY, answer.events, 0, 700), answer.events, 700);
   assert.equal(JSON.stringify(answer.events), frozen);
 });
 
-test('a key may have any name', () => {
+test('accepts keys such as __proto__ and constructor', () => {
   const next = applyEvents(
     START,
     one(
@@ -82,6 +82,6 @@ test('a key may have any name', () => {
   assert.deepEqual(Object.keys(again.nodes.node2.stateMachine), ['__proto__', 'constructor', 'k']);
 });
 
-test('a path that leads nowhere is an error that names it', () => {
+test('throws an error that names an invalid path', () => {
   assert.throws(() => applyEvents(START, one([['nodes', 'node9', 'term'], 2])), /nodes\/node9\/term/);
 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { createClock, createPageTime, followHead, JITTER } from '../../../static/js/store/clock.js';
 
-test('a rate clock goes on from where it is when the rate changes', () => {
+test('the clock continues without a jump when its rate changes', () => {
   const clock = createClock(1000, 1, 50);
   assert.equal(clock.at(50), 1000);
   assert.equal(clock.at(60), 11000);
@@ -12,12 +12,12 @@ test('a rate clock goes on from where it is when the rate changes', () => {
   assert.equal(clock.rate(), 0.5);
 });
 
-test('a clock never goes back, even when asked about before', () => {
+test('the clock does not run backward for a time before its start', () => {
   const clock = createClock(1000, 1, 50);
   assert.equal(clock.at(20), 1000);
 });
 
-test('following frames that come by jerks is smooth, and close behind', () => {
+test('follows a bursty head smoothly and with little lag', () => {
   const rate = 0.1;
   let p = 0;
   let head = 0;
@@ -34,13 +34,13 @@ test('following frames that come by jerks is smooth, and close behind', () => {
   assert.ok(behind > 0 && behind < 2 * JITTER, `${behind} ms behind`);
 });
 
-test('it never passes the head, nor turns back', () => {
+test('never overtakes the head or moves backward', () => {
   assert.equal(followHead(500, 500, 1, 16), 500);
   assert.equal(followHead(490, 500, 1, 16, 0), 500);
   assert.equal(followHead(600, 500, 1, 16), 600);
 });
 
-test('far behind, it catches up within a second or two', () => {
+test('catches up from far behind within two seconds', () => {
   const rate = 1;
   let p = 0;
   const head = 60_000_000;
@@ -52,7 +52,7 @@ test('far behind, it catches up within a second or two', () => {
   assert.ok(elapsed < 2000, `${elapsed} ms`);
 });
 
-test('page time stands still while nobody looks, and goes on without a gap', () => {
+test('page time stops while the page is hidden and resumes without a gap', () => {
   const time = createPageTime();
   assert.equal(time.at(100), 100);
   time.hold(120);

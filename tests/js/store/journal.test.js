@@ -5,13 +5,13 @@ import { flightsAt } from '../../../static/js/store/queries.js';
 import { event, journalOf, numbers, recorded, stateByHand } from '../recorded.js';
 
 for (const name of /** @type {const} */ (['election', 'partition', 'sandbox'])) {
-  test(`${name}: the states are those that the simulation tells`, () => {
+  test(`${name}: states match those recorded by the simulation`, () => {
     const answer = recorded(name);
     const journal = journalOf(answer);
     for (const view of answer.views) assert.deepEqual(journal.viewAt(view.seq), view, `after event ${view.seq}`);
   });
 
-  test(`${name}: a seek to any point agrees with applying everything by hand`, () => {
+  test(`${name}: seeking to any event matches a naive replay`, () => {
     const answer = recorded(name);
     const journal = journalOf(answer);
     const next = numbers(7);
@@ -22,7 +22,7 @@ for (const name of /** @type {const} */ (['election', 'partition', 'sandbox'])) 
   });
 }
 
-test('frames of any size give the same journal as all at once', () => {
+test('appending in chunks gives the same journal as appending at once', () => {
   const answer = recorded('sandbox');
   const whole = journalOf(answer);
   const next = numbers(3);
@@ -38,7 +38,7 @@ test('frames of any size give the same journal as all at once', () => {
   assert.deepEqual(journal.head(), whole.head());
 });
 
-test('a number that is missing is refused and nothing is kept', () => {
+test('rejects a batch with a missing sequence number and appends none of it', () => {
   const journal = createJournal();
   journal.append([event(1)]);
   assert.throws(() => journal.append([event(3)]), /event 3 does not follow event 1/);
@@ -46,7 +46,7 @@ test('a number that is missing is refused and nothing is kept', () => {
   assert.equal(journal.last(), 1);
 });
 
-test('the same event asked again gives the same object', () => {
+test('returns the same view object for repeated lookups of an event', () => {
   const journal = journalOf(recorded('sandbox'));
   const view = journal.viewAt(500);
   assert.equal(journal.viewAt(500), view);
@@ -54,7 +54,7 @@ test('the same event asked again gives the same object', () => {
   assert.equal(journal.viewAt(503), later);
 });
 
-test('a journal may begin with a state of later on', () => {
+test('a journal can start from a snapshot', () => {
   const answer = recorded('sandbox');
   const whole = journalOf(answer);
   const journal = createJournal(whole.viewAt(600));
@@ -66,7 +66,7 @@ test('a journal may begin with a state of later on', () => {
   assert.equal(journal.seqAt(0) >= 600, true);
 });
 
-test('a fork knows what came before and goes its own way', () => {
+test("a fork shares its parent's history and grows independently", () => {
   const answer = recorded('partition');
   const journal = journalOf(answer);
   const fork = journal.fork(100);
@@ -77,7 +77,7 @@ test('a fork knows what came before and goes its own way', () => {
   assert.notEqual(journal.event(101), fork.event(101));
 });
 
-test('time and place of the head go on while nothing happens', () => {
+test('the head advances in time without new events', () => {
   const journal = createJournal();
   journal.append([event(1), event(2, { time: 100 })]);
   const end = journal.end();
@@ -89,7 +89,7 @@ test('time and place of the head go on while nothing happens', () => {
   assert.equal(journal.now(), 700);
 });
 
-test('100,000 events: a seek applies few of them', () => {
+test('a seek among 100,000 events applies at most 256 of them', () => {
   const journal = createJournal();
   journal.append([event(1, { changes: [[['nodes', 'n'], { state: 'follower', term: 0, log: [], crashed: false }]] })]);
   let applied = 0;
@@ -114,16 +114,16 @@ test('100,000 events: a seek applies few of them', () => {
   }
 });
 
-test('a long journal loses its beginning, nothing else changes, and it can come back', () => {
+test('a long journal evicts old events without affecting the rest, and can restore them', () => {
   const answer = recorded('sandbox');
   const whole = journalOf(answer);
   const journal = journalOf(answer);
   const last = whole.last();
   journal.shorten(last);
-  assert.equal(journal.first, 1, 'it is not long');
+  assert.equal(journal.first, 1, 'below the limit');
   journal.most = 600;
   journal.shorten(200);
-  assert.equal(journal.first, 1, 'somebody stands at event 200');
+  assert.equal(journal.first, 1, 'the cursor is at event 200');
   journal.shorten(last);
   const { first } = journal;
   assert.equal(first, 513);
@@ -151,5 +151,5 @@ test('a long journal loses its beginning, nothing else changes, and it can come 
   assert.deepEqual([again.first, again.last(), again.end()], [1, last, whole.end()]);
   assert.deepEqual([again.marks, again.roles], [whole.marks, whole.roles]);
   again.shorten(last);
-  assert.equal(again.first, 1, 'what somebody asked for stays');
+  assert.equal(again.first, 1, 'restored events are not evicted again');
 });

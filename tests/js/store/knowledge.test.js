@@ -7,7 +7,7 @@ import { event, journalOf, recorded } from '../recorded.js';
 
 /** @typedef {import('../../../static/js/types.js').Model} Model */
 
-/** @param {Array<Record<string, any>>} messages Messages that arrive at "me", a millisecond apart. */
+/** @param {Array<Record<string, any>>} messages Messages delivered to node "me", one millisecond apart. */
 const heard = (...messages) =>
   messages.reduce(
     (/** @type {any} */ known, data, i) =>
@@ -34,14 +34,14 @@ const append = {
   leaderCommit: 1,
 };
 
-test('a message tells what it says of its sender, and no more', () => {
+test('infers only what a Raft message reveals about its sender', () => {
   const { a } = heard(append);
   assert.deepEqual([a.role, a.term, a.last, a.commitIndex, a.at], ['leader', 2, 2, 1, 1000]);
   assert.deepEqual(a.terms, { 1: 1, 2: 2 });
   const { c } = heard({ type: 'RequestVote', from: 'c', term: 5, lastLogIndex: 3, lastLogTerm: 2 });
   assert.deepEqual([c.role, c.term, c.votedFor, c.last, c.commitIndex], ['candidate', 5, 'c', 3, null]);
   const { p } = heard({ type: 'PreVote', from: 'p', term: 5, lastLogIndex: 0, lastLogTerm: 0 });
-  assert.deepEqual([p.role, p.term], ['precandidate', 4], 'it asks for the term after its own');
+  assert.deepEqual([p.role, p.term], ['precandidate', 4], 'a PreVote carries the next term');
   const { f } = heard({ type: 'AppendEntries', from: 'f', term: 2, reply: true, success: true, matchIndex: 4 });
   assert.deepEqual([f.role, f.match, f.last], ['follower', 4, 4]);
   const { s } = heard({
@@ -53,11 +53,11 @@ test('a message tells what it says of its sender, and no more', () => {
     matchIndex: 0,
     reason: 'stale_term',
   });
-  assert.deepEqual([s.role, s.term, s.last], [null, 9, 0], 'who refuses for the term does not say what it is');
+  assert.deepEqual([s.role, s.term, s.last], [null, 9, 0], 'a stale-term rejection does not reveal the role');
   assert.deepEqual(heard({ type: 'RequestVote', from: 'v', term: 1, reply: true, voteGranted: true }).v.votedFor, 'me');
 });
 
-test('messages of Paxos and ZAB tell what they say of their sender, too', () => {
+test("infers the sender's state from Paxos and ZAB messages", () => {
   const b = { from: 'b', term: 12 };
   const accept = { ...b, type: 'Accept', entries: [entry(3, 12)] };
   const stored = { ...b, type: 'Proposal', reply: true, matchIndex: 4 };
@@ -81,21 +81,21 @@ test('messages of Paxos and ZAB tell what they say of their sender, too', () => 
   }
 });
 
-test('a heartbeat does not make a log shorter, a new term may; what is committed stays', () => {
+test('a new term can shorten the known log but a heartbeat cannot, and the commit index never decreases', () => {
   const beat = { ...append, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 };
   assert.deepEqual([heard(append, beat).a.last, heard(append, beat).a.commitIndex], [2, 1]);
   const later = heard(append, { ...beat, term: 3 }).a;
   assert.deepEqual([later.last, later.commitIndex, later.entries], [0, 1, {}]);
 });
 
-test('a crash forgets, and where its own log is cut the logs agree no further', () => {
+test('a crash clears all knowledge, and a log truncation lowers the known match index', () => {
   const known = heard({ type: 'AppendEntries', from: 'f', term: 2, reply: true, success: true, matchIndex: 4 });
   assert.equal(learn(known, event(9, { kind: 'crashed', node: 'me' })), NOTHING);
   assert.equal(learn(known, event(9, { kind: 'log_truncated', node: 'me', data: { from: 3, to: 4 } })).f.match, 2);
   assert.equal(learn(known, event(9, { kind: 'voted', node: 'me' })), known);
 });
 
-test('one entry of the same index and term, and all before it are the same', () => {
+test('logs agree up to the last entry with the same index and term', () => {
   const own = /** @type {any} */ ({ log: [entry(1, 1), entry(2, 2), entry(3, 2)] });
   assert.equal(agreement(own, heard(append).a), 2);
   assert.equal(agreement(own, heard({ ...append, entries: [entry(2, 3)] }).a), 1);
@@ -127,7 +127,7 @@ const at = (seq, observer) =>
     protocol: protocolNamed('raft'),
   });
 
-test('forwards, backwards and at once, the same is known', () => {
+test('knowledge is the same whether computed incrementally, after a rewind or from scratch', () => {
   const walking = createKnowledge();
   for (let seq = 1; seq <= journal.last(); seq += 11) {
     assert.deepEqual(walking(journal.events, 1, 'node3', seq), createKnowledge()(journal.events, 1, 'node3', seq));
@@ -135,13 +135,13 @@ test('forwards, backwards and at once, the same is known', () => {
   assert.deepEqual(walking(journal.events, 1, 'node3', 60), createKnowledge()(journal.events, 1, 'node3', 60));
 });
 
-test('what never reached a server is not in its model', () => {
+test("a node's view contains only information that reached it", () => {
   const veil = createObserverModel();
-  assert.equal(veil(at(120, null)).view, journal.viewAt(120), 'nobody was chosen');
-  // node3 is cut off in term 1 and starts elections alone. For it, node1 is still the leader and has no entries.
+  assert.equal(veil(at(120, null)).view, journal.viewAt(120), 'no observer is selected');
+  // node3 is cut off in term 1 and starts elections alone. In its view, node1 is still the leader and has no entries.
   const { view, flights, arrows, roles } = veil(at(140, 'node3'));
   const real = journal.viewAt(140).nodes;
-  assert.equal(view.nodes.node3, real.node3, 'itself it knows');
+  assert.equal(view.nodes.node3, real.node3, 'a node knows its own state');
   assert.equal(real.node1.log.length, 1);
   assert.deepEqual(
     [view.nodes.node1.state, view.nodes.node1.term, view.nodes.node1.log, view.nodes.node1.stateMachine],
@@ -156,10 +156,10 @@ test('what never reached a server is not in its model', () => {
     arrows.every(({ message, end }) => message.from === 'node3' || (message.to === 'node3' && end === 'delivered')),
   );
   assert.equal(roles.node1[0].p, Infinity);
-  assert.equal(veil(at(140, 'node3')).view.nodes, view.nodes, 'the same as long as nothing is learned');
+  assert.equal(veil(at(140, 'node3')).view.nodes, view.nodes, 'cached until something is learned');
 });
 
-test('who has accepted a slot in a ballot has the value that was asked for in it', () => {
+test("infers an acceptor's value from the slot and ballot that it accepted", () => {
   const accepted = { type: 'Accept', reply: true, from: 'b', to: 'me', term: 12, accepted: true, slots: [2] };
   const model = /** @type {any} */ ({
     ...at(1, 'me'),

@@ -7,23 +7,23 @@ import { createScreens, notYetShown } from '../../../static/js/store/lesson_scre
 const lesson = (steps) => /** @type {any} */ ({ steps });
 const READER = { phone: false, everything: false, swapped: null };
 
-test('a lesson shows everything unless it introduces things itself', () => {
+test('a lesson shows all UI elements unless its steps introduce them gradually', () => {
   assert.deepEqual(notYetShown(lesson([{}, {}]).steps, 0), []);
   const { steps } = lesson([{ shows: [] }, { shows: ['logs', 'term'] }, {}, { shows: ['everything'] }]);
   const hidden = steps.map((/** @type {any} */ _, /** @type {number} */ at) => notYetShown(steps, at));
   assert.ok(hidden[0].includes('logs') && hidden[0].includes('time') && hidden[0].includes('term'));
   assert.ok(!hidden[1].includes('logs') && !hidden[1].includes('term') && hidden[1].includes('time'));
-  assert.deepEqual(hidden[2], hidden[1], 'what was introduced stays');
+  assert.deepEqual(hidden[2], hidden[1], 'introduced elements stay visible');
   assert.deepEqual(hidden[3], []);
 });
 
-test('the reader can see everything at any time', () => {
+test('the reader can reveal all elements at any time', () => {
   const screen = createScreens()(lesson([{ shows: [] }]), 0, { ...READER, everything: true });
   assert.deepEqual(screen.hidden, []);
   assert.equal(screen.gradual, true);
 });
 
-test('what a later lesson explains stays away during the whole lesson, unless the reader wants everything', () => {
+test('elements listed in `hides` stay hidden unless the reader reveals everything', () => {
   const steps = lesson([
     { shows: ['logs'], hides: ['nextIndex'] },
     { shows: ['everything'], hides: ['nextIndex'] },
@@ -34,7 +34,7 @@ test('what a later lesson explains stays away during the whole lesson, unless th
   assert.deepEqual(screens(steps, 1, { ...READER, everything: true }).hidden, []);
 });
 
-test('a step makes a panel large, and the reader can swap it with the cluster', () => {
+test('a step can enlarge a panel, and the reader can swap it with the cluster', () => {
   const screens = createScreens();
   const steps = lesson([{}, { focus: 'logs', mark: ['f', 'd 11'] }, { panel: 'state' }]);
   const at = (/** @type {number} */ step, /** @type {string|null} */ swapped) => {
@@ -45,13 +45,13 @@ test('a step makes a panel large, and the reader can swap it with the cluster', 
   assert.deepEqual(at(0, ''), [true, null]);
   assert.deepEqual(at(1, null), [true, 'panel-logs']);
   assert.deepEqual(at(1, 'logs'), [false, 'panel-logs']);
-  assert.deepEqual(at(1, ''), [true, 'panel-logs'], 'a swap belongs to what the lesson wished then');
+  assert.deepEqual(at(1, ''), [true, 'panel-logs'], 'a swap applies only to the focus it was made for');
   assert.deepEqual(at(2, null), [false, 'state']);
   assert.deepEqual(screens(steps, 1, READER).marked, ['f', 'd 11']);
   assert.equal(screens(steps, 1, READER), screens(steps, 1, READER), 'the same object while nothing changes');
 });
 
-test('on a phone the logs have the place of the cluster where a step speaks of them', () => {
+test('on a phone, the logs replace the cluster when a step refers to them', () => {
   const cases = /** @type {Array<[Record<string, any>, string|null, boolean]>} */ ([
     [{}, null, false],
     [{ mark: ['d'] }, null, false],

@@ -37,7 +37,7 @@ const texts = (
   steps: told,
 });
 
-test('texts are laid over a lesson, and what is of no language stays', () => {
+test("a translation replaces a lesson's text and preserves its other fields", () => {
   const told = withTexts(session, texts());
   assert.equal(told.title, '选出领导者');
   assert.equal(told.lesson?.title, '选出领导者');
@@ -61,14 +61,14 @@ test('texts are laid over a lesson, and what is of no language stays', () => {
   assert.equal(session.title, 'Electing a leader', 'the session itself is not touched');
 });
 
-test('texts that do not fit are left away, and a sandbox has none', () => {
+test('ignores a translation that is missing, does not match the lesson, or is given for a sandbox', () => {
   assert.equal(withTexts(session, texts(steps.slice(1))), session);
   assert.equal(withTexts(session, null), session);
   const sandbox = recorded('sandbox').session;
   assert.equal(withTexts(sandbox, texts()), sandbox);
 });
 
-test('a store speaks the language of its page, again after a reconnection', () => {
+test('the store reapplies the translation after a reconnect', () => {
   const store = createStore(texts());
   for (const _ of [1, 2]) {
     store.opened(recorded('election'));
@@ -77,7 +77,7 @@ test('a store speaks the language of its page, again after a reconnection', () =
   }
 });
 
-test('texts that cannot be had leave the lesson as it is', async () => {
+test('returns null if the translation cannot be fetched', async () => {
   assert.equal(await fetchTexts(''), null);
   assert.equal(await fetchTexts(undefined), null);
   const known = globalThis.fetch;
@@ -100,7 +100,7 @@ test('a Chinese character takes longer to read than a Latin one', () => {
   assert.ok(readingTime({ ...step, html: '一二三四五六七八九十' }) > readingTime(step));
 });
 
-test('the browser says each sentence as Python does, in every language', () => {
+test('renders each narration sentence exactly as Python does, in every language', () => {
   const sentences = read('tests/fixtures/wire/sentences.json');
   assert.ok(sentences.length > 200);
   for (const language of ['en', 'zh']) {
@@ -109,7 +109,7 @@ test('the browser says each sentence as Python does, in every language', () => {
   }
 });
 
-test('what was filled in can be had by itself, and an unknown phrase in a place is empty', () => {
+test('exposes placeholder values and renders an unknown nested phrase as empty', () => {
   const explain = createPhrases(read('raftviz/i18n/narration/zh.json'));
   const said = explain(
     event(1, { say: ['invariant_violated', { property: { say: ['promise.log_matching', {}] }, message: 'x' }] }),

@@ -10,13 +10,13 @@ import { event, journalOf, recorded } from '../recorded.js';
 /**
  * @param {string} kind
  * @param {Record<string, any>} data
- * @param {boolean} cut Whether the link a>b was cut before.
+ * @param {boolean} cut Whether the link a>b was already cut.
  */
 function kindOf(kind, data, cut = false) {
   return markOf(event(1, { kind, data }), 0, new Set(cut ? ['a>b'] : []))?.kind ?? null;
 }
 
-test('what is worth a mark', () => {
+test('creates timeline marks only for notable events', () => {
   assert.equal(kindOf('term_changed', { to: 1, why: 'election' }), 'election');
   assert.equal(kindOf('term_changed', { to: 2, why: 'higher_term' }), null);
   assert.equal(kindOf('role_changed', { to: 'leader', term: 1 }), 'leader');
@@ -39,27 +39,27 @@ test('what is worth a mark', () => {
   assert.equal(kindOf('voted', { for: 'b', granted: true }), 'vote');
   assert.equal(kindOf('voted', { for: 'b', granted: false }), null);
   assert.equal(kindOf('command', { command: { pause: 'a' } }), 'command');
-  assert.equal(kindOf('command', { command: { crash: 'a' } }), null, 'the crash is marked itself');
+  assert.equal(kindOf('command', { command: { crash: 'a' } }), null, 'the crash event has its own mark');
   const label = (/** @type {object} */ command) =>
     markOf(event(1, { kind: 'command', data: { command } }), 0, new Set())?.label;
   const acts = [{ pause: 'a' }, { heartbeat: 'a' }, { option: { pre_vote: true } }, { later: 1 }];
   assert.deepEqual(acts.map(label), ['pause', 'heartbeat', 'rules', 'later']);
 });
 
-test('the mark of a ballot tells which one it is, for its colour', () => {
+test("a ballot's mark records the ballot number, which determines its color", () => {
   const opened = (/** @type {string} */ to) =>
     markOf(event(1, { kind: 'role_changed', data: { to, term: 21 } }), 0, new Set())?.ballot;
   assert.deepEqual(['preparing', 'leader'].map(opened), [21, undefined]);
 });
 
-test('the partition lesson is marked as a person would tell it', () => {
+test('marks the key events of the partition lesson in order', () => {
   const { marks } = journalOf(recorded('partition'));
   const labels = marks.filter(({ kind }) => kind !== 'vote' && kind !== 'command').map(({ label }) => label);
   assert.deepEqual(labels.slice(0, 6), ['election', 'leader', 'cut', 'term 2', 'term 3', 'write']);
   assert.ok(labels.includes('commit') && labels.includes('mend') && labels.includes('term 4'));
 });
 
-test('the roles in a span are those of the states', () => {
+test('role spans match the node states', () => {
   const journal = journalOf(recorded('sandbox'));
   for (const [id, spans] of Object.entries(journal.roles)) {
     for (let seq = 1; seq <= journal.last(); seq += 7) {
@@ -76,7 +76,7 @@ test('the roles in a span are those of the states', () => {
   }
 });
 
-test('going from moment to moment and back meets the same ones', () => {
+test('nextMark and previousMark visit the same marks', () => {
   const { marks, last } = journalOf(recorded('partition'));
   const kinds = kindsOf(['role', 'commit']);
   const there = [];
@@ -91,7 +91,7 @@ test('going from moment to moment and back meets the same ones', () => {
   assert.equal(nextMark(marks, 0, []), null);
 });
 
-test('every mark is a moment that can be looked for', () => {
+test('every mark kind belongs to a navigation category', () => {
   const { raft } = PROTOCOLS;
   for (const { kind } of journalOf(recorded('partition')).marks) {
     assert.ok(kindsOf([momentOf(kind, raft)]).includes(kind));
@@ -99,7 +99,7 @@ test('every mark is a moment that can be looked for', () => {
   assert.deepEqual(new Set(Object.values(PROTOCOLS).flatMap(({ moments }) => moments)), new Set(ALL_MOMENTS));
 });
 
-test('only what a protocol has is a place to go to', () => {
+test('offers only the navigation targets that the protocol has', () => {
   /** @type {Array<[name: string, elections: boolean, ballots: boolean, votes: boolean]>} */
   const cases = [
     ['raft', true, false, true],
@@ -117,7 +117,7 @@ test('only what a protocol has is a place to go to', () => {
   }
 });
 
-test('the next mark of a kind lies after the cursor', () => {
+test('finds the next mark of a kind after the cursor', () => {
   const { marks } = journalOf(recorded('partition'));
   const first = nextMark(marks, 0, ['election']);
   assert.equal(first?.label, 'election');
@@ -126,7 +126,7 @@ test('the next mark of a kind lies after the cursor', () => {
   assert.equal(nextMark(marks, marks.at(-1)?.seq ?? 0, ['election', 'commit']), null);
 });
 
-test('a step goes to the next event that has a sentence', () => {
+test('stepping skips events without narration', () => {
   const journal = journalOf(recorded('election'));
   /** @type {number[]} */
   const forward = [];
@@ -139,7 +139,7 @@ test('a step goes to the next event that has a sentence', () => {
   assert.equal(neighbourEvent(journal, forward[1], -1), forward[0]);
 });
 
-test('an event belongs to its step, and a question comes after what it asks about', () => {
+test('maps each event to its step, and a shared event to the step before a question', () => {
   const answer = recorded('partition');
   const lesson = answer.session.lesson ?? null;
   const steps = lesson?.steps ?? [];

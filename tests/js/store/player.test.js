@@ -10,7 +10,7 @@ import { event, journalOf, recorded } from '../recorded.js';
 
 /**
  * @param {number} count
- * @param {number} apart µs.
+ * @param {number} apart The interval between events in µs.
  */
 function evenly(count, apart = 1000) {
   const journal = createJournal();
@@ -18,7 +18,7 @@ function evenly(count, apart = 1000) {
   return journal;
 }
 
-test('a move arrives exactly, at its pace, and tells so once', () => {
+test('a move ends exactly at its target, at the given rate, and calls back once', () => {
   const player = createPlayer(evenly(11), 1);
   player.seekSeq(1);
   let arrived = 0;
@@ -32,7 +32,7 @@ test('a move arrives exactly, at its pace, and tells so once', () => {
   assert.deepEqual([player.p(), player.seq(), arrived, player.moving()], [10000, 11, 1, false]);
 });
 
-test('where it comes to rest, what died on the way fades and is gone', () => {
+test('dropped messages fade out after the cursor stops', () => {
   const message = {
     id: 1,
     type: 'RequestVote',
@@ -65,7 +65,7 @@ test('where it comes to rest, what died on the way fades and is gone', () => {
   assert.deepEqual([flights(), player.fading()], [[], false]);
 });
 
-test('a move takes no longer than it may', () => {
+test('a move does not exceed its maximum duration', () => {
   const player = createPlayer(evenly(11), 0.001);
   player.seekSeq(1);
   player.moveTo(11, 0, { longest: 100 });
@@ -75,7 +75,7 @@ test('a move takes no longer than it may', () => {
   assert.equal(player.seq(), 11);
 });
 
-test('another rate does not make the cursor jump', () => {
+test('changing the rate does not make the cursor jump', () => {
   const player = createPlayer(evenly(11), 1);
   player.seekSeq(1);
   player.moveTo(11, 0);
@@ -87,7 +87,7 @@ test('another rate does not make the cursor jump', () => {
   assert.equal(player.p(), 3000);
 });
 
-test('events at one moment can be stood between', () => {
+test('the cursor can stop between simultaneous events', () => {
   const player = createPlayer(evenly(5, 0), 1);
   player.seekSeq(2);
   assert.deepEqual([player.p(), player.seq()], [0, 2]);
@@ -95,14 +95,14 @@ test('events at one moment can be stood between', () => {
   assert.deepEqual([player.seq(), player.moving()], [3, false]);
 });
 
-test('one who wants no motion is there at once', () => {
+test('moves instantly when reduced motion is preferred', () => {
   const player = createPlayer(evenly(11), 1, () => true);
   player.seekSeq(1);
   player.moveTo(11, 0);
   assert.deepEqual([player.seq(), player.moving()], [11, false]);
 });
 
-test('seeking is held within the branch', () => {
+test('clamps seeks to the branch', () => {
   const player = createPlayer(evenly(3), 1);
   player.seek(-5);
   assert.deepEqual([player.p(), player.seq()], [0, 1]);
@@ -112,7 +112,7 @@ test('seeking is held within the branch', () => {
   assert.equal(player.seq(), 3);
 });
 
-test('at the head, what comes is played; elsewhere it is not', () => {
+test('plays new events only when the cursor is at the head', () => {
   const journal = evenly(3);
   const player = createPlayer(journal, 1);
   journal.append([event(4, { time: 4000 })]);
@@ -129,7 +129,7 @@ test('at the head, what comes is played; elsewhere it is not', () => {
   assert.deepEqual([player.seq(), player.moving()], [2, false]);
 });
 
-test('it follows a live head, and runs out to it when the head stops', () => {
+test('follows a live head and catches up with it when it stops', () => {
   const journal = evenly(1);
   const player = createPlayer(journal, 1);
   player.live(0);
@@ -151,7 +151,7 @@ test('it follows a live head, and runs out to it when the head stops', () => {
   assert.deepEqual([player.seq(), player.p(), player.moving()], [journal.last(), journal.end(), false]);
 });
 
-test('after a pause it rests soon, however far the branch has run ahead and still runs', () => {
+test('stops soon after a pause, even if the branch is far ahead and still growing', () => {
   /** @type {Array<[rate: number, grows: number, atEnd: boolean]>} */
   const cases = [
     [1 / 20, 1, true],
@@ -181,15 +181,15 @@ test('after a pause it rests soon, however far the branch has run ahead and stil
       if (now % 40 === 0 && now <= 1000 + 40 * grows) grow(now);
       if (player.tick(now)) stopped = now;
     }
-    assert.ok(stopped <= 1000 + RUN_OUT, `${rate}: it rests after ${stopped - 1000} ms`);
+    assert.ok(stopped <= 1000 + RUN_OUT, `${rate}: stops after ${stopped - 1000} ms`);
     assert.equal(player.seq() === journal.last(), atEnd, `${rate}, ${grows}`);
     const { last } = journal;
     player.drain();
-    assert.ok(player.atHead(), 'one can act there without a branch');
+    assert.ok(player.atHead(), 'a command here needs no new branch');
     player.release();
     assert.equal(player.seq(), last());
     grow(4000);
-    assert.ok(player.moving(), 'what a command does is shown');
+    assert.ok(player.moving(), 'the effect of a command is played');
   }
 });
 
@@ -220,7 +220,7 @@ function run({ player, lessonPlayer }, from, until) {
   }
 }
 
-test('Next goes from the end of a step to the end of the next, and all of it in the end', () => {
+test('Next plays to the end of each step and stays on the last one', () => {
   const setup = lesson();
   for (const step of setup.info.steps.slice(1)) {
     setup.lessonPlayer.next(0);
@@ -233,7 +233,7 @@ test('Next goes from the end of a step to the end of the next, and all of it in 
   assert.equal(setup.lessonPlayer.step(), setup.info.steps.length - 1);
 });
 
-test('pressed quickly, Next still goes step by step', () => {
+test('rapid Next presses advance one step each', () => {
   const setup = lesson();
   for (let i = 0; i < 4; i += 1) setup.lessonPlayer.next(i);
   assert.equal(setup.lessonPlayer.step(), 4);
@@ -241,7 +241,7 @@ test('pressed quickly, Next still goes step by step', () => {
   assert.equal(setup.player.seq(), setup.info.steps[4].end);
 });
 
-test('Back is there at once', () => {
+test('Back jumps to the previous step immediately', () => {
   const setup = lesson();
   setup.lessonPlayer.go(6);
   for (let index = 5; index >= 0; index -= 1) {
@@ -252,7 +252,7 @@ test('Back is there at once', () => {
   assert.equal(setup.lessonPlayer.step(), 0);
 });
 
-test('Next from within a step finishes it first', () => {
+test('Next in the middle of a step finishes that step first', () => {
   const setup = lesson();
   setup.player.seekSeq(setup.info.steps[2].start + 1);
   setup.lessonPlayer.locate();
@@ -262,7 +262,7 @@ test('Next from within a step finishes it first', () => {
   assert.deepEqual([setup.lessonPlayer.step(), setup.player.seq()], [2, setup.info.steps[2].end]);
 });
 
-test('Play reads on by itself, waits at a question, and goes on once it is answered', () => {
+test('Play advances automatically, waits at a question, and resumes once it is answered', () => {
   const setup = lesson();
   const question = setup.info.steps.findIndex(({ ask, predict }) => ask || predict);
   setup.lessonPlayer.play(0);
@@ -280,7 +280,7 @@ test('Play reads on by itself, waits at a question, and goes on once it is answe
   assert.ok(setup.lessonPlayer.step() > question);
 });
 
-test('Play ends at the last step, and begins anew from there', () => {
+test('Play stops at the last step and restarts the lesson when pressed again', () => {
   const setup = lesson();
   setup.info.steps.forEach((_, index) => setup.answered.add(index));
   setup.lessonPlayer.play(0);
@@ -290,7 +290,7 @@ test('Play ends at the last step, and begins anew from there', () => {
   assert.ok(setup.lessonPlayer.step() <= 1 && setup.lessonPlayer.playing());
 });
 
-test('after the last step comes the summary, once that step was played', () => {
+test('shows the summary only after the last step has played', () => {
   const setup = lesson();
   const last = setup.info.steps.length - 1;
   setup.lessonPlayer.go(last - 1);
@@ -311,7 +311,7 @@ test('after the last step comes the summary, once that step was played', () => {
   assert.equal(setup.lessonPlayer.ended(), false);
 });
 
-test('what would follow is shown in place of the lesson, which stays as it is', () => {
+test("previews an outcome without modifying the lesson's journal", () => {
   const setup = lesson();
   const { end } = setup.info.steps[3];
   setup.lessonPlayer.go(3);
@@ -330,7 +330,7 @@ test('what would follow is shown in place of the lesson, which stays as it is', 
   );
   setup.player.seekSeq(end + 1);
   setup.lessonPlayer.locate();
-  assert.equal(setup.lessonPlayer.step(), 3, 'moving about there is no moving in the lesson');
+  assert.equal(setup.lessonPlayer.step(), 3, 'seeking in the outcome does not change the step');
   setup.lessonPlayer.rejoin();
   assert.deepEqual([setup.lessonPlayer.aside(), setup.player.seq(), setup.player.journal()], [null, end, own]);
   assert.equal(own.events.length, told);
@@ -346,7 +346,7 @@ test('what would follow is shown in place of the lesson, which stays as it is', 
   }
 });
 
-test('a longer text gets a longer pause, within bounds', () => {
+test('reading time grows with text length, up to a maximum', () => {
   const { info } = lesson();
   const step = (/** @type {string} */ html) => ({ ...info.steps[0], title: '', html });
   assert.ok(readingTime(step('<p>short</p>')) < readingTime(step(`<p>${'long '.repeat(40)}</p>`)));

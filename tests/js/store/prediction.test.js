@@ -1,4 +1,4 @@
-/** Free prediction: turns, visible changes, possible values, results, and the score. */
+/** Tests for free prediction: turns, visible changes, candidate values, grading and the score. */
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
@@ -17,7 +17,7 @@ import { journalOf, recorded } from '../recorded.js';
 const election = journalOf(recorded('election'));
 const sandbox = journalOf(recorded('sandbox'));
 
-/** Every turn of a run, from its start. @param {typeof election} journal */
+/** Returns every turn of a run, in order. @param {typeof election} journal */
 function turns(journal) {
   const found = [];
   for (let seq = 1, to = nextTurn(journal, seq); to !== null; to = nextTurn(journal, seq)) {
@@ -27,7 +27,7 @@ function turns(journal) {
   return found;
 }
 
-test('turn after turn goes through the whole run, and most of them change something in sight', () => {
+test('turns cover the whole run, and most contain a visible change', () => {
   for (const journal of [election, sandbox]) {
     const all = turns(journal);
     assert.equal(all[all.length - 1].to, journal.last());
@@ -36,7 +36,7 @@ test('turn after turn goes through the whole run, and most of them change someth
   }
 });
 
-test('what came of something else at the same moment is a turn of its own', () => {
+test('simultaneous events with independent causes are separate turns', () => {
   const events = [
     { time: 0, cause: null },
     { time: 7, cause: 1 },
@@ -51,7 +51,7 @@ test('what came of something else at the same moment is a turn of its own', () =
   assert.deepEqual([nextTurn(journal, 1), nextTurn(journal, 3)], [3, 4]);
 });
 
-test('the first turn of an election: a timer runs out, and one node becomes a candidate', () => {
+test('in the first turn of an election, one node times out and becomes a candidate', () => {
   const [first] = turns(election).filter(({ changes }) => changes.length > 0);
   const { node } = first.changes[0];
   assert.deepEqual(first.changes, [
@@ -61,7 +61,7 @@ test('the first turn of an election: a timer runs out, and one node becomes a ca
   ]);
 });
 
-test('what changed is what the two states differ in, field by field', () => {
+test("a turn's changes are exactly the fields that differ between its states", () => {
   for (const { from, to, changes } of turns(sandbox)) {
     const [before, after] = [sandbox.viewAt(from), sandbox.viewAt(to)];
     for (const node of Object.keys(after.nodes)) {
@@ -79,7 +79,7 @@ test('what changed is what the two states differ in, field by field', () => {
   }
 });
 
-test('what came true was among the choices, and what was so already never is', () => {
+test('the choices always include the actual new value and never the current one', () => {
   let asked = 0;
   for (const journal of [election, sandbox]) {
     for (const { from, changes } of turns(journal)) {
@@ -96,7 +96,7 @@ test('what came true was among the choices, and what was so already never is', (
   assert.ok(asked > 50);
 });
 
-test('a guess is right, partly right, or wrong', () => {
+test('grades a guess as right, partly right or wrong', () => {
   const changes = [
     { node: 'node2', field: /** @type {const} */ ('votedFor'), from: 'null', to: '1' },
     { node: 'node2', field: /** @type {const} */ ('term'), from: '0', to: '1' },
@@ -111,7 +111,7 @@ test('a guess is right, partly right, or wrong', () => {
   assert.equal(judge({ node: 'node2', field: 'term', value: '1' }, []), 'wrong');
 });
 
-test('a score counts each turn once, and only when its events are here', () => {
+test('scores each turn once, after its events have arrived', () => {
   const [
     {
       from,

@@ -29,7 +29,7 @@ const sent = (fields = {}) =>
  */
 const ended = (seq, time, kind, data = {}) => event(seq, { time, kind, data, changes: [[['messages', '1'], null]] });
 
-test('virtual time passes as it is, with a gap before each command but the first', () => {
+test('presentation time follows virtual time, with a gap before each command except the first', () => {
   const journal = createJournal();
   journal.append([
     event(1, { kind: 'command' }),
@@ -42,7 +42,7 @@ test('virtual time passes as it is, with a gap before each command but the first
   assert.equal(journal.timeAt(600 + COMMAND_GAP), 600);
 });
 
-test('a message that a command delivers at once still flies', () => {
+test('a message delivered immediately by a command still gets a minimum flight time', () => {
   const journal = createJournal();
   journal.append([
     event(1, { kind: 'command' }),
@@ -57,19 +57,19 @@ test('a message that a command delivers at once still flies', () => {
   assert.deepEqual(flightsAt(journal, journal.viewAt(4), journal.pOf(4)), []);
 });
 
-test('a message that arrives in its time is not held up', () => {
+test('a message that arrives on schedule is not delayed', () => {
   const journal = createJournal();
   journal.append([event(1), sent(), ended(3, 12000, 'message_delivered')]);
   assert.equal(journal.pOf(3), 12000);
 });
 
-test('a message whose end nobody knows flies by virtual time', () => {
+test('a message with an unknown fate moves by virtual time', () => {
   const journal = createJournal();
   journal.append([event(1), sent()], 3000);
   assert.equal(flightsAt(journal, journal.head(), journal.end())[0].fraction, 0.25);
 });
 
-test('a message dies halfway at a cut, and can be seen a while', () => {
+test('a message on a cut link stops halfway and lingers briefly', () => {
   const journal = createJournal();
   journal.append([
     event(1),
@@ -85,7 +85,7 @@ test('a message dies halfway at a cut, and can be seen a while', () => {
   assert.deepEqual(flightsAt(journal, journal.viewAt(3), 6000 + LINGER), []);
 });
 
-test('what a person drops dies where it is, at once', () => {
+test('a message dropped by the user stops at its current position', () => {
   const journal = createJournal();
   const drop = ended(4, 3000, 'message_dropped', { why: 'user' });
   journal.append([event(1), sent(), event(3, { time: 3000, kind: 'command' }), drop]);
@@ -97,7 +97,7 @@ test('what a person drops dies where it is, at once', () => {
   assert.ok(dead.fade > 0);
 });
 
-test('what died fades where the cursor rests', () => {
+test('a dropped message fades while the cursor is stopped', () => {
   const journal = createJournal();
   journal.append([event(1), sent({ lost: 'loss' }), ended(3, 6000, 'message_dropped', { why: 'loss' })]);
   const at = (/** @type {number} */ fade) => flightsAt(journal, journal.head(), 6000, { p: 6000, fade });
@@ -105,13 +105,13 @@ test('what died fades where the cursor rests', () => {
   assert.deepEqual(at(1), []);
 });
 
-test('a message to a crashed node dies at its door', () => {
+test('a message to a crashed node is dropped on arrival', () => {
   const journal = createJournal();
   journal.append([event(1), sent(), ended(3, 12000, 'message_dropped', { why: 'crash' })]);
   assert.equal(flightsAt(journal, journal.viewAt(3), journal.pOf(3))[0].fraction, 1);
 });
 
-test('a copy has an arrow of its own', () => {
+test('a duplicated message gets its own arrow', () => {
   const journal = createJournal();
   journal.append([
     event(1),
@@ -129,7 +129,7 @@ test('a copy has an arrow of its own', () => {
 });
 
 for (const name of /** @type {const} */ (['partition', 'sandbox'])) {
-  test(`${name}: presentation time never falls, and each flight goes forward`, () => {
+  test(`${name}: presentation time and message progress are monotonic`, () => {
     const journal = journalOf(recorded(name));
     const { times, arrows } = journal.presentation;
     for (let i = 1; i < times.length; i += 1) assert.ok(times[i] >= times[i - 1]);
@@ -146,7 +146,7 @@ for (const name of /** @type {const} */ (['partition', 'sandbox'])) {
     }
   });
 
-  test(`${name}: what is in the air is what the state says`, () => {
+  test(`${name}: the displayed in-flight messages match the state`, () => {
     const journal = journalOf(recorded(name));
     for (let seq = 1; seq <= journal.last(); seq += 1) {
       const view = journal.viewAt(seq);

@@ -23,27 +23,23 @@ const facts = (fields = {}) => ({
   ...fields,
 });
 
-test('a short session is shown whole, a running one from the left', () => {
+test('shows a short session in full and left-aligns a running one', () => {
   assert.deepEqual(followCursor(null, [0, 500], 100, 700, 0), { p0: 0, p1: 500 });
   assert.deepEqual(followCursor(null, [0, 500], 100, 700, 700), { p0: 0, p1: 700 });
 });
 
-test('a stretch keeps still until the cursor leaves it, then turns the page', () => {
+test('the window stays fixed until the cursor reaches its edge, then pages', () => {
   const held = { p0: 0, p1: 1000 };
   assert.equal(followCursor(held, [0, 9000], 900, 1000, 0), held);
   const next = followCursor(held, [0, 9000], 960, 1000, 0);
   assert.ok(next.p0 > 500 && next.p0 <= 960 && next.p1 - next.p0 === 1000);
-  assert.equal(
-    followCursor(held, [0, 9000], 960, 1000, 0, false),
-    held,
-    'a hand that drags the knob to the end does not turn it',
-  );
+  assert.equal(followCursor(held, [0, 9000], 960, 1000, 0, false), held, 'dragging the knob to the edge does not page');
   const back = followCursor({ p0: 5000, p1: 6000 }, [0, 9000], 4000, 1000, 0);
   assert.ok(back.p0 <= 4000 && back.p1 >= 4000);
   assert.ok(followCursor(null, [0, 9000], 0, 1000, 0).p0 === 0);
 });
 
-test('the whole of a growing session grows in steps', () => {
+test('the full range of a growing session expands in steps', () => {
   const young = growingRange(null, [0, 1000]);
   assert.deepEqual(young, { p0: 0, p1: USUAL });
   const old = growingRange(young, [0, 2_000_000]);
@@ -52,7 +48,7 @@ test('the whole of a growing session grows in steps', () => {
   assert.ok(growingRange(old, [0, 3_000_000]).p1 > 3_000_000);
 });
 
-test('what is zoomed about keeps its place', () => {
+test('zooming keeps the anchor point fixed', () => {
   const out = zoomed({ p0: 100_000, p1: 300_000 }, 2, 150_000);
   assert.deepEqual(out, { p0: 50_000, p1: 450_000 });
   assert.deepEqual(zoomed(out, 0.5, 150_000), { p0: 100_000, p1: 300_000 });
@@ -60,14 +56,14 @@ test('what is zoomed about keeps its place', () => {
   assert.equal(least.p1 - least.p0, LEAST);
 });
 
-test('a stretch stays within the whole', () => {
+test('clamps the window to the full range', () => {
   const whole = { p0: 0, p1: 1_000_000 };
   assert.deepEqual(within({ p0: -50_000, p1: 150_000 }, whole), { p0: 0, p1: 200_000 });
   assert.deepEqual(within({ p0: 900_000, p1: 1_100_000 }, whole), { p0: 800_000, p1: 1_000_000 });
   assert.deepEqual(within({ p0: -1, p1: 9_000_000 }, whole), whole);
 });
 
-test('a lesson is shown whole, and a session in part as soon as it is longer than the range', () => {
+test('shows a lesson in full, and only part of a session that exceeds the default window', () => {
   const of = (/** @type {Parameters<typeof facts>[0]} */ fields) => createStretches().at(facts(fields));
   const lesson = of({ lesson: true, auto: false, arrows: 100, span: [0, 5_000_000] });
   assert.deepEqual(lesson.stretch, { p0: 0, p1: 5_000_000 });
@@ -79,7 +75,7 @@ test('a lesson is shown whole, and a session in part as soon as it is longer tha
   assert.ok(old.whole.p0 === 0 && old.whole.p1 >= 60_000_000);
 });
 
-test('the range is within the whole while a session grows, and neither changes with every frame', () => {
+test('as a session grows, the window stays within the full range and both change infrequently', () => {
   const stretches = createStretches();
   let changes = 0;
   /** @type {import('../../../static/js/store/time_window.js').Shown|null} */
@@ -94,7 +90,7 @@ test('the range is within the whole while a session grows, and neither changes w
   assert.ok(changes < 40, `${changes} of 2500`);
 });
 
-test('what a hand moved off the cursor stays there while time runs, and comes back when the cursor jumps', () => {
+test('a panned window stays put during playback and returns to the cursor after a seek', () => {
   const stretches = createStretches();
   stretches.at(facts());
   stretches.pan(3);
@@ -106,7 +102,7 @@ test('what a hand moved off the cursor stays there while time runs, and comes ba
   assert.ok(back.stretch.p0 < 30_000_000 && back.stretch.p1 > 30_000_000);
 });
 
-test('zooming is about the cursor, or about the point named, and ends at everything', () => {
+test('zooms around the cursor or a given point, up to the full range', () => {
   const stretches = createStretches();
   const before = stretches.at(facts({ p: 400_000 })).stretch;
   stretches.zoom(0.5);
@@ -120,7 +116,7 @@ test('zooming is about the cursor, or about the point named, and ends at everyth
   assert.ok(part.p0 > 400_000 && part.p0 < 30_000_000 && part.p1 > 30_000_000);
 });
 
-test('what is shown beyond the end of a short session does not jump back when a hand is laid on it', () => {
+test('dragging a window that extends past the end of the session does not snap it back', () => {
   const stretches = createStretches();
   const young = facts({ p: 2_000_000, span: [0, 2_000_000] });
   const before = stretches.at(young).stretch;
@@ -129,7 +125,7 @@ test('what is shown beyond the end of a short session does not jump back when a 
   assert.ok(stretches.at(young).stretch.p0 === before.p0 + 1000);
 });
 
-test('another branch begins anew at its cursor', () => {
+test('switching branches resets the window to the cursor', () => {
   const stretches = createStretches();
   stretches.at(facts());
   stretches.pan(5);

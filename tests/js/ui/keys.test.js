@@ -4,7 +4,7 @@ import { BINDINGS, actionFor, listenToKeys } from '../../../static/js/ui/keys.js
 
 /**
  * @param {import('../../../static/js/ui/keys.js').Binding} binding
- * @returns {any} The event that a keyboard sends for it.
+ * @returns {any} The keyboard event for the binding.
  */
 const press = ({ key, shift, ctrl = false }) => ({
   key: shift && key.length === 1 ? key.toUpperCase() : key,
@@ -14,14 +14,14 @@ const press = ({ key, shift, ctrl = false }) => ({
   altKey: false,
 });
 
-test('each key that is listed does what is listed, and none stands in the way of another', () => {
+test('each key binding triggers its action without conflicts', () => {
   for (const binding of BINDINGS) assert.deepEqual(actionFor(press(binding)), binding.action, binding.shown);
   assert.equal(new Set(BINDINGS.map(({ shown }) => shown)).size, BINDINGS.length);
   assert.equal(actionFor({ ...press(BINDINGS[0]), altKey: true }), null);
   assert.equal(actionFor({ key: 's', shiftKey: false, ctrlKey: true, metaKey: false, altKey: false }), null);
 });
 
-test("while a dialog is open, or a letter is composed, keys are not the page's", () => {
+test('ignores keys while a dialog is open or during IME composition', () => {
   /** @type {(event: any) => void} */
   let down = () => {};
   let open = false;

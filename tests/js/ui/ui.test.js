@@ -23,7 +23,7 @@ import { event, journalOf, recorded } from '../recorded.js';
 const press = (key, held = {}) =>
   actionFor({ key, shiftKey: false, ctrlKey: false, altKey: false, metaKey: false, ...held })?.type ?? null;
 
-test('each key does what the help says, and nothing is bound twice', () => {
+test('each key triggers the action shown in the help, and no binding is duplicated', () => {
   for (const { key, shift, ctrl, action } of BINDINGS) {
     assert.equal(press(key, { shiftKey: shift ?? false, ctrlKey: ctrl ?? false }), action.type);
   }
@@ -31,7 +31,7 @@ test('each key does what the help says, and nothing is bound twice', () => {
   assert.equal(new Set(BINDINGS.map(({ label }) => label)).size, BINDINGS.length);
 });
 
-test('Shift tells a lesson step from an event; a capital is the same key; browser shortcuts stay', () => {
+test('Shift steps by lesson step, letter case is ignored, and browser shortcuts pass through', () => {
   assert.equal(press('ArrowRight'), 'step');
   assert.equal(press('ArrowRight', { shiftKey: true }), 'next');
   assert.equal(press('E', { shiftKey: true }), 'nextElection');
@@ -41,7 +41,7 @@ test('Shift tells a lesson step from an event; a capital is the same key; browse
   assert.equal(press('q'), null);
 });
 
-test('every sentence of the recordings is filled in, by the very catalogue', () => {
+test('the English catalog fills every placeholder in the recorded narration', () => {
   const catalogue = JSON.parse(
     readFileSync(new URL('../../../raftviz/i18n/narration/en.json', import.meta.url), 'utf8'),
   );
@@ -55,7 +55,7 @@ test('every sentence of the recordings is filled in, by the very catalogue', () 
   }
 });
 
-test('a phrase is filled once: what a person typed is not filled again', () => {
+test('does not expand placeholders inside user input', () => {
   assert.equal(fillIn('{key} is {value}', { key: '{value}', value: 7 }), '{value} is 7');
   const explain = createPhrases(/** @type {any} */ ({ said: { text: '{key} is {value}' } }));
   assert.equal(explain(event(1, { say: ['said', { key: '{value}', value: 7 }] }))?.text, '{value} is 7');
@@ -63,7 +63,7 @@ test('a phrase is filled once: what a person typed is not filled again', () => {
   assert.equal(fillIn('{constructor}', {}), '{constructor}');
 });
 
-test('without a catalogue an event is named by its kind', () => {
+test('falls back to the event kind when there is no catalog', () => {
   assert.equal(createPhrases({})(event(1, { kind: 'role_changed' }))?.text, 'role changed');
 });
 
@@ -85,7 +85,7 @@ function model(fields) {
   });
 }
 
-test('of many events the one that matters most is spoken', () => {
+test('announces only the most important of several events', () => {
   const journal = journalOf(recorded('election'));
   const leads = journal.events.find(({ kind, data }) => kind === 'role_changed' && data.to === 'leader')?.seq ?? 0;
   assert.equal(announcementFor(model({ seq: leads + 3 }), model({})), 'role_changed');
@@ -93,7 +93,7 @@ test('of many events the one that matters most is spoken', () => {
   assert.equal(announcementFor(model({ error: 'no such node' }), model({})), 'no such node');
 });
 
-test('it is quiet for a while after each line, and says the latest then', () => {
+test('throttles announcements and then announces the latest one', () => {
   const region = /** @type {any} */ ({ textContent: '' });
   /** @type {Array<() => void>} */
   const later = [];
@@ -108,7 +108,7 @@ test('it is quiet for a while after each line, and says the latest then', () => 
   assert.equal(later.length, 0);
 });
 
-test('numbers and speeds as people read them', () => {
+test('formats numbers and speeds, and snaps rates to presets', () => {
   assert.equal(milliseconds(1284999), '1\u202f284\u202fms');
   assert.equal(withThousands(1234567), '1\u202f234\u202f567');
   assert.deepEqual([1 / 50, 1 / 14.13, 1 / 1.41, 1, 2, 3.16].map(speedText), [
@@ -125,7 +125,7 @@ test('numbers and speeds as people read them', () => {
   assert.equal(nextRate(10, 1), 10);
 });
 
-test('a message is named by what matters', () => {
+test('labels a message with its most relevant fields', () => {
   const base = { id: 1, from: 'a', to: 'b', term: 3, sent: 0, arrives: 1, lost: null };
   const append = { ...base, type: 'AppendEntries', reply: false, entries: [{}], prevLogIndex: 4, prevLogTerm: 2 };
   assert.equal(messageDetail(append), '+1 entry · prev 4/2');
@@ -144,7 +144,7 @@ test('a message is named by what matters', () => {
   );
 });
 
-test('only what just tells that somebody leads is called a heartbeat', () => {
+test('labels only empty Ping and Accept requests as heartbeats', () => {
   const base = { id: 1, from: 'a', to: 'b', reply: false, term: 3, sent: 0, arrives: 1, lost: null };
   /** @type {Array<[fields: {type: string, reply?: boolean, entries?: any[]}, words: string]>} */
   const cases = [
@@ -159,7 +159,7 @@ test('only what just tells that somebody leads is called a heartbeat', () => {
   for (const [fields, words] of cases) assert.equal(messageDetail({ ...base, ...fields }), words);
 });
 
-test('an action goes to its handler, and one that nobody knows is an error', () => {
+test('dispatches an action to its handler and throws on an unknown action', () => {
   /** @type {string[]} */
   const seen = [];
   const dispatch = createDispatch(/** @type {any} */ ({ play: () => seen.push('play') }), ({ type }) =>
@@ -170,7 +170,7 @@ test('an action goes to its handler, and one that nobody knows is an error', () 
   assert.throws(() => dispatch(/** @type {any} */ ({ type: 'dance' })), /dance/);
 });
 
-test('the loop draws when asked, goes on while it is told to, and is idle else', () => {
+test('the frame loop draws on request, continues while needed, and then idles', () => {
   /** @type {Array<(time: number) => void>} */
   const frames = [];
   let more = 2;
@@ -188,7 +188,7 @@ test('the loop draws when asked, goes on while it is told to, and is idle else',
   assert.equal(frames.length, 0);
 });
 
-test('where frames are slow, every other one lets the browser do what else there is', () => {
+test('when frames are slow, the loop yields to the browser after every other frame', () => {
   /** @type {Array<(time: number) => void>} */
   const frames = [];
   /** @type {Array<() => void>} */
@@ -204,19 +204,19 @@ test('where frames are slow, every other one lets the browser do what else there
   assert.deepEqual([frames.length, idle.length], [1, 0]);
   frames.shift()?.(1200);
   loop.request();
-  assert.deepEqual([frames.length, idle.length], [0, 1], 'whoever asks for a frame waits, too');
+  assert.deepEqual([frames.length, idle.length], [0, 1], 'frame requests also wait');
   idle.shift()?.();
   frames.shift()?.(1400);
   assert.deepEqual([frames.length, idle.length], [1, 0]);
   frames.shift()?.(1600);
   loop.hold();
   loop.goOn();
-  assert.equal(frames.length, 1, 'a page that is looked at again draws at once');
+  assert.equal(frames.length, 1, 'draws immediately when visible again');
   idle.shift()?.();
   assert.equal(frames.length, 1);
 });
 
-test('a page that nobody looks at draws nothing, and once it is looked at what was asked for meanwhile', () => {
+test('a hidden page draws nothing and draws the pending frame once visible', () => {
   /** @type {Array<(time: number) => void>} */
   const frames = [];
   const loop = createFrameLoop(

@@ -19,11 +19,11 @@ const model = /** @type {any} */ ({
   session: answer.session,
 });
 
-/** The value of a field after each event, found by checking every event. @param {string} node @param {string} field */
+/** Returns a node field's value after each event, as JSON. @param {string} node @param {string} field */
 const values = (node, field) =>
   answer.events.map(({ seq }) => JSON.stringify(/** @type {any} */ (journal.viewAt(seq).nodes[node])?.[field]));
 
-test('a value comes from the event after which it has been so since', () => {
+test("traces a field's value to the event that last changed it", () => {
   for (const node of ['node1', 'node2', 'node3']) {
     for (const field of ['state', 'term', 'votedFor', 'commitIndex']) {
       const all = values(node, field);
@@ -36,7 +36,7 @@ test('a value comes from the event after which it has been so since', () => {
   }
 });
 
-test('an entry comes from the event that wrote it, and the chain leads back to a command', () => {
+test('traces a log entry to the event that appended it, and from there to a command', () => {
   const last = journal.last();
   const origin = sourceEvent(model, { kind: 'entry', node: 'node3', index: 1, at: last });
   assert.equal(origin?.kind, 'log_appended');
@@ -49,12 +49,12 @@ test('an entry comes from the event that wrote it, and the chain leads back to a
   }
 });
 
-test('what is not held any more has no origin', () => {
+test('finds no source among evicted events', () => {
   const late = { ...model, first: journal.last() };
   assert.equal(sourceEvent(late, { kind: 'field', node: 'node1', field: 'votedFor', at: journal.last() }), null);
 });
 
-test('questions are in words', () => {
+test('formats each kind of question as text', () => {
   const at = journal.last();
   /** @type {Array<[Question, RegExp]>} */
   const asked = [

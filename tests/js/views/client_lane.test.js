@@ -5,7 +5,7 @@ import { clientSign, createClientLane } from '../../../static/js/views/parts/cli
 import { lastMessageText } from '../../../static/js/views/stage/clients.js';
 import { event, journalOf, recorded } from '../recorded.js';
 
-test('each thing between a client and the cluster has a sign of its own', () => {
+test('each kind of client event has a distinct icon', () => {
   const sign = (/** @type {string} */ kind, /** @type {object} */ data) => clientSign(event(1, { kind, data }));
   assert.equal(sign('client_request', { attempt: 1 }), 'request');
   assert.equal(sign('client_request', { attempt: 2 }), 'retry');
@@ -19,7 +19,7 @@ test('each thing between a client and the cluster has a sign of its own', () => 
   assert.equal(new Set(signs).size, signs.length);
 });
 
-test('the lane holds what clients said, at its time, and takes no room where they said nothing', () => {
+test('the lane shows client events at their times and takes no space when empty', () => {
   const journal = journalOf(recorded('partition'));
   const lane = createClientLane();
   /** @type {any} */
@@ -35,7 +35,7 @@ test('the lane holds what clients said, at its time, and takes no room where the
   assert.equal(createClientLane().room(silent, 1), 0);
 });
 
-test('on the stage a client says that it asks again', () => {
+test("a client's label shows the attempt number of a retry", () => {
   const client = /** @type {any} */ ({
     id: 'c',
     request: { op: 'set', key: 'x', value: 1 },

@@ -3,13 +3,13 @@ import test from 'node:test';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import { crashOf, duelOf, splitOf } from '../../../static/js/views/faults.js';
 
-test('the first two nodes that run can duel, until a value is chosen', () => {
+test('a duel uses the first two running nodes and is available until a value is chosen', () => {
   /** @type {Array<[what: string, nodes: Record<string, object>, duel: string[]|null]>} */
   const cases = [
     ['all run', { a: {}, b: {}, c: {} }, ['a', 'b']],
     ['some do not', { a: { crashed: true }, b: {}, c: { paused: true }, d: {} }, ['b', 'd']],
     ['one is left', { a: { crashed: true }, b: {}, c: { crashed: true } }, null],
-    ['one knows what was chosen', { a: {}, b: {}, c: { commitIndex: 1 } }, null],
+    ['a value is chosen', { a: {}, b: {}, c: { commitIndex: 1 } }, null],
   ];
   for (const [what, nodes, duel] of cases) {
     const model = /** @type {any} */ ({ nodes: Object.keys(nodes), view: { nodes } });
@@ -18,7 +18,7 @@ test('the first two nodes that run can duel, until a value is chosen', () => {
 });
 
 /**
- * A run of five nodes.
+ * Returns a model of a five-node cluster.
  * @param {string} protocol
  * @param {string|null} leader
  */
@@ -29,7 +29,7 @@ const run = (protocol, leader) =>
     view: { nodes: leader ? { [leader]: { state: 'leader', term: 1 } } : {} },
   });
 
-test('the leaders of both sides are on the same side of a partition', () => {
+test('a split puts the leaders of both compared runs on the same side', () => {
   /** @type {Array<[here: string, there: string|null, size: number, command: object]>} */
   const cases = [
     ['a', null, 2, { split: [2, 3] }],
@@ -75,21 +75,21 @@ test('the leaders of both sides are on the same side of a partition', () => {
   }
   const along = { goesOn: true, at: () => run('zab', 'c') };
   const alone = { partition: [['c'], ['a', 'b', 'd', 'e']] };
-  assert.deepEqual(splitOf({ ...run('paxos', null), along }, [1, 4]), alone, 'nobody leads here');
+  assert.deepEqual(splitOf({ ...run('paxos', null), along }, [1, 4]), alone, 'this run has no leader');
 });
 
-test('the leader crashes on both sides, or the node of the same name does, and the button says which', () => {
+test("the crash button targets each run's leader if possible, and otherwise names one node", () => {
   const paxos = run('paxos', null);
   /** @type {Array<[what: string, here: any, there: any, found: ReturnType<typeof crashOf>]>} */
   const cases = [
-    ['alone', run('raft', 'a'), null, { crash: 'a', named: false }],
-    ['alone, and nobody leads', run('raft', null), null, { crash: null, named: false }],
-    ['alone without leaders', paxos, null, null],
+    ['single run', run('raft', 'a'), null, { crash: 'a', named: false }],
+    ['single run, no leader', run('raft', null), null, { crash: null, named: false }],
+    ['single run, leaderless protocol', paxos, null, null],
     ['each side has a leader', run('raft', 'a'), run('zab', 'b'), { crash: 'a', named: false }],
     ['other rules', run('raft', 'a'), run('raft', 'b'), { crash: 'a', named: true }],
-    ['a leader here alone', run('zab', 'a'), paxos, { crash: 'a', named: true }],
-    ['a leader there alone', paxos, run('zab', 'b'), { crash: 'b', named: true }],
-    ['a leader there alone, and none yet', paxos, run('zab', null), { crash: null, named: false }],
+    ['only this run has leaders', run('zab', 'a'), paxos, { crash: 'a', named: true }],
+    ['only the other run has leaders', paxos, run('zab', 'b'), { crash: 'b', named: true }],
+    ['only the other run has leaders, but none is elected', paxos, run('zab', null), { crash: null, named: false }],
   ];
   for (const [what, here, there, found] of cases) {
     const along = there && { goesOn: true, at: () => there };

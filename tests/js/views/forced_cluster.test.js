@@ -34,7 +34,7 @@ function model(nodes, ...told) {
   });
 }
 
-test('a server that lacks nothing loses nothing', () => {
+test('forcing a new cluster from an up-to-date node loses nothing', () => {
   const one = model(
     { a: server([1, 1], { crashed: true }), b: server([1], { crashed: true }), c: server([1, 1], { commitIndex: 2 }) },
     commits('a', 2),
@@ -42,7 +42,7 @@ test('a server that lacks nothing loses nothing', () => {
   assert.deepEqual(costOf(one, 'c'), { unsure: null, lost: null, ahead: null, needless: false });
 });
 
-test('what is committed and not in its log is lost, also where another entry stands there', () => {
+test("reports committed entries as lost if they are missing or conflict with the node's log", () => {
   const nodes = {
     a: server([1, 1, 2, 2], { crashed: true }),
     b: server([], { crashed: true }),
@@ -58,7 +58,7 @@ test('what is committed and not in its log is lost, also where another entry sta
   ]);
 });
 
-test('a snapshot holds what is committed', () => {
+test('entries covered by a snapshot are not reported as lost', () => {
   const snapshot = { index: 3, term: 1 };
   const one = model(
     {
@@ -71,7 +71,7 @@ test('a snapshot holds what is committed', () => {
   assert.deepEqual(costOf(one, 'c'), { unsure: null, lost: null, ahead: null, needless: false });
 });
 
-test('of those that run, the most complete log is named: the later term, then the longer log', () => {
+test('recommends the running node with the most up-to-date log, by last term and then length', () => {
   const nodes = {
     a: server([1, 1, 1]),
     b: server([1, 2]),

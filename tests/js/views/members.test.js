@@ -17,7 +17,7 @@ import { event } from '../recorded.js';
 const names = (/** @type {number} */ count) => Array.from({ length: count }, (_, i) => `node${i + 1}`);
 const fresh = { state: 'follower', term: 0, crashed: false, log: [] };
 
-/** A cluster of three nodes that gets a fourth one with event 4. */
+/** Returns a three-node cluster that adds a fourth node at event 4. */
 function grown() {
   const journal = createJournal();
   journal.append([
@@ -46,9 +46,9 @@ function grown() {
   return { journal, at, came: journal.pOf(4) };
 }
 
-test('a server that comes later is there from then on, and gone again before', () => {
+test('an added node is present only from the event that adds it', () => {
   const { journal, at, came } = grown();
-  assert.deepEqual(at(0, 0).nodes, names(3), 'before everything: those that it starts with');
+  assert.deepEqual(at(0, 0).nodes, names(3), 'the initial nodes before the first event');
   assert.deepEqual(at(came - 1).nodes, names(3));
   assert.deepEqual(at(came).nodes, names(4));
   assert.equal(at(came - 1).nodes, at(0).nodes, 'the same nodes are the same list');
@@ -59,26 +59,26 @@ test('a server that comes later is there from then on, and gone again before', (
   );
 });
 
-test('the time line has a line for it from when it comes, wherever the cursor is', () => {
+test('the timeline has a row for an added node regardless of the cursor position', () => {
   const { at } = grown();
   assert.deepEqual(nodesWithLines(at(0), 3), names(3));
   assert.deepEqual(nodesWithLines(at(0), 5), names(4));
   assert.deepEqual(nodesWithLines(/** @type {any} */ ({ roles: {}, nodes: names(2) }), 9), names(2));
 });
 
-test('there is time to make room before it comes, and none before other commands', () => {
+test('adding a node gets a longer presentation gap than other commands', () => {
   const { journal } = grown();
   assert.equal(journal.pOf(3) - journal.pOf(2), ARRIVAL_GAP);
   assert.ok(ARRIVAL_GAP > COMMAND_GAP);
   assert.equal(journal.pOf(4), journal.pOf(3));
 });
 
-test('the others make room for it little by little: no jump, and the same at the same point of time', () => {
+test('existing nodes make room for a new one smoothly and deterministically', () => {
   const { at, came } = grown();
   const layouts = createLayouts();
   const size = { width: 805, height: 500, scale: 1 };
   assert.equal(joiningNode(at(came - ARRIVAL_GAP)), null);
-  assert.equal(joiningNode(at(came)), null, 'it is there');
+  assert.equal(joiningNode(at(came)), null, 'the node has joined');
   assert.deepEqual(joiningNode(at(came, 3)), { id: 'node4', share: 1 }, 'at its command, before its own event');
   let last = layouts(at(came - ARRIVAL_GAP), size).ring.places;
   for (let p = came - ARRIVAL_GAP; p <= came; p += ARRIVAL_GAP / 60) {
@@ -93,10 +93,10 @@ test('the others make room for it little by little: no jump, and the same at the
   layouts(at(0), size);
   assert.deepEqual(layouts(at(came - ARRIVAL_GAP / 3), size).ring, middle);
   const still = layouts(at(20_000), size);
-  assert.equal(layouts(at(30_000), size), still, 'nothing is laid out anew while nothing moves');
+  assert.equal(layouts(at(30_000), size), still, 'the layout is cached while nothing moves');
 });
 
-test('one ring on its way to another begins as the one and ends as the other', () => {
+test('ring interpolation starts at the first layout and ends at the second', () => {
   const [three, four] = [ringLayout(names(3), 805, 500), ringLayout(names(4), 805, 500)];
   assert.deepEqual(ringBetween(three, four, 0).places, three.places);
   const end = ringBetween(three, four, 1);
@@ -114,7 +114,7 @@ const server = (/** @type {object} */ fields = {}) => ({
   ...fields,
 });
 
-test('the leader says who belongs to the cluster; where nobody leads, each for itself', () => {
+test("membership follows the leader's configuration, or each node's own if there is no leader", () => {
   const led = model({
     a: server({ state: 'leader', term: 2, learners: ['d'] }),
     b: server(),
@@ -138,13 +138,13 @@ test('the leader says who belongs to the cluster; where nobody leads, each for i
   assert.deepEqual(
     currentConfiguration(alone)?.members,
     ['a', 'b', 'c'],
-    'by the most up-to-date log of those that know any',
+    'uses the most up-to-date log with a configuration',
   );
   assert.equal(membershipOf(model({ a: fresh }), 'a'), 'member', 'where members never change');
   assert.equal(currentConfiguration(model({ a: fresh })), null);
 });
 
-test('in a joint configuration who is in one half only is on its way', () => {
+test('a node in only one half of a joint configuration is joining or leaving', () => {
   const joint = server({ state: 'leader', members: ['a', 'c'], oldMembers: ['a', 'b'] });
   const led = model({ a: joint, b: server(), c: server(), d: server() });
   assert.deepEqual(
@@ -164,7 +164,7 @@ const cut = (/** @type {string[]} */ left, /** @type {string[]} */ right) =>
     ),
   );
 
-test('only those who vote make a majority, and a joint one is of both halves', () => {
+test('a majority counts only voters and needs both halves of a joint configuration', () => {
   const links = cut(['node1', 'node2'], ['node3', 'node4', 'node5']);
   const named = (/** @type {any} */ voting) => partitionSides(names(5), links, voting).map(({ name }) => name);
   assert.deepEqual(named(null), ['minority side · 2 of 5', 'majority side · 3 of 5']);
@@ -173,10 +173,10 @@ test('only those who vote make a majority, and a joint one is of both halves', (
     'no majority · 2 of 3, 0 of 3',
     'no majority · 1 of 3, 3 of 3',
   ]);
-  assert.deepEqual(named({ members: [], old: [] }), named(null), 'nobody knows who votes');
+  assert.deepEqual(named({ members: [], old: [] }), named(null), 'the voters are unknown');
 });
 
-test('of all who take a configuration over, the one that begins it is told, and marked', () => {
+test('narrates and marks a configuration change on its originating node, but not its replication', () => {
   const data = { index: 4, members: ['a', 'b'], old: [], why: 'appended' };
   const events = [
     event(1, { kind: 'command', changes: [[['nodes', 'a'], { ...fresh }]] }),

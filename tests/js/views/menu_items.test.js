@@ -8,7 +8,7 @@ import { menuFor } from '../../../static/js/views/stage/menu_items.js';
 /** @typedef {import('../../../static/js/types.js').Model} Model */
 
 /**
- * @param {Record<string, object>} nodes The unusual fields of each node.
+ * @param {Record<string, object>} nodes Field overrides for each node.
  * @returns {Model}
  */
 function model(nodes) {
@@ -21,7 +21,7 @@ function model(nodes) {
   return /** @type {any} */ ({ view, nodes: Object.keys(nodes), protocol: PROTOCOLS.raft, screen: { hidden: [] } });
 }
 
-/** The menu items that are possible. @param {Model} of @param {string} id */
+/** Returns the enabled items of a node's menu. @param {Model} of @param {string} id */
 const possible = (of, id) =>
   new Map(
     menuFor(of, { kind: 'node', id })
@@ -29,13 +29,13 @@ const possible = (of, id) =>
       .map((verb) => [verb.label, verb.form ?? verb.commands]),
   );
 
-test('of several that lead, the one of the highest term does; one that is down does not', () => {
+test('the current leader is the running leader with the highest term', () => {
   assert.equal(leaderOf(model({ a: {}, b: { state: 'candidate' } })), null);
   assert.equal(leaderOf(model({ a: { state: 'leader' }, b: { state: 'leader', term: 3 } })), 'b');
   assert.equal(leaderOf(model({ a: { state: 'leader' }, b: { state: 'leader', term: 3, crashed: true } })), 'a');
 });
 
-test('a leader is replaced once a later term has had a leader, even if that one is down', () => {
+test('a leader counts as replaced once a later term has had a leader, even a crashed one', () => {
   const old = { state: 'leader' };
   for (const [nodes, replaced] of /** @type {Array<[Record<string, any>, boolean]>} */ ([
     [{ a: old, b: {} }, false],
@@ -49,13 +49,13 @@ test('a leader is replaced once a later term has had a leader, even if that one 
   }
 });
 
-test('heartbeats come from who has a timer for them, even without a leader', () => {
+test('any node with a heartbeat timer can send heartbeats, even without a leader', () => {
   const two = model({ a: { state: 'acceptor', timers: { heartbeat: {} } }, b: { state: 'acceptor', timers: {} } });
   assert.deepEqual(possible(two, 'a').get('Send heartbeats'), [{ heartbeat: 'a' }]);
   assert.equal(possible(two, 'b').get('Send heartbeats'), undefined);
 });
 
-test('the leader may choose an heir, and any other that is up may be handed the leadership', () => {
+test('offers a leadership transfer on the leader and on every other running node', () => {
   const three = model({
     a: { state: 'leader' },
     b: {},
@@ -71,7 +71,7 @@ test('the leader may choose an heir, and any other that is up may be handed the 
   assert.deepEqual(possible(three, 'e').get('Time out'), [{ timeout: 'e' }]);
 });
 
-test('nobody hands over where nobody leads, where the leader stands still, or alone', () => {
+test('offers no leadership transfer if the leader is missing, paused, stale or alone', () => {
   /** @type {Array<Record<string, object>>} */
   const clusters = [{ a: {}, b: {} }, { a: { state: 'leader', paused: true }, b: {} }, { a: { state: 'leader' } }];
   for (const nodes of clusters) {
@@ -80,10 +80,10 @@ test('nobody hands over where nobody leads, where the leader stands still, or al
     }
   }
   const stale = model({ a: { state: 'leader' }, b: { state: 'leader', term: 2 } });
-  assert.ok(!possible(stale, 'a').has('Hand leadership to…'), 'the server would take the other for the leader');
+  assert.ok(!possible(stale, 'a').has('Hand leadership to…'), 'a stale leader cannot transfer');
 });
 
-test('a leader that hands over says to whom', () => {
+test("the leader's menu names the target of a transfer", () => {
   assert.equal(
     menuFor(model({ a: { state: 'leader', transferTo: 'b' }, b: {} }), { kind: 'node', id: 'a' })?.fact,
     'leader · term 1 · hands over to b',
@@ -102,7 +102,7 @@ const GROWN = {
 const grown = (/** @type {Record<string, object>} */ nodes) =>
   model(Object.fromEntries(Object.entries(nodes).map(([id, node]) => [id, { ...GROWN, votedFor: null, ...node }])));
 
-test('a disk is stalled and let go on, and a clock is set in a form', () => {
+test('offers to stall or resume a disk and to set the clock', () => {
   const two = grown({ a: { state: 'leader' }, b: { stalled: true, clock: 1.05 } });
   assert.deepEqual(possible(two, 'a').get('Stall disk'), [{ pause: { disk: 'a' } }]);
   assert.deepEqual(possible(two, 'b').get('Let disk go on'), [{ resume: { disk: 'b' } }]);
@@ -111,7 +111,7 @@ test('a disk is stalled and let go on, and a clock is set in a form', () => {
   assert.equal(menuFor(two, { kind: 'node', id: 'b' })?.fact, 'follower · term 1 · clock ×1.05 · disk stalled');
 });
 
-test('a log is compacted where there is something to compact', () => {
+test('offers compaction only if there are applied entries to compact', () => {
   const three = grown({
     a: { state: 'leader', lastApplied: 3 },
     b: { lastApplied: 3, snapshot: { index: 3, term: 1 } },
@@ -122,7 +122,7 @@ test('a log is compacted where there is something to compact', () => {
   assert.match(menuFor(three, { kind: 'node', id: 'b' })?.fact ?? '', /snapshot 1–3, log to 3/);
 });
 
-test('members may be removed and others added, by whoever leads, and nobody while they catch up', () => {
+test('offers to add or remove a node only if there is a leader and the node is not a learner', () => {
   const four = grown({ a: { state: 'leader', learners: ['d'] }, b: {}, c: {}, d: { members: [] } });
   assert.deepEqual(possible(four, 'a').get('Remove from the cluster'), [{ remove_node: 'a' }]);
   assert.deepEqual(possible(four, 'c').get('Add to the cluster'), [{ add_node: 'c' }]);
@@ -135,11 +135,11 @@ test('members may be removed and others added, by whoever leads, and nobody whil
   }
   assert.ok(
     !possible(grown({ a: { state: 'leader', members: ['a'] }, b: {} }), 'a').has('Remove from the cluster'),
-    'the last one stays',
+    'the last member cannot be removed',
   );
 });
 
-test('a snapshot on its way tells what it stands for', () => {
+test('the menu of an InstallSnapshot message summarizes the snapshot', () => {
   const message = {
     id: 7,
     type: 'InstallSnapshot',
@@ -163,7 +163,7 @@ test('a snapshot on its way tells what it stands for', () => {
   );
 });
 
-test('the menu of a message leaves out where logs agree as long as the lesson does', () => {
+test("a message's menu omits prevLogIndex and prevLogTerm while the lesson hides nextIndex", () => {
   const message = { id: 7, type: 'AppendEntries', reply: false, from: 'a', to: 'b', term: 2, entries: [] };
   const fact = (/** @type {string[]} */ hidden) =>
     menuFor(
@@ -184,7 +184,7 @@ const whyNot = (of, selection) =>
     (menuFor(of, selection)?.items ?? []).filter(({ why }) => why).map(({ label, why }) => [label, why]),
   );
 
-test('what does not fit just now says why', () => {
+test('a disabled item explains why it is unavailable', () => {
   const three = model({ a: { state: 'leader' }, b: { crashed: true }, c: { paused: true } });
   const of = (/** @type {string} */ id) => whyNot(three, { kind: 'node', id });
   assert.equal(of('a')['Time out'], 'a leads and has no election timer.');
@@ -199,7 +199,7 @@ test('what does not fit just now says why', () => {
   assert.ok(!possible(model({ a: {} }), 'a').has('Move to side…'));
 });
 
-test('a disk is copied, and set back where there is a copy, whether its node runs or not', () => {
+test('offers to back up a disk and to restore an existing backup, even on a crashed node', () => {
   const backup = { term: 1, votedFor: null, lastIndex: 2, lastTerm: 1, snapshotIndex: 0 };
   const two = model({ a: {}, b: { crashed: true, backup } });
   assert.deepEqual(possible(two, 'b').get('Copy its disk'), [{ backup: 'b' }]);
@@ -208,7 +208,7 @@ test('a disk is copied, and set back where there is a copy, whether its node run
   assert.match(menuFor(two, { kind: 'node', id: 'b' })?.fact ?? '', /copy of its disk: term 1, log to 2$/);
 });
 
-test('a server that was a member can go on alone, whoever leads', () => {
+test('a member of a multi-node cluster can force a new cluster', () => {
   const four = grown({ a: { state: 'leader' }, b: {}, c: { members: ['c'] }, d: { members: [] } });
   assert.equal(possible(four, 'b').get('Force a new cluster…'), 'force');
   const why = (/** @type {string} */ id) => whyNot(four, { kind: 'node', id })['Force a new cluster…'];
@@ -216,14 +216,14 @@ test('a server that was a member can go on alone, whoever leads', () => {
   assert.equal(why('d'), 'd belongs to no cluster yet.');
 });
 
-test('every timer of a node can run out', () => {
+test("offers to fire each of a node's timers", () => {
   const one = model({ a: { state: 'leader', timers: { heartbeat: {}, check_quorum: {}, later: {} } }, b: {} });
   assert.deepEqual(possible(one, 'a').get('Check its quorum'), [{ timer: { node: 'a', name: 'check_quorum' } }]);
   assert.deepEqual(possible(one, 'a').get('Timer later runs out'), [{ timer: { node: 'a', name: 'later' } }]);
   assert.equal(whyNot(one, { kind: 'node', id: 'b' })['Another timer runs out'], 'b has no other timer that runs.');
 });
 
-test('a link is cut, mended and made worse, each way too', () => {
+test('offers to cut, heal and degrade a link in one or both directions', () => {
   const timing = { latency: [10000, 20000] };
   const two = /** @type {any} */ ({ ...model({ a: {}, b: {} }), session: { timing } });
   const link = (/** @type {Record<string, object>} */ links) => ({ ...two, view: { ...two.view, links } });
@@ -249,7 +249,7 @@ test('a link is cut, mended and made worse, each way too', () => {
   ]);
 });
 
-test('a client that has asked nothing has nothing to ask again; who watches may only ask why', () => {
+test('retry requires an earlier request, and a viewer gets only "Why?"', () => {
   const fresh = /** @type {any} */ ({ ...model({ a: {} }), view: { ...model({ a: {} }).view, clients: {} } });
   assert.deepEqual(Object.keys(whyNot(fresh, { kind: 'client', id: 'client' })), ['Ask again', 'Ask again at…']);
   const asked = {
@@ -270,7 +270,7 @@ test('a client that has asked nothing has nothing to ask again; who watches may 
   );
 });
 
-test('a node is offered rules of its own only where its protocol has some', () => {
+test('offers per-node rules only if the protocol supports them', () => {
   for (const [name, has] of /** @type {const} */ ([
     ['raft', true],
     ['zab', true],

@@ -8,7 +8,7 @@ import { event, journalOf, recorded } from '../recorded.js';
 
 /**
  * @param {WireEvent[]} events Numbered from 1.
- * @param {number} seq The position of the cursor.
+ * @param {number} seq The cursor position.
  * @param {Mark[]} [marks]
  */
 function at(events, seq, marks = []) {
@@ -43,7 +43,7 @@ const newTerm = (to) => ({
   data: { from: to - 1, to, why: 'election' },
 });
 
-test('a candidate that stands again is told', () => {
+test("a candidate's repeated election is a headline", () => {
   assert.ok(isHeadline(event(1, newTerm(5))));
   assert.ok(!isHeadline(event(1, { kind: 'term_changed', data: { to: 5, why: 'higher_term' } })));
   const { source } = at(quiet(50, { 10: newTerm(2), 40: newTerm(3) }), 50);
@@ -53,7 +53,7 @@ test('a candidate that stands again is told', () => {
   );
 });
 
-test('what someone does is told, what lets time pass is not', () => {
+test('user actions are headlines, but commands that only advance time are not', () => {
   for (const name of [
     'drop',
     'delay',
@@ -74,7 +74,7 @@ test('what someone does is told, what lets time pass is not', () => {
   }
 });
 
-test('a command gives way to what it did at once', () => {
+test("a command's headline is replaced by its immediate effect", () => {
   const events = quiet(9, {
     4: { kind: 'command', data: { command: { crash: 'node1' } } },
     5: { kind: 'crashed', node: 'node1', cause: 4 },
@@ -89,7 +89,7 @@ test('a command gives way to what it did at once', () => {
   );
 });
 
-test('of a disk that is set back is told, and not that its node then starts', () => {
+test('a disk restore is a headline, but the restart that follows it is not', () => {
   const events = quiet(9, {
     4: { kind: 'disk_restored', node: 'node1', cause: 1 },
     5: { kind: 'restarted', node: 'node1', cause: 1 },
@@ -105,7 +105,7 @@ test('of a disk that is set back is told, and not that its node then starts', ()
   );
 });
 
-test('far from all headlines the newest mark at or before the cursor is told', () => {
+test('falls back to the latest marks at or before the cursor when no headline is nearby', () => {
   const events = quiet(3000, { 100: newTerm(2), 1000: newTerm(3), 2900: newTerm(4) });
   const marks = [100, 1000, 2900].map(election);
   assert.deepEqual(
@@ -118,7 +118,7 @@ test('far from all headlines the newest mark at or before the cursor is told', (
   );
 });
 
-test('as the cursor moves on, only new events are looked at', () => {
+test('scans only new events as the cursor advances', () => {
   const events = quiet(3000, { 100: newTerm(2), 2501: newTerm(3) });
   const marks = [election(100), election(2501)];
   const headlines = createHeadlines();
@@ -131,7 +131,7 @@ test('as the cursor moves on, only new events are looked at', () => {
   assert.ok(next.looks() < 12, String(next.looks()));
 });
 
-test('moving on step by step tells what a fresh look tells', () => {
+test('incremental headlines match those computed from scratch', () => {
   for (const name of /** @type {const} */ (['sandbox', 'partition'])) {
     const journal = journalOf(recorded(name));
     const headlines = createHeadlines();
@@ -144,7 +144,7 @@ test('moving on step by step tells what a fresh look tells', () => {
   }
 });
 
-test('a new candidate is told once, by why it stands', () => {
+test('a new candidate gets a single headline, for its role change', () => {
   const { events, marks, event: held } = journalOf(recorded('sandbox'));
   const stood = events.find(({ kind }) => kind === 'term_changed')?.seq ?? 0;
   const [told, ...before] = createHeadlines()({ branch: 'main', first: 1, seq: stood, marks, event: held });

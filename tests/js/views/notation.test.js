@@ -34,7 +34,7 @@ const entry = { index: 1, term: 1, set: { key: 'value' } };
 /** @param {Record<string, any>} nodes */
 const lines = (nodes) => documentLines(/** @type {any} */ ({ nodes }), ids, RAFT);
 
-test('a fresh cluster is written as the document writes it', () => {
+test('formats the state of a new cluster', () => {
   const fresh = node({ term: 0, votedFor: null });
   assert.deepEqual(
     lines({ node1: fresh, node2: fresh, node3: fresh }).map(lineText),
@@ -42,7 +42,7 @@ test('a fresh cluster is written as the document writes it', () => {
   );
 });
 
-test('commitIndex and stateMachine appear once something is committed, for logs that are not empty', () => {
+test('shows commitIndex and stateMachine for non-empty logs once an entry is committed', () => {
   const now = {
     node1: node({ state: 'leader', log: [entry], commitIndex: 1, stateMachine: { key: 'value' } }),
     node2: node({ log: [entry] }),
@@ -55,7 +55,7 @@ test('commitIndex and stateMachine appear once something is committed, for logs 
   ]);
 });
 
-test('every kind of entry has its words', () => {
+test('formats each kind of log entry', () => {
   assert.deepEqual(
     [
       { index: 1, term: 1, set: { a: null } },
@@ -67,7 +67,7 @@ test('every kind of entry has its words', () => {
   );
 });
 
-test('a value is bare text, and in quotes where there is nothing to see', () => {
+test('quotes a value only if it is empty or blank', () => {
   /** @type {Array<[value: any, written: string]>} */
   const values = [
     ['', '""'],
@@ -93,7 +93,7 @@ test('a value is bare text, and in quotes where there is nothing to see', () => 
   assert.match(lineText(line), /stateMachine: \{y: ""\}\}$/);
 });
 
-test('entries that do not fit keep the beginning of their key and their value, all cells alike', () => {
+test('truncates keys uniformly across cells and keeps the values', () => {
   const photo = [{ photo: 'cat' }, { photo: 'fish' }, { x: 1 }];
   /** @type {Array<[sets: Array<Record<string, any>>, width: number, said: string[]]>} */
   const cases = [
@@ -116,7 +116,7 @@ test('entries that do not fit keep the beginning of their key and their value, a
   assert.equal(entryLabel({ index: 1, term: 1, cas: { key: 'photo', expected: 1, value: 2 } }, other), 'cas ph…: 1→2');
 });
 
-test('members stay readable in a cell, and are never taken for a value', () => {
+test('labels configuration entries in brackets and collapses ranges in narrow cells', () => {
   const entry = (/** @type {number[]} */ now, /** @type {number[]} */ old = []) => ({
     index: 1,
     term: 1,
@@ -137,7 +137,7 @@ test('members stay readable in a cell, and are never taken for a value', () => {
   }
 });
 
-test('a client’s box says what it asked and was told, also where that is empty', () => {
+test("a client's label shows empty strings in requests and replies", () => {
   /** @type {Array<[request: Record<string, any>, value: any, said: RegExp]>} */
   const cases = [
     [{ op: 'set', key: 'y', value: '' }, '', /y=""/],
@@ -149,7 +149,7 @@ test('a client’s box says what it asked and was told, also where that is empty
   }
 });
 
-test('a lesson’s comment is what it prints behind the line', () => {
+test('extracts the comment that a lesson appends to a state line', () => {
   const [line] = documentLines(/** @type {any} */ ({ nodes: { node1: node({}) } }), ['node1'], RAFT);
   const text = lineText(line);
   assert.equal(comment(line, `${text} // Still partitioned`), ' // Still partitioned');
@@ -158,7 +158,7 @@ test('a lesson’s comment is what it prints behind the line', () => {
   assert.equal(comment(line, 'node1: {something else}'), null);
 });
 
-test('fields that differ are known by name', () => {
+test('lists the names of changed fields', () => {
   const [was] = documentLines(/** @type {any} */ ({ nodes: { node1: node({}) } }), ['node1'], RAFT);
   const [now] = documentLines(
     /** @type {any} */ ({ nodes: { node1: node({ term: 2, log: [entry], commitIndex: 1 }) } }),
@@ -169,7 +169,7 @@ test('fields that differ are known by name', () => {
   assert.equal(changedFields(now, undefined).size, 0);
 });
 
-test('a snapshot is the first item of the log, and who votes is an entry like others', () => {
+test('shows a snapshot as the first log item and a configuration as a regular entry', () => {
   const members = {
     index: 4,
     term: 2,
@@ -190,7 +190,7 @@ test('a snapshot is the first item of the log, and who votes is an entry like ot
   ]);
 });
 
-test('each protocol has its own words and fields', () => {
+test("uses each protocol's own field names", () => {
   const nodes = {
     node1: {
       ...node({ state: 'leader', term: 11, commitIndex: 1, stateMachine: { x: 1 } }),

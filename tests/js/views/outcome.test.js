@@ -1,4 +1,4 @@
-/** The outcome of a prediction in words: which event explains it, or why nothing happened. */
+/** Tests for explaining a prediction's outcome: the event that changed a field, or why it did not change. */
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
@@ -31,19 +31,19 @@ const model = /** @type {any} */ ({
 /** @param {string} field @param {string} answer */
 const told = (field, answer) => tellOutcome(model, { question: '', choices: [], field, answer });
 
-test('the event that made it so tells why', () => {
+test('explains a change with the event that made it', () => {
   assert.equal(told('node2.votedFor', '1'), 'node2.votedFor becomes 1. It was voted.');
 });
 
-test('an event without a sentence is told by what led to it', () => {
+test('explains an event without narration by its cause', () => {
   assert.equal(reasonOf(model, { step: 0, from: 0, end: 5 }, 'node2.disk').event?.seq, 3);
 });
 
-test('a field that stays is told by what happened to its node', () => {
+test('explains an unchanged field with an event on the same node', () => {
   assert.equal(told('node2.term', '4'), 'node2.term stays 4. It was voted.');
   assert.equal(told('node3.term', '4'), 'node3.term stays 4.');
 });
 
-test('nothing before the fork counts', () => {
+test('ignores events before the fork', () => {
   assert.deepEqual(reasonOf(model, { step: 0, from: 3, end: 5 }, 'node2.votedFor'), { changed: false, event: null });
 });

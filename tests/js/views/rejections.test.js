@@ -26,7 +26,7 @@ const find = (wanted) => /** @type {WireEvent} */ (answer.events.find(wanted));
 /** @param {import('../../../static/js/views/parts/rejections.js').Comparison|null} compared */
 const rows = (compared) => compared?.facts.map(({ name, asked, own, holds }) => [name, asked, own, holds]);
 
-test('an append that was refused shows where the logs part', () => {
+test('a rejected AppendEntries shows the check that failed', () => {
   const refused = find(({ kind, data }) => kind === 'message_sent' && data.reason === 'prev_missing');
   const compared = refusalIn(model, causesOf(model, refused));
   assert.deepEqual(compared?.heads, ['node1', 'node3']);
@@ -42,11 +42,11 @@ test('an append that was refused shows where the logs part', () => {
   assert.equal(
     refusalIn(model, causesOf(model, back))?.title,
     'Why node3 refused the entries',
-    'also where it led to something',
+    'also found from a later effect',
   );
 });
 
-test('a vote that a leader was heard of for is refused for that', () => {
+test('explains a vote denied because of leader stickiness', () => {
   const refused = find(({ kind, data }) => kind === 'voted' && data.why === 'refused_leader_stickiness');
   assert.deepEqual(rows(refusalIn(model, [refused])), [
     ['term', '2', '1', true],
@@ -57,11 +57,11 @@ test('a vote that a leader was heard of for is refused for that', () => {
 });
 
 /**
- * A vote with the given logs.
+ * Returns the explanation of a denied vote.
  * @param {{term: number, lastLogIndex: number, lastLogTerm: number}} request
  * @param {number[]} terms The terms of the voter's entries.
  * @param {string} why
- * @param {object} [fields] Fields of the voter.
+ * @param {object} [fields] Field overrides for the voter.
  */
 function vote(request, terms, why, fields = {}) {
   const log = terms.map((term, i) => ({ index: i + 1, term, noop: true }));
@@ -82,7 +82,7 @@ function vote(request, terms, why, fields = {}) {
   ]);
 }
 
-test('logs are compared by their last term first, and by their length only where that is the same', () => {
+test('compares logs by last term, and by length only if the terms are equal', () => {
   const later = vote({ term: 5, lastLogIndex: 9, lastLogTerm: 2 }, [1, 4], 'refused_log_behind');
   assert.deepEqual(rows(later)?.slice(1), [
     ['term of the last entry', '2', '4', false],
@@ -104,18 +104,18 @@ test('logs are compared by their last term first, and by their length only where
   assert.deepEqual(
     rows(mistaken)?.at(-1),
     ['index of the last entry (length)', '1', '3', false],
-    'a mistake on purpose judges by length',
+    'an injected bug compares by length',
   );
 });
 
-test('one vote a term, and none for an older one', () => {
+test('explains a vote denied because the node already voted or the term is stale', () => {
   const spent = vote({ term: 5, lastLogIndex: 9, lastLogTerm: 4 }, [1], 'refused_already_voted', { votedFor: 1 });
   assert.deepEqual(rows(spent)?.slice(1), [['vote in term 5', 'node3', 'node1', false]]);
   const old = vote({ term: 2, lastLogIndex: 9, lastLogTerm: 4 }, [1], 'refused_stale_term', { term: 3 });
   assert.deepEqual(rows(old), [['term', '2', '3', false]]);
 });
 
-test('what is asked about becomes a question at the cursor', () => {
+test('converts a selection to a question at the cursor', () => {
   const at = journal.last();
   const ask = (/** @type {string|null} */ text) => text && questionOf(text, journal, at);
   assert.deepEqual(ask(topicOfSelection({ kind: 'node', id: 'node1' })), {
@@ -140,7 +140,7 @@ test('what is asked about becomes a question at the cursor', () => {
   assert.equal(ask(whyTopic('message', 99999)), null);
 });
 
-test('a pair, a link and a client answer, too', () => {
+test('finds the source event of a key-value pair, a link and a client', () => {
   const at = journal.last();
   const pair = /** @type {const} */ ({ kind: 'pair', node: 'node2', key: 'key', at });
   assert.equal(sourceEvent(model, pair)?.kind, 'applied');

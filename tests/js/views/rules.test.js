@@ -17,7 +17,7 @@ import {
   RULES,
 } from '../../../static/js/views/parts/rules.js';
 
-test('rules that are as usual are not named, others in words', () => {
+test('lists only the rules that differ from the defaults', () => {
   const usual = { pre_vote: false, read_mode: 'linearizable', membership: 'single', bugs: [] };
   assert.deepEqual(rulesInForce(usual), []);
   assert.deepEqual(
@@ -34,7 +34,7 @@ test('rules that are as usual are not named, others in words', () => {
   assert.equal(new Set(RULES.map(({ name }) => name)).size, RULES.length);
 });
 
-test('what a server has of its own is named with how it has it, mistakes apart', () => {
+test('lists per-node options with their values, excluding injected bugs', () => {
   assert.deepEqual(
     ownRules({ pre_vote: true, check_quorum: false, max_inflight: 3, snapshot_threshold: null, bugs: ['vote-twice'] }),
     ['PreVote on', 'CheckQuorum off', 'Snapshot after off', 'Pipelining 3'],
@@ -43,7 +43,7 @@ test('what a server has of its own is named with how it has it, mistakes apart',
   assert.deepEqual(ownInForce(/** @type {any} */ ({ nodes })), ['b: PreVote on']);
 });
 
-test('mistakes are known by name, each with what it breaks', () => {
+test('each injected bug has a description and a property that it violates', () => {
   assert.deepEqual(mistakesInForce({}), []);
   assert.deepEqual(mistakesInForce({ bugs: ['vote-twice'] }), ['vote-twice']);
   for (const [name, breaks] of Object.entries(PROTOCOLS.raft.mistakes)) {
@@ -57,7 +57,7 @@ test('mistakes are known by name, each with what it breaks', () => {
   );
 });
 
-test('the rules of an earlier version are called so, and are not counted among the mistakes that were chosen', () => {
+test('reports legacy rules separately from injected bugs', () => {
   const corrected = ['never-refill', 'refusal-hides-vote'];
   /** @param {string[]} names */
   const said = (...names) =>
@@ -75,7 +75,7 @@ test('the rules of an earlier version are called so, and are not counted among t
   assert.equal(mistakeNotices([{ name: 'vote-twice', node: 'a' }], []), 'Mistake on purpose: vote-twice (a)');
 });
 
-test('only what differs from the rules in force is asked for; nothing stands for off', () => {
+test('sends only changed rules, with null to turn one off', () => {
   assert.deepEqual(
     differing({ pre_vote: true, read_mode: 'local' }, { pre_vote: true, read_mode: 'lease', max_inflight: null }),
     { read_mode: 'lease' },
@@ -83,12 +83,12 @@ test('only what differs from the rules in force is asked for; nothing stands for
   assert.deepEqual(differing({ max_inflight: 4 }, { max_inflight: null }), { max_inflight: null });
 });
 
-test('a clock takes a rate that the server takes', () => {
+test("validates a clock rate against the server's range", () => {
   assert.equal(rateOf('1.05'), 1.05);
   for (const wrong of ['', 'fast', '0', '11', '-1']) assert.match(String(rateOf(wrong)), /from 0.1 to 10/);
 });
 
-test('a request says how it is read and who asks only where that is chosen', () => {
+test('a request includes the read mode and the client only if they are set', () => {
   const plain = { op: 'read', key: 'x', value: '1', to: '' };
   assert.deepEqual(requestCommand(plain), { read: { key: 'x' } });
   assert.deepEqual(requestCommand({ ...plain, mode: 'lease', client: 'ann', to: 'node2' }), {
@@ -97,16 +97,16 @@ test('a request says how it is read and who asks only where that is chosen', () 
   assert.deepEqual(requestCommand({ ...plain, op: 'write', mode: 'lease' }), { write: { key: 'x', value: '1' } });
 });
 
-test('a new server gets a name that is free', () => {
+test('suggests an unused name for a new node', () => {
   assert.equal(unusedName(['node1', 'node2', 'node3']), 'node4');
   assert.equal(unusedName(['node1', 'node4', 'ann']), 'node5');
 });
 
-test('sides of a partition keep the order of the nodes, and empty ones are left out', () => {
+test('partition groups preserve node order and omit empty sides', () => {
   assert.deepEqual(partitionGroups({ a: 0, b: 2, c: 0 }, ['a', 'b', 'c', 'd']), [['a', 'c', 'd'], ['b']]);
 });
 
-test('the lamps are the promises that the server names, and the one that is judged on request', () => {
+test('separates continuously checked properties from the one checked on request', () => {
   const promise = (/** @type {string} */ name) => ({ name, text: '', source: '' });
   const session = /** @type {any} */ ({
     properties: ['Election Safety', 'Exactly once', 'Linearizability'].map(promise),
