@@ -7,9 +7,9 @@ import sys
 from collections.abc import Callable, Iterator
 
 from bench import browser, bugs, classroom, engine, growth, sharing, sizing, storms
-from bench.report import Figure, Growth, growth_table, table
+from bench.report import Growth, Measurement, growth_table, table
 
-PARTS: dict[str, Callable[[], Iterator[Figure | Growth]]] = {
+PARTS: dict[str, Callable[[], Iterator[Measurement | Growth]]] = {
     "growth": growth.measure,  # First, because it measures this process's memory.
     "engine": engine.measure,
     "classroom": classroom.measure,
@@ -21,7 +21,7 @@ PARTS: dict[str, Callable[[], Iterator[Figure | Growth]]] = {
 }
 
 
-def _others_at_work() -> str | None:
+def _load_warning() -> str | None:
     """Return a warning if the machine's load is high enough to inflate timings, or else None."""
     if not hasattr(os, "getloadavg"):
         return None
@@ -37,12 +37,12 @@ def main(wanted: list[str]) -> int:
     if unknown:
         print(f"there is no benchmark {unknown[0]}; use {' or '.join(PARTS)}", file=sys.stderr)
         return 2
-    busy = _others_at_work()
-    found: list[Figure | Growth] = []
+    busy = _load_warning()
+    found: list[Measurement | Growth] = []
     for name in wanted or PARTS:
         found += PARTS[name]()
     grown = [each for each in found if isinstance(each, Growth)]
-    print(table([each.figure() if isinstance(each, Growth) else each for each in found]))
+    print(table([each.at_largest_size() if isinstance(each, Growth) else each for each in found]))
     if grown:
         print(f"\n{growth_table(grown)}")
     if busy:

@@ -13,11 +13,11 @@ from urllib.parse import urlsplit
 from playwright.sync_api import Browser, Page, sync_playwright
 
 from bench import playing
-from bench.page import NOTE_FIRST_STATE, SIZE, TIME_COMMAND, grow, open_page, until
-from bench.report import Figure
+from bench.page import NOTE_FIRST_STATE, SIZE, TIME_COMMAND, open_page, run_command, wait_until
+from bench.report import Measurement
 from bench.server import running_server
 from raftviz.server.core.paths import WEB
-from raftviz.server.http.compression import packed
+from raftviz.server.http.compression import compress_body
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "scripts"))
 from find_browser import FLAGS, find_browser
@@ -80,7 +80,7 @@ def _load_once(browser: Browser, url: str) -> _Load:
     page.on("websocket", lambda socket: hosts.add(urlsplit(socket.url).netloc))
     page.add_init_script(NOTE_FIRST_STATE)
     page.goto(url)
-    until(page, "window.drawnAt !== undefined")
+    wait_until(page, "window.drawnAt !== undefined")
     elapsed = page.evaluate("drawnAt")
     first = sum(sizes) - sum(lazy_sizes)
     page.wait_for_timeout(500)
@@ -88,34 +88,38 @@ def _load_once(browser: Browser, url: str) -> _Load:
     return _Load(elapsed, first, sum(sizes), hosts)
 
 
-def _loading(browser: Browser, url: str) -> Iterator[Figure]:
+def _loading(browser: Browser, url: str) -> Iterator[Measurement]:
     loads = [_load_once(browser, f"{url}/lesson/partition") for _ in range(LOADS)]
     own = urlsplit(url).netloc
     others = {host for load in loads for host in load.hosts if host not in (own, "")}
     elapsed = statistics.median(load.milliseconds for load in loads)
     first = statistics.median(load.first_bytes for load in loads)
-    yield Figure("cold load until the lesson is drawn", elapsed, "ms", 400)
-    yield Figure("… over the wire by then", first / 1000, "KB", 200)
-    yield Figure("… over the wire in all", max(load.all_bytes for load in loads) / 1000, "KB", 400)
-    yield Figure("… other hosts contacted", len(others), "", 0)
+    yield Measurement("cold load until the lesson is drawn", elapsed, "ms", 400)
+    yield Measurement("… over the wire by then", first / 1000, "KB", 200)
+    yield Measurement(
+        "… over the wire in all", max(load.all_bytes for load in loads) / 1000, "KB", 400
+    )
+    yield Measurement("… other hosts contacted", len(others), "", 0)
 
 
-def _commands(page: Page) -> Iterator[Figure]:
-    grow(page, {"run_until": {"leader": True, "within": 5000}})
+def _commands(page: Page) -> Iterator[Measurement]:
+    run_command(page, {"run_until": {"leader": True, "within": 5000}})
     elapsed = []
     for number in range(COMMANDS):
         elapsed.append(page.evaluate(TIME_COMMAND, {"write": {"key": "k", "value": number}}))
         page.wait_for_timeout(70)
-    yield Figure("command to frame in the browser, median", statistics.median(elapsed), "ms", 20)
-    yield Figure("… slowest of 60", max(elapsed), "ms")
+    yield Measurement(
+        "command to frame in the browser, median", statistics.median(elapsed), "ms", 20
+    )
+    yield Measurement("… slowest of 60", max(elapsed), "ms")
 
 
-def _seeking(page: Page) -> Iterator[Figure]:
+def _seeking(page: Page) -> Iterator[Measurement]:
     while page.evaluate("raftviz.last") < SESSION_EVENTS:
-        grow(page, {"write": {"key": "k", "value": "v"}})
+        run_command(page, {"write": {"key": "k", "value": "v"}})
         before = page.evaluate("raftviz.last")
-        grow(page, {"advance": 10_000})
-        until(page, f"raftviz.last > {before} + 1000")
+        run_command(page, {"advance": 10_000})
+        wait_until(page, f"raftviz.last > {before} + 1000")
         page.wait_for_timeout(150)
     rng = random.Random(1)
     shares = [rng.random() for _ in range(POSITIONS)]
@@ -123,27 +127,29 @@ def _seeking(page: Page) -> Iterator[Figure]:
     single = [each for one in rounds for each in one]
     # The median per position filters out seeks that were slow only because the machine was busy.
     by_position = [statistics.median(times) for times in zip(*rounds, strict=True)]
-    yield Figure("events in the session that is sought in", page.evaluate("raftviz.last"), "")
-    yield Figure("seek to a random point, median", statistics.median(single), "ms", 50)
-    yield Figure(
+    yield Measurement("events in the session that is sought in", page.evaluate("raftviz.last"), "")
+    yield Measurement("seek to a random point, median", statistics.median(single), "ms", 50)
+    yield Measurement(
         f"… slowest of {POSITIONS} places, each sought {ROUNDS} times", max(by_position), "ms", 50
     )
-    yield Figure(
+    yield Measurement(
         "… 99 of 100 single seeks within", statistics.quantiles(single, n=100)[98], "ms", 50
     )
-    yield Figure(f"… slowest of {len(single)} single seeks", max(single), "ms", 50)
+    yield Measurement(f"… slowest of {len(single)} single seeks", max(single), "ms", 50)
 
 
 def _script_bytes(page: str) -> int:
     """Return the compressed size of all scripts that a page may load, including lazy chunks."""
     scripts = (WEB / "static" / "dist").glob(f"{page}-*.js")
-    return sum(len(packed(script.read_bytes(), "br", kept=True)) for script in scripts)
+    return sum(len(compress_body(script.read_bytes(), "br", cached=True)) for script in scripts)
 
 
-def measure() -> Iterator[Figure]:
+def measure() -> Iterator[Measurement]:
     """Yield the measurements, taken in an installed browser against a temporary server."""
-    yield Figure("scripts of a room in all, compressed", _script_bytes("main") / 1000, "KB", 200)
-    yield Figure("… of the page for writing lessons", _script_bytes("edit") / 1000, "KB")
+    yield Measurement(
+        "scripts of a room in all, compressed", _script_bytes("main") / 1000, "KB", 200
+    )
+    yield Measurement("… of the page for writing lessons", _script_bytes("edit") / 1000, "KB")
     with running_server() as url, sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=find_browser(), args=list(FLAGS))
         yield from _loading(browser, url)

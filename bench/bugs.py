@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bench.report import Better, Figure
+from bench.report import Better, Measurement
 from raftviz.explore import Aim, promises_of, search
 from raftviz.simulation import PROTOCOLS
 
@@ -17,9 +17,9 @@ def _finds(protocol: str, bug: str) -> bool:
     return search(aim, EVENTS).finding is not None
 
 
-def measure() -> Iterator[Figure]:
+def measure() -> Iterator[Measurement]:
     """Yield the number of injected bugs that the search finds for each Paxos variant."""
     for protocol in SEARCHED:
-        made = PROTOCOLS[protocol].mistakes
-        found = sum(_finds(protocol, bug) for bug in made)
-        yield Figure(f"mistakes found, {protocol}", found, "", len(made), Better.HIGHER)
+        bugs = PROTOCOLS[protocol].bugs
+        found = sum(_finds(protocol, bug) for bug in bugs)
+        yield Measurement(f"mistakes found, {protocol}", found, "", len(bugs), Better.HIGHER)

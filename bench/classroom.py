@@ -15,89 +15,91 @@ from collections.abc import Coroutine, Iterator
 from pathlib import Path
 from typing import Any
 
-from bench.crowd import Viewer, crowd
-from bench.report import Better, Figure
-from bench.server import OwnServer, free_port
+from bench.crowd import Viewer, connect_viewers
+from bench.report import Better, Measurement
+from bench.server import LocalServer, free_port
 
 VIEWERS = 500
 SECONDS = 8
 HALF_SPEED = {"rate": 0.5}
-ACTS = 40
+COMMAND_COUNT = 40
 ROOMS = 100
 KILLS = 20
 LONG_ROOM = 50_000
 
 
-def processor_seconds(process: int) -> float:
+def cpu_seconds(process: int) -> float:
     """Return the CPU time used so far by the process with the given pid, in seconds."""
-    told = Path(f"/proc/{process}/stat").read_text().rpartition(")")[2].split()
-    return (int(told[11]) + int(told[12])) / os.sysconf("SC_CLK_TCK")
+    fields = Path(f"/proc/{process}/stat").read_text().rpartition(")")[2].split()
+    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
-def resident(process: int) -> float:
+def resident_bytes(process: int) -> float:
     return int(Path(f"/proc/{process}/statm").read_text().split()[1]) * 4096
 
 
-async def _sandbox(server: OwnServer, **wish: Any) -> tuple[Viewer, dict[str, Any]]:
-    (teacher,) = await crowd(server.address, 1, lambda _: asyncio.sleep(0))
-    room = await teacher.ask("open", {"protocol": 1, "sandbox": {"nodes": 5, "seed": 1, **wish}})
-    await teacher.ask("do", {"command": {"run_until": {"leader": True, "within": 5000}}})
+async def _sandbox(server: LocalServer, **options: Any) -> tuple[Viewer, dict[str, Any]]:
+    (teacher,) = await connect_viewers(server.url, 1, lambda _: asyncio.sleep(0))
+    room = await teacher.request(
+        "open", {"protocol": 1, "sandbox": {"nodes": 5, "seed": 1, **options}}
+    )
+    await teacher.request("do", {"command": {"run_until": {"leader": True, "within": 5000}}})
     return teacher, room
 
 
-async def _hall(server: OwnServer) -> list[Figure]:
+async def _large_class(server: LocalServer) -> list[Measurement]:
     """Measure frame rate, bandwidth, latency, CPU and memory for one room with `VIEWERS` viewers."""
     teacher, room = await _sandbox(server)
-    await teacher.ask("play", HALF_SPEED)
-    alone = await _share_of_core(server.process.pid)
-    await teacher.ask("pause", {})
+    await teacher.request("play", HALF_SPEED)
+    alone = await _cpu_share(server.process.pid)
+    await teacher.request("pause", {})
     enter = {"protocol": 1, "room": room["room"], "packed": True, "frames": True}
-    before = resident(server.process.pid)
-    viewers = await crowd(server.address, VIEWERS, lambda each: each.ask("open", enter))
-    memory = (resident(server.process.pid) - before) / VIEWERS
-    await teacher.ask("play", HALF_SPEED)
+    before = resident_bytes(server.process.pid)
+    viewers = await connect_viewers(server.url, VIEWERS, lambda each: each.request("open", enter))
+    memory = (resident_bytes(server.process.pid) - before) / VIEWERS
+    await teacher.request("play", HALF_SPEED)
     await asyncio.sleep(1)
     for each in viewers:
-        each.came.clear()
+        each.received.clear()
     began = time.monotonic()
-    full = await _share_of_core(server.process.pid)
+    full = await _cpu_share(server.process.pid)
     took = time.monotonic() - began
-    frames = [len(each.came) / took for each in viewers]
-    sizes = [sum(size for _, size, _ in each.came) / took for each in viewers]
-    await teacher.ask("pause", {})
+    frames = [len(each.received) / took for each in viewers]
+    sizes = [sum(size for _, size, _ in each.received) / took for each in viewers]
+    await teacher.request("pause", {})
     delays = []
-    for number in range(ACTS):
+    for number in range(COMMAND_COUNT):
         for each in viewers:
-            each.came.clear()
+            each.received.clear()
         acted = time.monotonic()
-        await teacher.ask("do", {"command": {"write": {"key": "k", "value": number}}})
-        while not all(each.came for each in viewers):
+        await teacher.request("do", {"command": {"write": {"key": "k", "value": number}}})
+        while not all(each.received for each in viewers):
             await asyncio.sleep(0.002)
-        delays.append(1000 * (max(each.came[0][0] for each in viewers) - acted))
+        delays.append(1000 * (max(each.received[0][0] for each in viewers) - acted))
         await asyncio.sleep(0.1)
     delays.sort()
     rate = statistics.median(frames)
     size = round(statistics.median(sizes) / rate)
     bare = await _bare(size, rate)
     return [
-        Figure(
+        Measurement(
             f"frames a second for each of {VIEWERS} viewers", min(frames), "", 10, Better.HIGHER
         ),
-        Figure("… bytes a second for each", max(sizes), "", 8000),
-        Figure("… from an act to the last of them, median", statistics.median(delays), "ms"),
-        Figure("… the same, 99 of 100", delays[int(0.99 * len(delays))], "ms", 1000),
-        Figure("processor time of the server for all of them", 100 * full, "% of a core"),
-        Figure("… of which the simulation takes", 100 * alone, "% of a core"),
-        Figure("… the rest, beside bare Flask-SocketIO", (full - alone) / bare, "times", 1.2),
-        Figure("… memory for each", memory / 1000, "KB"),
+        Measurement("… bytes a second for each", max(sizes), "", 8000),
+        Measurement("… from an act to the last of them, median", statistics.median(delays), "ms"),
+        Measurement("… the same, 99 of 100", delays[int(0.99 * len(delays))], "ms", 1000),
+        Measurement("processor time of the server for all of them", 100 * full, "% of a core"),
+        Measurement("… of which the simulation takes", 100 * alone, "% of a core"),
+        Measurement("… the rest, beside bare Flask-SocketIO", (full - alone) / bare, "times", 1.2),
+        Measurement("… memory for each", memory / 1000, "KB"),
     ]
 
 
-async def _share_of_core(process: int) -> float:
+async def _cpu_share(process: int) -> float:
     """Return the fraction of a core that a process uses over the next `SECONDS` seconds."""
-    began, spent = time.monotonic(), processor_seconds(process)
+    began, spent = time.monotonic(), cpu_seconds(process)
     await asyncio.sleep(SECONDS)
-    return (processor_seconds(process) - spent) / (time.monotonic() - began)
+    return (cpu_seconds(process) - spent) / (time.monotonic() - began)
 
 
 async def _bare(size: int, rate: float) -> float:
@@ -108,31 +110,33 @@ async def _bare(size: int, rate: float) -> float:
         try:
             assert server.stdout is not None and server.stdout.readline()
             await asyncio.sleep(1)
-            viewers = await crowd(f"http://127.0.0.1:{port}", VIEWERS, lambda _: asyncio.sleep(0))
+            viewers = await connect_viewers(
+                f"http://127.0.0.1:{port}", VIEWERS, lambda _: asyncio.sleep(0)
+            )
             await asyncio.sleep(1)
-            share = await _share_of_core(server.pid)
-            assert all(each.came for each in viewers)
+            share = await _cpu_share(server.pid)
+            assert all(each.received for each in viewers)
             return share
         finally:
             server.terminate()
 
 
-async def _restart(folder: str) -> list[Figure]:
+async def _restart(folder: str) -> list[Measurement]:
     """Kill a server that has many rooms, and measure how long it takes to restore them."""
-    server = OwnServer(folder)
+    server = LocalServer(folder)
     rooms = []
     for seed in range(ROOMS):
         teacher, room = await _sandbox(server, seed=seed)
-        await teacher.ask("do", {"command": {"advance": 3000}})
+        await teacher.request("do", {"command": {"advance": 3000}})
         rooms.append(room)
-    before = resident(server.process.pid)
-    while (await teacher.ask("do", {"command": {"advance": 9000}}))["last"] < LONG_ROOM:
+    before = resident_bytes(server.process.pid)
+    while (await teacher.request("do", {"command": {"advance": 9000}}))["last"] < LONG_ROOM:
         pass
-    memory = resident(server.process.pid) - before
+    memory = resident_bytes(server.process.pid) - before
     server.process.send_signal(signal.SIGKILL)
     server.process.wait()
     killed = time.monotonic()
-    server = OwnServer(folder, server.port)
+    server = LocalServer(folder, server.port)
     started = time.monotonic()
     back = iter(rooms)
     first = 0.0
@@ -140,44 +144,46 @@ async def _restart(folder: str) -> list[Figure]:
     async def enter(viewer: Viewer) -> None:
         nonlocal first
         room = next(back)
-        answer = await viewer.ask("open", {"protocol": 1, "room": room["room"], "packed": True})
+        answer = await viewer.request("open", {"protocol": 1, "room": room["room"], "packed": True})
         assert answer["ok"]
         first = first or time.monotonic()
 
-    await crowd(server.address, ROOMS, enter)
+    await connect_viewers(server.url, ROOMS, enter)
     over = time.monotonic()
     server.stop()
     return [
-        Figure(
+        Measurement(
             f"a killed server with {ROOMS} rooms until the first one is shown",
             first - killed,
             "s",
             3,
         ),
-        Figure("… until all are, the longest with 50,000 events", over - killed, "s"),
-        Figure("… of which Python starts", started - killed, "s"),
-        Figure("memory of a room of 50,000 events", memory / 1e6, "MB"),
+        Measurement("… until all are, the longest with 50,000 events", over - killed, "s"),
+        Measurement("… of which Python starts", started - killed, "s"),
+        Measurement("memory of a room of 50,000 events", memory / 1e6, "MB"),
     ]
 
 
-async def _kills(folder: str) -> list[Figure]:
+async def _kills(folder: str) -> list[Measurement]:
     """Kill a busy server repeatedly at random moments, and count the acknowledged commands lost."""
-    chance, lost, acts = random.Random(1), 0, 0
-    server = OwnServer(folder)
+    rng, lost, acts = random.Random(1), 0, 0
+    server = LocalServer(folder)
     teacher, room = await _sandbox(server)
     for _ in range(KILLS):
-        await teacher.ask("play", {"rate": 1})
+        await teacher.request("play", {"rate": 1})
         acknowledged = []
-        for number in range(chance.randint(1, 8)):
-            done = await teacher.ask("do", {"command": {"write": {"key": "k", "value": number}}})
+        for number in range(rng.randint(1, 8)):
+            done = await teacher.request(
+                "do", {"command": {"write": {"key": "k", "value": number}}}
+            )
             acknowledged.append((done["branch"], done["first"]))
-            await asyncio.sleep(chance.random() / 10)
+            await asyncio.sleep(rng.random() / 10)
         server.process.send_signal(signal.SIGKILL)
         server.process.wait()
-        server = OwnServer(folder, server.port)
-        (teacher,) = await crowd(server.address, 1, lambda _: asyncio.sleep(0))
+        server = LocalServer(folder, server.port)
+        (teacher,) = await connect_viewers(server.url, 1, lambda _: asyncio.sleep(0))
         entering = {"protocol": 1, "room": room["room"], "token": room["token"]}
-        answer = await teacher.ask("open", entering)
+        answer = await teacher.request("open", entering)
         kinds = {event["seq"]: event["kind"] for event in answer["events"]}
         acts += len(acknowledged)
         lost += sum(
@@ -187,18 +193,18 @@ async def _kills(folder: str) -> list[Figure]:
             for branch, seq in acknowledged
         )
     server.stop()
-    return [Figure(f"of {acts} acts lost when a server was killed {KILLS} times", lost, "", 0)]
+    return [Measurement(f"of {acts} acts lost when a server was killed {KILLS} times", lost, "", 0)]
 
 
-def measure() -> Iterator[Figure]:
+def measure() -> Iterator[Measurement]:
     """Yield the measurements for a large class and for recovery from a server crash."""
 
-    def finish(work: Coroutine[Any, Any, list[Figure]]) -> list[Figure]:
+    def finish(work: Coroutine[Any, Any, list[Measurement]]) -> list[Measurement]:
         return asyncio.run(work)
 
     with tempfile.TemporaryDirectory() as folder:
-        server = OwnServer(folder)
-        yield from finish(_hall(server))
+        server = LocalServer(folder)
+        yield from finish(_large_class(server))
         server.stop()
     for part in (_restart, _kills):
         with tempfile.TemporaryDirectory() as folder:

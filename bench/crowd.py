@@ -19,22 +19,22 @@ _listening: set[asyncio.Task[None]] = set()
 
 @dataclass(slots=True)
 class Viewer:
-    """A simulated viewer's connection. `came` records each broadcast's time, size and first bytes."""
+    """A simulated viewer's connection. `received` records each broadcast's time, size and first bytes."""
 
     reader: asyncio.StreamReader
     writer: asyncio.StreamWriter
-    came: list[tuple[float, int, bytes]] = field(default_factory=list)
-    answers: dict[int, asyncio.Future[Any]] = field(default_factory=dict)
+    received: list[tuple[float, int, bytes]] = field(default_factory=list)
+    responses: dict[int, asyncio.Future[Any]] = field(default_factory=dict)
 
     @classmethod
-    async def connect(cls, address: str) -> Viewer:
-        """Connect to the Socket.IO server at `address` over a WebSocket, and return a viewer."""
-        place = urlsplit(address)
-        assert place.hostname == "127.0.0.1" and place.port is not None
-        reader, writer = await asyncio.open_connection(place.hostname, place.port)
+    async def connect(cls, url: str) -> Viewer:
+        """Connect to the Socket.IO server at `url` over a WebSocket, and return a viewer."""
+        parts = urlsplit(url)
+        assert parts.hostname == "127.0.0.1" and parts.port is not None
+        reader, writer = await asyncio.open_connection(parts.hostname, parts.port)
         key = base64.b64encode(os.urandom(16)).decode()
         writer.write(
-            f"GET /socket.io/?EIO=4&transport=websocket HTTP/1.1\r\nHost: {place.netloc}\r\n"
+            f"GET /socket.io/?EIO=4&transport=websocket HTTP/1.1\r\nHost: {parts.netloc}\r\n"
             f"Upgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Key: {key}\r\n"
             "Sec-WebSocket-Version: 13\r\n\r\n".encode()
         )
@@ -50,14 +50,14 @@ class Viewer:
         head = bytes((0x81, 0x80 | size)) if size < 126 else b"\x81\xfe" + size.to_bytes(2, "big")
         self.writer.write(head + mask + bytes(c ^ mask[i % 4] for i, c in enumerate(data)))
 
-    async def ask(self, name: str, request: dict[str, Any]) -> Any:
+    async def request(self, name: str, request: dict[str, Any]) -> Any:
         """Emit a Socket.IO event and return its acknowledgment, asserting that it reports success."""
-        number = len(self.answers)
-        self.answers[number] = asyncio.get_running_loop().create_future()
+        number = len(self.responses)
+        self.responses[number] = asyncio.get_running_loop().create_future()
         self.send(f"42{number}{json.dumps([name, request])}")
-        answer = await self.answers[number]
-        assert answer["ok"], answer
-        return answer
+        response = await self.responses[number]
+        assert response["ok"], response
+        return response
 
     async def listen(self) -> None:
         """Read and handle WebSocket frames until the connection closes."""
@@ -70,28 +70,28 @@ class Viewer:
                 data = await self.reader.readexactly(size)
                 if first & 0x0F == CLOSE:
                     return
-                self._take(data, first & 0x0F == BINARY)
+                self._handle_frame(data, first & 0x0F == BINARY)
         except (asyncio.IncompleteReadError, ConnectionError):
             return
 
-    def _take(self, data: bytes, binary: bool) -> None:
+    def _handle_frame(self, data: bytes, binary: bool) -> None:
         if data == b"2":
             self.send("3")
         elif not binary and data.startswith(b"43"):
             text = data[2:].decode()
             number, bracket, rest = text.partition("[")
-            self.answers[int(number)].set_result(json.loads(bracket + rest)[0])
+            self.responses[int(number)].set_result(json.loads(bracket + rest)[0])
         elif binary or data.startswith(b"42"):
-            self.came.append(
+            self.received.append(
                 (time.monotonic(), len(data) + (2 if len(data) < 126 else 4), data[:64])
             )
 
 
-async def crowd(address: str, count: int, enter: Callable[[Viewer], Any]) -> list[Viewer]:
+async def connect_viewers(url: str, count: int, enter: Callable[[Viewer], Any]) -> list[Viewer]:
     """Connect `count` viewers in batches of 20, await `enter` for each, and return them."""
     viewers: list[Viewer] = []
     for _ in range(0, count, 20):
-        new = [await Viewer.connect(address) for _ in range(min(20, count - len(viewers)))]
+        new = [await Viewer.connect(url) for _ in range(min(20, count - len(viewers)))]
         for viewer in new:
             task = asyncio.create_task(viewer.listen())
             _listening.add(task)  # asyncio holds only weak references to tasks.

@@ -8,7 +8,7 @@ import tracemalloc
 from collections.abc import Iterator
 from unittest.mock import patch
 
-from bench.report import Better, Figure
+from bench.report import Better, Measurement
 from raftviz import Simulation
 from raftviz.checks import Monitor
 from raftviz.engine.core import gc as engine_gc
@@ -49,25 +49,25 @@ def _bytes_per_event() -> float:
     return weight / len(run.events)
 
 
-def measure(repeats: int = 5) -> Iterator[Figure]:
+def measure(repeats: int = 5) -> Iterator[Measurement]:
     """Yield the engine's single-core throughput (best of `repeats` runs) and its memory per event.
 
     Garbage collection is configured as in the server.
     """
-    engine_gc.seldom()
+    engine_gc.reduce_gc_frequency()
     run = busy_minute()
     delivered = sum(event.kind == "message_delivered" for event in run.events)
     seconds = _seconds(repeats)
     with patch.object(Monitor, "observe", lambda monitor, event: ()):
         unchecked = _seconds(repeats)
-    yield Figure(
+    yield Measurement(
         "messages delivered a second, journal and checks",
         delivered / seconds,
         "/s",
         45_000,
         Better.HIGHER,
     )
-    yield Figure("… without the checks", delivered / unchecked, "/s", 60_000, Better.HIGHER)
-    yield Figure("… share of the checks", 100 * (1 - unchecked / seconds), "%")
-    yield Figure("… events in the run", len(run.events), "")
-    yield Figure("memory per event", _bytes_per_event(), "bytes", 600)
+    yield Measurement("… without the checks", delivered / unchecked, "/s", 60_000, Better.HIGHER)
+    yield Measurement("… share of the checks", 100 * (1 - unchecked / seconds), "%")
+    yield Measurement("… events in the run", len(run.events), "")
+    yield Measurement("memory per event", _bytes_per_event(), "bytes", 600)

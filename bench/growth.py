@@ -40,8 +40,8 @@ def _milliseconds(work: Callable[[], Any], times: int = 1) -> float:
 
 def _resident() -> float:
     """Return this process's resident memory in bytes, or NaN if the system does not report it."""
-    told = Path("/proc/self/statm")
-    return int(told.read_text().split()[1]) * 4096 if told.exists() else math.nan
+    statm = Path("/proc/self/statm")
+    return int(statm.read_text().split()[1]) * 4096 if statm.exists() else math.nan
 
 
 def with_events() -> Iterator[Growth]:
@@ -51,19 +51,19 @@ def with_events() -> Iterator[Growth]:
     before = _resident()
     forks, seconds, memory = [], [], []
 
-    def go_on() -> None:
+    def advance() -> None:
         run.run_to(run.now_us + 1_000_000)
         run.do({"write": {"key": "k", "value": run.now_us, "client": "c1"}})
         branch.collect()
 
-    for most in EVENTS:
-        while len(run.events) < most:
-            go_on()
-        places = [len(run.events) * share // FORKS for share in range(1, FORKS)]
-        slowest = max(_milliseconds(partial(run.fork, at), 3) for at in places)
+    for target in EVENTS:
+        while len(run.events) < target:
+            advance()
+        positions = [len(run.events) * share // FORKS for share in range(1, FORKS)]
+        slowest = max(_milliseconds(partial(run.fork, at), 3) for at in positions)
         forks.append(slowest)
         memory.append((_resident() - before) / len(run.events))
-        seconds.append(_milliseconds(go_on, SECONDS))
+        seconds.append(_milliseconds(advance, SECONDS))
     yield Growth(
         "a fork in the past, at the slowest of 14 places", "events", EVENTS, forks, "ms", 5
     )
@@ -137,6 +137,6 @@ def with_rooms() -> Iterator[Growth]:
 
 def measure() -> Iterator[Growth]:
     """Yield the results of all scaling benchmarks."""
-    gc.seldom()
+    gc.reduce_gc_frequency()
     for part in (with_events, with_nodes, with_entries, with_rooms):
         yield from part()

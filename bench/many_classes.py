@@ -20,40 +20,40 @@ GROUP = 4
 MINUTE = 60
 BEGIN, DEATH, END = -10 * MINUTE, 10 * MINUTE, 15 * MINUTE
 """Times in seconds, relative to the hour."""
-COMING = 2.5 * MINUTE
+ARRIVAL_STDDEV = 2.5 * MINUTE
 """Standard deviation of the students' arrival times."""
 PLAYING, TALKING = 60.0, 120.0
 """Mean seconds that a class spends watching its cluster run, and then discussing it."""
 
 # Costs in CPU seconds: per visit, and per second while a class's cluster is playing.
 VISIT = 0.05
-TAKE_UP = 0.12
+ROOM_RECOVERY = 0.12
 """Cost of replaying a room after its process died."""
 ROOM = 0.029
 VIEWER = 0.0008
-ELSEWHERE = 0.006
+REMOTE_PROCESS = 0.006
 """Cost for each process that has viewers of a room but does not own it."""
 REDIS = 0.0032
 NGINX = 0.006
 """Measured with `deploy/nginx.conf` and eight classes."""
 
-FULL = 0.7
+MAX_UTILIZATION = 0.7
 """CPU utilization above which users experience delays."""
 
 
 @dataclass(slots=True)
 class _Process:
-    """The modeled load of a process: `steady` CPU seconds per second, and a `waiting` backlog."""
+    """The modeled load of a process: `steady` CPU seconds per second, and a `backlog` backlog."""
 
     steady: float = 0.0
-    waiting: float = 0.0
-    longest: float = 0.0
+    backlog: float = 0.0
+    max_backlog: float = 0.0
     rooms: list[int] = field(default_factory=list)
 
-    def second(self) -> None:
+    def tick(self) -> None:
         """Advance the backlog by one second of work, and track its peak."""
-        self.waiting = max(0.0, self.waiting + self.steady - 1)
-        self.longest = max(self.longest, self.waiting)
+        self.backlog = max(0.0, self.backlog + self.steady - 1)
+        self.max_backlog = max(self.max_backlog, self.backlog)
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,7 +62,7 @@ class Outcome:
 
     processes: int
     mean: float
-    most: float
+    peak: float
     redis: float
     nginx: float
     wait_at_the_hour: float
@@ -74,82 +74,82 @@ def simulate(groups: int, size: int, seed: int = 1) -> Outcome:
 
     The processes of a group share one Redis, and therefore their rooms, behind one nginx.
     """
-    chance = random.Random(seed)
+    rng = random.Random(seed)
     processes = [_Process() for _ in range(groups * size)]
     redises = [_Process() for _ in range(groups)]
     nginxes = [_Process() for _ in range(groups)]
     all_of_them = processes + redises + nginxes
-    happens: dict[int, list[tuple[int, float, float]]] = {}
+    load_changes: dict[int, list[tuple[int, float, float]]] = {}
 
     def at(when: float, process: int, steady: float, once: float) -> None:
-        happens.setdefault(int(when), []).append((process, steady, once))
+        load_changes.setdefault(int(when), []).append((process, steady, once))
 
     for number in range(CLASSES):
-        first = size * chance.randrange(groups)
-        owner = first + chance.randrange(size)
+        first = size * rng.randrange(groups)
+        owner = first + rng.randrange(size)
         processes[owner].rooms.append(number)
-        people = Counter(first + chance.randrange(size) for _ in range(STUDENTS))
+        people = Counter(first + rng.randrange(size) for _ in range(STUDENTS))
         for process, count in people.items():
             for _ in range(count):
-                at(chance.gauss(0, COMING), process, 0, VISIT)
-        for when, sign in _plays(chance):
-            at(when, owner, sign * (ROOM - ELSEWHERE), 0)
+                at(rng.gauss(0, ARRIVAL_STDDEV), process, 0, VISIT)
+        for when, sign in _plays(rng):
+            at(when, owner, sign * (ROOM - REMOTE_PROCESS), 0)
             group = len(processes) + first // size
             at(when, group, sign * REDIS, 0)
             at(when, group + groups, sign * NGINX, 0)
             for process, count in people.items():
-                at(when, process, sign * (count * VIEWER + ELSEWHERE), 0)
+                at(when, process, sign * (count * VIEWER + REMOTE_PROCESS), 0)
 
     busiest: list[float] = []
     redis, nginx, wait = 0.0, 0.0, 0.0
     for now in range(BEGIN, END):
         if now == DEATH:
-            wait = max(each.longest for each in processes)
-            _die(processes[:size])
-        for process, steady, once in happens.get(now, ()):
+            wait = max(each.max_backlog for each in processes)
+            _kill_first(processes[:size])
+        for process, steady, once in load_changes.get(now, ()):
             # Clients of the dead process move to its peers.
             there = all_of_them[process or (1 + now % (size - 1) if now >= DEATH else 0)]
             there.steady += steady
-            there.waiting += once
+            there.backlog += once
         for each in processes:
-            each.second()
+            each.tick()
         busiest = max(busiest, [each.steady for each in processes], key=sum)
         redis = max(redis, *(each.steady for each in redises))
         nginx = max(nginx, *(each.steady for each in nginxes))
-    after = max(each.longest for each in processes[1:size])
+    after = max(each.max_backlog for each in processes[1:size])
     mean = sum(busiest) / len(processes)
     return Outcome(len(processes), mean, max(busiest), redis, nginx, wait, after)
 
 
-def _plays(chance: random.Random) -> Iterator[tuple[float, int]]:
+def _plays(rng: random.Random) -> Iterator[tuple[float, int]]:
     """Yield (time, 1) whenever a class starts playback and (time, -1) whenever it stops."""
-    now = max(0.0, chance.gauss(MINUTE, MINUTE)) + chance.expovariate(1 / TALKING)
+    now = max(0.0, rng.gauss(MINUTE, MINUTE)) + rng.expovariate(1 / TALKING)
     while now < END:
         yield now, 1
-        now += chance.expovariate(1 / PLAYING)
+        now += rng.expovariate(1 / PLAYING)
         yield now, -1
-        now += chance.expovariate(1 / TALKING)
+        now += rng.expovariate(1 / TALKING)
 
 
-def _die(group: list[_Process]) -> None:
+def _kill_first(group: list[_Process]) -> None:
     """Kill the first process of `group`, spreading its rooms and clients over the others."""
     dead, *others = group
     for each in others:
-        each.longest = 0.0
+        each.max_backlog = 0.0
         each.steady += dead.steady / len(others)
-        each.waiting += (len(dead.rooms) * (TAKE_UP + STUDENTS * VISIT)) / len(others)
-    dead.steady = dead.waiting = 0.0
+        each.backlog += (len(dead.rooms) * (ROOM_RECOVERY + STUDENTS * VISIT)) / len(others)
+    dead.steady = dead.backlog = 0.0
 
 
 def sums() -> Iterator[str]:
     """Yield Markdown table rows with the total CPU needed for raftviz, Redis and nginx."""
     playing = CLASSES * PLAYING / (PLAYING + TALKING)
-    servers = ROOM + STUDENTS * VIEWER + (GROUP - 1) * ELSEWHERE
+    servers = ROOM + STUDENTS * VIEWER + (GROUP - 1) * REMOTE_PROCESS
     for name, cost in (("raftviz", servers), ("Redis", REDIS), ("nginx", NGINX)):
         cores = playing * cost
         yield (
             f"| processor time of {name} | {100 * cost:.2g} % of a core for a class that plays | {cores:.0f} cores "
-            f"| {100 * FULL:.0f} % of a core each: {math.ceil(cores / FULL)} processes |"
+            f"| {100 * MAX_UTILIZATION:.0f} % of a core each: {math.ceil(cores / MAX_UTILIZATION)} processes |"
         )
 
 
@@ -157,7 +157,7 @@ def row(groups: int) -> str:
     """Run the load model with `groups` process groups, and format the outcome as a table row."""
     found = simulate(groups, GROUP)
     return (
-        f"{groups:6}  {found.processes:9}  {found.mean:9.0%}  {found.most:7.0%}  {found.redis:13.0%}"
+        f"{groups:6}  {found.processes:9}  {found.mean:9.0%}  {found.peak:7.0%}  {found.redis:13.0%}"
         f"  {found.nginx:13.0%}  {found.wait_at_the_hour:14.0f} s  {found.wait_after_a_death:11.0f} s"
     )
 

@@ -39,10 +39,10 @@ TIME_COMMAND = """
 """
 
 # Marks the guided tour as seen.
-KNOWN = "if (location.protocol !== 'about:') localStorage.setItem('raftviz:seen:tour', 'yes')"
+SKIP_TOUR = "if (location.protocol !== 'about:') localStorage.setItem('raftviz:seen:tour', 'yes')"
 
 
-def until(page: Page, expression: str, within: float = 60.0) -> None:
+def wait_until(page: Page, expression: str, within: float = 60.0) -> None:
     """Poll until a JavaScript expression is true, or raise TimeoutError after `within` seconds.
 
     The page's Content Security Policy blocks Playwright's `wait_for_function`.
@@ -54,16 +54,16 @@ def until(page: Page, expression: str, within: float = 60.0) -> None:
         page.wait_for_timeout(5)
 
 
-def open_page(browser: Browser, address: str) -> Page:
-    """Open `address` in a fresh browser context, and return the page once its first state is drawn."""
+def open_page(browser: Browser, url: str) -> Page:
+    """Open `url` in a fresh browser context, and return the page once its first state is drawn."""
     page = browser.new_context(viewport=SIZE).new_page()
-    page.add_init_script(KNOWN)
+    page.add_init_script(SKIP_TOUR)
     page.add_init_script(NOTE_FIRST_STATE)
-    page.goto(address)
-    until(page, "window.drawnAt !== undefined")
+    page.goto(url)
+    wait_until(page, "window.drawnAt !== undefined")
     return page
 
 
-def grow(page: Page, command: dict[str, object]) -> None:
+def run_command(page: Page, command: dict[str, object]) -> None:
     """Send a cluster command at the end of the page's timeline, and wait for its events."""
     page.evaluate(TIME_COMMAND, command)

@@ -9,8 +9,8 @@ from dataclasses import dataclass
 
 from playwright.sync_api import Browser, CDPSession, Page
 
-from bench.page import grow, open_page, until
-from bench.report import Better, Figure
+from bench.page import open_page, run_command, wait_until
+from bench.report import Better, Measurement
 
 SECONDS = 6
 HOUR_EVENTS = 1_600_000
@@ -35,7 +35,7 @@ COUNT = """
 
 
 @dataclass(frozen=True, slots=True)
-class Played:
+class PlaybackStats:
     """Measurements of a page during playback."""
 
     main: float
@@ -63,11 +63,11 @@ def _task_seconds(cdp: CDPSession) -> float:
     return float(next(one["value"] for one in metrics if one["name"] == "TaskDuration"))
 
 
-def _play(page: Page, browser: Browser, within_ms: int) -> Played:
+def _play(page: Page, browser: Browser, within_ms: int) -> PlaybackStats:
     """Elect a leader, write a value, start playback, and measure the page for `SECONDS` seconds."""
-    grow(page, {"run_until": {"leader": True, "within": within_ms}})
-    grow(page, {"write": {"key": "k", "value": "v"}})
-    grow(page, {"advance": 1500})
+    run_command(page, {"run_until": {"leader": True, "within": within_ms}})
+    run_command(page, {"write": {"key": "k", "value": "v"}})
+    run_command(page, {"advance": 1500})
     page.evaluate("raftviz.seekSeq(raftviz.last)")
     page.evaluate("raftviz.dispatch({ type: 'play' })")
     page.wait_for_timeout(SETTLING_MS)
@@ -83,7 +83,7 @@ def _play(page: Page, browser: Browser, within_ms: int) -> Played:
     elapsed = time.perf_counter() - began
     spent = _cpu_seconds(whole)["renderer"] - cpu["renderer"]
     counted = page.evaluate("counted")
-    return Played(
+    return PlaybackStats(
         main=100 * (_task_seconds(cdp) - tasks) / elapsed,
         process=100 * spent / elapsed,
         frames=counted["frames"] / elapsed,
@@ -92,36 +92,40 @@ def _play(page: Page, browser: Browser, within_ms: int) -> Played:
     )
 
 
-def after_an_hour(browser: Browser, address: str) -> Iterator[Figure]:
+def after_an_hour(browser: Browser, url: str) -> Iterator[Measurement]:
     """Yield the page's CPU, frame rate and memory during playback after an hour's worth of events."""
-    page = open_page(browser, f"{address}/sandbox?{FIVE}")
+    page = open_page(browser, f"{url}/sandbox?{FIVE}")
     cdp = page.context.new_cdp_session(page)
     while page.evaluate("raftviz.last") < HOUR_EVENTS:
         before = page.evaluate("raftviz.last")
-        grow(page, {"advance": 10_000})
-        until(page, f"raftviz.last > {before} + 1000")
+        run_command(page, {"advance": 10_000})
+        wait_until(page, f"raftviz.last > {before} + 1000")
     played = _play(page, browser, 5_000)
     cdp.send("HeapProfiler.collectGarbage")
     heap = cdp.send("Runtime.getHeapUsage")["usedSize"]
     page.context.close()
-    yield Figure("main thread while 5 nodes play, after an hour", played.main, "% of a core", 12)
-    yield Figure("… frames a second", played.frames, "", 58, Better.HIGHER)
-    yield Figure("… memory of the page", heap / 1e6, "MB", 250)
+    yield Measurement(
+        "main thread while 5 nodes play, after an hour", played.main, "% of a core", 12
+    )
+    yield Measurement("… frames a second", played.frames, "", 58, Better.HIGHER)
+    yield Measurement("… memory of the page", heap / 1e6, "MB", 250)
 
 
-def measure(browser: Browser, address: str) -> Iterator[Figure]:
+def measure(browser: Browser, url: str) -> Iterator[Measurement]:
     """Yield the page's CPU, frame rate and longest task during playback with five and nine nodes."""
-    page = open_page(browser, f"{address}/sandbox?{FIVE}")
+    page = open_page(browser, f"{url}/sandbox?{FIVE}")
     five = _play(page, browser, 5_000)
     page.context.close()
-    yield Figure("main thread while 5 nodes play", five.main, "% of a core", 12)
-    yield Figure("… the page's whole process", five.process, "% of a core")
-    yield Figure("… frames a second", five.frames, "", 58, Better.HIGHER)
-    yield Figure("… longest task over 50 ms", five.longest, "ms", 50)
-    page = open_page(browser, f"{address}/sandbox?{NINE}")
+    yield Measurement("main thread while 5 nodes play", five.main, "% of a core", 12)
+    yield Measurement("… the page's whole process", five.process, "% of a core")
+    yield Measurement("… frames a second", five.frames, "", 58, Better.HIGHER)
+    yield Measurement("… longest task over 50 ms", five.longest, "ms", 50)
+    page = open_page(browser, f"{url}/sandbox?{NINE}")
     nine = _play(page, browser, 10_000)
     page.context.close()
-    yield Figure("messages in the air while 9 nodes play", nine.messages, "", 200, Better.HIGHER)
-    yield Figure("… frames a second", nine.frames, "", 58, Better.HIGHER)
-    yield Figure("… longest task over 50 ms", nine.longest, "ms", 50)
-    yield Figure("… main thread", nine.main, "% of a core")
+    yield Measurement(
+        "messages in the air while 9 nodes play", nine.messages, "", 200, Better.HIGHER
+    )
+    yield Measurement("… frames a second", nine.frames, "", 58, Better.HIGHER)
+    yield Measurement("… longest task over 50 ms", nine.longest, "ms", 50)
+    yield Measurement("… main thread", nine.main, "% of a core")

@@ -17,33 +17,35 @@ class Better(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Figure:
-    """A single measurement. `aim` is its target, or None if it is only informational."""
+class Measurement:
+    """A single measurement. `target` is its target, or None if it is only informational."""
 
     name: str
     value: float
     unit: str
-    aim: float | None = None
+    target: float | None = None
     better: Better = Better.LOWER
 
     @property
     def ratio(self) -> float | None:
         """The factor by which the value beats its target, if it has one. Below 1 is a miss."""
-        if self.aim is None or self.value == 0:
-            return None if self.aim is None else float("inf")
-        return self.value / self.aim if self.better is Better.HIGHER else self.aim / self.value
+        if self.target is None or self.value == 0:
+            return None if self.target is None else float("inf")
+        return (
+            self.value / self.target if self.better is Better.HIGHER else self.target / self.value
+        )
 
 
 @dataclass(frozen=True, slots=True)
 class Growth:
-    """A cost measured at several input sizes. `aim` is the optional target at the largest size."""
+    """A cost measured at several input sizes. `target` is the optional target at the largest size."""
 
     name: str
     of: str
     sizes: Sequence[int]
     values: Sequence[float]
     unit: str
-    aim: float | None = None
+    target: float | None = None
 
     @property
     def exponent(self) -> float:
@@ -53,10 +55,10 @@ class Growth:
         spread = sum((each - mean_x) ** 2 for each in x)
         return sum((a - mean_x) * (b - mean_y) for a, b in zip(x, y, strict=True)) / spread
 
-    def figure(self) -> Figure:
+    def at_largest_size(self) -> Measurement:
         """Return the cost at the largest size as a single measurement."""
         name = f"{self.name}, {self.sizes[-1]:,} {self.of}"
-        return Figure(name, self.values[-1], self.unit, self.aim)
+        return Measurement(name, self.values[-1], self.unit, self.target)
 
 
 def growth_table(rows: Sequence[Growth]) -> str:
@@ -78,16 +80,16 @@ def _number(value: float) -> str:
     return f"{value:.1f}" if value >= 1 or value == 0 else f"{value:.3f}"
 
 
-def table(figures: Sequence[Figure]) -> str:
+def table(measurements: Sequence[Measurement]) -> str:
     """Format measurements as an aligned table with name, value, target, ratio and verdict."""
     rows = [("", "measured", "aim", "ratio")]
-    for figure in figures:
-        aim, verdict = "", ""
-        if figure.aim is not None and figure.ratio is not None:
-            aim = f"{figure.better.value} {_number(figure.aim)}"
+    for figure in measurements:
+        target, verdict = "", ""
+        if figure.target is not None and figure.ratio is not None:
+            target = f"{figure.better.value} {_number(figure.target)}"
             shown = "∞" if figure.ratio == float("inf") else f"{figure.ratio:.2f}"
             verdict = f"{shown} {'ok' if figure.ratio >= 1 else 'MISSED'}"
-        rows.append((figure.name, f"{_number(figure.value)} {figure.unit}", aim, verdict))
+        rows.append((figure.name, f"{_number(figure.value)} {figure.unit}", target, verdict))
     widths = [max(len(row[column]) for row in rows) for column in range(4)]
     return "\n".join(
         f"{row[0]:<{widths[0]}}  {row[1]:>{widths[1]}}  {row[2]:<{widths[2]}}  {row[3]}".rstrip()

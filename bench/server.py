@@ -22,7 +22,7 @@ def free_port() -> int:
         return int(one.getsockname()[1])
 
 
-class OwnServer:
+class LocalServer:
     """A raftviz server subprocess that stores its rooms in `folder`."""
 
     def __init__(self, folder: str, port: int = 0, **more: str) -> None:
@@ -47,7 +47,7 @@ class OwnServer:
         for line in self.process.stdout:
             found = re.search(r"http://\S+:(\d+)", line)
             if found:
-                self.address, self.port = found.group(), int(found[1])
+                self.url, self.port = found.group(), int(found[1])
                 return
         raise RuntimeError("the server ended before it said where it is")
 
@@ -61,8 +61,8 @@ class OwnServer:
 def running_server() -> Iterator[str]:
     """Start a temporary raftviz server, yield its URL, and stop it on exit."""
     with tempfile.TemporaryDirectory() as folder:
-        server = OwnServer(folder)
+        server = LocalServer(folder)
         try:
-            yield server.address
+            yield server.url
         finally:
             server.stop()

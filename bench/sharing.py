@@ -11,116 +11,116 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from bench.classroom import processor_seconds
-from bench.crowd import Viewer, crowd
-from bench.report import Figure
-from bench.server import ROOT, OwnServer
+from bench.classroom import cpu_seconds
+from bench.crowd import Viewer, connect_viewers
+from bench.report import Measurement
+from bench.server import ROOT, LocalServer
 
 sys.path.insert(0, str(ROOT / "scripts"))
-from own_redis import OwnRedis
+from own_redis import LocalRedis
 
 KILLS = 3
 LONG_MINUTES = 10
-ACTS = 60
+COMMAND_COUNT = 60
 SECONDS = 10
 
 
-async def _viewers(server: OwnServer, count: int = 1) -> list[Viewer]:
-    return await crowd(server.address, count, lambda _: asyncio.sleep(0))
+async def _viewers(server: LocalServer, count: int = 1) -> list[Viewer]:
+    return await connect_viewers(server.url, count, lambda _: asyncio.sleep(0))
 
 
-async def _sandbox(server: OwnServer) -> tuple[Viewer, dict[str, Any]]:
+async def _sandbox(server: LocalServer) -> tuple[Viewer, dict[str, Any]]:
     (teacher,) = await _viewers(server)
-    room = await teacher.ask("open", {"protocol": 1, "sandbox": {"nodes": 5, "seed": 1}})
+    room = await teacher.request("open", {"protocol": 1, "sandbox": {"nodes": 5, "seed": 1}})
     return teacher, room
 
 
-async def _enter(server: OwnServer, room: dict[str, Any], **more: Any) -> Viewer:
+async def _enter(server: LocalServer, room: dict[str, Any], **more: Any) -> Viewer:
     (viewer,) = await _viewers(server)
-    wish = {"protocol": 1, "room": room["room"], "packed": True, "frames": True}
-    await viewer.ask("open", {**wish, **more})
+    request = {"protocol": 1, "room": room["room"], "packed": True, "frames": True}
+    await viewer.request("open", {**request, **more})
     return viewer
 
 
 async def _delay(teacher: Viewer, viewer: Viewer) -> float:
     """Return the median time in milliseconds from a teacher's command until `viewer` receives it."""
     delays = []
-    for _ in range(ACTS):
+    for _ in range(COMMAND_COUNT):
         await asyncio.sleep(0.3)
-        viewer.came.clear()
+        viewer.received.clear()
         acted = time.monotonic()
-        await teacher.ask("do", {"command": {"advance": 1}})
-        while not viewer.came:
+        await teacher.request("do", {"command": {"advance": 1}})
+        while not viewer.received:
             await asyncio.sleep(0.0005)
-        delays.append(1000 * (viewer.came[0][0] - acted))
+        delays.append(1000 * (viewer.received[0][0] - acted))
     return statistics.median(delays)
 
 
-async def _cost(servers: list[OwnServer], room: dict[str, Any], teacher: Viewer) -> float:
+async def _cost(servers: list[LocalServer], room: dict[str, Any], teacher: Viewer) -> float:
     """Return the CPU milliseconds that `servers` use per frame for a viewer on the last one."""
     viewer = await _enter(servers[-1], room)
-    await teacher.ask("play", {"rate": 0.5})
+    await teacher.request("play", {"rate": 0.5})
     await asyncio.sleep(1)
-    viewer.came.clear()
-    spent = sum(processor_seconds(each.process.pid) for each in servers)
+    viewer.received.clear()
+    spent = sum(cpu_seconds(each.process.pid) for each in servers)
     await asyncio.sleep(SECONDS)
-    spent = sum(processor_seconds(each.process.pid) for each in servers) - spent
-    frames = len(viewer.came)
-    await teacher.ask("pause", {})
+    spent = sum(cpu_seconds(each.process.pid) for each in servers) - spent
+    frames = len(viewer.received)
+    await teacher.request("pause", {})
     return 1000 * spent / frames
 
 
-async def _takeover(redis: OwnRedis, folder: str, minutes: int = 0) -> float:
+async def _failover_seconds(redis: LocalRedis, folder: str, minutes: int = 0) -> float:
     """Kill the process that owns a room, and return the seconds until playback resumes on another.
 
     The room first runs for `minutes` of virtual time.
     """
-    first, second = (OwnServer(folder, RAFTVIZ_REDIS_URL=redis.url) for _ in range(2))
+    first, second = (LocalServer(folder, RAFTVIZ_REDIS_URL=redis.url) for _ in range(2))
     teacher, room = await _sandbox(first)
     for _ in range(6 * minutes):
-        await teacher.ask("do", {"command": {"advance": 10_000}})
-    await teacher.ask("play", {"rate": 1})
+        await teacher.request("do", {"command": {"advance": 10_000}})
+    await teacher.request("play", {"rate": 1})
     first.process.kill()
     killed = time.monotonic()
     first.process.wait()
     viewer = await _enter(second, room, token=room["token"])
-    viewer.came.clear()
-    while not viewer.came:
+    viewer.received.clear()
+    while not viewer.received:
         await asyncio.sleep(0.001)
-    took = viewer.came[0][0] - killed
+    took = viewer.received[0][0] - killed
     second.stop()
     return took
 
 
-async def _measure(folder: str) -> list[Figure]:
-    alone = OwnServer(folder)
+async def _measure(folder: str) -> list[Measurement]:
+    alone = LocalServer(folder)
     teacher, room = await _sandbox(alone)
     delay_alone = await _delay(teacher, await _enter(alone, room))
     cost_alone = await _cost([alone], room, teacher)
     alone.stop()
-    redis = OwnRedis(Path(folder))
-    both = [OwnServer(folder, RAFTVIZ_REDIS_URL=redis.url) for _ in range(2)]
+    redis = LocalRedis(Path(folder))
+    both = [LocalServer(folder, RAFTVIZ_REDIS_URL=redis.url) for _ in range(2)]
     teacher, room = await _sandbox(both[0])
     owner = await _cost(both[:1], room, teacher)
     delay = await _delay(teacher, await _enter(both[1], room))
     cost = await _cost(both, room, teacher)
     for each in both:
         each.stop()
-    took = [await _takeover(redis, folder) for _ in range(KILLS)]
-    long = await _takeover(redis, folder, LONG_MINUTES)
+    took = [await _failover_seconds(redis, folder) for _ in range(KILLS)]
+    long = await _failover_seconds(redis, folder, LONG_MINUTES)
     redis.stop()
     return [
-        Figure("a room whose process was killed plays on at another after", max(took), "s", 5),
-        Figure(f"… after {LONG_MINUTES} minutes of its clock", long, "s"),
-        Figure("from an act to a viewer at another process, median", delay, "ms", 100),
-        Figure("… to a viewer at the only process", delay_alone, "ms"),
-        Figure("processor time a frame, one process alone", cost_alone, "ms"),
-        Figure("… with Redis, the viewer at the room's own process", owner, "ms"),
-        Figure("… with Redis, the viewer at another, both processes", cost, "ms"),
+        Measurement("a room whose process was killed plays on at another after", max(took), "s", 5),
+        Measurement(f"… after {LONG_MINUTES} minutes of its clock", long, "s"),
+        Measurement("from an act to a viewer at another process, median", delay, "ms", 100),
+        Measurement("… to a viewer at the only process", delay_alone, "ms"),
+        Measurement("processor time a frame, one process alone", cost_alone, "ms"),
+        Measurement("… with Redis, the viewer at the room's own process", owner, "ms"),
+        Measurement("… with Redis, the viewer at another, both processes", cost, "ms"),
     ]
 
 
-def measure() -> Iterator[Figure]:
+def measure() -> Iterator[Measurement]:
     """Yield the failover time, latency and CPU cost of sharing rooms through Redis."""
     with tempfile.TemporaryDirectory() as folder:
         yield from asyncio.run(_measure(folder))

@@ -18,13 +18,13 @@ from typing import Any
 from urllib.parse import urljoin
 from urllib.request import Request, urlopen
 
-from bench.classroom import processor_seconds, resident
-from bench.crowd import Viewer, crowd
-from bench.report import Figure, Growth
-from bench.server import ROOT, OwnServer
+from bench.classroom import cpu_seconds, resident_bytes
+from bench.crowd import Viewer, connect_viewers
+from bench.report import Growth, Measurement
+from bench.server import ROOT, LocalServer
 
 sys.path.insert(0, str(ROOT / "scripts"))
-from own_redis import OwnRedis
+from own_redis import LocalRedis
 
 CLASSES = (1, 4, 12)
 STUDENTS = 25
@@ -32,82 +32,82 @@ SECONDS = 8
 VISITS = 40
 SHARED_CLASSES = 8
 ROOMS = 100
-ACTS = 50
+COMMAND_COUNT = 50
 ASSET = re.compile(rb'(?:src|href)="([^"]*/static/[^"]+)"')
 
 
 async def _class(
-    server: OwnServer, students: int, seed: int, theirs: Sequence[OwnServer] = ()
+    server: LocalServer, students: int, seed: int, viewer_servers: Sequence[LocalServer] = ()
 ) -> tuple[Viewer, list[Viewer]]:
     """Start a five-node room playing at the default rate, and return its teacher and viewers.
 
-    The viewers connect to `server`, or are spread over `theirs` if given.
+    The viewers connect to `server`, or are spread over `viewer_servers` if given.
     """
-    (teacher,) = await crowd(server.address, 1, lambda _: asyncio.sleep(0))
-    room = await teacher.ask("open", {"protocol": 1, "sandbox": {"nodes": 5, "seed": seed}})
+    (teacher,) = await connect_viewers(server.url, 1, lambda _: asyncio.sleep(0))
+    room = await teacher.request("open", {"protocol": 1, "sandbox": {"nodes": 5, "seed": seed}})
     enter = {"protocol": 1, "room": room["room"], "packed": True, "frames": True}
-    places = theirs or [server]
+    hosts = viewer_servers or [server]
     viewers = [
         viewer
-        for number, place in enumerate(places)
-        for viewer in await crowd(
-            place.address,
-            len(range(number, students, len(places))),
-            lambda each: each.ask("open", enter),
+        for number, place in enumerate(hosts)
+        for viewer in await connect_viewers(
+            place.url,
+            len(range(number, students, len(hosts))),
+            lambda each: each.request("open", enter),
         )
     ]
-    await teacher.ask("play", {"rate": 0.1})
+    await teacher.request("play", {"rate": 0.1})
     return teacher, viewers
 
 
-async def _shares(processes: Sequence[int]) -> list[float]:
+async def _cpu_shares(processes: Sequence[int]) -> list[float]:
     """Return the fraction of a core that each process uses over the next `SECONDS` seconds."""
-    began, spent = time.monotonic(), [processor_seconds(each) for each in processes]
+    began, spent = time.monotonic(), [cpu_seconds(each) for each in processes]
     await asyncio.sleep(SECONDS)
     seconds = time.monotonic() - began
     return [
-        (processor_seconds(each) - before) / seconds
+        (cpu_seconds(each) - before) / seconds
         for each, before in zip(processes, spent, strict=True)
     ]
 
 
-async def _share(server: OwnServer) -> float:
+async def _cpu_share(server: LocalServer) -> float:
     """Return the fraction of a core that `server` uses over the next `SECONDS` seconds."""
-    (share,) = await _shares([server.process.pid])
+    (share,) = await _cpu_shares([server.process.pid])
     return share
 
 
 async def _delay(teacher: Viewer, viewers: list[Viewer]) -> float:
     """Return the milliseconds from a teacher's command until the last viewer receives it."""
     for each in viewers:
-        each.came.clear()
+        each.received.clear()
     acted = time.monotonic()
-    await teacher.ask("do", {"command": {"write": {"key": "k", "value": 1}}})
-    while not all(each.came for each in viewers):
+    await teacher.request("do", {"command": {"write": {"key": "k", "value": 1}}})
+    while not all(each.received for each in viewers):
         await asyncio.sleep(0.002)
-    return 1000 * (max(each.came[0][0] for each in viewers) - acted)
+    return 1000 * (max(each.received[0][0] for each in viewers) - acted)
 
 
-async def _classes(server: OwnServer, students: int) -> tuple[Growth, list[Figure]]:
+async def _classes(server: LocalServer, students: int) -> tuple[Growth, list[Measurement]]:
     """Measure CPU, latency, bandwidth and memory as more and more classes play at once."""
     classes: list[tuple[Viewer, list[Viewer]]] = []
     shares: list[float] = []
     delays: list[float] = []
     sizes: list[int] = []
-    before = resident(server.process.pid)
+    before = resident_bytes(server.process.pid)
     for count in CLASSES:
         while len(classes) < count:
             classes.append(await _class(server, students, len(classes)))
         await asyncio.sleep(2)
         for _, viewers in classes:
             for each in viewers:
-                each.came.clear()
-        shares.append(100 * await _share(server))
-        sizes = [size for _, viewers in classes for each in viewers for _, size, _ in each.came]
+                each.received.clear()
+        shares.append(100 * await _cpu_share(server))
+        sizes = [size for _, viewers in classes for each in viewers for _, size, _ in each.received]
         delays = (
             [await _delay(*classes[i % len(classes)]) for i in range(20)] if students else [0.0]
         )
-    memory = (resident(server.process.pid) - before) / len(classes)
+    memory = (resident_bytes(server.process.pid) - before) / len(classes)
     grown = Growth(
         f"processor time for classes of {students} that play",
         "classes",
@@ -117,26 +117,28 @@ async def _classes(server: OwnServer, students: int) -> tuple[Growth, list[Figur
     )
     people = max(1, students * len(classes))
     return grown, [
-        Figure("… from an act to the last of its class, median", statistics.median(delays), "ms"),
-        Figure("… the slowest of 20", max(delays), "ms"),
-        Figure("… frames a second for each", len(sizes) / people / SECONDS, ""),
-        Figure("… bytes a second for each", sum(sizes) / people / SECONDS, ""),
-        Figure("… memory for each class", memory / 1e6, "MB"),
+        Measurement(
+            "… from an act to the last of its class, median", statistics.median(delays), "ms"
+        ),
+        Measurement("… the slowest of 20", max(delays), "ms"),
+        Measurement("… frames a second for each", len(sizes) / people / SECONDS, ""),
+        Measurement("… bytes a second for each", sum(sizes) / people / SECONDS, ""),
+        Measurement("… memory for each class", memory / 1e6, "MB"),
     ]
 
 
-async def _shared(folder: str, count: int) -> list[Figure]:
+async def _shared(folder: str, count: int) -> list[Measurement]:
     """Measure the CPU cost per class when `count` processes share all rooms and students."""
-    redis = OwnRedis(Path(folder))
-    servers = [OwnServer(folder, RAFTVIZ_REDIS_URL=redis.url) for _ in range(count)]
+    redis = LocalRedis(Path(folder))
+    servers = [LocalServer(folder, RAFTVIZ_REDIS_URL=redis.url) for _ in range(count)]
     pids = [each.process.pid for each in servers]
-    quiet = await _shares([*pids, redis.process.pid])
+    quiet = await _cpu_shares([*pids, redis.process.pid])
     held = [
         await _class(servers[seed % count], STUDENTS, seed, servers)
         for seed in range(SHARED_CLASSES)
     ]
     await asyncio.sleep(2)
-    busy = await _shares([*pids, redis.process.pid])
+    busy = await _cpu_shares([*pids, redis.process.pid])
     *ours, redises = (
         100 * (after - before) / len(held) for before, after in zip(quiet, busy, strict=True)
     )
@@ -144,10 +146,10 @@ async def _shared(folder: str, count: int) -> list[Figure]:
         each.stop()
     redis.stop()
     return [
-        Figure(
+        Measurement(
             f"a class that plays, {count} processes with Redis: raftviz", sum(ours), "% of a core"
         ),
-        Figure("… Redis", redises, "% of a core"),
+        Measurement("… Redis", redises, "% of a core"),
     ]
 
 
@@ -165,73 +167,75 @@ def _visit(address: str) -> None:
         fetch(path.decode())
 
 
-async def _redis(folder: str) -> list[Figure]:
+async def _redis(folder: str) -> list[Measurement]:
     """Measure what a room costs Redis and the processes that do not own it."""
-    redis = OwnRedis(Path(folder))
+    redis = LocalRedis(Path(folder))
     from redis import Redis
 
-    look = Redis.from_url(redis.url)
+    client = Redis.from_url(redis.url)
 
     def info(name: str) -> float:
-        told: Any = look.info()
-        return float(told[name])
+        stats: Any = client.info()
+        return float(stats[name])
 
-    first, second = (OwnServer(folder, RAFTVIZ_REDIS_URL=redis.url) for _ in range(2))
+    first, second = (LocalServer(folder, RAFTVIZ_REDIS_URL=redis.url) for _ in range(2))
     memory = info("used_memory")
     seeds = range(ROOMS)
-    teachers = await crowd(first.address, ROOMS, lambda _: asyncio.sleep(0))
+    teachers = await connect_viewers(first.url, ROOMS, lambda _: asyncio.sleep(0))
     rooms: list[dict[str, Any]] = []
     for teacher, seed in zip(teachers, seeds, strict=True):
-        wish = {"protocol": 1, "sandbox": {"nodes": 5, "seed": seed}}
-        rooms.append(await teacher.ask("open", wish))
-        await teacher.ask("do", {"command": {"run_until": {"leader": True, "within": 5000}}})
+        request = {"protocol": 1, "sandbox": {"nodes": 5, "seed": seed}}
+        rooms.append(await teacher.request("open", request))
+        await teacher.request("do", {"command": {"run_until": {"leader": True, "within": 5000}}})
     fresh = (info("used_memory") - memory) / ROOMS
     for teacher in teachers[:10]:
-        for number in range(ACTS):
-            await teacher.ask("do", {"command": {"write": {"key": "k", "value": number}}})
+        for number in range(COMMAND_COUNT):
+            await teacher.request("do", {"command": {"write": {"key": "k", "value": number}}})
     used = (info("used_memory") - memory - fresh * ROOMS) / 10
     for room in rooms[:10]:
-        (viewer,) = await crowd(second.address, 1, lambda _: asyncio.sleep(0))
-        wish = {"protocol": 1, "room": room["room"], "packed": True, "frames": True}
-        await viewer.ask("open", wish)
-    third = OwnServer(folder, RAFTVIZ_REDIS_URL=redis.url)
-    idle = await _share(third)
+        (viewer,) = await connect_viewers(second.url, 1, lambda _: asyncio.sleep(0))
+        request = {"protocol": 1, "room": room["room"], "packed": True, "frames": True}
+        await viewer.request("open", request)
+    third = LocalServer(folder, RAFTVIZ_REDIS_URL=redis.url)
+    idle = await _cpu_share(third)
     for teacher in teachers[:10]:
-        await teacher.ask("play", {"rate": 0.1})
+        await teacher.request("play", {"rate": 0.1})
     await asyncio.sleep(1)
-    asked, spent = info("total_commands_processed"), processor_seconds(redis.process.pid)
-    visited = processor_seconds(second.process.pid)
-    bystander = await _share(third) - idle
-    asked = (info("total_commands_processed") - asked) / SECONDS / 10
-    spent = (processor_seconds(redis.process.pid) - spent) / SECONDS / 10
-    visited = (processor_seconds(second.process.pid) - visited) / SECONDS / 10
+    commands, spent = info("total_commands_processed"), cpu_seconds(redis.process.pid)
+    visited = cpu_seconds(second.process.pid)
+    bystander = await _cpu_share(third) - idle
+    commands = (info("total_commands_processed") - commands) / SECONDS / 10
+    spent = (cpu_seconds(redis.process.pid) - spent) / SECONDS / 10
+    visited = (cpu_seconds(second.process.pid) - visited) / SECONDS / 10
     for each in (first, second, third):
         each.stop()
     redis.stop()
     return [
-        Figure("memory of Redis for a new room", fresh / 1000, "KB"),
-        Figure(f"… for {ACTS} acts in it", used / 1000, "KB"),
-        Figure("commands of Redis a second for a room that plays", asked, ""),
-        Figure("… processor time of Redis", 100 * spent, "% of a core"),
-        Figure("… of another process with one viewer in it", 100 * visited, "% of a core"),
-        Figure("… of one that has nobody in it", 100 * max(0.0, bystander) / 10, "% of a core"),
+        Measurement("memory of Redis for a new room", fresh / 1000, "KB"),
+        Measurement(f"… for {COMMAND_COUNT} acts in it", used / 1000, "KB"),
+        Measurement("commands of Redis a second for a room that plays", commands, ""),
+        Measurement("… processor time of Redis", 100 * spent, "% of a core"),
+        Measurement("… of another process with one viewer in it", 100 * visited, "% of a core"),
+        Measurement(
+            "… of one that has nobody in it", 100 * max(0.0, bystander) / 10, "% of a core"
+        ),
     ]
 
 
-def measure() -> Iterator[Figure | Growth]:
+def measure() -> Iterator[Measurement | Growth]:
     """Yield the per-class, per-visit and per-room costs needed to size a deployment."""
     with tempfile.TemporaryDirectory() as folder:
         for students in (0, STUDENTS):
-            server = OwnServer(folder)
+            server = LocalServer(folder)
             grown, figures = asyncio.run(_classes(server, students))
             yield grown
             yield from figures if students else figures[-1:]
             if students:
-                spent = processor_seconds(server.process.pid)
+                spent = cpu_seconds(server.process.pid)
                 for _ in range(VISITS):
-                    _visit(server.address)
-                spent = processor_seconds(server.process.pid) - spent
-                yield Figure("processor time for a first visit", 1000 * spent / VISITS, "ms")
+                    _visit(server.url)
+                spent = cpu_seconds(server.process.pid) - spent
+                yield Measurement("processor time for a first visit", 1000 * spent / VISITS, "ms")
             server.stop()
     with tempfile.TemporaryDirectory() as folder:
         yield from asyncio.run(_redis(folder))

@@ -8,28 +8,28 @@ import subprocess
 import sys
 from collections.abc import Iterator
 
-from bench.report import Better, Figure
+from bench.report import Better, Measurement
 
 RUNS = 1000
 STORMS = {"Paxos": "tests/paxos/test_storms.py", "ZAB": "tests/zab/test_storms.py"}
 
 
-def _weathered(file: str) -> tuple[int, int]:
+def _run_storms(file: str) -> tuple[int, int]:
     """Run the randomized fault tests in `file`, and return the passed and total counts."""
     environment = {**os.environ, "RAFTVIZ_STORMS": str(RUNS)}
     command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", file]
-    said = subprocess.run(
+    output = subprocess.run(
         command, env=environment, capture_output=True, text=True, check=False
     ).stdout
     passed, failed = (
-        int(found[1]) if (found := re.search(rf"(\d+) {word}", said)) else 0
+        int(found[1]) if (found := re.search(rf"(\d+) {word}", output)) else 0
         for word in ("passed", "failed")
     )
     return passed, passed + failed
 
 
-def measure() -> Iterator[Figure]:
+def measure() -> Iterator[Measurement]:
     """Yield the number of randomized fault runs that each protocol passes."""
     for protocol, file in STORMS.items():
-        passed, of = _weathered(file)
-        yield Figure(f"storms weathered, {protocol}", passed, "", of or RUNS, Better.HIGHER)
+        passed, total = _run_storms(file)
+        yield Measurement(f"storms weathered, {protocol}", passed, "", total or RUNS, Better.HIGHER)

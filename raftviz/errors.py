@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping
 from difflib import get_close_matches
 from typing import Any, Self
 
-from raftviz.i18n.errors import NOTHING, error_texts, sentence_of, what_is_right, what_was_wrong
+from raftviz.i18n.errors import NOTHING, error_catalog, format_error, format_hint, join_error
 
 
 class Part(str):
@@ -20,7 +20,7 @@ class Part(str):
 
     def __new__(cls, kind: str, **facts: Any) -> Self:
         """Create the fragment from the catalog entry `kind`, filling its placeholders from `facts`."""
-        part = super().__new__(cls, what_was_wrong(kind, facts))
+        part = super().__new__(cls, format_error(kind, facts))
         part.kind, part.facts = kind, facts
         return part
 
@@ -29,7 +29,7 @@ class Part(str):
 
     def said(self, lang: str) -> str:
         """Return the fragment translated into `lang`."""
-        return what_was_wrong(self.kind, self.facts, lang)
+        return format_error(self.kind, self.facts, lang)
 
 
 def _part(kind: str, facts: dict[str, Any]) -> Part:
@@ -41,7 +41,7 @@ class Remedy(Part):
 
     def __new__(cls, kind: str, **facts: Any) -> Self:
         """Create the hint of the catalog entry `kind`, filling its placeholders from `facts`."""
-        part = str.__new__(cls, what_is_right(kind, facts) or "")
+        part = str.__new__(cls, format_hint(kind, facts) or "")
         part.kind, part.facts = kind, facts
         return part
 
@@ -50,7 +50,7 @@ class Remedy(Part):
 
     def said(self, lang: str) -> str:
         """Return the hint translated into `lang`."""
-        return what_is_right(self.kind, self.facts, lang) or ""
+        return format_hint(self.kind, self.facts, lang) or ""
 
 
 def _remedy(kind: str, facts: dict[str, Any]) -> Remedy:
@@ -60,7 +60,7 @@ def _remedy(kind: str, facts: dict[str, Any]) -> Remedy:
 def named(stem: str, name: str) -> str:
     """Return a translatable fragment for the key `stem.name`, or `name` if the key is unknown."""
     kind = f"{stem}.{name}"
-    return Part(kind) if kind in error_texts() else name
+    return Part(kind) if kind in error_catalog() else name
 
 
 class Error(Exception):
@@ -86,9 +86,9 @@ class Error(Exception):
         self.where = where
         self.kind = kind
         self.facts = facts
-        self.message = message or what_was_wrong(kind, facts)
-        self.remedy = remedy if message or remedy else what_is_right(kind, facts)
-        super().__init__(sentence_of(where, self.message, self.remedy))
+        self.message = message or format_error(kind, facts)
+        self.remedy = remedy if message or remedy else format_hint(kind, facts)
+        super().__init__(join_error(where, self.message, self.remedy))
 
     @classmethod
     def of(cls, error: Error, where: str | None = None, **place: Any) -> Self:
@@ -100,11 +100,11 @@ class Error(Exception):
     def said(self, lang: str, with_place: bool = True, with_remedy: bool = True) -> str:
         """Return the message in `lang`. Errors that have no catalog entry are not translated."""
         message, remedy = self.message, self.remedy
-        if self.kind in error_texts():
-            message = what_was_wrong(self.kind, self.facts, lang)
-            remedy = what_is_right(self.kind, self.facts, lang)
+        if self.kind in error_catalog():
+            message = format_error(self.kind, self.facts, lang)
+            remedy = format_hint(self.kind, self.facts, lang)
         where = self.where if with_place else None
-        return sentence_of(where, message, remedy if with_remedy else None, lang)
+        return join_error(where, message, remedy if with_remedy else None, lang)
 
 
 class CommandError(Error):
@@ -178,20 +178,18 @@ def shown(value: object, limit: int = 60) -> str:
     """Format a user's value for an error message, quoting strings and truncating to `limit`."""
     if value is None:
         return Part(NOTHING)
-    text = repr(value) if isinstance(value, str) else _typed(value)
+    text = repr(value) if isinstance(value, str) else _format_yaml(value)
     return text if len(text) <= limit else text[: limit - 1] + "…"
 
 
-def _typed(value: object, deepest: int = 4) -> str:
-    """Format a value in YAML flow style, eliding anything nested beyond `deepest` levels."""
-    if deepest == 0:
+def _format_yaml(value: object, max_depth: int = 4) -> str:
+    """Format a value in YAML flow style, eliding anything nested beyond `max_depth` levels."""
+    if max_depth == 0:
         return "…"
     if value is None or isinstance(value, bool):
         return {None: "null", True: "true", False: "false"}[value]
     if isinstance(value, Mapping):
-        return (
-            f"{{{', '.join(f'{key}: {_typed(each, deepest - 1)}' for key, each in value.items())}}}"
-        )
+        return f"{{{', '.join(f'{key}: {_format_yaml(each, max_depth - 1)}' for key, each in value.items())}}}"
     if isinstance(value, list | tuple):
-        return f"[{', '.join(_typed(each, deepest - 1) for each in value)}]"
+        return f"[{', '.join(_format_yaml(each, max_depth - 1) for each in value)}]"
     return value if isinstance(value, str) and value.isidentifier() else repr(value)

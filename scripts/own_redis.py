@@ -9,10 +9,10 @@ from pathlib import Path
 
 from find_redis import find_redis
 
-END_SECONDS = 30
+STOP_TIMEOUT_SECONDS = 30
 
 
-class OwnRedis:
+class LocalRedis:
     """A redis-server subprocess on a free local port, which persists its data in `folder`."""
 
     def __init__(self, folder: Path) -> None:
@@ -26,8 +26,8 @@ class OwnRedis:
     def start(self) -> None:
         """Start or restart the Redis process with its persisted data, and wait until it is ready."""
         listen = ["--bind", "127.0.0.1", "--port", str(self._port)]
-        keep = ["--dir", str(self._folder), "--appendonly", "yes", "--save", ""]
-        command = [find_redis(), *listen, *keep]
+        persistence = ["--dir", str(self._folder), "--appendonly", "yes", "--save", ""]
+        command = [find_redis(), *listen, *persistence]
         self.process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
         assert self.process.stdout is not None
         assert any("Ready to accept" in line for line in iter(self.process.stdout.readline, ""))
@@ -35,6 +35,6 @@ class OwnRedis:
     def stop(self) -> None:
         """Kill the Redis process immediately, simulating a machine failure."""
         self.process.send_signal(signal.SIGKILL)
-        self.process.wait(END_SECONDS)
+        self.process.wait(STOP_TIMEOUT_SECONDS)
         assert self.process.stdout is not None
         self.process.stdout.close()

@@ -29,18 +29,18 @@ export const PROTOCOLS = """
 
 
 def _role(role: Role) -> dict[str, Any]:
-    told = {
+    data = {
         "kind": role.kind.value,
         "tentative": role.tentative,
-        "onlyWith": role.only_with,
-        "counts": role.counts,
+        "onlyWith": role.required_option,
+        "counts": role.tally_field,
     }
-    return {name: value for name, value in told.items() if value}
+    return {name: value for name, value in data.items() if value}
 
 
-def described(protocol: Description) -> dict[str, Any]:
+def protocol_to_json(protocol: Description) -> dict[str, Any]:
     """Convert a protocol description to the JSON object that the browser code uses."""
-    counted = [role.counts for role in protocol.roles]
+    counted = [role.tally_field for role in protocol.roles]
     term = next(field for field in protocol.fields if field.name == "term")
     confirms = any(field.name == "matchIndex" for field in protocol.fields)
     return {
@@ -50,12 +50,12 @@ def described(protocol: Description) -> dict[str, Any]:
         **({"matching": True} if protocol.log_matching else {}),
         **({"confirming": True} if confirms else {}),
         **({"heartbeat": protocol.heartbeat} if protocol.heartbeat else {}),
-        **({"oneDecision": True} if protocol.one_decision else {}),
+        **({"oneDecision": True} if protocol.single_decree else {}),
         "roles": {role.name: _role(role) for role in protocol.roles},
         "agreement": "promises" if "promises" in counted else "votes",
         "messages": {name: purpose.value for name, purpose in protocol.messages.items()},
         "moments": [moment.value for moment in protocol.moments],
-        "orders": list(protocol.orders),
+        "orders": list(protocol.admin_commands),
         "readModes": list(protocol.read_modes),
         "line": [
             {"name": field.name, "label": field.shown_as, "holds": field.holds.value}
@@ -65,15 +65,15 @@ def described(protocol: Description) -> dict[str, Any]:
         ],
         "disk": [field.name for field in protocol.disk],
         "options": list(protocol.options),
-        "offered": list(protocol.offered),
-        "mistakes": {name: breaks for name, (breaks, _) in protocol.mistakes.items()},
+        "offered": list(protocol.offered_options),
+        "mistakes": {name: breaks for name, (breaks, _) in protocol.bugs.items()},
     }
 
 
 def script() -> str:
     """Return the source of `protocols.js`, before formatting with Prettier."""
-    told = {name: described(protocol) for name, protocol in PROTOCOLS.items()}
-    return f"{HEAD}{json.dumps(told, ensure_ascii=False)};\n"
+    data = {name: protocol_to_json(protocol) for name, protocol in PROTOCOLS.items()}
+    return f"{HEAD}{json.dumps(data, ensure_ascii=False)};\n"
 
 
 if __name__ == "__main__":

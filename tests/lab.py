@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from raftviz.checks import RULE_BOOKS, Monitor, Violation
-from raftviz.engine.core.events import Event, Flight
+from raftviz.engine.core.events import Event, InFlightMessage
 from raftviz.engine.core.settings import ORDINALS
 from raftviz.errors import CommandError
 from raftviz.protocols.base import (
@@ -55,7 +55,7 @@ class Network:
         """After how many more writes to its disk a node crashes."""
         self.sent = 0
         self.seq = 0
-        self.monitor = Monitor(self.names, RULE_BOOKS[protocol.judged_by])
+        self.monitor = Monitor(self.names, RULE_BOOKS[protocol.check_suite])
         self.broken: list[Violation] = []
         self.nodes: dict[int, Any] = {number: self._node(number) for number in self.numbers}
         for number in self.numbers:
@@ -99,7 +99,7 @@ class Network:
         return left == 1
 
     def _tell_sent(self, number: int, target: str, message: Message) -> None:
-        flight = Flight(self.sent, self.names[number - 1], target, message, 0, 0, None, 0)
+        flight = InFlightMessage(self.sent, self.names[number - 1], target, message, 0, 0, None, 0)
         self.tell("message_sent", number, flight)
 
     # What a test does.
@@ -168,7 +168,7 @@ class Network:
 
     def compact(self, number: int) -> None:
         """Take a snapshot, where the protocol has them and one is worth it."""
-        if "snapshot" in self.protocol.orders:
+        if "snapshot" in self.protocol.admin_commands:
             with contextlib.suppress(CommandError):
                 self.perform(number, self.nodes[number].order("snapshot", None))
 

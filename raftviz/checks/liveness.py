@@ -40,7 +40,7 @@ EVERYONE_CATCHES_UP = Property(
     "Raft §5.3",
 )
 
-PROMISES: Sequence[Property] = (ONE_LEADER, ANSWERED_WRITES_STAY, EVERYONE_CATCHES_UP)
+PROPERTIES: Sequence[Property] = (ONE_LEADER, ANSWERED_WRITES_STAY, EVERYONE_CATCHES_UP)
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,9 +61,9 @@ def eventually(view: View, events: Sequence[Event]) -> list[Violation]:
     """
     nodes: Nodes = view["nodes"]
     up = [name for name, node in nodes.items() if not node["crashed"] and not node["paused"]]
-    halves = _configuration(nodes)
-    members = [name for name in up if any(name in half for half in halves)]
-    if not all(2 * sum(each in up for each in half) > len(half) for half in halves):
+    member_sets = _configuration(nodes)
+    members = [name for name in up if any(name in voters for voters in member_sets)]
+    if not all(2 * sum(each in up for each in voters) > len(voters) for voters in member_sets):
         return []
     leaders = [name for name in up if nodes[name]["state"] == "leader"]
     highest = max(nodes[name]["term"] for name in members)
@@ -132,12 +132,12 @@ def _no_single_leader(
     events: Sequence[Event],
 ) -> Violation:
     if not leaders:
-        said = sentence("broken.leaders.none", term=highest)
+        phrase = sentence("broken.leaders.none", term=highest)
     else:
         lead = [sentence("broken.leads", node=name, term=nodes[name]["term"]) for name in leaders]
-        said = sentence("broken.leaders", leaders=chained("listed.more", lead), term=highest)
+        phrase = sentence("broken.leaders", leaders=chained("listed.more", lead), term=highest)
     node = leaders[0] if leaders else None
-    return Violation.of(ONE_LEADER, said, node, (_latest(events, "role_changed"), len(events)))
+    return Violation.of(ONE_LEADER, phrase, node, (_latest(events, "role_changed"), len(events)))
 
 
 def _is_committed(write: Write, leader: Mapping[str, Any]) -> bool:
@@ -155,13 +155,13 @@ def _lost(write: Write, leader: str) -> Sentence:
 
 
 def _behind(
-    name: str, node: Mapping[str, Any], leader: str, leads: Mapping[str, Any]
+    name: str, node: Mapping[str, Any], leader: str, leader_state: Mapping[str, Any]
 ) -> Sentence | None:
-    applied, committed = node["lastApplied"], leads["commitIndex"]
+    applied, committed = node["lastApplied"], leader_state["commitIndex"]
     if applied < committed:
         return sentence("broken.behind", node=name, index=applied, other=leader, last=committed)
-    same = applied == leads["lastApplied"]
-    if same and node["stateMachine"] != leads["stateMachine"]:
+    same = applied == leader_state["lastApplied"]
+    if same and node["stateMachine"] != leader_state["stateMachine"]:
         return sentence("broken.differs", node=name, other=leader)
     return None
 

@@ -7,12 +7,12 @@ from typing import Any, NamedTuple
 
 from raftviz.checks.common.base import Violation
 from raftviz.checks.common.rule import Data
-from raftviz.checks.common.suite import Pursuit, RuleBook
+from raftviz.checks.common.suite import PendingGoals, RuleBook
 from raftviz.checks.raft.suite import RAFT
 from raftviz.engine.core.events import Event
 
 
-class KnownOnce:
+class CommittedEntries:
     """A lookup of the entries committed by a given event, even if all nodes have since lost them."""
 
     __slots__ = ("_history", "_upto", "last")
@@ -39,13 +39,13 @@ class Monitor:
     each coverage goal reached so far to the event that first reached it.
     """
 
-    __slots__ = ("_book", "_history", "_pursued", "_sent", "_steps", "reached")
+    __slots__ = ("_history", "_pending_goals", "_sent", "_steps", "_suite", "reached")
 
     def __init__(self, node_ids: Iterable[str], book: RuleBook = RAFT) -> None:
-        self._book = book
+        self._suite = book
         self._sent, self._steps = book.sent, book.steps  # Cached for the hot path.
         self._history: Any = book.history(node_ids)
-        self._pursued: dict[str, Pursuit[Any]] = dict(book.pursued)
+        self._pending_goals: dict[str, PendingGoals[Any]] = dict(book.pursued)
         self.reached: dict[str, int] = {}
 
     def observe(self, event: Event) -> Sequence[Violation]:
@@ -59,7 +59,7 @@ class Monitor:
             found = self._sent(self._history, event, data)
             if found is None:
                 return ()
-            self._note([found])
+            self._mark_reported([found])
             return [found]
         subject = data["what"] if kind == "index_changed" else kind
         step = self._steps.get(subject)
@@ -67,64 +67,66 @@ class Monitor:
             return ()
         history = self._history
         rules, record = step
-        broken = []
+        violations = []
         for rule in rules:  # A comprehension would add a call per event.
             found = rule(history, event, data)
             if found is not None:
-                broken.append(found)
-        if subject in self._pursued:
-            self._pursue(subject, event, data)
+                violations.append(found)
+        if subject in self._pending_goals:
+            self._check_goals(subject, event, data)
         if record is not None:
             record(history, event, data)
-        if broken:
-            self._note(broken)
-        return broken
+        if violations:
+            self._mark_reported(violations)
+        return violations
 
-    def _note(self, broken: Sequence[Violation]) -> None:
-        for violation in broken:
+    def _mark_reported(self, violations: Sequence[Violation]) -> None:
+        for violation in violations:
             if violation.node is not None:
-                self._history.node(violation.node).told[violation.property] = None
+                self._history.node(violation.node).reported[violation.property] = None
 
-    def _pursue(self, subject: str, event: Event, data: Data) -> None:
+    def _check_goals(self, subject: str, event: Event, data: Data) -> None:
         """Record the coverage goals that an event reaches, and stop checking for them."""
         history = self._history
         left = []
-        for goal in self._pursued[subject]:
+        for goal in self._pending_goals[subject]:
             name, reaches = goal
             if reaches(history, event, data):
                 self.reached[name] = event.seq
             else:
                 left.append(goal)
         if left:
-            self._pursued[subject] = tuple(left)
+            self._pending_goals[subject] = tuple(left)
         else:
-            del self._pursued[subject]
+            del self._pending_goals[subject]
 
-    def committed(self, upto: int) -> KnownOnce:
+    def committed(self, upto: int) -> CommittedEntries:
         """Return a lookup of the log entries that were committed by event `upto`."""
-        return KnownOnce(self._history, upto)
+        return CommittedEntries(self._history, upto)
 
-    def mark(self) -> Seen:
+    def mark(self) -> MonitorSnapshot:
         """Return a cheap snapshot of the monitor's state."""
-        return Seen(self._book, self._history.mark(), self._pursued.copy(), self.reached.copy())
+        return MonitorSnapshot(
+            self._suite, self._history.mark(), self._pending_goals.copy(), self.reached.copy()
+        )
 
     def copy(self) -> Monitor:
         """Return an independent copy of the monitor."""
         return self.mark().monitor()
 
 
-class Seen(NamedTuple):
+class MonitorSnapshot(NamedTuple):
     """A snapshot of a monitor's state."""
 
     book: RuleBook
     history: Any
-    pursued: Mapping[str, Pursuit[Any]]
+    pursued: Mapping[str, PendingGoals[Any]]
     reached: Mapping[str, int]
 
     def monitor(self) -> Monitor:
         """Rebuild a monitor from the snapshot."""
         monitor = Monitor((), self.book)
         monitor._history = self.history.history()
-        monitor._pursued = dict(self.pursued)
+        monitor._pending_goals = dict(self.pursued)
         monitor.reached = dict(self.reached)
         return monitor

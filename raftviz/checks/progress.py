@@ -90,5 +90,5 @@ def _received(
 
 
 def _uncounted(node: str, term: int, vote: int, seen: int) -> Violation:
-    said = sentence("broken.uncounted", node=node, term=term)
-    return Violation.of(A_MAJORITY_ELECTS, said, node, (vote, seen))
+    phrase = sentence("broken.uncounted", node=node, term=term)
+    return Violation.of(A_MAJORITY_ELECTS, phrase, node, (vote, seen))

@@ -24,7 +24,7 @@ from raftviz.cli import (
     why,
 )
 from raftviz.cli.exit_codes import OK, USAGE
-from raftviz.cli.language import of_people
+from raftviz.cli.language import diagnostic_language
 from raftviz.errors import Error
 from raftviz.utils.program_name import program_name
 
@@ -56,7 +56,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     except KeyboardInterrupt:
         return 130
     except Error as error:
-        print(f"raftviz: {error.said(of_people(arguments))}", file=sys.stderr)
+        print(f"raftviz: {error.said(diagnostic_language(arguments))}", file=sys.stderr)
         return USAGE
     return code
 
@@ -70,5 +70,5 @@ def _parser() -> argparse.ArgumentParser:
     parser.add_argument("--version", action="version", version=f"raftviz {VERSION}")
     known = parser.add_subparsers(title="commands", required=True, metavar="COMMAND")
     for command in COMMANDS:
-        command.add_to(known)
+        command.register(known)
     return parser

@@ -9,13 +9,13 @@ from typing import Any
 
 from raftviz import lessons
 from raftviz.cli.exit_codes import FAILED, OK
-from raftviz.cli.language import of_people
+from raftviz.cli.language import diagnostic_language
 from raftviz.errors import Error, LessonError, Part
-from raftviz.i18n.console import printed
+from raftviz.i18n.console import console_text
 from raftviz.utils import files
 
 
-def add_to(commands: Any) -> None:
+def register(commands: Any) -> None:
     """Register the `check` subcommand."""
     check = commands.add_parser(
         "check", help="run lessons and check that everything they expect holds"
@@ -34,64 +34,64 @@ def add_to(commands: Any) -> None:
 
 def _check(arguments: argparse.Namespace) -> int:
     check = _watch if arguments.watch else _check_all
-    return check(arguments.paths, of_people(arguments))
+    return check(arguments.paths, diagnostic_language(arguments))
 
 
 def _check_all(paths: Sequence[str], lang: str) -> int:
     code = OK
     for file in lesson_files(paths):
         lesson = lessons.load(file)
-        run, broken = lessons.run_as_far_as_it_goes(lesson)
-        if run.ok and not broken:
-            _tell_sound(run, file, lang)
+        run, error = lessons.run_as_far_as_it_goes(lesson)
+        if run.ok and not error:
+            _print_success(run, file, lang)
         else:
             print(*run.failures, sep="\n", end="\n" if run.failures else "")
-            _tell_older_rules(lesson, file, lang)
+            _print_legacy_hint(lesson, file, lang)
             code = FAILED
         for warning in lesson.warnings:
             print(f"warn {warning.said(lang)}")
-        if broken:
-            raise broken
+        if error:
+            raise error
     return code
 
 
-def _tell_older_rules(lesson: lessons.Lesson, file: str, lang: str) -> None:
+def _print_legacy_hint(lesson: lessons.Lesson, file: str, lang: str) -> None:
     """Print the `bugs` option to add if a lesson passes only with the behavior of earlier versions."""
     if bugs := lessons.held_with(lesson):
         option = f"options: {{bugs: [{', '.join(bugs)}]}}"
-        print(printed("check.older", lang, file=files.called(file), option=option))
+        print(console_text("check.older", lang, file=files.display_name(file), option=option))
 
 
-def _tell_sound(run: lessons.Run, file: str, lang: str) -> None:
+def _print_success(run: lessons.Run, file: str, lang: str) -> None:
     """Print a success line for a lesson, then render and report each of its translations."""
     lesson = run.lesson
-    where = files.called(file)
-    print(printed("check.lesson", lang, lesson=lesson.id, steps=len(run.steps), file=where))
+    where = files.display_name(file)
+    print(console_text("check.lesson", lang, lesson=lesson.id, steps=len(run.steps), file=where))
     for other, texts in lesson.texts.items():
         lessons.told_in(run, other)
-        facts = {"lesson": lesson.id, "other": other, "steps": len(texts.steps)}
-        print(printed("check.texts", lang, **facts, file=texts.file))
+        params = {"lesson": lesson.id, "other": other, "steps": len(texts.steps)}
+        print(console_text("check.texts", lang, **params, file=texts.file))
 
 
 def _watch(paths: Sequence[str], lang: str) -> int:
     """Check the lessons at `paths` now and after every change, until interrupted."""
     for name in paths:
-        if name == files.STANDARD:
+        if name == files.STDIO:
             raise LessonError(kind="watch.input")
         if lessons.is_shipped(name):
             raise LessonError(kind="watch.shipped", name=name)
         if not Path(name).exists():
             raise LessonError(kind="file.none", file=name, right=Part("file.path"))
     lesson_files(paths)
-    print(printed("check.watching", lang))
+    print(console_text("check.watching", lang))
     code = OK
     for _ in _changes(paths):
-        code = _attempt(paths, lang)
+        code = _check_reporting_errors(paths, lang)
         print(flush=True)
     return code
 
 
-def _attempt(paths: Sequence[str], lang: str) -> int:
+def _check_reporting_errors(paths: Sequence[str], lang: str) -> int:
     try:
         code = _check_all(paths, lang)
     except Error as error:
@@ -118,7 +118,7 @@ def _changes(paths: Sequence[str]) -> Iterator[None]:
             )
             return (beside or one in watched) and super().__call__(change, path)
 
-    begun = False
+    started = False
     for changed in watch(
         *folders,
         watch_filter=Lessons(),
@@ -126,8 +126,8 @@ def _changes(paths: Sequence[str]) -> Iterator[None]:
         yield_on_timeout=True,
         raise_interrupt=True,
     ):
-        if changed or not begun:
-            begun = True
+        if changed or not started:
+            started = True
             yield
 
 
@@ -147,9 +147,9 @@ def lesson_files(paths: Sequence[str]) -> list[str]:
             found += inside
         else:
             found.append(name)
-    of = {file: lessons.lesson_of(Path(file)) for file in found}
-    owners = [str(owner) for owner in of.values() if owner and str(owner) not in found]
-    return [file for file in found if of[file] is None] + list(dict.fromkeys(owners))
+    lesson_by_file = {file: lessons.lesson_of(Path(file)) for file in found}
+    owners = [str(owner) for owner in lesson_by_file.values() if owner and str(owner) not in found]
+    return [file for file in found if lesson_by_file[file] is None] + list(dict.fromkeys(owners))
 
 
 def _is_lesson(file: Path) -> bool:

@@ -11,8 +11,14 @@ from rich.table import Table
 from rich.text import Text
 
 from raftviz import narrate
-from raftviz.cli.plain_output import asked, happenings, left_out, still_waiting, words
-from raftviz.cli.side_by_side import Told, name_of, told_apart
+from raftviz.cli.plain_output import (
+    lesson_text,
+    narrated_events,
+    question_lines,
+    skipped_lines,
+    still_waiting,
+)
+from raftviz.cli.side_by_side import ProtocolRun, protocol_name, runs_by_protocol
 from raftviz.drawing import letters
 from raftviz.drawing.letters import WIDTH as DRAWING
 from raftviz.engine.changes import View
@@ -36,35 +42,39 @@ STYLES = {
     "bad": "bold red",
 }
 
-BESIDE = DRAWING + 40
+SIDE_BY_SIDE_WIDTH = DRAWING + 40
 """Minimum terminal width at which the drawing goes next to the text rather than above it."""
 
 
-def tell(run: Run, lang: str, console: Console) -> None:
+def print_run(run: Run, lang: str, console: Console) -> None:
     """Print a lesson run to `console` in color, step by step, in the language `lang`."""
     lesson = run.lesson
     head = Text(lesson.summary)
     if lesson.goal:
         head.append(f"\n\n{lesson.goal}", "italic")
-    console.print(Panel(head, title=f"[bold]{_plain(lesson.title)}", title_align="left"))
-    runs = told_apart(run)
-    for told in runs:
+    console.print(Panel(head, title=f"[bold]{_escape_markup(lesson.title)}", title_align="left"))
+    runs = runs_by_protocol(run)
+    for protocol_run in runs:
         if len(runs) > 1:
             console.print()
-            console.print(Rule(Text(name_of(told.protocol, lang), "bold reverse"), characters="═"))
-        _tell_steps(told, lang, console)
+            console.print(
+                Rule(
+                    Text(protocol_name(protocol_run.protocol, lang), "bold reverse"), characters="═"
+                )
+            )
+        _print_steps(protocol_run, lang, console)
 
 
-def _tell_steps(told: Told, lang: str, console: Console) -> None:
-    run = told.run
+def _print_steps(protocol_run: ProtocolRun, lang: str, console: Console) -> None:
+    run = protocol_run.run
     before: tuple[str, ...] = ()
-    for step, skipped in zip(run.steps, told.skipped, strict=True):
+    for step, skipped in zip(run.steps, protocol_run.skipped, strict=True):
         console.print()
         console.print(Rule(Text(f"{step.index + 1}. {step.title}".rstrip(), "bold"), align="left"))
-        console.print(_scene(run.simulation, step, lang, console.width))
-        for line in _happenings(run, step, lang):
+        console.print(_step_layout(run.simulation, step, lang, console.width))
+        for line in _event_lines(run, step, lang):
             console.print(line)
-        for text in left_out(skipped, lang):
+        for text in skipped_lines(skipped, lang):
             console.print(Padding(Text(text, STYLES["warn"]), (0, 2)))
         for each in step.lines:
             console.print(Text(f"  {each}", "default" if each in before else "bold"))
@@ -78,12 +88,12 @@ def _tell_steps(told: Told, lang: str, console: Console) -> None:
         before = tuple(step.lines)
 
 
-def _plain(text: str) -> str:
+def _escape_markup(text: str) -> str:
     """Escape Rich markup in `text`."""
     return text.replace("[", "\\[")
 
 
-def drawn(view: View, protocol: Description | None = None) -> Text:
+def draw_cluster(view: View, protocol: Description | None = None) -> Text:
     """Return a drawing of a cluster view as colored Rich text."""
     lines = [
         Text.assemble(*((each.text, STYLES.get(each.ink, "")) for each in line))
@@ -94,32 +104,32 @@ def drawn(view: View, protocol: Description | None = None) -> Text:
     return Text("\n").join(lines)
 
 
-def _scene(simulation: Simulation, step: StepResult, lang: str, width: int) -> RenderableType:
+def _step_layout(simulation: Simulation, step: StepResult, lang: str, width: int) -> RenderableType:
     """Lay out a step's cluster drawing and text, side by side if `width` allows."""
-    said: list[RenderableType] = [Markdown(step.say)] if step.say else []
+    blocks: list[RenderableType] = [Markdown(step.say)] if step.say else []
     if step.differs:
-        for who in ("document", "paper"):
-            text = words(who, lang, text=getattr(step.differs, who))
-            said.append(Padding(Markdown(f"> {text}"), (1, 0, 0, 0)))
-    picture = drawn(simulation.view_at(step.end_seq), simulation.description)
-    if width < BESIDE:
-        return Padding(Group(picture, *said), (0, 2))
+        for source in ("document", "paper"):
+            text = lesson_text(source, lang, text=getattr(step.differs, source))
+            blocks.append(Padding(Markdown(f"> {text}"), (1, 0, 0, 0)))
+    picture = draw_cluster(simulation.view_at(step.end_seq), simulation.description)
+    if width < SIDE_BY_SIDE_WIDTH:
+        return Padding(Group(picture, *blocks), (0, 2))
     grid = Table.grid(padding=(0, 2))
     grid.add_column(width=DRAWING)
     grid.add_column(ratio=1)
-    grid.add_row(picture, Group(*said))
+    grid.add_row(picture, Group(*blocks))
     return grid
 
 
-def _happenings(run: Run, step: StepResult, lang: str) -> list[Text]:
+def _event_lines(run: Run, step: StepResult, lang: str) -> list[Text]:
     """Return a styled, timestamped line for each narrated event of a step."""
-    told = happenings(run.simulation, step.start_seq, step.end_seq)
+    narrated = narrated_events(run.simulation, step.start_seq, step.end_seq)
     return [
         Text.assemble((time, "dim"), (narrate.text(said, lang), STYLES.get(said.tone, "")))
-        for time, said in told
+        for time, said in narrated
     ]
 
 
 def _question(question: Ask | Prediction, lang: str) -> Group:
-    about, choices, answer = asked(question, lang)
+    about, choices, answer = question_lines(question, lang)
     return Group(Text(about, "bold"), Text(choices), Text(answer, "dim"))

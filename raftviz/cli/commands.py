@@ -10,19 +10,19 @@ from raftviz.engine.reference import reference
 from raftviz.utils import files
 
 
-def add_to(commands: Any) -> None:
+def register(commands: Any) -> None:
     """Register the `commands` subcommand."""
-    told = commands.add_parser(
+    parser = commands.add_parser(
         "commands",
         help="describe the commands that a cluster understands, in lessons and from Python",
     )
-    told.add_argument(
+    parser.add_argument(
         "name", metavar="NAME", nargs="?", help="one command, such as crash (default: all)"
     )
-    told.set_defaults(run=_commands)
+    parser.set_defaults(run=_commands)
 
 
 def _commands(arguments: argparse.Namespace) -> int:
-    files.as_data()
+    files.use_utf8_stdout()
     print(reference(arguments.name), end="")
     return OK

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 
 from raftviz import narrate
-from raftviz.simulation import Simulation, of_raft_alone
+from raftviz.simulation import Simulation, require_raft
 from raftviz.trace import trace
 
 
@@ -13,14 +13,14 @@ def print_events(simulation: Simulation, lang: str) -> None:
     """Print one JSON line per event, with its narration in `text` (null if it has none)."""
     events = simulation.events
     for event in events:
-        said = narrate.say(event, lambda seq: events[seq - 1])
-        words = narrate.text(said, lang) if said is not None else None
-        print(json.dumps({**event.to_json(), "text": words}, ensure_ascii=False))
+        sentence = narrate.say(event, lambda seq: events[seq - 1])
+        text = narrate.text(sentence, lang) if sentence is not None else None
+        print(json.dumps({**event.to_json(), "text": text}, ensure_ascii=False))
 
 
 def print_trace(simulation: Simulation, _lang: str) -> None:
     """Print one JSON line per atomic step, for checking against raft.tla (see `raftviz.trace`)."""
-    of_raft_alone(simulation.protocol, "trace")
+    require_raft(simulation.protocol, "trace")
     for line in trace(simulation.events):
         print(json.dumps(line, ensure_ascii=False))
 

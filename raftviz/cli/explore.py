@@ -16,20 +16,20 @@ from raftviz import explore, narrate
 from raftviz.cli.progress import ProgressLine
 from raftviz.errors import Error, OptionError, meant, shown
 from raftviz.explore import Aim, Report
-from raftviz.i18n.console import printed
+from raftviz.i18n.console import console_text
 from raftviz.i18n.locale import system_language
-from raftviz.simulation import PROTOCOLS, USUAL, Simulation
+from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS, Simulation
 from raftviz.utils import files
 from raftviz.utils.program_name import program_name
 
 FOUND, NOTHING = 1, 0
-EVENTS = 6_000_000
+DEFAULT_BUDGET = 6_000_000
 """Default event budget: about a minute on two cores, and enough to find each injected bug."""
-EVENTS_MOST = 1_000_000_000
-WORKERS_MOST = 64
+MAX_BUDGET = 1_000_000_000
+MAX_WORKERS = 64
 
 
-def add_to(commands: Any) -> None:
+def register(commands: Any) -> None:
     """Register the `explore` subcommand."""
     parser = commands.add_parser(
         "explore",
@@ -44,8 +44,8 @@ def add_to(commands: Any) -> None:
     parser.add_argument(
         "--protocol",
         choices=tuple(PROTOCOLS),
-        default=USUAL,
-        help=f"the protocol to search (default: {USUAL})",
+        default=DEFAULT_PROTOCOL,
+        help=f"the protocol to search (default: {DEFAULT_PROTOCOL})",
     )
     parser.add_argument(
         "--bugs", default="", metavar="NAME,…",
@@ -56,23 +56,23 @@ def add_to(commands: Any) -> None:
         help=f"faults that no protocol tolerates, to include: {', '.join(explore.FAULTS)}",
     )  # fmt: skip
     parser.add_argument(
-        "--budget", type=_whole(1, EVENTS_MOST), default=EVENTS, metavar="N",
-        help=f"stop after so many events (default: {EVENTS:,})",
+        "--budget", type=_int_in_range(1, MAX_BUDGET), default=DEFAULT_BUDGET, metavar="N",
+        help=f"stop after so many events (default: {DEFAULT_BUDGET:,})",
     )  # fmt: skip
     parser.add_argument(
         "--seed",
-        type=_whole(0, 2**53),
+        type=_int_in_range(0, 2**53),
         default=1,
         metavar="N",
         help="where chance begins (default: 1)",
     )
     parser.add_argument(
-        "--workers", type=_whole(1, WORKERS_MOST), default=None, metavar="N",
+        "--workers", type=_int_in_range(1, MAX_WORKERS), default=None, metavar="N",
         help="how many processes search (default: one for each core)",
     )  # fmt: skip
     parser.add_argument(
         "--nodes",
-        type=_whole(2, 7),
+        type=_int_in_range(2, 7),
         default=None,
         metavar="N",
         help="how many servers (default: 3 to 5, at random)",
@@ -93,7 +93,7 @@ def add_to(commands: Any) -> None:
     )  # fmt: skip
     parser.add_argument("--force", action="store_true", help="replace a file that exists")
     for name, protocol in PROTOCOLS.items():
-        parser.add_argument_group(f"mistakes of {name}", _wrapped(", ".join(protocol.mistakes)))
+        parser.add_argument_group(f"mistakes of {name}", _wrapped(", ".join(protocol.bugs)))
     parser.set_defaults(run=run)
 
 
@@ -109,37 +109,37 @@ def run(arguments: argparse.Namespace) -> int:
     """
     aim = _aim(arguments)
     workers = arguments.workers or os.cpu_count() or 1
-    output, told = arguments.output, files.aside(arguments.output)
+    output, stream = arguments.output, files.status_stream(arguments.output)
     folder = Path(output).parent
     if not folder.is_dir():
         raise Error(kind="folder", where="--output", name=shown(str(folder)))
-    files.check_free(output, arguments.force, _is_found)
-    began, lang = time.monotonic(), system_language()
+    files.check_overwrite(output, arguments.force, _is_own_output)
+    started, lang = time.monotonic(), system_language()
     progress = ProgressLine()
 
-    def tell(report: Report) -> None:
-        seconds = time.monotonic() - began
-        progress.tell(lambda: _how_far(report, arguments.budget, seconds, lang))
+    def on_progress(report: Report) -> None:
+        seconds = time.monotonic() - started
+        progress.update(lambda: _progress_text(report, arguments.budget, seconds, lang))
 
-    report = explore.search(aim, arguments.budget, workers, tell)
+    report = explore.search(aim, arguments.budget, workers, on_progress)
     progress.end()
-    for line in _tell(report, time.monotonic() - began, lang):
-        print(line, file=told)
+    for line in _summary_lines(report, time.monotonic() - started, lang):
+        print(line, file=stream)
     if report.finding is None:
         return NOTHING
     text = explore.lesson_text(report.finding, arguments.seed)
-    sealed = files.sealed(text, "explore", "# {}")
-    files.write(output, sealed, arguments.force, own=_is_found)
-    if output != files.STANDARD:
+    sealed = files.add_checksum(text, "explore", "# {}")
+    files.write(output, sealed, arguments.force, own=_is_own_output)
+    if output != files.STDIO:
         print()
         for key in ("explore.written", "explore.browser"):
-            print(printed(key, lang, path=output, program=program_name()))
+            print(console_text(key, lang, path=output, program=program_name()))
     return FOUND
 
 
-def _is_found(text: str) -> bool:
+def _is_own_output(text: str) -> bool:
     """Return whether `text` is unmodified output of the `explore` command."""
-    return files.is_sealed(text, "explore")
+    return files.has_valid_checksum(text, "explore")
 
 
 def _aim(arguments: argparse.Namespace) -> Aim:
@@ -154,14 +154,14 @@ def _aim(arguments: argparse.Namespace) -> Aim:
     properties: tuple[str, ...] = (arguments.property,) if arguments.property else ()
     if not properties and len(bugs) == 1:
         properties = explore.promises_of(bugs[0], protocol)
-    promises = explore.promises(protocol)
+    known_properties = explore.promises(protocol)
     for name in properties:
-        if name not in promises:
+        if name not in known_properties:
             raise Error(
                 kind="property",
                 where="--property",
                 name=shown(name),
-                **meant(name, promises),
+                **meant(name, known_properties),
             )
     faults = tuple(name for name in arguments.faults.split(",") if name)
     known = explore.faults(protocol)
@@ -181,7 +181,7 @@ def _options(text: str) -> dict[str, Any]:
     return options
 
 
-def _whole(low: int, high: int) -> Callable[[str], int]:
+def _int_in_range(low: int, high: int) -> Callable[[str], int]:
     def parse(text: str) -> int:
         if not text.isascii() or not text.isdigit() or not low <= int(text) <= high:
             misfit = Error(kind="whole", text=repr(text), least=str(low), most=high)
@@ -191,8 +191,8 @@ def _whole(low: int, high: int) -> Callable[[str], int]:
     return parse
 
 
-def _how_far(report: Report, budget: int, seconds: float, lang: str) -> str:
-    return printed(
+def _progress_text(report: Report, budget: int, seconds: float, lang: str) -> str:
+    return console_text(
         "explore.progress",
         lang,
         share=f"{min(1.0, report.events / budget):4.0%}",
@@ -202,9 +202,9 @@ def _how_far(report: Report, budget: int, seconds: float, lang: str) -> str:
     )
 
 
-def _tell(report: Report, seconds: float, lang: str) -> Iterator[str]:
+def _summary_lines(report: Report, seconds: float, lang: str) -> Iterator[str]:
     """Yield the lines of a search's summary, including the shrunk schedule if there is a finding."""
-    yield printed(
+    yield console_text(
         "explore.done",
         lang,
         schedules=report.schedules,
@@ -215,14 +215,14 @@ def _tell(report: Report, seconds: float, lang: str) -> Iterator[str]:
     seen = sorted(report.reached.items(), key=lambda pair: -pair[1])
     goals = [f"{_goal(name, lang)} {count:,}" for name, count in seen]
     if goals:
-        yield printed("explore.reached", lang, goals=goals)
+        yield console_text("explore.reached", lang, goals=goals)
     finding = report.finding
     if finding is None:
-        yield printed("explore.none", lang)
+        yield console_text("explore.none", lang)
         return
     found, schedule = finding.found, finding.schedule
     yield ""
-    yield printed(
+    yield console_text(
         "explore.found",
         lang,
         property=found.property,
@@ -231,14 +231,14 @@ def _tell(report: Report, seconds: float, lang: str) -> Iterator[str]:
         before=str(finding.commands),
         after=str(len(schedule.commands)),
     )
-    yield f"    {printed('explore.cluster', lang, cluster=schedule.cluster)}"
+    yield f"    {console_text('explore.cluster', lang, cluster=schedule.cluster)}"
     for command in schedule.commands:
         yield f"    {command}"
     if finding.ending:
-        yield printed("explore.stuck", lang)
+        yield console_text("explore.stuck", lang)
     if finding.mistakes:
-        yield printed("explore.mistakes", lang, names=finding.mistakes)
+        yield console_text("explore.mistakes", lang, names=finding.mistakes)
 
 
 def _goal(name: str, lang: str) -> str:
-    return printed(f"goal.{name.lower().replace(' ', '_')}", lang)
+    return console_text(f"goal.{name.lower().replace(' ', '_')}", lang)

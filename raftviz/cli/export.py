@@ -8,16 +8,16 @@ from typing import Any
 
 from raftviz import lessons, narrate
 from raftviz.cli.exit_codes import OK
-from raftviz.cli.language import add_lang, asked
+from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import add_output
-from raftviz.cli.saved_session import in_file, read_session
+from raftviz.cli.saved_session import errors_in_file, read_session
 from raftviz.errors import SessionError
-from raftviz.i18n.console import printed
+from raftviz.i18n.console import console_text
 from raftviz.i18n.locale import system_language
 from raftviz.utils import files
 
 
-def add_to(commands: Any) -> None:
+def register(commands: Any) -> None:
     """Register the `export` subcommand."""
     export = commands.add_parser(
         "export", help="write a lesson or a saved session as one HTML file that plays offline"
@@ -33,23 +33,23 @@ def add_to(commands: Any) -> None:
     export.set_defaults(run=_export)
 
 
-def page(what: str, tongue: str, step: int | None = None) -> tuple[str, str]:
+def page(source: str, lang: str, step: int | None = None) -> tuple[str, str]:
     """Render a lesson or saved session as standalone HTML, and return it with a base file name.
 
     Raise `raftviz.Error` if the input cannot be read or run.
     """
     from raftviz.server import export as offline
 
-    tongue = narrate.spoken(tongue)
-    piped = read_session(what) if what == files.STANDARD else ""
-    if what.lower().endswith(".json") or lessons.is_session(piped):
+    lang = narrate.spoken(lang)
+    piped = read_session(source) if source == files.STDIO else ""
+    if source.lower().endswith(".json") or lessons.is_session(piped):
         if step is not None:
             raise SessionError(kind="session.step.export", where="--step")
-        text = piped or read_session(what)
-        with in_file(what):
-            page = offline.session_page(text, tongue, lessons.library())
-            return page, Path(files.called(what)).stem
-    lesson = lessons.loads(piped, files.called(what)) if piped else lessons.find(what)
+        text = piped or read_session(source)
+        with errors_in_file(source):
+            page = offline.session_page(text, lang, lessons.library())
+            return page, Path(files.display_name(source)).stem
+    lesson = lessons.loads(piped, files.display_name(source)) if piped else lessons.find(source)
     if step is not None and not 1 <= step <= len(lesson.steps):
         raise SessionError(
             kind="step.none",
@@ -58,20 +58,20 @@ def page(what: str, tongue: str, step: int | None = None) -> tuple[str, str]:
             step=str(step),
             last=str(len(lesson.steps)),
         )
-    return offline.lesson_page(lesson, tongue, step), lesson.id
+    return offline.lesson_page(lesson, lang, step), lesson.id
 
 
 def _export(arguments: argparse.Namespace) -> int:
-    html, name = page(arguments.what, asked(arguments), arguments.step)
+    html, name = page(arguments.what, output_language(arguments), arguments.step)
     path = arguments.output or f"{name}.html"
-    html = files.sealed(html, "export", "<!-- {} -->")
+    html = files.add_checksum(html, "export", "<!-- {} -->")
     files.write(path, html, arguments.force, own=_is_exported)
-    made = printed("export.made", system_language(), path=path, bytes=len(html.encode()))
-    print(made, file=files.aside(path))
+    message = console_text("export.made", system_language(), path=path, bytes=len(html.encode()))
+    print(message, file=files.status_stream(path))
     return OK
 
 
 def _is_exported(text: str) -> bool:
     """Return whether `text` was written by `export`, including older, unsealed output."""
     unsealed = 'data-baked="recording"' in text and text.rstrip().endswith("</html>")
-    return unsealed or files.is_sealed(text, "export")
+    return unsealed or files.has_valid_checksum(text, "export")

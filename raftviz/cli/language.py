@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 
 from raftviz import narrate
-from raftviz.i18n.errors import USUAL
+from raftviz.i18n.errors import DEFAULT_LANGUAGE
 from raftviz.i18n.locale import system_language
 
 
@@ -13,21 +13,21 @@ def add_lang(command: argparse.ArgumentParser) -> None:
     """Add the `--lang` option to a subcommand."""
     command.add_argument(
         "--lang", default=None, metavar="LANGUAGE",
-        help=f"language: {' or '.join(narrate.languages())} (default: the system's language, or {USUAL})",
+        help=f"language: {' or '.join(narrate.languages())} (default: the system's language, or {DEFAULT_LANGUAGE})",
     )  # fmt: skip
 
 
-def asked(arguments: argparse.Namespace, for_people: bool = True) -> str:
+def output_language(arguments: argparse.Namespace, human_readable: bool = True) -> str:
     """Return the output language from `--lang`, and raise Error if it is unsupported.
 
-    Without the option, use the system language if `for_people` is true. Otherwise use the default
+    Without the option, use the system language if `human_readable` is true. Otherwise use the default
     language, so that machine-readable output is the same on every system.
     """
     if arguments.lang is not None:
         return narrate.spoken(arguments.lang)
-    return system_language() if for_people else USUAL
+    return system_language() if human_readable else DEFAULT_LANGUAGE
 
 
-def of_people(arguments: argparse.Namespace) -> str:
+def diagnostic_language(arguments: argparse.Namespace) -> str:
     """Return the language for diagnostics: a valid `--lang`, or else the system language."""
     return narrate.language(getattr(arguments, "lang", None) or "") or system_language()

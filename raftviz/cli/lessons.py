@@ -7,10 +7,10 @@ from typing import Any
 
 from raftviz import lessons
 from raftviz.cli.exit_codes import OK
-from raftviz.cli.language import add_lang, asked
+from raftviz.cli.language import add_lang, output_language
 
 
-def add_to(commands: Any) -> None:
+def register(commands: Any) -> None:
     """Register the `lessons` subcommand."""
     listing = commands.add_parser("lessons", help="list the lessons, each with its id and title")
     add_lang(listing)
@@ -18,7 +18,7 @@ def add_to(commands: Any) -> None:
 
 
 def _lessons(arguments: argparse.Namespace) -> int:
-    lang = asked(arguments)
+    lang = output_language(arguments)
     for lesson in lessons.library():
         print(f"{lesson.id:<24}{lesson.texts.get(lang, lesson).title}")
     return OK

@@ -9,16 +9,16 @@ from typing import Any
 
 from raftviz import lessons
 from raftviz.cli.exit_codes import OK
-from raftviz.cli.language import add_lang, asked
+from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import add_output
 from raftviz.errors import LessonError
-from raftviz.i18n.console import printed
+from raftviz.i18n.console import console_text
 from raftviz.i18n.locale import system_language
 from raftviz.utils import files
 from raftviz.utils.program_name import program_name
 
 
-def add_to(commands: Any) -> None:
+def register(commands: Any) -> None:
     """Register the `new` subcommand."""
     new = commands.add_parser("new", help="start a lesson: write a small one that works")
     new.add_argument(
@@ -30,16 +30,18 @@ def add_to(commands: Any) -> None:
 
 
 def _new(arguments: argparse.Namespace) -> int:
-    name, lang = arguments.id, asked(arguments)
+    name, lang = arguments.id, output_language(arguments)
     if not re.fullmatch(r"[a-z0-9]+(-[a-z0-9]+)*", name) or len(name) > 60:
         raise LessonError(kind="new.id", name=repr(name))
     path = arguments.output or f"{name}.yaml"
     if any(lesson.id == name for lesson in lessons.library()):
-        print(f"raftviz: {printed('new.shipped', system_language(), name=name)}", file=sys.stderr)
+        print(
+            f"raftviz: {console_text('new.shipped', system_language(), name=name)}", file=sys.stderr
+        )
     title = name.replace("-", " ").capitalize()
     files.write(path, lessons.beginning(name, title, lang), arguments.force)
-    if path != files.STANDARD:
-        facts = {"path": path, "margin": " " * len(path), "program": program_name()}
+    if path != files.STDIO:
+        params = {"path": path, "margin": " " * len(path), "program": program_name()}
         for key in ("new.run", "new.check", "new.serve"):
-            print(printed(key, system_language(), **facts))
+            print(console_text(key, system_language(), **params))
     return OK

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import argparse
 
-EVENTS_MOST = 1_000_000
+DEFAULT_MAX_EVENTS = 1_000_000
 """Default limit on the events in a replayed session, which `--max-events` overrides."""
 
 
-def add_output(command: argparse.ArgumentParser, usual: str) -> None:
-    """Add the `--output` and `--force` options to a subcommand. `usual` describes the default file."""
+def add_output(command: argparse.ArgumentParser, default: str) -> None:
+    """Add the `--output` and `--force` options to a subcommand. `default` describes the default file."""
     command.add_argument(
         "-o", "--output", metavar="FILE", default=None,
-        help=f"where to write, - for standard output (default: {usual})",
+        help=f"where to write, - for standard output (default: {default})",
     )  # fmt: skip
     command.add_argument("--force", action="store_true", help="replace a file that exists")
 
@@ -20,6 +20,6 @@ def add_output(command: argparse.ArgumentParser, usual: str) -> None:
 def add_max_events(command: argparse.ArgumentParser) -> None:
     """Add the `--max-events` option, which limits session replay, to a subcommand."""
     command.add_argument(
-        "--max-events", type=int, default=EVENTS_MOST, metavar="N",
-        help=f"refuse a session with more events (default: {EVENTS_MOST:,}, about a minute)",
+        "--max-events", type=int, default=DEFAULT_MAX_EVENTS, metavar="N",
+        help=f"refuse a session with more events (default: {DEFAULT_MAX_EVENTS:,}, about a minute)",
     )  # fmt: skip

@@ -17,22 +17,22 @@ class ProgressLine:
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock
         self._terminal = sys.stderr.isatty()
-        self._every = REDRAWN_SECONDS if self._terminal else SILENT_SECONDS
-        self._next = clock() + self._every
+        self._interval = REDRAWN_SECONDS if self._terminal else SILENT_SECONDS
+        self._next = clock() + self._interval
         self._width = 0
 
-    def tell(self, words: Callable[[], str]) -> None:
-        """Call `words` and print its result as the progress text, but only if an update is due."""
+    def update(self, get_text: Callable[[], str]) -> None:
+        """Call `get_text` and print its result as the progress text, but only if an update is due."""
         if self._clock() < self._next:
             return
-        told = words()
+        text = get_text()
         if self._terminal:
-            sys.stderr.write(f"\r{told.ljust(self._width)}")
-            self._width = len(told)
+            sys.stderr.write(f"\r{text.ljust(self._width)}")
+            self._width = len(text)
         else:
-            sys.stderr.write(f"raftviz: {told}\n")
+            sys.stderr.write(f"raftviz: {text}\n")
         sys.stderr.flush()
-        self._next = self._clock() + self._every
+        self._next = self._clock() + self._interval
 
     def end(self) -> None:
         """Erase the progress line from the terminal."""

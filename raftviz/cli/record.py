@@ -12,15 +12,15 @@ from typing import Any
 
 from raftviz import lessons
 from raftviz.cli.exit_codes import FAILED, OK
-from raftviz.cli.language import add_lang, asked
+from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import add_max_events, add_output
-from raftviz.cli.saved_session import in_file, open_session
-from raftviz.i18n.console import printed
+from raftviz.cli.saved_session import errors_in_file, open_session
+from raftviz.i18n.console import console_text
 from raftviz.i18n.locale import system_language
 from raftviz.utils import files
 
 
-def add_to(commands: Any) -> None:
+def register(commands: Any) -> None:
     """Register the `record` subcommand."""
     record = commands.add_parser("record", help="turn a saved session into a lesson")
     record.add_argument("file", metavar="FILE", help="a saved session")
@@ -37,25 +37,25 @@ def add_to(commands: Any) -> None:
 
 
 def _record(arguments: argparse.Namespace) -> int:
-    lang = asked(arguments)
+    lang = output_language(arguments)
     loaded = open_session(arguments.file, system_language(), arguments.max_events)
-    with in_file(arguments.file):
+    with errors_in_file(arguments.file):
         line = loaded.line(arguments.branch)
-    title = loaded.title or Path(files.called(arguments.file)).stem
+    title = loaded.title or Path(files.display_name(arguments.file)).stem
     name = arguments.id or lessons.id_of(title)
-    text = lessons.recorded(line.simulation, name, title, lang, _script(loaded.lesson))
+    text = lessons.recorded(line.simulation, name, title, lang, _builtin_lesson(loaded.lesson))
     run = lessons.run(lessons.loads(text, f"{name}.yaml"))
     path = arguments.output or f"{name}.yaml"
     files.write(path, text, arguments.force)
-    made = printed(
+    message = console_text(
         "record.made", system_language(), path=path, steps=len(run.steps), branch=line.id
     )
-    print(made, file=files.aside(path))
+    print(message, file=files.status_stream(path))
     for failure in run.failures:
         print(f"raftviz: {failure}", file=sys.stderr)
     return OK if run.ok else FAILED
 
 
-def _script(name: str | None) -> lessons.Lesson | None:
+def _builtin_lesson(name: str | None) -> lessons.Lesson | None:
     """Return the built-in lesson with the id `name`, or None."""
     return next((lesson for lesson in lessons.library() if lesson.id == name), None)

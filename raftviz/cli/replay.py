@@ -9,23 +9,23 @@ from typing import Any
 
 from raftviz.cli.data_output import print_document, print_events, print_trace
 from raftviz.cli.exit_codes import FAILED, OK
-from raftviz.cli.language import add_lang, asked, of_people
+from raftviz.cli.language import add_lang, diagnostic_language, output_language
 from raftviz.cli.options import add_max_events
-from raftviz.cli.plain_output import tell_events
-from raftviz.cli.saved_session import in_file, open_session
-from raftviz.i18n.console import printed
+from raftviz.cli.plain_output import print_narration
+from raftviz.cli.saved_session import errors_in_file, open_session
+from raftviz.i18n.console import console_text
 from raftviz.simulation import Simulation
 from raftviz.utils import files
 
 FORMATS: dict[str, Callable[[Simulation, str], None]] = {
-    "told": tell_events,
+    "told": print_narration,
     "document": print_document,
     "events": print_events,
     "trace": print_trace,
 }
 
 
-def add_to(commands: Any) -> None:
+def register(commands: Any) -> None:
     """Register the `replay` subcommand."""
     replay = commands.add_parser(
         "replay", help="run a saved session again and check that the result is the same"
@@ -46,14 +46,14 @@ def add_to(commands: Any) -> None:
 
 def _replay(arguments: argparse.Namespace) -> int:
     """Replay a saved session, print one branch, and return FAILED if the replay diverged."""
-    lang = asked(arguments, for_people=arguments.format == "told")
-    loaded = open_session(arguments.file, of_people(arguments), arguments.max_events)
-    with in_file(arguments.file):
+    lang = output_language(arguments, human_readable=arguments.format == "told")
+    loaded = open_session(arguments.file, diagnostic_language(arguments), arguments.max_events)
+    with errors_in_file(arguments.file):
         line = loaded.line(arguments.branch)
     if arguments.format != "told":
-        files.as_data()
+        files.use_utf8_stdout()
     FORMATS[arguments.format](line.simulation, lang)
     for branch in loaded.differs:
-        differs = printed("replay.differs", of_people(arguments), branch=branch)
+        differs = console_text("replay.differs", diagnostic_language(arguments), branch=branch)
         print(f"raftviz: {differs}", file=sys.stderr)
     return FAILED if loaded.differs else OK

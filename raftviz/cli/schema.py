@@ -12,7 +12,7 @@ from raftviz.session import schema as session_shape
 from raftviz.utils import files
 
 
-def add_to(commands: Any) -> None:
+def register(commands: Any) -> None:
     """Register the `schema` subcommand."""
     schema = commands.add_parser("schema", help="print a JSON Schema, for editors and programs")
     schema.add_argument(
@@ -30,7 +30,7 @@ def add_to(commands: Any) -> None:
 
 
 def _schema(arguments: argparse.Namespace) -> int:
-    files.as_data()
+    files.use_utf8_stdout()
     if arguments.of == "session":
         schema = session_shape.session_schema()
     else:

@@ -7,7 +7,7 @@ import sys
 from typing import Any
 
 from raftviz import lessons
-from raftviz.cli.language import of_people
+from raftviz.cli.language import diagnostic_language
 from raftviz.errors import Error, LessonError
 from raftviz.utils import files as text_files
 
@@ -15,7 +15,7 @@ OPTIONS = ("--host", "--port", "--lesson")
 """Options that imply `serve` when no command is given."""
 
 
-def add_to(commands: Any) -> None:
+def register(commands: Any) -> None:
     """Register the `serve` subcommand."""
     serve = commands.add_parser("serve", help="start the server for browsers")
     serve.add_argument("--host", default=None, help="address to listen on (default: 127.0.0.1)")
@@ -37,11 +37,11 @@ def _serve(arguments: argparse.Namespace) -> int:
     from raftviz.server import serve
 
     for file in arguments.lesson:
-        if file == text_files.STANDARD:
+        if file == text_files.STDIO:
             raise LessonError(kind="serve.input")
         # Load the lesson here to report errors before the server starts.
         for warning in lessons.load(file).warnings:
-            print(f"raftviz: {warning.said(of_people(arguments))}", file=sys.stderr)
+            print(f"raftviz: {warning.said(diagnostic_language(arguments))}", file=sys.stderr)
     # Built-in lessons are always served.
     files = [file for file in arguments.lesson if not lessons.is_shipped(file)]
     serve(host=arguments.host, port=arguments.port, lesson_files=files)

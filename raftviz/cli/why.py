@@ -9,7 +9,7 @@ from typing import Any
 from raftviz import lessons, narrate
 from raftviz.cli import plain_output
 from raftviz.cli.exit_codes import OK
-from raftviz.cli.language import add_lang, asked
+from raftviz.cli.language import add_lang, output_language
 from raftviz.cli.options import add_max_events
 from raftviz.cli.saved_session import open_session
 from raftviz.engine.diagnosis import WaitAnswer
@@ -17,7 +17,7 @@ from raftviz.errors import Error
 from raftviz.simulation import Simulation
 
 
-def add_to(commands: Any) -> None:
+def register(commands: Any) -> None:
     """Register the `why` subcommand."""
     why = commands.add_parser(
         "why", help="explain what waits in a lesson or a saved session, and for what"
@@ -38,7 +38,7 @@ def add_to(commands: Any) -> None:
 
 
 def _why(arguments: argparse.Namespace) -> int:
-    lang = asked(arguments)
+    lang = output_language(arguments)
     for title, simulation, seq in _moments(arguments):
         if title:
             print(f"\n{title}")
@@ -46,8 +46,9 @@ def _why(arguments: argparse.Namespace) -> int:
         for answer in simulation.waiting(seq):
             if answer.main or (everything and answer.about[0] != "link"):
                 print(_heading(answer, lang))
-                plain_output.paragraph(
-                    plain_output.reason(answer, lang), narrate.wait_sources(answer.reason.said)
+                plain_output.print_paragraph(
+                    plain_output.explain_wait(answer, lang),
+                    narrate.wait_sources(answer.reason.said),
                 )
     return OK
 
@@ -57,10 +58,12 @@ def _moments(arguments: argparse.Namespace) -> Iterator[tuple[str, Simulation, i
     if arguments.what.lower().endswith(".json"):
         if arguments.step is not None:
             raise Error(kind="session.step.why", where="--step")
-        line = open_session(arguments.what, asked(arguments), arguments.max_events).line(None)
+        line = open_session(arguments.what, output_language(arguments), arguments.max_events).line(
+            None
+        )
         yield "", line.simulation, arguments.event
         return
-    run = lessons.told_in(lessons.run(lessons.find(arguments.what)), asked(arguments))
+    run = lessons.told_in(lessons.run(lessons.find(arguments.what)), output_language(arguments))
     if arguments.event is not None:
         yield "", run.simulation, arguments.event
         return

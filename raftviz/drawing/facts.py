@@ -11,15 +11,15 @@ from raftviz.engine.state_lines import entry_text
 from raftviz.protocols.description import Description, RoleKind
 
 #: The page's color name for each kind of role.
-_OF_KIND = {
-    RoleKind.LISTENING: "follower",
-    RoleKind.ASKING: "candidate",
+_COLOR_BY_ROLE_KIND = {
+    RoleKind.PASSIVE: "follower",
+    RoleKind.CAMPAIGNING: "candidate",
     RoleKind.LEADING: "leader",
 }
 _TENTATIVE = "precandidate"
 
 #: The one-character symbol for a node, by color name.
-SIGNS = {
+SYMBOLS = {
     "leader": "◉",
     "candidate": "◌",
     "precandidate": "◌",
@@ -29,7 +29,7 @@ SIGNS = {
 }
 
 #: The page's colors, for a white background.
-INKS = {
+COLORS = {
     "leader": "#1b7f5a",
     "candidate": "#cf8207",
     "precandidate": "#b3873a",
@@ -45,29 +45,29 @@ Point = tuple[float, float]
 """An (x, y) position, with y pointing down."""
 
 
-def place(index: int, count: int) -> Point:
+def ring_position(index: int, count: int) -> Point:
     """Return the position of node `index` of `count` on a unit circle, clockwise from the top."""
     angle = 2 * math.pi * index / count - math.pi / 2
     return math.cos(angle), math.sin(angle)
 
 
-def how(node: Mapping[str, Any]) -> str:
+def node_status(node: Mapping[str, Any]) -> str:
     """Return a node's status: "crashed", "paused" or the name of its role."""
     if node["crashed"]:
         return "crashed"
     return "paused" if node["paused"] else str(node["state"])
 
 
-def ink_of(node: Mapping[str, Any], protocol: Description | None) -> str:
+def color_name(node: Mapping[str, Any], protocol: Description | None) -> str:
     """Return the name of a node's color, based on its kind of role or on being crashed or paused.
 
     Without a `protocol`, the role name is used as the color name.
     """
-    now = how(node)
-    if protocol is None or now != node["state"]:
-        return now
-    role = protocol.role(now)
-    return _TENTATIVE if role.tentative else _OF_KIND[role.kind]
+    status = node_status(node)
+    if protocol is None or status != node["state"]:
+        return status
+    role = protocol.role(status)
+    return _TENTATIVE if role.tentative else _COLOR_BY_ROLE_KIND[role.kind]
 
 
 def label(name: str, protocol: Description | None) -> str:
@@ -86,7 +86,7 @@ def short_entry(entry: Mapping[str, Any]) -> str:
     return entry_text(entry).strip("()").removeprefix("set, ")
 
 
-def cut(view: Mapping[str, Any], start: str, end: str) -> bool:
+def is_cut(view: Mapping[str, Any], start: str, end: str) -> bool:
     """Return whether the link from node `start` to node `end` is cut."""
     link = view["links"].get(f"{start}>{end}")
     return bool(link and link["cut"])
@@ -100,35 +100,35 @@ def pairs(names: Sequence[str]) -> Iterator[tuple[str, str]]:
 
 
 @dataclass(frozen=True, slots=True)
-class Flying:
-    """An in-flight message between two nodes. `way` is its progress, from 0 to 1."""
+class DrawnMessage:
+    """An in-flight message between two nodes. `progress` is its progress, from 0 to 1."""
 
     kind: str
     reply: bool
     start: str
     end: str
-    way: float
+    progress: float
 
 
-def flying(view: Mapping[str, Any]) -> list[Flying]:
+def in_flight_messages(view: Mapping[str, Any]) -> list[DrawnMessage]:
     """Return the messages in flight between nodes, in the order in which they were sent."""
     found = []
     for message in view["messages"].values():
         if message["from"] in view["nodes"] and message["to"] in view["nodes"]:
             sent, arrives = message["sent"], message["arrives"]
-            way = (view["time"] - sent) / (arrives - sent) if arrives > sent else 0.5
+            progress = (view["time"] - sent) / (arrives - sent) if arrives > sent else 0.5
             found.append(
-                Flying(
+                DrawnMessage(
                     message["type"],
                     bool(message["reply"]),
                     message["from"],
                     message["to"],
-                    min(1.0, max(0.0, way)),
+                    min(1.0, max(0.0, progress)),
                 )
             )
     return found
 
 
-def committed_to(view: Mapping[str, Any]) -> int:
+def max_commit_index(view: Mapping[str, Any]) -> int:
     """Return the highest commitIndex of any node in `view`."""
     return max(int(node["commitIndex"]) for node in view["nodes"].values())

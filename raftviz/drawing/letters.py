@@ -6,11 +6,19 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from raftviz.drawing.facts import SIGNS, cut, flying, ink_of, pairs, place, short_term
+from raftviz.drawing.facts import (
+    SYMBOLS,
+    color_name,
+    in_flight_messages,
+    is_cut,
+    pairs,
+    ring_position,
+    short_term,
+)
 from raftviz.protocols.description import Description
 
 WIDTH, HEIGHT = 44, 13
-FULL = 5
+MAX_NODES_WITH_LINKS = 5
 """Largest cluster for which all links are drawn. Larger ones show only cuts and messages."""
 
 _ARROWS = {(0, 1): "↓", (0, -1): "↑", (1, 0): "→", (-1, 0): "←"}
@@ -35,38 +43,38 @@ def letters(view: Mapping[str, Any], protocol: Description | None = None) -> Dra
     `protocol` is the description of the protocol that the cluster runs.
     """
     names = list(view["nodes"])
-    sheet = [[InkedText(" ", "")] * WIDTH for _ in range(HEIGHT)]
+    grid = [[InkedText(" ", "")] * WIDTH for _ in range(HEIGHT)]
 
-    def put(x: int, y: int, sign: str, ink: str) -> None:
+    def put(x: int, y: int, char: str, ink: str) -> None:
         if 0 <= x < WIDTH and 0 <= y < HEIGHT:
-            sheet[y][x] = InkedText(sign, ink)
+            grid[y][x] = InkedText(char, ink)
 
     for first, second in pairs(names):
-        there, back = cut(view, first, second), cut(view, second, first)
-        way = list(_line(_spot(first, names), _spot(second, names)))
-        for x, y in way if len(names) <= FULL and not (there and back) else ():
+        there, back = is_cut(view, first, second), is_cut(view, second, first)
+        cells = list(_line(_cell_of(first, names), _cell_of(second, names)))
+        for x, y in cells if len(names) <= MAX_NODES_WITH_LINKS and not (there and back) else ():
             put(x, y, "·", "link")
         if there or back:
-            x, y = way[len(way) // 2]
+            x, y = cells[len(cells) // 2]
             put(x, y, "╳", "cut")
-    for each in flying(view):
-        start, end = _spot(each.start, names), _spot(each.end, names)
-        way = list(_line(start, end))
-        x, y = way[round((0.25 + each.way / 2) * (len(way) - 1))]
+    for each in in_flight_messages(view):
+        start, end = _cell_of(each.start, names), _cell_of(each.end, names)
+        cells = list(_line(start, end))
+        x, y = cells[round((0.25 + each.progress / 2) * (len(cells) - 1))]
         put(x, y, _arrow(start, end), "message")
     for name in names:
         node = view["nodes"][name]
-        ink = ink_of(node, protocol)
-        words = f"{SIGNS[ink]} {name[:8]} {short_term(node['term'], protocol)}"
-        x, y = _spot(name, names)
-        left = min(max(0, x - len(words) // 2), WIDTH - len(words))
-        for i, sign in enumerate(words):
-            put(left + i, y, sign, ink)
-    return tuple(tuple(_joined(line)) for line in sheet)
+        ink = color_name(node, protocol)
+        label = f"{SYMBOLS[ink]} {name[:8]} {short_term(node['term'], protocol)}"
+        x, y = _cell_of(name, names)
+        left = min(max(0, x - len(label) // 2), WIDTH - len(label))
+        for i, char in enumerate(label):
+            put(left + i, y, char, ink)
+    return tuple(tuple(_merge_spans(line)) for line in grid)
 
 
-def _spot(name: str, names: list[str]) -> tuple[int, int]:
-    x, y = place(names.index(name), len(names))
+def _cell_of(name: str, names: list[str]) -> tuple[int, int]:
+    x, y = ring_position(names.index(name), len(names))
     return round(WIDTH / 2 + x * (WIDTH / 2 - 7)), round((HEIGHT - 1) / 2 * (1 + y))
 
 
@@ -88,7 +96,7 @@ def _arrow(start: tuple[int, int], end: tuple[int, int]) -> str:
     return _ARROWS[0, turn[1]] if abs(dy) > 2 * abs(dx) else _SLANTS[turn]
 
 
-def _joined(line: list[InkedText]) -> Iterator[InkedText]:
+def _merge_spans(line: list[InkedText]) -> Iterator[InkedText]:
     """Merge adjacent spans of the same color, and drop the blank space at the end of the line."""
     text, ink = "", ""
     for piece in line:

@@ -1,7 +1,7 @@
 """Applying and undoing event changes on a view, the visible state of a cluster.
 
 A view consists of nested dicts, with lists for logs. A path ("nodes", name, field) addresses a node
-field, for which None is an ordinary value unless the field is in `RARE`. For any other path, None
+field, for which None is an ordinary value unless the field is in `OPTIONAL_FIELDS`. For any other path, None
 removes the item. Logs grow and shrink only at the end.
 """
 
@@ -16,7 +16,7 @@ from raftviz.protocols.base import Change
 
 View = dict[str, Any]
 
-RARE = tuple(row.name for row in node_fields.FIELDS if row.rare)
+OPTIONAL_FIELDS = tuple(row.name for row in node_fields.FIELDS if row.rare)
 """Optional node fields. None removes them, so they do not appear in runs that never use them."""
 
 
@@ -35,22 +35,24 @@ def empty_view() -> View:
 
 def put(view: View, path: tuple[str | int, ...], value: Any) -> None:
     """Set the value at `path` in a view, or remove it if `value` is None and the item is optional."""
-    place: Any = view
+    container: Any = view
     for step in path[:-1]:
-        place = place[step]
+        container = container[step]
     last: Any = path[-1]
-    if isinstance(place, list):
+    if isinstance(container, list):
         if value is None:
-            assert last == len(place) - 1, path
-            place.pop()
-        elif last == len(place):
-            place.append(value)
+            assert last == len(container) - 1, path
+            container.pop()
+        elif last == len(container):
+            container.append(value)
         else:
-            place[last] = value
-    elif value is None and not (path[0] == "nodes" and len(path) == 3 and last not in RARE):
-        place.pop(last, None)
+            container[last] = value
+    elif value is None and not (
+        path[0] == "nodes" and len(path) == 3 and last not in OPTIONAL_FIELDS
+    ):
+        container.pop(last, None)
     else:
-        place[last] = value
+        container[last] = value
 
 
 def apply(view: View, changes: Iterable[Change]) -> None:

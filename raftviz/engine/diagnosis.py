@@ -21,19 +21,19 @@ from raftviz.engine.core.network import PERFECT, Link
 from raftviz.errors import CommandError, LimitError
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.waits import (
-    Asking,
-    Confirmed,
+    CommandSequence,
+    CommittedEntry,
+    LastRequest,
+    RawCommand,
     Reason,
     Situation,
     Topic,
     Wait,
-    Way,
-    WrittenCommand,
-    said,
+    phrase,
 )
 
 
-class KnownOnce(Protocol):
+class CommitLookup(Protocol):
     """A lookup, by log index, of every entry that has ever been committed."""
 
     @property
@@ -46,7 +46,7 @@ class KnownOnce(Protocol):
         ...
 
 
-def situation(cluster: Cluster, known: KnownOnce, then: Cluster | None = None) -> Situation:
+def situation(cluster: Cluster, known: CommitLookup, then: Cluster | None = None) -> Situation:
     """Build a global snapshot of a cluster that is between steps.
 
     If `then` is given, it is a copy taken during the last step, and the snapshot describes that
@@ -54,9 +54,9 @@ def situation(cluster: Cluster, known: KnownOnce, then: Cluster | None = None) -
     """
     seen = cluster if then is None else then
 
-    def confirmed(index: int) -> Confirmed | None:
+    def confirmed(index: int) -> CommittedEntry | None:
         found = known(index)
-        return None if found is None else Confirmed(*found)
+        return None if found is None else CommittedEntry(*found)
 
     return Situation(
         states={
@@ -65,9 +65,9 @@ def situation(cluster: Cluster, known: KnownOnce, then: Cluster | None = None) -
             else cluster.nodes[node_id].state
             for node_id, shown in seen.shown.items()
         },
-        own=seen.own,
-        still=_still(seen),
-        cuts=[key for key in seen.network.pairs() if not _passes(seen.network.link(key))],
+        own=seen.node_rules,
+        still=_impaired_nodes(seen),
+        cuts=[key for key in seen.network.pairs() if not _can_deliver(seen.network.link(key))],
         travelling=[
             flight
             for flight in cluster.flights.values()
@@ -82,12 +82,12 @@ def situation(cluster: Cluster, known: KnownOnce, then: Cluster | None = None) -
     )
 
 
-def _passes(link: Link) -> bool:
+def _can_deliver(link: Link) -> bool:
     """Return whether a link can deliver any messages."""
     return not link.cut and link.loss < 1
 
 
-def _still(cluster: Cluster) -> dict[NodeId, list[str]]:
+def _impaired_nodes(cluster: Cluster) -> dict[NodeId, list[str]]:
     """Map each impaired node to its reasons: "down", "paused" or "disk"."""
     reasons = (("down", cluster.crashed), ("paused", cluster.paused), ("disk", cluster.stalled))
     found = {
@@ -96,26 +96,26 @@ def _still(cluster: Cluster) -> dict[NodeId, list[str]]:
     return {node_id: why for node_id, why in found.items() if why}
 
 
-def _asking(cluster: Cluster, name: str) -> Asking:
+def _asking(cluster: Cluster, name: str) -> LastRequest:
     client = cluster.clients[name]
-    place = "there"
-    if client.next_attempt in cluster.agenda:
-        place = "away"
-    elif client.arrival in cluster.held.get(client.to, ()):
-        place = "door"
+    position = "there"
+    if client.retry_key in cluster.scheduler:
+        position = "away"
+    elif client.arrival_key in cluster.held.get(client.to, ()):
+        position = "door"
     request = client.request
     outcome = "gave_up" if client.why == "gave_up" else client.outcome
-    to = client.next_to if place == "away" and client.next_to else client.to
-    return Asking(name, request.serial, to, request.operation, outcome, place)
+    to = client.next_to if position == "away" and client.next_to else client.to
+    return LastRequest(name, request.serial, to, request.operation, outcome, position)
 
 
-EVENTS_MAX = 5_000
+MAX_TRIAL_EVENTS = 5_000
 """Maximum number of events in one trial."""
 
-SHORTENED_MAX = 8
+MAX_MINIMIZED_LENGTH = 8
 """Maximum length of a fix that is minimized by trying it without each command."""
 
-BY_ITSELF = ("heartbeat", "timeout", "timer", "advance")
+AUTOMATIC_COMMANDS = ("heartbeat", "timeout", "timer", "advance")
 """Commands whose effect also occurs on its own when timers are automatic."""
 
 
@@ -131,47 +131,47 @@ class WaitAnswer:
     about: Topic
     reason: Reason
     passes: bool
-    helps: Way
+    helps: CommandSequence
     main: bool
 
 
-def answers(
-    cluster: Cluster, known: KnownOnce, then: Cluster | None = None
+def diagnose(
+    cluster: Cluster, known: CommitLookup, then: Cluster | None = None
 ) -> Iterator[WaitAnswer]:
     """Yield a diagnosis for everything that is blocked in a cluster. See `situation` for `then`."""
-    yield from _answers(cluster, situation(cluster, known, then), _Trials(cluster, known))
+    yield from _diagnose(cluster, situation(cluster, known, then), _Trials(cluster, known))
 
 
-def _answers(cluster: Cluster, now: Situation, trials: _Trials) -> Iterator[WaitAnswer]:
+def _diagnose(cluster: Cluster, now: Situation, trials: _Trials) -> Iterator[WaitAnswer]:
     for wait in cluster.rules.waits(now):
-        way = trials.way_out(wait)
-        passes = way == () or (way is not None and not now.by_hand and _comes_by_itself(way))
-        helps = () if way is None or passes else way
+        fix = trials.find_fix(wait)
+        passes = fix == () or (fix is not None and not now.by_hand and _is_automatic(fix))
+        helps = () if fix is None or passes else fix
         reason = wait.reason
-        if cluster.mistaken:
-            reason = replace(reason, said=(*reason.said, said("waits.mistaken")))
+        if cluster.has_bugs:
+            reason = replace(reason, said=(*reason.said, phrase("waits.mistaken")))
         yield WaitAnswer(wait.about, reason, passes, helps, wait.main)
-    yield from _standing_still(now, f"{cluster.protocol.phrases}waits")
+    yield from _diagnose_faults(now, f"{cluster.protocol.phrase_prefix}waits")
 
 
-def _comes_by_itself(way: Way) -> bool:
-    return all(name in BY_ITSELF for command in way for name in command)
+def _is_automatic(fix: CommandSequence) -> bool:
+    return all(name in AUTOMATIC_COMMANDS for command in fix for name in command)
 
 
-def _standing_still(now: Situation, stem: str) -> Iterator[WaitAnswer]:
+def _diagnose_faults(now: Situation, stem: str) -> Iterator[WaitAnswer]:
     """Yield diagnoses for impaired nodes and cut links. `stem` is the protocol's catalog prefix."""
     for node, reasons in now.still.items():
-        told = tuple(said(f"{stem}.{why}", node=node) for why in reasons)
-        ends: dict[str, WrittenCommand] = {"down": {"restart": node}, "paused": {"resume": node}}
+        phrases = tuple(phrase(f"{stem}.{why}", node=node) for why in reasons)
+        ends: dict[str, RawCommand] = {"down": {"restart": node}, "paused": {"resume": node}}
         helps = tuple(ends.get(why, {"resume": {"disk": node}}) for why in reasons)
-        yield WaitAnswer(("node", node), Reason(told), False, helps, True)
+        yield WaitAnswer(("node", node), Reason(phrases), False, helps, True)
     for source, target in now.cuts:
-        cut = said(f"{stem}.cut", **{"from": source, "to": target})
-        mend: WrittenCommand = {"heal": {"from": source, "to": target}}
-        yield WaitAnswer(("link", source, target), Reason((cut,)), False, (mend,), False)
+        cut = phrase(f"{stem}.cut", **{"from": source, "to": target})
+        heal: RawCommand = {"heal": {"from": source, "to": target}}
+        yield WaitAnswer(("link", source, target), Reason((cut,)), False, (heal,), False)
 
 
-_NOTHING = repr(())
+_NO_COMMANDS = repr(())
 """The cache key of the empty command sequence."""
 
 
@@ -182,82 +182,83 @@ class _Trials:
     is reused if both clusters settle to the same state.
     """
 
-    def __init__(self, cluster: Cluster, known: KnownOnce, before: _Trials | None = None) -> None:
+    def __init__(
+        self, cluster: Cluster, known: CommitLookup, before: _Trials | None = None
+    ) -> None:
         self._known = known
         self._tried: dict[str, tuple[Cluster, Situation] | None] = {}
-        first = _to_try(cluster)
+        first = _trial_copy(cluster)
         # Ignore random loss, because a fix must not depend on luck.
         first.network.links = {
             key: link if link.cut or link.loss >= 1 else PERFECT
             for key, link in first.network.links.items()
         }
-        self._tried[_NOTHING] = self._settled(first)
-        if before is not None and self._comes_to_the_same(before):
+        self._tried[_NO_COMMANDS] = self._settled(first)
+        if before is not None and self._settles_like(before):
             self._tried = before._tried
 
-    def _comes_to_the_same(self, other: _Trials) -> bool:
+    def _settles_like(self, other: _Trials) -> bool:
         """Return whether both clusters reach the same state once all in-flight messages have arrived."""
-        ends = [each._tried[_NOTHING] for each in (self, other)]
+        ends = [each._tried[_NO_COMMANDS] for each in (self, other)]
         if None in ends:
             return False
         (one, now), (two, then) = (end for end in ends if end is not None)
         return (
-            (one.now_us, one.occurrences, one.next_message)
-            == (two.now_us, two.occurrences, two.next_message)
+            (one.now_us, one.steps, one.next_message) == (two.now_us, two.steps, two.next_message)
             and one.network.links == two.network.links
             and (now.states, now.still, now.clients) == (then.states, then.still, then.clients)
         )
 
-    def way_out(self, wait: Wait) -> Way | None:
+    def find_fix(self, wait: Wait) -> CommandSequence | None:
         """Return the first candidate fix that resolves `wait`, minimized, or None if none does.
 
         The fix is empty if delivering the in-flight messages is enough.
         """
-        for way in ((), *wait.reason.ways):
-            for length in range(len(way) + 1):
-                after = self._after(way[:length])
+        for fix in ((), *wait.reason.ways):
+            for length in range(len(fix) + 1):
+                after = self._after(fix[:length])
                 if after is None:
                     break
                 if wait.over(after[1]):
-                    return self._shortened(wait, way[:length])
+                    return self._minimize(wait, fix[:length])
         return None
 
-    def _shortened(self, wait: Wait, way: Way) -> Way:
+    def _minimize(self, wait: Wait, fix: CommandSequence) -> CommandSequence:
         """Remove rejected commands from a fix and, if it is short, any that are unnecessary."""
-        way = self._accepted(way)
-        if len(way) > SHORTENED_MAX:
-            return way
-        for place in reversed(range(len(way) - 1)):
-            shorter = way[:place] + way[place + 1 :]
+        fix = self._accepted(fix)
+        if len(fix) > MAX_MINIMIZED_LENGTH:
+            return fix
+        for position in reversed(range(len(fix) - 1)):
+            shorter = fix[:position] + fix[position + 1 :]
             after = self._after(shorter)
             if after is not None and wait.over(after[1]):
-                way = shorter
-        return self._accepted(way)
+                fix = shorter
+        return self._accepted(fix)
 
-    def _accepted(self, way: Way) -> Way:
+    def _accepted(self, fix: CommandSequence) -> CommandSequence:
         """Return the commands of a fix that the cluster does not reject."""
         return tuple(
             command
-            for place, command in enumerate(way)
-            if self._after(way[: place + 1]) is not self._after(way[:place])
+            for position, command in enumerate(fix)
+            if self._after(fix[: position + 1]) is not self._after(fix[:position])
         )
 
-    def _after(self, way: Way) -> tuple[Cluster, Situation] | None:
-        """Return the settled cluster and its snapshot after running the commands in `way`.
+    def _after(self, fix: CommandSequence) -> tuple[Cluster, Situation] | None:
+        """Return the settled cluster and its snapshot after running the commands in `fix`.
 
         Rejected commands are skipped, because they may no longer be needed. Return None if the
         event limit is exceeded.
         """
-        key = repr(way)
+        key = repr(fix)
         if key not in self._tried:
-            before = self._after(way[:-1])
-            self._tried[key] = before and self._try(before, way[-1])
+            before = self._after(fix[:-1])
+            self._tried[key] = before and self._try(before, fix[-1])
         return self._tried[key]
 
     def _try(
-        self, before: tuple[Cluster, Situation], command: WrittenCommand
+        self, before: tuple[Cluster, Situation], command: RawCommand
     ) -> tuple[Cluster, Situation] | None:
-        cluster = _to_try(before[0])
+        cluster = _trial_copy(before[0])
         checked = validate(command)
         try:
             ACTIONS[checked.name](cluster, checked.argument, 1)
@@ -275,34 +276,34 @@ class _Trials:
         return cluster, situation(cluster, self._known)
 
 
-def _to_try(cluster: Cluster) -> Cluster:
+def _trial_copy(cluster: Cluster) -> Cluster:
     """Return a copy of the cluster with an event limit, for a trial run."""
     copy = cluster.copy()
-    copy.limit_at = copy.last_seq + EVENTS_MAX
+    copy.limit_at = copy.last_seq + MAX_TRIAL_EVENTS
     return copy
 
 
-class Course:
+class IncrementalDiagnosis:
     """Incremental diagnosis of consecutive moments in a run, reusing unchanged results."""
 
     def __init__(self) -> None:
         self._trials: _Trials | None = None
-        self._stood: tuple[Cluster, int] | None = None
+        self._position: tuple[Cluster, int] | None = None
         self._now: Situation | None = None
         self._found: tuple[WaitAnswer, ...] = ()
 
     def at(
-        self, cluster: Cluster, known: KnownOnce, then: Cluster | None = None
+        self, cluster: Cluster, known: CommitLookup, then: Cluster | None = None
     ) -> tuple[WaitAnswer, ...]:
         """Return the diagnoses for the next moment. If they are unchanged, return the same object."""
-        stood = (cluster, cluster.last_seq)
-        moved = self._trials is None or stood != self._stood
+        position = (cluster, cluster.last_seq)
+        moved = self._trials is None or position != self._position
         if moved:
-            self._trials, self._stood = _Trials(cluster, known, self._trials), stood
+            self._trials, self._position = _Trials(cluster, known, self._trials), position
         assert self._trials is not None
         now = situation(cluster, known, then)
         if moved or self._now is None or not _is_same(now, self._now):
-            found = tuple(_answers(cluster, now, self._trials))
+            found = tuple(_diagnose(cluster, now, self._trials))
             self._now = now
             if found != self._found:
                 self._found = found

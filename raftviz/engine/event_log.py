@@ -18,30 +18,30 @@ class EventLog(Sequence[Event]):
     a step, which the cluster has already completed.
     """
 
-    __slots__ = ("_near", "cluster", "journal", "withheld")
+    __slots__ = ("_last_keyframe", "cluster", "journal", "withheld")
 
     def __init__(self, journal: Journal, cluster: Cluster) -> None:
         self.journal = journal
         self.cluster = cluster
         self.withheld = 0
-        self._near = 0
+        self._last_keyframe = 0
 
     def __len__(self) -> int:
         return self.cluster.last_seq - self.withheld
 
     @overload
-    def __getitem__(self, place: int) -> Event: ...
+    def __getitem__(self, index: int) -> Event: ...
     @overload
-    def __getitem__(self, place: slice) -> list[Event]: ...
-    def __getitem__(self, place: int | slice) -> Event | list[Event]:
-        if isinstance(place, slice):
-            first, end, step = place.indices(len(self))
+    def __getitem__(self, index: slice) -> list[Event]: ...
+    def __getitem__(self, index: int | slice) -> Event | list[Event]:
+        if isinstance(index, slice):
+            first, end, step = index.indices(len(self))
             if step != 1:
                 return [self[at] for at in range(first, end, step)]
             return [event for part in self._parts(first, end) for event in part]
-        at = place + len(self) if place < 0 else place
+        at = index + len(self) if index < 0 else index
         if not 0 <= at < len(self):
-            raise IndexError(f"there are {len(self)} events, and none at {place}")
+            raise IndexError(f"there are {len(self)} events, and none at {index}")
         block, before = self._block_with(at)
         return block[at - before]
 
@@ -95,11 +95,13 @@ class EventLog(Sequence[Event]):
 
         The last result is cached because access is usually sequential.
         """
-        keyframes, near = self.journal.keyframes, self._near
+        keyframes, near = self.journal.keyframes, self._last_keyframe
         if (
             near >= len(keyframes)
             or keyframes[near].seq <= at
             or (near and keyframes[near - 1].seq > at)
         ):
-            self._near = near = bisect_left(keyframes, at + 1, key=lambda kept: kept.seq)
+            self._last_keyframe = near = bisect_left(
+                keyframes, at + 1, key=lambda keyframe: keyframe.seq
+            )
         return near

@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from raftviz.engine.actions import ACTIONS, RUNS_ALL, RUNS_MESSAGES_ONLY, run_to
-from raftviz.engine.core.cluster import NEVER, Cluster, Reached
+from raftviz.engine.core.cluster import NEVER, Cluster, StopReached
 from raftviz.engine.core.commands import Command
 from raftviz.engine.core.events import Event
 from raftviz.engine.core.loop import run_next, run_next_message
@@ -23,21 +23,21 @@ KEYFRAME_EVENTS = 1000
 Format 1 sessions depend on their exact positions (see `raftviz.session.migrations`).
 """
 
-BETWEEN_EVENTS = 400
+EXTRA_KEYFRAME_EVENTS = 400
 """Approximate number of events between extra keyframes, which keep forks fast."""
 
-FAR = ((100_000, 16), (1_000_000, 128))
+THINNING = ((100_000, 16), (1_000_000, 128))
 """Thinning rules (age in events, n): beyond that age, only every nth keyframe retains its cluster.
 
 The others are rebuilt on demand.
 """
 
-REMADE_BLOCKS = 64
+MAX_CACHED_BLOCKS = 64
 """Maximum number of recomputed event blocks to cache."""
 
 
 @dataclass(frozen=True, slots=True)
-class Order:
+class CommandLogEntry:
     """A command log entry: either a command or an advance of time to `run_to_us`.
 
     The `end_` fields hold the event count, time and step count at its completion. If it was cut
@@ -48,7 +48,7 @@ class Order:
     run_to_us: int = 0
     end_seq: int = 0
     end_us: int = 0
-    end_occurrences: int = 0
+    end_steps: int = 0
     stop: int | None = None
 
     def to_json(self) -> dict[str, Any]:
@@ -61,9 +61,9 @@ class Order:
 
 @dataclass(slots=True)
 class Keyframe:
-    """A checkpoint of the cluster after event `seq`, with `orders` log entries completed.
+    """A checkpoint of the cluster after event `seq`, with `entry_count` log entries completed.
 
-    `under_way` means that the next entry had started. `beside` is extra state that the journal's
+    `in_progress` means that the next entry had started. `extra` is extra state that the journal's
     owner saved at the same moment. `regular` is the event number of the latest regular keyframe,
     possibly this one. `events` are those since the previous keyframe, or None once evicted.
     `cluster` is None for most old keyframes.
@@ -71,9 +71,9 @@ class Keyframe:
 
     seq: int
     cluster: Cluster | None
-    orders: int
-    under_way: bool
-    beside: Any
+    entry_count: int
+    in_progress: bool
+    extra: Any
     regular: int
     events: Sequence[Event] | None
 
@@ -85,99 +85,113 @@ class Journal:
     repeat them.
     """
 
-    __slots__ = ("_forgotten", "_remade", "_thinned", "beside", "keyframes", "orders", "verdicts")
+    __slots__ = (
+        "_cached_blocks",
+        "_evicted",
+        "_thinned",
+        "capture_extra",
+        "entries",
+        "keyframes",
+        "verdicts",
+    )
 
     def __init__(self) -> None:
-        self.orders: list[Order] = []
+        self.entries: list[CommandLogEntry] = []
         self.keyframes: list[Keyframe] = []
         self.verdicts: dict[int, Event] = {}
-        self.beside: Callable[[], Any] = lambda: None
-        self._forgotten = 1
-        self._thinned = [1] * len(FAR)
-        self._remade: dict[int, Sequence[Event]] = {}
+        self.capture_extra: Callable[[], Any] = lambda: None
+        self._evicted = 1
+        self._thinned = [1] * len(THINNING)
+        self._cached_blocks: dict[int, Sequence[Event]] = {}
 
-    def keep(self, cluster: Cluster, under_way: bool) -> None:
+    def save_keyframe(self, cluster: Cluster, in_progress: bool) -> None:
         """Save a keyframe of the cluster if enough events have passed since the last one."""
         seq, keyframes = cluster.last_seq, self.keyframes
         regular = seq
         if keyframes:
             last = keyframes[-1]
             if seq - last.regular < KEYFRAME_EVENTS:
-                cluster.keep_at = _next_at(last.seq, last.regular)
-                if seq < cluster.keep_at:
+                cluster.next_keyframe_at = _next_at(last.seq, last.regular)
+                if seq < cluster.next_keyframe_at:
                     return
                 regular = last.regular
-        cluster.keep_at = _next_at(seq, regular)
+        cluster.next_keyframe_at = _next_at(seq, regular)
         events, cluster.events = cluster.events, []
         keyframes.append(
             Keyframe(
-                seq, cluster.copy(), len(self.orders), under_way, self.beside(), regular, events
+                seq,
+                cluster.copy(),
+                len(self.entries),
+                in_progress,
+                self.capture_extra(),
+                regular,
+                events,
             )
         )
 
-    def forget(self, keeping: int) -> None:
+    def evict(self, keeping: int) -> None:
         """Evict all but the startup events and roughly the last `keeping`, and thin out old keyframes.
 
         Evicted data is recomputed on demand.
         """
         keyframes = self.keyframes
         last = keyframes[-1].seq - keeping
-        self._forgotten = min(self._forgotten, len(keyframes))
-        while self._forgotten < len(keyframes) and keyframes[self._forgotten].seq <= last:
-            keyframes[self._forgotten].events = None
-            self._forgotten += 1
-        for place, (back, whole) in enumerate(FAR):
-            number = min(self._thinned[place], len(keyframes))
+        self._evicted = min(self._evicted, len(keyframes))
+        while self._evicted < len(keyframes) and keyframes[self._evicted].seq <= last:
+            keyframes[self._evicted].events = None
+            self._evicted += 1
+        for position, (back, whole) in enumerate(THINNING):
+            number = min(self._thinned[position], len(keyframes))
             while number < len(keyframes) and keyframes[number].seq <= keyframes[-1].seq - back:
                 if number % whole:
-                    keyframes[number].cluster = keyframes[number].beside = None
+                    keyframes[number].cluster = keyframes[number].extra = None
                 number += 1
-            self._thinned[place] = number
+            self._thinned[position] = number
 
-    def stand(self, number: int) -> tuple[Cluster, Any]:
+    def restore(self, number: int) -> tuple[Cluster, Any]:
         """Restore the cluster at keyframe `number`, replaying from an earlier one if it was thinned out.
 
         Return the cluster, which holds any replayed events, and the extra state saved with the
         keyframe it was copied from.
         """
         keyframe = self.keyframes[number]
-        base = next(kept for kept in reversed(self.keyframes[: number + 1]) if kept.cluster)
+        base = next(frame for frame in reversed(self.keyframes[: number + 1]) if frame.cluster)
         assert base.cluster is not None
         cluster = base.cluster.copy()
         self.repeat_verdicts(cluster)
         if base is keyframe:
-            return cluster, base.beside
-        for place in range(base.orders, len(self.orders)):
-            order = self.orders[place]
-            ends_here = keyframe.under_way and place == keyframe.orders
-            if place == keyframe.orders and not keyframe.under_way:
+            return cluster, base.extra
+        for position in range(base.entry_count, len(self.entries)):
+            entry = self.entries[position]
+            ends_here = keyframe.in_progress and position == keyframe.entry_count
+            if position == keyframe.entry_count and not keyframe.in_progress:
                 break
-            if place == base.orders and base.under_way:
-                _go_on(cluster, order, keyframe.seq if ends_here else NEVER)
+            if position == base.entry_count and base.in_progress:
+                _resume(cluster, entry, keyframe.seq if ends_here else NEVER)
                 if not ends_here:
-                    cluster.now_us = order.end_us
+                    cluster.now_us = entry.end_us
             else:
-                part = replace(order, stop=keyframe.seq) if ends_here else order
-                self.carry_out(cluster, part, keeping=False)
+                part = replace(entry, stop=keyframe.seq) if ends_here else entry
+                self.execute(cluster, part, save_keyframes=False)
             if ends_here:
                 break
-        return cluster, base.beside
+        return cluster, base.extra
 
     def events_before(self, number: int) -> Sequence[Event]:
         """Return the events between keyframe `number` and the previous one, recomputing evicted ones."""
         keyframe = self.keyframes[number]
         if keyframe.events is not None:
             return keyframe.events
-        if number not in self._remade:
-            if len(self._remade) >= REMADE_BLOCKS:
-                del self._remade[next(iter(self._remade))]
+        if number not in self._cached_blocks:
+            if len(self._cached_blocks) >= MAX_CACHED_BLOCKS:
+                del self._cached_blocks[next(iter(self._cached_blocks))]
             before = self.keyframes[number - 1]
-            cluster, _ = self.stand(number - 1)
+            cluster, _ = self.restore(number - 1)
             del cluster.events[:]
             self.replay(before, cluster, keyframe.seq)
-            cluster.observe = cluster.judge = None  # Break the reference cycle.
-            self._remade[number] = cluster.events
-        return self._remade[number]
+            cluster.observe = cluster.run_check = None  # Break the reference cycle.
+            self._cached_blocks[number] = cluster.events
+        return self._cached_blocks[number]
 
     def repeat_verdicts(self, cluster: Cluster) -> None:
         """Install callbacks that make a replay re-emit the original check results at the same points."""
@@ -195,28 +209,28 @@ class Journal:
                 repeat(event.seq)
 
         cluster.observe = observe
-        cluster.judge = lambda _, cause: repeat(cause)
+        cluster.run_check = lambda _, cause: repeat(cause)
 
-    def continues(self, order: Order) -> Order | None:
-        """Pop and return the last log entry if `order` only extends its advance of time, else None.
+    def pop_extended(self, entry: CommandLogEntry) -> CommandLogEntry | None:
+        """Pop and return the last log entry if `entry` only extends its advance of time, else None.
 
         This merges consecutive `run_to` calls into a single entry.
         """
-        last = self.orders[-1] if self.orders else None
-        if order.command is None and last and last.command is None and last.stop is None:
-            return self.orders.pop()
+        last = self.entries[-1] if self.entries else None
+        if entry.command is None and last and last.command is None and last.stop is None:
+            return self.entries.pop()
         return None
 
-    def add(self, done: Order, cluster: Cluster) -> None:
+    def add(self, done: CommandLogEntry, cluster: Cluster) -> None:
         """Append an executed entry to the command log, and save a keyframe if one is due.
 
         An advance of time counts as still in progress, because it may be extended.
         """
         if done.command is None:
-            self.keep(cluster, under_way=True)
-        self.orders.append(done)
+            self.save_keyframe(cluster, in_progress=True)
+        self.entries.append(done)
         if done.command is not None:
-            self.keep(cluster, under_way=False)
+            self.save_keyframe(cluster, in_progress=False)
 
     def until(self, seq: int) -> list[Keyframe]:
         """Return the keyframes at or before event `seq`.
@@ -224,96 +238,102 @@ class Journal:
         The first keyframe is always included, because the startup events form a single step.
         """
         return self.keyframes[
-            : max(1, bisect_right(self.keyframes, seq, key=lambda kept: kept.seq))
+            : max(1, bisect_right(self.keyframes, seq, key=lambda frame: frame.seq))
         ]
 
-    def carry_out(self, cluster: Cluster, order: Order, keeping: bool) -> Order:
+    def execute(
+        self, cluster: Cluster, entry: CommandLogEntry, save_keyframes: bool
+    ) -> CommandLogEntry:
         """Execute a log entry on `cluster`, and return the entry with its end position filled in.
 
-        Keyframes are saved along the way if `keeping` is set. Errors from the command propagate.
+        Keyframes are saved along the way if `save_keyframes` is set. Errors from the command propagate.
         """
-        if keeping:
-            cluster.keep = self._keeper(cluster, order)
-        cluster.stop_at = NEVER if order.stop is None else order.stop
+        if save_keyframes:
+            cluster.save_keyframe = self._keyframe_callback(cluster, entry)
+        cluster.stop_at = NEVER if entry.stop is None else entry.stop
         try:
-            if order.command is None:
-                run_to(cluster, order.run_to_us)
+            if entry.command is None:
+                run_to(cluster, entry.run_to_us)
             else:
-                seq = cluster.emit("command", None, None, {"command": order.command.to_json()})
-                ACTIONS[order.command.name](cluster, order.command.argument, seq)
-        except Reached:
-            order = replace(order, stop=cluster.last_seq)
+                seq = cluster.emit("command", None, None, {"command": entry.command.to_json()})
+                ACTIONS[entry.command.name](cluster, entry.command.argument, seq)
+        except StopReached:
+            entry = replace(entry, stop=cluster.last_seq)
         finally:
-            cluster.keep = None
+            cluster.save_keyframe = None
             cluster.stop_at = NEVER
-        reached = order.stop is not None and cluster.last_seq >= order.stop
-        return _ended(order, cluster, order.stop if reached else None)
+        reached = entry.stop is not None and cluster.last_seq >= entry.stop
+        return _ended(entry, cluster, entry.stop if reached else None)
 
-    def _keeper(self, cluster: Cluster, order: Order) -> Callable[[], None] | None:
+    def _keyframe_callback(
+        self, cluster: Cluster, entry: CommandLogEntry
+    ) -> Callable[[], None] | None:
         """Return a callback that saves keyframes during an entry, or None if that is not possible.
 
         It is possible only for entries that just run scheduled items, which can be resumed from a
         keyframe alone.
         """
-        name = order.command.name if order.command else None
+        name = entry.command.name if entry.command else None
         if name is None or name in RUNS_ALL or name in RUNS_MESSAGES_ONLY:
-            return lambda: self.keep(cluster, under_way=True)
+            return lambda: self.save_keyframe(cluster, in_progress=True)
         return None
 
-    def replay(self, keyframe: Keyframe, cluster: Cluster, at: int) -> list[Order]:
+    def replay(self, keyframe: Keyframe, cluster: Cluster, at: int) -> list[CommandLogEntry]:
         """Replay the log on a copy of a keyframe's cluster until the step with event `at` is complete.
 
         Return the command log up to that point.
         """
-        orders = self.orders[: keyframe.orders]
-        for place in range(keyframe.orders, len(self.orders)):
-            order = self.orders[place]
-            if place == keyframe.orders and keyframe.under_way:
-                began = orders[-1].end_seq if orders else self.keyframes[0].seq
+        entries = self.entries[: keyframe.entry_count]
+        for position in range(keyframe.entry_count, len(self.entries)):
+            entry = self.entries[position]
+            if position == keyframe.entry_count and keyframe.in_progress:
+                began = entries[-1].end_seq if entries else self.keyframes[0].seq
                 regular = keyframe.regular if keyframe.regular > began else None
-                orders.append(_finish(cluster, order, at, regular))
+                entries.append(_finish(cluster, entry, at, regular))
                 continue
             if cluster.last_seq >= at:
                 break
-            cut_short = order if order.end_seq <= at else replace(order, stop=at)
-            done = self.carry_out(cluster, cut_short, keeping=False)
+            cut_short = entry if entry.end_seq <= at else replace(entry, stop=at)
+            done = self.execute(cluster, cut_short, save_keyframes=False)
             if done.stop is not None:
                 done = replace(done, stop=done.end_seq)
-            orders.append(done)
-        return orders
+            entries.append(done)
+        return entries
 
 
 def _next_at(last: int, regular: int) -> int:
     """Return the event at which the next keyframe is due, given the latest and latest regular ones."""
-    return min(last + BETWEEN_EVENTS, regular + KEYFRAME_EVENTS)
+    return min(last + EXTRA_KEYFRAME_EVENTS, regular + KEYFRAME_EVENTS)
 
 
-def _finish(cluster: Cluster, order: Order, at: int, regular: int | None) -> Order:
+def _finish(
+    cluster: Cluster, entry: CommandLogEntry, at: int, regular: int | None
+) -> CommandLogEntry:
     """Resume an entry that was in progress at a keyframe, until it ends or reaches event `at`.
 
     If a `regular` keyframe lies inside the entry, time jumps to the entry's end as soon as no steps
     remain. Format 1 sessions depend on this.
     """
-    whole = regular is None and order.end_seq <= at
-    _go_on(cluster, order, NEVER if whole else at)
+    whole = regular is None and entry.end_seq <= at
+    _resume(cluster, entry, NEVER if whole else at)
     if regular is not None:
-        whole = regular < at and cluster.occurrences == order.end_occurrences
+        whole = regular < at and cluster.steps == entry.end_steps
     if whole:
-        cluster.now_us = order.end_us
-        return order
-    return _ended(order, cluster, cluster.last_seq)
+        cluster.now_us = entry.end_us
+        return entry
+    return _ended(entry, cluster, cluster.last_seq)
 
 
-def _go_on(cluster: Cluster, order: Order, until: int) -> None:
+def _resume(cluster: Cluster, entry: CommandLogEntry, until: int) -> None:
     """Run the remaining steps of an entry in progress, stopping early at event `until`."""
-    name = order.command.name if order.command else None
+    name = entry.command.name if entry.command else None
     run = run_next_message if name in RUNS_MESSAGES_ONLY else run_next
-    while cluster.occurrences < order.end_occurrences and cluster.last_seq < until:
+    while cluster.steps < entry.end_steps and cluster.last_seq < until:
         run(cluster)
 
 
-def _ended(order: Order, cluster: Cluster, stop: int | None) -> Order:
+def _ended(entry: CommandLogEntry, cluster: Cluster, stop: int | None) -> CommandLogEntry:
     """Return a copy of a log entry that ends at the cluster's current position."""
-    return Order(
-        order.command, order.run_to_us, cluster.last_seq, cluster.now_us, cluster.occurrences, stop
+    return CommandLogEntry(
+        entry.command, entry.run_to_us, cluster.last_seq, cluster.now_us, cluster.steps, stop
     )

@@ -9,14 +9,14 @@ from raftviz.engine.core.events import Event
 from raftviz.engine.journal import Journal
 
 
-def stand_at(journal: Journal, seq: int) -> tuple[Cluster, Cluster | None]:
+def cluster_at(journal: Journal, seq: int) -> tuple[Cluster, Cluster | None]:
     """Return the cluster at the end of the step with event `seq`, and a copy from right after the event.
 
     The copy is None if the event is itself at a step boundary, as a command's own event is.
     """
     keyframes = journal.until(seq)
     keyframe = keyframes[-1]
-    cluster, _ = journal.stand(len(keyframes) - 1)
+    cluster, _ = journal.restore(len(keyframes) - 1)
     if keyframe.seq >= seq:
         cluster.observe = None
         return cluster, None
@@ -39,13 +39,13 @@ def stand_at(journal: Journal, seq: int) -> tuple[Cluster, Cluster | None]:
 
 
 Visit = Callable[[int, Cluster, Cluster | None], None]
-"""Callback that receives an event number and the two values that `stand_at` returns for it."""
+"""Callback that receives an event number and the two values that `cluster_at` returns for it."""
 
 
 def walk(journal: Journal, last: int, visit: Visit) -> None:
     """Replay a run once, calling `visit` for each event from 1 to `last`."""
     keyframe = journal.until(1)[-1]
-    cluster, _ = journal.stand(0)
+    cluster, _ = journal.restore(0)
     repeat = cluster.observe
     seen: list[tuple[Event, Cluster]] = []
 
@@ -62,7 +62,7 @@ def walk(journal: Journal, last: int, visit: Visit) -> None:
 
     def observe(event: Event) -> None:
         seen.append((event, cluster.copy()))
-        cluster.keep = stand
+        cluster.save_keyframe = stand
         if repeat is not None:
             repeat(event)
 

@@ -8,7 +8,7 @@ from typing import Any
 
 from raftviz.engine.core.commands import COMMANDS, Spec
 from raftviz.errors import UnknownCommandError, meant, shown
-from raftviz.validation import Schema, wanted
+from raftviz.validation import Schema, expected_text
 
 HEAD = """\
 # Commands
@@ -43,8 +43,8 @@ def reference(name: str | None = None) -> str:
 
 def _section(name: str, spec: Spec) -> str:
     fields = _fields(spec.argument)
-    lines = [f"- `{field}`: {_said(shape)}" for field, shape in fields.items()]
-    argument = "" if "required" in spec.argument else f"Give {_said(spec.argument)}.\n"
+    lines = [f"- `{field}`: {_describe(schema)}" for field, schema in fields.items()]
+    argument = "" if "required" in spec.argument else f"Give {_describe(spec.argument)}.\n"
     parts = [
         f"## {name}\n\n{spec.help[0].upper()}{spec.help[1:]}.\n",
         f"    {name}: {_yaml(spec.example)}\n",
@@ -54,29 +54,29 @@ def _section(name: str, spec: Spec) -> str:
     return "\n".join(part for part in parts if part)
 
 
-def _fields(shape: Schema) -> dict[str, Schema]:
+def _fields(schema: Schema) -> dict[str, Schema]:
     """Return the fields of an argument schema, with the names of optional ones in brackets."""
-    if "anyOf" in shape:
-        return {name: each for one in shape["anyOf"] for name, each in _fields(one).items()}
-    needed = shape.get("required", ())
+    if "anyOf" in schema:
+        return {name: each for one in schema["anyOf"] for name, each in _fields(one).items()}
+    needed = schema.get("required", ())
     return {
         name if name in needed else f"[{name}]": each
-        for name, each in shape.get("properties", {}).items()
+        for name, each in schema.get("properties", {}).items()
     }
 
 
-def _said(shape: Schema) -> str:
+def _describe(schema: Schema) -> str:
     """Describe the values that a schema accepts, in English."""
-    if "anyOf" in shape:
-        return ", or ".join(_said(each) for each in shape["anyOf"])
-    if "enum" in shape:
-        return " or ".join(f"`{name}`" for name in shape["enum"])
-    if shape.get("type") == "array":
-        low, high = shape["minItems"], shape["maxItems"]
+    if "anyOf" in schema:
+        return ", or ".join(_describe(each) for each in schema["anyOf"])
+    if "enum" in schema:
+        return " or ".join(f"`{name}`" for name in schema["enum"])
+    if schema.get("type") == "array":
+        low, high = schema["minItems"], schema["maxItems"]
         count = f"{low}" if low == high else f"{low} to {high}"
-        return f"a list of {count}, each {_said(shape['items'])}"
-    words = wanted(shape)
-    return f"`{words}`" if "const" in shape or words.startswith("{") else words
+        return f"a list of {count}, each {_describe(schema['items'])}"
+    words = expected_text(schema)
+    return f"`{words}`" if "const" in schema or words.startswith("{") else words
 
 
 def _yaml(value: Any) -> str:

@@ -91,7 +91,7 @@ def document_lines(
     committed = any(node["commitIndex"] >= 1 for node in nodes.values())
     lines = []
     for name, node in nodes.items():
-        said = (comments or {}).get(name) or comment(node)
+        remark = (comments or {}).get(name) or comment(node)
         line = node_line(name, node, fields, committed)
-        lines.append(f"{line} // {said}" if said else line)
+        lines.append(f"{line} // {remark}" if remark else line)
     return lines

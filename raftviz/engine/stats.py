@@ -20,7 +20,7 @@ TAKEN_OVER = ("reported", "gap")
 """Reasons for a leader to propose something other than a new command."""
 
 Entry = Mapping[str, Any]
-Answer = tuple[int, float]
+Cost = tuple[int, float]
 """The cost of a request: (messages, round trips)."""
 
 
@@ -60,11 +60,11 @@ class _Request:
     """A client's latest request: its event, its operation and the message count when it was sent."""
 
     seq: int
-    wish: Mapping[str, Any]
+    operation: Mapping[str, Any]
     messages: int
-    before: Answer | None = None
+    before: Cost | None = None
     """The cost of the previous request, if it had the same operation."""
-    answer: Answer | None = None
+    answer: Cost | None = None
 
 
 @dataclass(slots=True)
@@ -75,7 +75,7 @@ class Counter:
     messages: int = 0
     requests: dict[str, _Request] = field(default_factory=dict)
     """Each client's latest request."""
-    answer: Answer | None = None
+    answer: Cost | None = None
     waiting: set[str] = field(default_factory=set)
     """Clients that are waiting for a reply."""
     failure: str | None = None
@@ -123,26 +123,26 @@ class Counter:
             self.looking.pop(event.node, None)
         if sent:
             self.messages += 1
-            self._see_asking(event.data)
+            self._observe_message(event.data)
         elif kind == "client_request":
-            self._see_request(event)
+            self._observe_request(event)
         elif kind in ("client_reply", "client_gave_up"):
-            self._see_end(event)
-            self._see_answer(event)
+            self._observe_completion(event)
+            self._observe_reply(event)
         elif kind == "role_changed" and event.node is not None:
-            self._see_role(event.node, event.data)
+            self._observe_role(event.node, event.data)
         elif kind == "vote_changed":
-            self._see_vote(event)
+            self._observe_vote(event)
         elif not kind.startswith(("message_", "timer_")):
-            self._see_logs(event)
+            self._observe_logs(event)
 
-    def _see_asking(self, message: Mapping[str, Any]) -> None:
+    def _observe_message(self, message: Mapping[str, Any]) -> None:
         """Count an election when the first request for votes in a term is sent."""
-        asks = self.protocol.messages[message["type"]] is Purpose.ASKS and not message["reply"]
+        asks = self.protocol.messages[message["type"]] is Purpose.CAMPAIGN and not message["reply"]
         if asks and not self.protocol.shared_rounds:
             self.elections.add(message["term"])
 
-    def _see_vote(self, event: Event) -> None:
+    def _observe_vote(self, event: Event) -> None:
         """Count an election when a node votes for itself in a round that no other node is in."""
         assert event.node is not None
         round_ = event.data["round"]
@@ -151,17 +151,17 @@ class Counter:
             self.elections.add(event.seq)
         self.looking[event.node] = round_
 
-    def _see_request(self, event: Event) -> None:
+    def _observe_request(self, event: Event) -> None:
         """Record a client request. A retry before any reply is measured from the first attempt."""
-        client, wish = event.data["client"], event.data["request"]
+        client, operation = event.data["client"], event.data["request"]
         earlier = self.requests.get(client)
-        before = earlier.answer if earlier and earlier.wish == wish else None
-        if earlier is None or earlier.wish != wish or before:
-            self.requests[client] = _Request(event.seq, wish, self.messages, before)
+        before = earlier.answer if earlier and earlier.operation == operation else None
+        if earlier is None or earlier.operation != operation or before:
+            self.requests[client] = _Request(event.seq, operation, self.messages, before)
         self.answer = self.failure = None
         self.waiting.add(client)
 
-    def _see_end(self, event: Event) -> None:
+    def _observe_completion(self, event: Event) -> None:
         """Record that a client has stopped waiting, unless it is autonomous and will retry."""
         for path, _, client in event.changes:
             if path[0] == "clients":
@@ -169,27 +169,27 @@ class Counter:
                 if self.answer is None and not self.waiting:
                     self.failure = client["outcome"]
 
-    def _see_answer(self, event: Event) -> None:
+    def _observe_reply(self, event: Event) -> None:
         request = self.requests.get(event.data["client"])
         if request is None or not (
             event.data["outcome"] == "ok" or event.data.get("why") == "cas_mismatch"
         ):
             return
-        ways, seq = 0, event.cause
+        hops, seq = 0, event.cause
         while seq is not None and seq > request.seq:
             seq, sent = self.causes[seq]
-            ways += sent
-        if ways or request.before is None:
-            request.answer = self.messages - request.messages, ways / 2
+            hops += sent
+        if hops or request.before is None:
+            request.answer = self.messages - request.messages, hops / 2
         else:  # The reply was cached, so reuse the original cost.
             request.answer = request.before
         self.answer = request.answer
         self.failure = None
 
-    def _see_role(self, node: NodeId, change: Mapping[str, Any]) -> None:
+    def _observe_role(self, node: NodeId, change: Mapping[str, Any]) -> None:
         kind = self.protocol.role(change["to"]).kind
         gathered = self.gathered.pop(node, {})
-        if kind is RoleKind.ASKING:
+        if kind is RoleKind.CAMPAIGNING:
             self.gathered[node] = {}
         elif kind is RoleKind.LEADING:
             if not self.protocol.shared_rounds:
@@ -198,10 +198,10 @@ class Counter:
             self.repaired = set(gathered)
             self.old_until = self.last.get(node, 0)
         else:  # A new leader may have updated this log before the node became its follower.
-            old = (place for place, other in gathered.items() if other or place <= self.old_until)
+            old = (index for index, other in gathered.items() if other or index <= self.old_until)
             self.repaired.update(old)
 
-    def _see_logs(self, event: Event) -> None:
+    def _observe_logs(self, event: Event) -> None:
         """Track the end of each log, and record which indices are repaired."""
         node = event.node
         if node is None:
@@ -215,26 +215,26 @@ class Counter:
                 self.old_until = max(self.old_until, event.data["index"])
             for path, old, new in event.changes:
                 if path[2:3] == ("log",):
-                    self._see_place(node, old, new)
+                    self._observe_entry(node, old, new)
         elif event.data.get("wiped"):
             self.last[node] = 0
 
-    def _see_place(self, node: NodeId, old: Entry | None, new: Entry | None) -> None:
+    def _observe_entry(self, node: NodeId, old: Entry | None, new: Entry | None) -> None:
         """Track a change to one log index, and record whether it is a repair. Gaps count as empty."""
-        place = (new or old or {})["index"]
-        self.last[node] = place if new else place - 1
+        index = (new or old or {})["index"]
+        self.last[node] = index if new else index - 1
         if new and "gap" in new:
             return
         replaced = old is not None and "gap" not in old and _command(old) != _command(new or {})
-        if replaced or place <= self.old_until or node in self.gathered:
-            self._repair(node, [place], replaced)
+        if replaced or index <= self.old_until or node in self.gathered:
+            self._repair(node, [index], replaced)
 
-    def _repair(self, node: NodeId, places: Iterable[int], replaced: bool = False) -> None:
+    def _repair(self, node: NodeId, indices: Iterable[int], replaced: bool = False) -> None:
         if node not in self.gathered:
-            self.repaired.update(places)
+            self.repaired.update(indices)
             return
         gathered = self.gathered[node]
-        gathered.update((place, replaced or gathered.get(place, False)) for place in places)
+        gathered.update((index, replaced or gathered.get(index, False)) for index in indices)
 
 
 def _command(entry: Entry) -> Entry:

@@ -10,19 +10,23 @@ from raftviz.explore.moves import WeightedMoves
 from raftviz.protocols.description import Description
 from raftviz.simulation import PROTOCOLS
 
-ORDERS = tuple(order for protocol in PROTOCOLS.values() for order in protocol.orders)
+OPTIONAL_COMMANDS = tuple(
+    order for protocol in PROTOCOLS.values() for order in protocol.admin_commands
+)
 """Commands that only some protocols support."""
 
 
-def knows(protocol: Description, kind: WeightedMoves) -> bool:
+def supports(protocol: Description, group: WeightedMoves) -> bool:
     """Return whether `protocol` supports every move in a group. Retries require client sessions."""
-    names = [move.__name__ for move, _ in kind]
+    names = [move.__name__ for move, _ in group]
     if moves.retry.__name__ in names and "client_sessions" not in protocol.options:
         return False
-    return not any(name in ORDERS and name not in protocol.orders for name in names)
+    return not any(
+        name in OPTIONAL_COMMANDS and name not in protocol.admin_commands for name in names
+    )
 
 
-def options_of(
+def supported_options(
     protocol: Description, options: Mapping[str, Sequence[Any]]
 ) -> dict[str, Sequence[Any]]:
     """Return the items of `options` that `protocol` supports."""

@@ -11,13 +11,13 @@ from collections.abc import Sequence
 from raftviz.explore import initial_states
 from raftviz.explore.schedule import Schedule
 
-REPEATS = ("retry", "client")
+RETRY_COMMANDS = ("retry", "client")
 """Commands that repeat requests. Without sessions, those may execute twice (dissertation §6.3)."""
 
-BEFORE_TIME = ("timeout", "heartbeat", "timer")
+EARLY_TIMER_COMMANDS = ("timeout", "heartbeat", "timer")
 """Commands that can fire a timer early, which breaks the timing assumption of leases (§6.4.1)."""
 
-NEVER = ("inject", "wipe", "restore", "force_new_cluster")
+FORBIDDEN_COMMANDS = ("inject", "wipe", "restore", "force_new_cluster")
 """Commands outside the crash-fault model (Raft §5.1): forging messages, losing or rolling back a
 disk, and forcing a new cluster without a majority.
 """
@@ -28,13 +28,13 @@ def is_fair(schedule: Schedule, faults: Sequence[str] = ()) -> bool:
     cluster = schedule.cluster
     options = cluster["options"]
     names = [name for command in schedule.commands for name in command]
-    if any(name in names for name in NEVER if name not in faults):
+    if any(name in names for name in FORBIDDEN_COMMANDS if name not in faults):
         return False
-    if not options.get("client_sessions") and any(name in names for name in REPEATS):
+    if not options.get("client_sessions") and any(name in names for name in RETRY_COMMANDS):
         return False
     if options.get("read_mode") == "lease" and (
-        cluster["timers"] == "manual" or any(name in names for name in BEFORE_TIME)
+        cluster["timers"] == "manual" or any(name in names for name in EARLY_TIMER_COMMANDS)
     ):
         return False
     given = cluster.get("given")
-    return not given or initial_states.is_possible(given, cluster["nodes"])
+    return not given or initial_states.is_reachable(given, cluster["nodes"])

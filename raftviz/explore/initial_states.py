@@ -16,35 +16,35 @@ LEADER = "node1"
 TERM = 2
 
 
-def in_a_term(chance: Stream, nodes: int) -> dict[str, dict[str, Any]]:
+def random_mid_term_state(rng: Stream, nodes: int) -> dict[str, dict[str, Any]]:
     """Generate a random cluster state in which node1 is the leader for term 2.
 
     Its log has entries from term 1 and possibly no-op entries from term 2. The majority that
     elected it holds prefixes of that log. Other nodes may hold entries from term 1 that the leader
     lacks.
     """
-    needed = nodes // 2 + 1
-    older, own = chance.between(1, 3), chance.between(0, 2)
+    quorum = nodes // 2 + 1
+    older, own = rng.between(1, 3), rng.between(0, 2)
     log = [1] * older + [TERM] * own
     given: dict[str, dict[str, Any]] = {LEADER: {"state": "leader", "term": TERM, "log": log}}
-    strangers = nodes - needed
+    non_voters = nodes - quorum
     for number in range(2, nodes + 1):
-        if number > nodes - strangers and chance.chance(0.7):
-            given[f"node{number}"] = {"term": 1, "log": [1] * (older + chance.between(1, 2))}
+        if number > nodes - non_voters and rng.chance(0.7):
+            given[f"node{number}"] = {"term": 1, "log": [1] * (older + rng.between(1, 2))}
         else:
-            held = log[: one_of(chance, (0, older, len(log), len(log)))]
-            given[f"node{number}"] = {"term": TERM, "votedFor": LEADER, "log": held}
-    commit_index = _committed(given, needed)
-    if commit_index and chance.chance(0.7):
+            node_log = log[: one_of(rng, (0, older, len(log), len(log)))]
+            given[f"node{number}"] = {"term": TERM, "votedFor": LEADER, "log": node_log}
+    commit_index = _commit_index(given, quorum)
+    if commit_index and rng.chance(0.7):
         given[LEADER]["commitIndex"] = commit_index
     given[LEADER]["nextIndex"] = {
-        node: chance.between(1, len(log) + 1) for node in given if node != LEADER
+        node: rng.between(1, len(log) + 1) for node in given if node != LEADER
     }
     return given
 
 
-def is_possible(given: Mapping[str, Mapping[str, Any]], nodes: int) -> bool:
-    """Return whether a state from `in_a_term`, possibly shrunk, is one that Raft can reach.
+def is_reachable(given: Mapping[str, Mapping[str, Any]], nodes: int) -> bool:
+    """Return whether a state from `random_mid_term_state`, possibly shrunk, is one that Raft can reach.
 
     The leader must have a majority of votes, each voter must hold a prefix of its log, the other
     nodes may hold only entries from term 1, and its commit index must be justified.
@@ -59,26 +59,32 @@ def is_possible(given: Mapping[str, Mapping[str, Any]], nodes: int) -> bool:
     for node, fields in given.items():
         if node == LEADER:
             continue
-        held = fields.get("log", [])
+        node_log = fields.get("log", [])
         if fields.get("term") == TERM and fields.get("votedFor") == LEADER:
             voters += 1
-            if held != log[: len(held)]:
+            if node_log != log[: len(node_log)]:
                 return False
-        elif fields.get("term", 1) != 1 or "votedFor" in fields or any(term != 1 for term in held):
+        elif (
+            fields.get("term", 1) != 1
+            or "votedFor" in fields
+            or any(term != 1 for term in node_log)
+        ):
             return False
-    needed = nodes // 2 + 1
-    return voters >= needed and leader.get("commitIndex", 0) in (0, _committed(given, needed))
+    quorum = nodes // 2 + 1
+    return voters >= quorum and leader.get("commitIndex", 0) in (0, _commit_index(given, quorum))
 
 
-BEGINNINGS: Mapping[str, Callable[[Stream, int], dict[str, dict[str, Any]]]] = {"raft": in_a_term}
+GENERATORS: Mapping[str, Callable[[Stream, int], dict[str, dict[str, Any]]]] = {
+    "raft": random_mid_term_state
+}
 """Initial-state generators by protocol. Other protocols always start with fresh nodes."""
 
 
-def _committed(given: Mapping[str, Mapping[str, Any]], needed: int) -> int:
+def _commit_index(given: Mapping[str, Mapping[str, Any]], quorum: int) -> int:
     """Return the highest index from the leader's term that is replicated on a majority, or 0."""
     log = given[LEADER].get("log", [])
     for index in range(len(log), 0, -1):
         holders = sum(fields.get("log", [])[:index] == log[:index] for fields in given.values())
-        if log[index - 1] == TERM and holders >= needed:
+        if log[index - 1] == TERM and holders >= quorum:
             return index
     return 0

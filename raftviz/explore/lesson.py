@@ -7,27 +7,29 @@ from typing import Any
 import yaml
 
 from raftviz import lessons
-from raftviz.explore.recovery import PROMISED, Ending
+from raftviz.explore.recovery import LIVENESS_PROPERTIES, Stall
 from raftviz.explore.search import Finding
 from raftviz.i18n import narration
 
 
 def text(finding: Finding, seed: int) -> str:
     """Return a YAML lesson that reproduces `finding`. `seed` is the seed of the search."""
-    schedule, fell = finding.schedule, finding.found
+    schedule, violation = finding.schedule, finding.found
     options = schedule.cluster["options"]
-    mistakes = options.get("bugs", [])
+    bugs = options.get("bugs", [])
     cluster = {name: value for name, value in schedule.cluster.items() if name != "given"}
     lesson: dict[str, Any] = {
-        "id": _id("found", *mistakes, fell.property),
-        "title": _say("stuck") if finding.ending else _say("falls", property=fell.property),
+        "id": _id("found", *bugs, violation.property),
+        "title": _catalog_text("stuck")
+        if finding.ending
+        else _catalog_text("falls", property=violation.property),
         "summary": narration.text(
             narration.sentence(
-                "lesson.found.mistake" if mistakes else "lesson.found",
-                message=fell.message,
+                "lesson.found.mistake" if bugs else "lesson.found",
+                message=violation.message,
                 number=finding.number,
                 seed=seed,
-                names=", ".join(finding.mistakes or mistakes),
+                names=", ".join(finding.mistakes or bugs),
             )
         ),
         "level": "advanced",
@@ -36,10 +38,10 @@ def text(finding: Finding, seed: int) -> str:
     if schedule.cluster.get("given"):
         lesson["given"] = schedule.cluster["given"]
     lesson["steps"] = _steps(finding)
-    return yaml.dump(lesson, Dumper=_Plain, sort_keys=False, allow_unicode=True, width=110)
+    return yaml.dump(lesson, Dumper=_NoAliasDumper, sort_keys=False, allow_unicode=True, width=110)
 
 
-class _Plain(yaml.SafeDumper):
+class _NoAliasDumper(yaml.SafeDumper):
     """YAML dumper that writes repeated values in full instead of using aliases."""
 
     def ignore_aliases(self, data: Any) -> bool:
@@ -47,8 +49,8 @@ class _Plain(yaml.SafeDumper):
         return True
 
 
-def _say(what: str, **facts: str) -> str:
-    return narration.text(narration.sentence(f"lesson.found.{what}", **facts))
+def _catalog_text(key: str, **params: str) -> str:
+    return narration.text(narration.sentence(f"lesson.found.{key}", **params))
 
 
 def _id(*words: str) -> str:
@@ -58,31 +60,35 @@ def _id(*words: str) -> str:
 def _steps(finding: Finding) -> list[dict[str, Any]]:
     """Build one lesson step per command, with the expected violations on the steps that cause them."""
     steps: list[dict[str, Any]] = []
-    fallen: list[str] = []
+    violated: list[str] = []
     for number, command in enumerate(finding.schedule.commands, 1):
         step: dict[str, Any] = {"title": lessons.title_of(command), "do": [command]}
-        now = [
+        new_violations = [
             broken
             for broken in finding.broken
-            if broken.commands == number and broken.property not in PROMISED
+            if broken.commands == number and broken.property not in LIVENESS_PROPERTIES
         ]
-        if now:
-            fallen += [broken.property for broken in now]
-            step["say"] = " ".join(f"**{broken.property}**: {broken.message}." for broken in now)
-            step["expect"] = {"violations": list(dict.fromkeys(fallen))}
+        if new_violations:
+            violated += [broken.property for broken in new_violations]
+            step["say"] = " ".join(
+                f"**{broken.property}**: {broken.message}." for broken in new_violations
+            )
+            step["expect"] = {"violations": list(dict.fromkeys(violated))}
         steps.append(step)
     if finding.found.property == "Linearizability" and steps:
         steps[-1]["expect"]["linearizable"] = False
-    return [*steps, *_stuck(finding.ending)] if finding.ending else steps
+    return [*steps, *_stall_steps(finding.ending)] if finding.ending else steps
 
 
-def _stuck(ending: Ending) -> list[dict[str, Any]]:
+def _stall_steps(ending: Stall) -> list[dict[str, Any]]:
     """Build the final lesson steps for a stalled cluster: healing, then the failing probe."""
     say = f"**{ending.property}**: {ending.message}."
     done = [ending.commands, ending.attempt] if ending.attempt else [ending.commands]
     steps: list[dict[str, Any]] = [
         {"title": title, "do": list(commands)}
-        for title, commands in zip((_say("mended"), _say("stuck")), done, strict=False)
+        for title, commands in zip(
+            (_catalog_text("mended"), _catalog_text("stuck")), done, strict=False
+        )
     ]
     steps[-1] |= {"say": say, "expect": ending.expect}
     return steps

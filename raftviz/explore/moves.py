@@ -11,323 +11,331 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from raftviz.engine.core.rng import Stream
-from raftviz.explore.observed import Scene
+from raftviz.explore.observed import ObservedState
 from raftviz.explore.sampling import one_of, some_of, weighted
 
 WrittenCommand = dict[str, Any]
-Move = Callable[[Scene, Stream], list[WrittenCommand]]
+Move = Callable[[ObservedState, Stream], list[WrittenCommand]]
 """A command generator. A move that issues a single kind of command is named after that command."""
 WeightedMoves = Sequence[tuple[Move, int]]
 """A group of related moves with their weights."""
 
 CLIENTS = ("alice", "bob", "carol")
 KEYS = ("x", "y")
-NODES_MOST = 6
+MAX_NODES = 6
 """Cluster size at which a schedule stops adding new nodes."""
 
 
 # Timers and time.
 
 
-def timeout(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def timeout(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Fire the election timer of a random running node."""
-    armed = _with_timer(scene, "election")
-    return [{"timeout": one_of(chance, armed)}] if armed else []
+    armed = _with_timer(state, "election")
+    return [{"timeout": one_of(rng, armed)}] if armed else []
 
 
-def heartbeat(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def heartbeat(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Fire the heartbeat timer of a random running leader."""
-    armed = _with_timer(scene, "heartbeat")
-    return [{"heartbeat": one_of(chance, armed)}] if armed else []
+    armed = _with_timer(state, "heartbeat")
+    return [{"heartbeat": one_of(rng, armed)}] if armed else []
 
 
-def other_timer(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def other_timer(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Fire a random armed timer other than an election or heartbeat timer."""
-    armed = [key for key in scene.timers if key[1] not in ("election", "heartbeat")]
+    armed = [key for key in state.timers if key[1] not in ("election", "heartbeat")]
     if not armed:
         return []
-    node, name = one_of(chance, armed)
+    node, name = one_of(rng, armed)
     return [{"timer": {"node": node, "name": name}}]
 
 
-def _with_timer(scene: Scene, name: str) -> list[str]:
-    return [node for node in scene.up if (node, name) in scene.timers]
+def _with_timer(state: ObservedState, name: str) -> list[str]:
+    return [node for node in state.up if (node, name) in state.timers]
 
 
-def settle(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def settle(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Deliver all in-flight messages."""
-    return [{"settle": True}] if scene.flights else []
+    return [{"settle": True}] if state.flights else []
 
 
-def pass_moment(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def advance_briefly(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Advance time by about one message latency."""
-    return [{"advance": one_of(chance, (5, 10, 20, 50))}]
+    return [{"advance": one_of(rng, (5, 10, 20, 50))}]
 
 
-def pass_time(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def advance_time(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Advance time by enough for a few heartbeats or an election."""
-    return [{"advance": one_of(chance, (20, 50, 100, 200, 400, 800))}]
+    return [{"advance": one_of(rng, (20, 50, 100, 200, 400, 800))}]
 
 
 # Message manipulation.
 
 
-def _chosen(scene: Scene, chance: Stream) -> dict[str, Any] | None:
+def _random_selector(state: ObservedState, rng: Stream) -> dict[str, Any] | None:
     """Return a selector that matches a random in-flight message and possibly similar ones, or None."""
-    if not scene.flights:
+    if not state.flights:
         return None
-    letter = one_of(chance, list(scene.flights.values()))
-    selector: dict[str, Any] = {"to": letter.target}
-    if chance.chance(0.8):
-        selector = {"type": letter.type, **selector}
-    if chance.chance(0.6):
-        selector["from"] = letter.source
-    if chance.chance(0.5):
-        selector["reply"] = letter.reply
-    if chance.chance(0.2):
-        selector["term"] = letter.term
+    message = one_of(rng, list(state.flights.values()))
+    selector: dict[str, Any] = {"to": message.target}
+    if rng.chance(0.8):
+        selector = {"type": message.type, **selector}
+    if rng.chance(0.6):
+        selector["from"] = message.source
+    if rng.chance(0.5):
+        selector["reply"] = message.reply
+    if rng.chance(0.2):
+        selector["term"] = message.term
     return selector
 
 
-def deliver(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def deliver(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Deliver randomly selected in-flight messages ahead of the others."""
-    selector = _chosen(scene, chance)
+    selector = _random_selector(state, rng)
     return [{"deliver": selector}] if selector else []
 
 
-def drop(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def drop(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Drop randomly selected in-flight messages."""
-    selector = _chosen(scene, chance)
+    selector = _random_selector(state, rng)
     return [{"drop": selector}] if selector else []
 
 
-def duplicate(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def duplicate(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Duplicate randomly selected in-flight messages, sometimes delaying one of the copies."""
-    selector = _chosen(scene, chance)
-    if selector is None or len(scene.flights) > 40:
+    selector = _random_selector(state, rng)
+    if selector is None or len(state.flights) > 40:
         return []
     commands: list[WrittenCommand] = [{"duplicate": selector}]
-    if chance.chance(0.5):
-        commands = [{"delay": {"messages": selector, "by": _long(chance)}}, *commands]
+    if rng.chance(0.5):
+        commands = [{"delay": {"messages": selector, "by": _random_delay(rng)}}, *commands]
     return commands
 
 
-def delay(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def delay(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Delay randomly selected in-flight messages."""
-    selector = _chosen(scene, chance)
-    return [{"delay": {"messages": selector, "by": _long(chance)}}] if selector else []
+    selector = _random_selector(state, rng)
+    return [{"delay": {"messages": selector, "by": _random_delay(rng)}}] if selector else []
 
 
-def _long(chance: Stream) -> int:
-    return one_of(chance, (20, 50, 100, 200, 500))
+def _random_delay(rng: Stream) -> int:
+    return one_of(rng, (20, 50, 100, 200, 500))
 
 
 # The network.
 
 
-def partition(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def partition(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Partition the nodes into two random groups."""
-    one = some_of(chance, scene.nodes)
-    other = [node for node in scene.nodes if node not in one]
+    one = some_of(rng, state.nodes)
+    other = [node for node in state.nodes if node not in one]
     return [{"partition": [one, other]}] if one and other else []
 
 
-def isolate(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def isolate(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Isolate a random node, with a bias toward leaders."""
-    return [{"isolate": _often_leader(scene, chance)}]
+    return [{"isolate": _pick_node_favoring_leader(state, rng)}]
 
 
-def _often_leader(scene: Scene, chance: Stream) -> str:
-    leaders = scene.leaders
-    return one_of(chance, leaders if leaders and chance.chance(0.5) else scene.nodes)
+def _pick_node_favoring_leader(state: ObservedState, rng: Stream) -> str:
+    leaders = state.leaders
+    return one_of(rng, leaders if leaders and rng.chance(0.5) else state.nodes)
 
 
-def cut(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def cut(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Cut a random link in one or both directions."""
-    ends = _two(scene, chance)
+    ends = _random_pair(state, rng)
     if ends is None:
         return []
-    return [{"cut": ends if chance.chance(0.5) else {"from": ends[0], "to": ends[1]}}]
+    return [{"cut": ends if rng.chance(0.5) else {"from": ends[0], "to": ends[1]}}]
 
 
-def _two(scene: Scene, chance: Stream) -> list[str] | None:
-    if len(scene.nodes) < 2:
+def _random_pair(state: ObservedState, rng: Stream) -> list[str] | None:
+    if len(state.nodes) < 2:
         return None
-    one = one_of(chance, scene.nodes)
-    return [one, one_of(chance, [node for node in scene.nodes if node != one])]
+    one = one_of(rng, state.nodes)
+    return [one, one_of(rng, [node for node in state.nodes if node != one])]
 
 
-def heal(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def heal(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Heal all links, or those of one random node."""
-    return [{"heal": True if chance.chance(0.7) else one_of(chance, scene.nodes)}]
+    return [{"heal": True if rng.chance(0.7) else one_of(rng, state.nodes)}]
 
 
-def worsen_link(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def degrade_link(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Make a random link slow, lossy or duplicating, or reset its loss and duplication."""
-    ends = _two(scene, chance)
+    ends = _random_pair(state, rng)
     if ends is None:
         return []
-    slow = one_of(chance, ([10, 20], [1, 150], [100, 300]))
+    slow = one_of(rng, ([10, 20], [1, 150], [100, 300]))
     qualities: list[tuple[dict[str, Any], int]] = [
         ({"loss": 0.3}, 1),
         ({"duplicate": 0.5}, 1),
         ({"latency": slow}, 2),
         ({"loss": 0, "duplicate": 0}, 1),
     ]
-    return [{"link": {"from": ends[0], "to": ends[1], **weighted(chance, qualities)}}]
+    return [{"link": {"from": ends[0], "to": ends[1], **weighted(rng, qualities)}}]
 
 
 # Nodes.
 
 
-def crash(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def crash(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Crash a random node, with a bias toward leaders."""
-    node = _often_leader(scene, chance)
-    return [] if node in scene.down else [{"crash": node}]
+    node = _pick_node_favoring_leader(state, rng)
+    return [] if node in state.down else [{"crash": node}]
 
 
-def restart(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def restart(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Restart a random crashed node."""
-    return [{"restart": one_of(chance, list(scene.down))}] if scene.down else []
+    return [{"restart": one_of(rng, list(state.down))}] if state.down else []
 
 
-def bounce(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def bounce(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Crash a random node, unless it is already down, and restart it immediately."""
-    node = one_of(chance, scene.nodes)
-    return [{"restart": node}] if node in scene.down else [{"crash": node}, {"restart": node}]
+    node = one_of(rng, state.nodes)
+    return [{"restart": node}] if node in state.down else [{"crash": node}, {"restart": node}]
 
 
-def halt(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def halt(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Pause a random node or resume a paused one."""
-    if scene.paused and chance.chance(0.7):
-        return [{"resume": one_of(chance, list(scene.paused))}]
-    return [{"pause": _often_leader(scene, chance)}]
+    if state.paused and rng.chance(0.7):
+        return [{"resume": one_of(rng, list(state.paused))}]
+    return [{"pause": _pick_node_favoring_leader(state, rng)}]
 
 
-def stall(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def stall(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Stall a random node's disk or resume a stalled one."""
-    if scene.stalled and chance.chance(0.7):
-        return [{"resume": {"disk": one_of(chance, list(scene.stalled))}}]
-    return [{"pause": {"disk": _often_leader(scene, chance)}}]
+    if state.stalled and rng.chance(0.7):
+        return [{"resume": {"disk": one_of(rng, list(state.stalled))}}]
+    return [{"pause": {"disk": _pick_node_favoring_leader(state, rng)}}]
 
 
-def snapshot(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def snapshot(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Make a random node compact its log into a snapshot."""
-    return [{"snapshot": one_of(chance, scene.nodes)}]
+    return [{"snapshot": one_of(rng, state.nodes)}]
 
 
-def transfer(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def transfer(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Transfer leadership to a random node."""
-    return [{"transfer": {"to": one_of(chance, scene.nodes)}}] if scene.leaders else []
+    return [{"transfer": {"to": one_of(rng, state.nodes)}}] if state.leaders else []
 
 
 # Membership changes.
 
 
-def add_node(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def add_node(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Add a new or previously removed node to the cluster."""
-    if not scene.leaders:
+    if not state.leaders:
         return []
-    new = [f"node{len(scene.nodes) + 1}"] if len(scene.nodes) < NODES_MOST else []
-    return [{"add_node": one_of(chance, [*new, *new, *scene.nodes])}]
+    new = [f"node{len(state.nodes) + 1}"] if len(state.nodes) < MAX_NODES else []
+    return [{"add_node": one_of(rng, [*new, *new, *state.nodes])}]
 
 
-def remove_node(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def remove_node(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Remove a random member, with a bias toward nodes that the leader cannot reach."""
-    if not scene.leaders:
+    if not state.leaders:
         return []
-    gone = scene.out_of_reach(one_of(chance, scene.leaders))
-    return [{"remove_node": one_of(chance, gone if gone and chance.chance(0.6) else scene.nodes)}]
+    unreachable = state.unreachable_from(one_of(rng, state.leaders))
+    return [
+        {
+            "remove_node": one_of(
+                rng, unreachable if unreachable and rng.chance(0.6) else state.nodes
+            )
+        }
+    ]
 
 
-def reconfigure(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def reconfigure(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Change the membership to a random subset of the nodes."""
-    members = some_of(chance, scene.nodes)
-    return [{"reconfigure": members}] if members and scene.leaders else []
+    members = some_of(rng, state.nodes)
+    return [{"reconfigure": members}] if members and state.leaders else []
 
 
 # Clients.
 
 
-def write(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def write(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Issue a client write that sets a random key to a unique value."""
-    asked = _asked(scene, chance)
-    return [{"write": {"key": one_of(chance, KEYS), "value": scene.value(), **asked}}]
+    route = _random_client_and_target(state, rng)
+    return [{"write": {"key": one_of(rng, KEYS), "value": state.next_value(), **route}}]
 
 
-def lose_write(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def lose_write(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Issue two writes to a leader, and drop all of its in-flight messages between them."""
-    if not scene.leaders:
+    if not state.leaders:
         return []
-    leader = one_of(chance, scene.leaders)
-    writes = [{"write": {"key": key, "value": scene.value(), "to": leader}} for key in KEYS]
+    leader = one_of(rng, state.leaders)
+    writes = [{"write": {"key": key, "value": state.next_value(), "to": leader}} for key in KEYS]
     return [writes[0], {"drop": {"from": leader}}, writes[1]]
 
 
-def cas(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def cas(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Issue a compare-and-set on a random key, usually expecting a recently written value."""
-    found: dict[str, Any] = {"key": one_of(chance, KEYS)}
-    if scene.written and chance.chance(0.8):
-        found["expected"] = chance.between(max(1, scene.written - 2), scene.written)
-    return [{"cas": {**found, "value": scene.value(), **_asked(scene, chance)}}]
+    found: dict[str, Any] = {"key": one_of(rng, KEYS)}
+    if state.written and rng.chance(0.8):
+        found["expected"] = rng.between(max(1, state.written - 2), state.written)
+    return [
+        {"cas": {**found, "value": state.next_value(), **_random_client_and_target(state, rng)}}
+    ]
 
 
-def delete(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def delete(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Issue a client request that deletes a random key."""
-    return [{"delete": {"key": one_of(chance, KEYS), **_asked(scene, chance)}}]
+    return [{"delete": {"key": one_of(rng, KEYS), **_random_client_and_target(state, rng)}}]
 
 
-def read(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def read(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Issue a client request that reads a random key."""
-    return [{"read": {"key": one_of(chance, KEYS), **_asked(scene, chance)}}]
+    return [{"read": {"key": one_of(rng, KEYS), **_random_client_and_target(state, rng)}}]
 
 
-def retry(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def retry(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Make a random client retry its request, possibly on a different node."""
-    if not scene.clients:
+    if not state.clients:
         return []
-    return [{"retry": {"client": one_of(chance, list(scene.clients)), **_to(scene, chance)}}]
+    return [{"retry": {"client": one_of(rng, list(state.clients)), **_random_target(state, rng)}}]
 
 
-def _asked(scene: Scene, chance: Stream) -> dict[str, Any]:
-    return {"client": one_of(chance, CLIENTS), **_to(scene, chance)}
+def _random_client_and_target(state: ObservedState, rng: Stream) -> dict[str, Any]:
+    return {"client": one_of(rng, CLIENTS), **_random_target(state, rng)}
 
 
-def _to(scene: Scene, chance: Stream) -> dict[str, str]:
+def _random_target(state: ObservedState, rng: Stream) -> dict[str, str]:
     """Pick the target node of a client request, which is usually a leader."""
-    if scene.leaders and chance.chance(0.95):
-        return {"to": one_of(chance, scene.leaders)}
-    return {"to": one_of(chance, scene.nodes)}
+    if state.leaders and rng.chance(0.95):
+        return {"to": one_of(rng, state.leaders)}
+    return {"to": one_of(rng, state.nodes)}
 
 
-def act_alone(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def enable_auto_retry(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Make a random client follow redirects and retry its requests automatically."""
-    patience = one_of(chance, (0, 100, 300, 1000))
-    return [{"client": {"client": one_of(chance, CLIENTS), "patience": patience, "tries": 5}}]
+    patience = one_of(rng, (0, 100, 300, 1000))
+    return [{"client": {"client": one_of(rng, CLIENTS), "patience": patience, "tries": 5}}]
 
 
 # Faults that Raft does not tolerate. These moves are enabled only on request.
 
 
-def wipe(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def wipe(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Restart a random node with an empty disk."""
-    node = one_of(chance, scene.nodes)
+    node = one_of(rng, state.nodes)
     return [{"wipe": node}, {"restart": node}]
 
 
-def backup(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def backup(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Back up a random node's disk."""
-    return [{"backup": one_of(chance, scene.nodes)}]
+    return [{"backup": one_of(rng, state.nodes)}]
 
 
-def restore(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def restore(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Restore a random node's disk from its backup, if it has one."""
-    return [{"restore": one_of(chance, scene.nodes)}]
+    return [{"restore": one_of(rng, state.nodes)}]
 
 
-def force_new_cluster(scene: Scene, chance: Stream) -> list[WrittenCommand]:
+def force_new_cluster(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     """Force a random running node to continue as a single-node cluster."""
-    return [{"force_new_cluster": one_of(chance, scene.up)}] if scene.up else []
+    return [{"force_new_cluster": one_of(rng, state.up)}] if state.up else []
 
 
 # Move factories, parameterized per schedule.
@@ -336,8 +344,8 @@ def force_new_cluster(scene: Scene, chance: Stream) -> list[WrittenCommand]:
 def clock(rates: Sequence[float]) -> Move:
     """Return a move that sets a random node's clock rate to one of `rates`."""
 
-    def move(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-        return [{"clock": {"node": one_of(chance, scene.nodes), "rate": one_of(chance, rates)}}]
+    def move(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+        return [{"clock": {"node": one_of(rng, state.nodes), "rate": one_of(rng, rates)}}]
 
     return move
 
@@ -345,8 +353,8 @@ def clock(rates: Sequence[float]) -> Move:
 def option(choices: Mapping[str, Sequence[Any]]) -> Move:
     """Return a move that sets a random option from `choices` to one of its values."""
 
-    def move(scene: Scene, chance: Stream) -> list[WrittenCommand]:
-        name = one_of(chance, list(choices))
-        return [{"option": {name: one_of(chance, choices[name])}}]
+    def move(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+        name = one_of(rng, list(choices))
+        return [{"option": {name: one_of(rng, choices[name])}}]
 
     return move

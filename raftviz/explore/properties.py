@@ -6,11 +6,11 @@ from collections.abc import Mapping
 
 from raftviz.checks import LINEARIZABILITY, RULE_BOOKS, Property, liveness, progress
 from raftviz.checks.raft import figure3
-from raftviz.explore.recovery import promised
+from raftviz.explore.recovery import liveness_properties
 from raftviz.raft.bugs import ACCEPT_STALE_TERM, COMMIT_OLD_TERMS, WAIT_FOR_LOST_PROBE
-from raftviz.simulation import PROTOCOLS, USUAL
+from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
 
-_ALSO: Mapping[str, tuple[Property, ...]] = {
+_ALSO_VIOLATED: Mapping[str, tuple[Property, ...]] = {
     COMMIT_OLD_TERMS: (figure3.LEADER_COMPLETENESS, figure3.STATE_MACHINE_SAFETY),
     ACCEPT_STALE_TERM: (figure3.LOG_MATCHING, figure3.LEADER_APPEND_ONLY),
     WAIT_FOR_LOST_PROBE: (liveness.EVERYONE_CATCHES_UP, progress.WRITES_GO_THROUGH),
@@ -18,14 +18,14 @@ _ALSO: Mapping[str, tuple[Property, ...]] = {
 """Bugs that can violate one of several properties, depending on the run."""
 
 
-def promises_of(bug: str, protocol: str = USUAL) -> tuple[str, ...]:
+def promises_of(bug: str, protocol: str = DEFAULT_PROTOCOL) -> tuple[str, ...]:
     """Return the names of the properties that `bug` can violate. Raise KeyError for an unknown bug."""
-    breaks, _ = PROTOCOLS[protocol].mistakes[bug]
-    also = [promise.name for promise in _ALSO.get(bug, ())]
+    breaks, _ = PROTOCOLS[protocol].bugs[bug]
+    also = [promise.name for promise in _ALSO_VIOLATED.get(bug, ())]
     return tuple(dict.fromkeys((breaks, *also)))
 
 
-def promises(protocol: str = USUAL) -> tuple[str, ...]:
+def promises(protocol: str = DEFAULT_PROTOCOL) -> tuple[str, ...]:
     """Return the names of the safety and liveness properties that the search checks for `protocol`."""
-    always = (*RULE_BOOKS[PROTOCOLS[protocol].judged_by].promises, LINEARIZABILITY)
-    return (*(promise.name for promise in always), *promised(protocol))
+    always = (*RULE_BOOKS[PROTOCOLS[protocol].check_suite].promises, LINEARIZABILITY)
+    return (*(promise.name for promise in always), *liveness_properties(protocol))

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from raftviz.checks import PROGRESS, Property, eventually, uncounted_majority
-from raftviz.checks.liveness import EVERYONE_CATCHES_UP, ONE_LEADER, PROMISES
+from raftviz.checks.liveness import EVERYONE_CATCHES_UP, ONE_LEADER, PROPERTIES
 from raftviz.checks.progress import A_MAJORITY_ELECTS, CHANGES_END, FEW_MESSAGES, WRITES_GO_THROUGH
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error
@@ -19,7 +19,7 @@ from raftviz.explore.moves import WrittenCommand
 from raftviz.i18n.narration import Sentence, sentence, text
 from raftviz.simulation import Simulation
 
-PROMISED = tuple(promise.name for promise in (*PROMISES, *PROGRESS))
+LIVENESS_PROPERTIES = tuple(promise.name for promise in (*PROPERTIES, *PROGRESS))
 """The names of the properties that are checked after all faults are healed."""
 
 SETTLE: WrittenCommand = {"settle": True}
@@ -27,15 +27,15 @@ VOTE = "RequestVote"
 WRITES = 20
 """Number of writes in the throughput probe, issued at two per message latency."""
 
-MESSAGES_A_WRITE = 4
+MESSAGES_PER_WRITE = 4
 """Messages allowed per write and follower: one round trip, doubled in case a request is split."""
 
-CALM_MS = 1_000
+QUIET_MS = 1_000
 """Long enough for every node to forget its last contact with a leader."""
 
 
 @dataclass(frozen=True, slots=True)
-class Ending:
+class Stall:
     """A liveness violation that persists after all faults are healed.
 
     `expect` is the state that demonstrates it, as a lesson's `expect` block.
@@ -52,12 +52,12 @@ class Ending:
     """The message in translatable form."""
 
 
-def _ending(name: str, said: Sentence, expect: dict[str, Any]) -> Ending:
-    return Ending(name, text(said), expect, said=said)
+def _stall(name: str, phrase: Sentence, expect: dict[str, Any]) -> Stall:
+    return Stall(name, text(phrase), expect, said=phrase)
 
 
 @dataclass(slots=True)
-class Trying:
+class Prober:
     """A simulation wrapper that records the commands used to heal and probe the cluster."""
 
     simulation: Simulation
@@ -69,7 +69,7 @@ class Trying:
         self.done.append(command)
         return events
 
-    def beat(self, leader: str) -> None:
+    def send_heartbeats(self, leader: str) -> None:
         """Run two heartbeat rounds from `leader`, because the first may only detect a gap."""
         for _ in range(2):
             if self.simulation.state(leader)["state"] == "leader":
@@ -77,41 +77,41 @@ class Trying:
                 self.do(SETTLE)
 
 
-def try_out(simulation: Simulation) -> tuple[Ending | None, int]:
+def check_liveness(simulation: Simulation) -> tuple[Stall | None, int]:
     """Heal all faults and probe whether the cluster makes progress.
 
     Return the liveness violation, or None, and the number of extra events generated on forks. Skip
     clusters whose membership has changed, because a removed node may legitimately keep disrupting
     the others (dissertation §4.2.3).
     """
-    trying = Trying(simulation)
+    prober = Prober(simulation)
     nodes = simulation.view()["nodes"]
-    attempts = ATTEMPTS.get(simulation.protocol, {})
+    probes = PROBES.get(simulation.protocol, {})
     changed = any(
         node.get("oldMembers") or set(node.get("members", nodes)) != set(nodes)
         for node in nodes.values()
     )
-    if changed or not attempts:
+    if changed or not probes:
         return None, 0
-    for command in _mending(simulation.view()):
-        trying.do(command)
-    leader = _elect(trying)
-    mended = tuple(trying.done)
+    for command in _healing_commands(simulation.view()):
+        prober.do(command)
+    leader = _elect(prober)
+    healing = tuple(prober.done)
     if leader is None:
-        said = sentence("broken.stuck.leaderless")
-        return replace(_ending(ONE_LEADER.name, said, {"leader": "none"}), commands=mended), 0
+        phrase = sentence("broken.stuck.leaderless")
+        return replace(_stall(ONE_LEADER.name, phrase, {"leader": "none"}), commands=healing), 0
     events = 0
-    for attempt in attempts:
+    for attempt in probes:
         # Run each probe on its own fork, so that a finding does not depend on the other probes.
-        again = Trying(simulation.fork())
-        stuck = attempt(again, leader)
-        events += len(again.simulation.events) - len(simulation.events)
+        fork = Prober(simulation.fork())
+        stuck = attempt(fork, leader)
+        events += len(fork.simulation.events) - len(simulation.events)
         if stuck is not None:
-            return replace(stuck, commands=mended, attempt=tuple(again.done)), events
+            return replace(stuck, commands=healing, attempt=tuple(fork.done)), events
     return None, events
 
 
-def _mending(view: Mapping[str, Any]) -> Iterator[WrittenCommand]:
+def _healing_commands(view: Mapping[str, Any]) -> Iterator[WrittenCommand]:
     """Yield commands that restore all links, disks and nodes, and then let the cluster settle."""
     if any(link["cut"] for link in view["links"].values()):
         yield {"heal": True}
@@ -130,7 +130,7 @@ def _mending(view: Mapping[str, Any]) -> Iterator[WrittenCommand]:
         if node["crashed"]:
             yield {"restart": name}
     yield SETTLE
-    yield {"advance": CALM_MS}
+    yield {"advance": QUIET_MS}
 
 
 def _leader(simulation: Simulation) -> str | None:
@@ -143,183 +143,188 @@ def _leader(simulation: Simulation) -> str | None:
     return None
 
 
-def _elect(trying: Trying) -> str | None:
+def _elect(prober: Prober) -> str | None:
     """Establish a stable leader and return its name, or None if that fails.
 
     If there is no leader, nodes campaign in turn, starting with the most up-to-date log.
     """
-    simulation = trying.simulation
+    simulation = prober.simulation
     disks = {name: node["disk"] for name, node in simulation.view()["nodes"].items()}
     best = sorted(disks, key=lambda name: (disks[name]["lastTerm"], disks[name]["lastIndex"]))
     for name in [*reversed(best)] * 3:
         leader = _leader(simulation)
         if leader is None:
             leads = simulation.state(name)["state"] == "leader"  # A stale leader.
-            trying.do({"heartbeat" if leads else "timeout": name})
-            trying.do(SETTLE)
-            trying.do({"advance": CALM_MS})
+            prober.do({"heartbeat" if leads else "timeout": name})
+            prober.do(SETTLE)
+            prober.do({"advance": QUIET_MS})
         else:
-            trying.beat(leader)
+            prober.send_heartbeats(leader)
             if _leader(simulation) == leader:  # It may have been transferring leadership.
                 return leader
     return None
 
 
-def _join(trying: Trying, leader: str) -> Ending | None:
+def _probe_join(prober: Prober, leader: str) -> Stall | None:
     """Check that a node can join an empty log under joint consensus. Return any violation."""
-    simulation = trying.simulation
+    simulation = prober.simulation
     options = simulation.options
     if options["membership"] != "joint" or simulation.state(leader)["log"]:
         return None
     joining = f"node{len(simulation.node_ids) + 1}"
     try:
-        trying.do({"add_node": joining})
+        prober.do({"add_node": joining})
     except Error:
         return None  # The cluster is at its maximum size.
-    trying.do(SETTLE)
-    trying.beat(leader)
+    prober.do(SETTLE)
+    prober.send_heartbeats(leader)
     members = simulation.state(leader)["members"]
     if joining in members:
         return None
-    said = sentence("broken.stuck.outside", node=joining)
-    return _ending(CHANGES_END.name, said, {leader: {"members": members}})
+    phrase = sentence("broken.stuck.outside", node=joining)
+    return _stall(CHANGES_END.name, phrase, {leader: {"members": members}})
 
 
-def _write(trying: Trying, leader: str) -> Ending | None:
+def _probe_writes(prober: Prober, leader: str) -> Stall | None:
     """Check that a burst of writes commits within the message budget. Return any violation."""
-    simulation = trying.simulation
+    simulation = prober.simulation
     peers = len(simulation.node_ids) - 1
     before = _last_index(simulation, leader)
     sent = 0
     for number in range(WRITES):
         write = {"key": "mended", "value": number, "to": leader, "client": "mender"}
         for command in ({"write": write}, {"advance": 5}):
-            sent += sum(event.kind == "message_sent" for event in trying.do(command))
-    sent += sum(event.kind == "message_sent" for event in trying.do(SETTLE))
-    most = WRITES * peers * MESSAGES_A_WRITE
-    if sent > most:
-        said = sentence("broken.stuck.dear", writes=WRITES, sent=sent, most=most)
-        return _ending(FEW_MESSAGES.name, said, {"leader": leader})
-    trying.beat(leader)
-    return _uncommitted(simulation, leader, before + WRITES)
+            sent += sum(event.kind == "message_sent" for event in prober.do(command))
+    sent += sum(event.kind == "message_sent" for event in prober.do(SETTLE))
+    budget = WRITES * peers * MESSAGES_PER_WRITE
+    if sent > budget:
+        phrase = sentence("broken.stuck.dear", writes=WRITES, sent=sent, most=budget)
+        return _stall(FEW_MESSAGES.name, phrase, {"leader": leader})
+    prober.send_heartbeats(leader)
+    return _check_committed(simulation, leader, before + WRITES)
 
 
-def _write_and_look(trying: Trying, leader: str) -> Ending | None:
-    """Run `_write`, then check that all nodes caught up and no acknowledged write was lost."""
-    stuck = _write(trying, leader)
-    simulation = trying.simulation
+def _probe_writes_and_catch_up(prober: Prober, leader: str) -> Stall | None:
+    """Run `_probe_writes`, then check that all nodes caught up and no acknowledged write was lost."""
+    stuck = _probe_writes(prober, leader)
+    simulation = prober.simulation
     for violation in [] if stuck else eventually(simulation.view(), simulation.events):
         node = violation.node or leader
-        return Ending(
-            violation.property, violation.message, _state(simulation, node), said=violation.said
+        return Stall(
+            violation.property,
+            violation.message,
+            _expected_state(simulation, node),
+            said=violation.said,
         )
     return stuck
 
 
-def _ask_twice(trying: Trying, old: str) -> Ending | None:
+def _probe_stale_rejections(prober: Prober, old: str) -> Stall | None:
     """Check that a candidate counts a majority of votes after rejections from its previous term."""
-    simulation = trying.simulation
+    simulation = prober.simulation
     new = next((name for name in simulation.node_ids if name != old), None)
     if new is None:
         return None
     for _ in range(2):
-        trying.do({"timeout": new})
-    asked = [each for each in simulation.view()["messages"].values() if each["type"] == VOTE]
-    for message in sorted(asked, key=lambda each: -each["term"]):
-        trying.do({"deliver": {"id": message["id"]}})
-    answers = [each for each in simulation.view()["messages"].values() if each["type"] == VOTE]
-    for message in sorted(answers, key=lambda each: each.get("voteGranted", False)):
-        trying.do({"deliver": {"id": message["id"]}})
+        prober.do({"timeout": new})
+    requests = [each for each in simulation.view()["messages"].values() if each["type"] == VOTE]
+    for message in sorted(requests, key=lambda each: -each["term"]):
+        prober.do({"deliver": {"id": message["id"]}})
+    replies = [each for each in simulation.view()["messages"].values() if each["type"] == VOTE]
+    for message in sorted(replies, key=lambda each: each.get("voteGranted", False)):
+        prober.do({"deliver": {"id": message["id"]}})
     uncounted = uncounted_majority(simulation.events, len(simulation.node_ids))
-    trying.do(SETTLE)
-    trying.do({"advance": CALM_MS})
+    prober.do(SETTLE)
+    prober.do({"advance": QUIET_MS})
     if uncounted is None:
         return None
-    return Ending(
-        uncounted.property, uncounted.message, _state(simulation, new), said=uncounted.said
+    return Stall(
+        uncounted.property, uncounted.message, _expected_state(simulation, new), said=uncounted.said
     )
 
 
-def _lose_first(trying: Trying, old: str) -> Ending | None:
+def _probe_lost_first_entry(prober: Prober, old: str) -> Stall | None:
     """Check that a new leader commits its first write after every message carrying it is dropped."""
-    simulation = trying.simulation
+    simulation = prober.simulation
     new = next((name for name in simulation.node_ids if name != old), None)
     if new is None:
         return None
-    trying.do({"timeout": new})
+    prober.do({"timeout": new})
     for reply in (False, True):
-        flying = simulation.view()["messages"].values()
-        if any((each["type"], each["reply"]) == (VOTE, reply) for each in flying):
-            trying.do({"deliver": {"type": VOTE, "reply": reply}})
+        in_flight = simulation.view()["messages"].values()
+        if any((each["type"], each["reply"]) == (VOTE, reply) for each in in_flight):
+            prober.do({"deliver": {"type": VOTE, "reply": reply}})
     if _leader(simulation) != new:  # A rule beyond Figure 2 prevented its election.
-        trying.do(SETTLE)
-        trying.do({"advance": CALM_MS})
+        prober.do(SETTLE)
+        prober.do({"advance": QUIET_MS})
         return None
     index = _last_index(simulation, new) + 1
-    trying.do({"write": {"key": "mended", "value": "lost", "to": new, "client": "mender"}})
+    prober.do({"write": {"key": "mended", "value": "lost", "to": new, "client": "mender"}})
     for message in simulation.view()["messages"].values():
         if message.get("entries"):
-            trying.do({"drop": {"id": message["id"]}})
-    trying.do(SETTLE)
-    trying.beat(new)
-    return _uncommitted(simulation, new, index)
+            prober.do({"drop": {"id": message["id"]}})
+    prober.do(SETTLE)
+    prober.send_heartbeats(new)
+    return _check_committed(simulation, new, index)
 
 
-def _uncommitted(simulation: Simulation, leader: str, index: int) -> Ending | None:
+def _check_committed(simulation: Simulation, leader: str, index: int) -> Stall | None:
     """Return a liveness violation if `leader` has not committed the entry at `index`, or else None."""
     committed = simulation.state(leader)["commitIndex"]
     if committed >= index:
         return None
-    said = sentence("broken.stuck.uncommitted", node=leader, index=committed + 1)
-    return _ending(WRITES_GO_THROUGH.name, said, {leader: {"commitIndex": committed}})
+    phrase = sentence("broken.stuck.uncommitted", node=leader, index=committed + 1)
+    return _stall(WRITES_GO_THROUGH.name, phrase, {leader: {"commitIndex": committed}})
 
 
 def _last_index(simulation: Simulation, node: str) -> int:
     return int(simulation.state(node)["disk"]["lastIndex"])
 
 
-def _replace_disk(trying: Trying, leader: str) -> Ending | None:
+def _probe_wiped_follower(prober: Prober, leader: str) -> Stall | None:
     """Check that a follower restarted with an empty disk catches up. Return any violation."""
-    simulation = trying.simulation
+    simulation = prober.simulation
     followers = [name for name in simulation.node_ids if name != leader]
     if not followers:
         return None
     follower = followers[0]
     write = {"key": "mended", "value": "kept", "to": leader, "client": "mender"}
     for command in ({"write": write}, SETTLE, {"wipe": follower}, {"restart": follower}):
-        trying.do(command)
-    trying.beat(leader)
+        prober.do(command)
+    prober.send_heartbeats(leader)
     applied = simulation.state(follower)["lastApplied"]
     if applied >= simulation.state(leader)["commitIndex"]:
         return None
-    said = sentence("broken.stuck.unfilled", node=follower, count=applied)
-    return _ending(EVERYONE_CATCHES_UP.name, said, _state(simulation, follower))
+    phrase = sentence("broken.stuck.unfilled", node=follower, count=applied)
+    return _stall(EVERYONE_CATCHES_UP.name, phrase, _expected_state(simulation, follower))
 
 
-def _state(simulation: Simulation, node: str) -> dict[str, Any]:
+def _expected_state(simulation: Simulation, node: str) -> dict[str, Any]:
     """Return a lesson `expect` block with the current role, term and commit index of `node`."""
-    shown = simulation.state(node)
-    return {node: {name: shown[name] for name in ("state", "term", "commitIndex")}}
+    state = simulation.state(node)
+    return {node: {name: state[name] for name in ("state", "term", "commitIndex")}}
 
 
-ATTEMPTS: Mapping[str, Mapping[Callable[[Trying, str], Ending | None], Sequence[Property]]] = {
+PROBES: Mapping[str, Mapping[Callable[[Prober, str], Stall | None], Sequence[Property]]] = {
     "raft": {
-        _join: (CHANGES_END,),
-        _write_and_look: (FEW_MESSAGES, WRITES_GO_THROUGH, *PROMISES),
-        _ask_twice: (A_MAJORITY_ELECTS,),
-        _lose_first: (WRITES_GO_THROUGH,),
-        _replace_disk: (EVERYONE_CATCHES_UP,),
+        _probe_join: (CHANGES_END,),
+        _probe_writes_and_catch_up: (FEW_MESSAGES, WRITES_GO_THROUGH, *PROPERTIES),
+        _probe_stale_rejections: (A_MAJORITY_ELECTS,),
+        _probe_lost_first_entry: (WRITES_GO_THROUGH,),
+        _probe_wiped_follower: (EVERYONE_CATCHES_UP,),
     },
     "multipaxos": {
-        _write: (FEW_MESSAGES, WRITES_GO_THROUGH),
-        _replace_disk: (EVERYONE_CATCHES_UP,),
+        _probe_writes: (FEW_MESSAGES, WRITES_GO_THROUGH),
+        _probe_wiped_follower: (EVERYONE_CATCHES_UP,),
     },
 }
 """The probes for each leader-based protocol, with the properties that each one checks."""
 
 
-def promised(protocol: str) -> list[str]:
+def liveness_properties(protocol: str) -> list[str]:
     """Return the names of the liveness properties that are checked for `protocol`."""
-    attempts = ATTEMPTS.get(protocol, {}).values()
-    may_fall = [ONE_LEADER, *(promise for each in attempts for promise in each)] if attempts else []
-    return [name for name in PROMISED if any(promise.name == name for promise in may_fall)]
+    probes = PROBES.get(protocol, {}).values()
+    checked = [ONE_LEADER, *(promise for each in probes for promise in each)] if probes else []
+    return [
+        name for name in LIVENESS_PROPERTIES if any(promise.name == name for promise in checked)
+    ]

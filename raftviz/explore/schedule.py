@@ -8,24 +8,24 @@ from typing import Any
 
 from raftviz.checks import LINEARIZABILITY
 from raftviz.engine.core import rng
-from raftviz.engine.core.events import Event, Judged
+from raftviz.engine.core.events import CheckResult, Event
 from raftviz.engine.core.rng import Stream
 from raftviz.errors import Error
 from raftviz.explore import recovery, swarm, tree
 from raftviz.explore.moves import WrittenCommand
-from raftviz.explore.observed import Scene
+from raftviz.explore.observed import ObservedState
 from raftviz.i18n.narration import Sentence
-from raftviz.simulation import USUAL, Simulation
+from raftviz.simulation import DEFAULT_PROTOCOL, Simulation
 
-EVENTS_MOST = 20_000
+MAX_EVENTS = 20_000
 """Maximum number of events per command. A command that would exceed it is skipped."""
 
-JUDGE: WrittenCommand = {"check": "linearizability"}
+CHECK_LINEARIZABILITY: WrittenCommand = {"check": "linearizability"}
 
-TREES = 50
+TREE_INTERVAL = 50
 """Every Nth schedule is a tree search, which costs as many events as 10 to 40 other schedules."""
 
-TRIED_OUT = 5
+LIVENESS_INTERVAL = 5
 """When no property is specified, every Nth schedule ends with the liveness checks."""
 
 
@@ -43,7 +43,7 @@ class Aim:
     options: Mapping[str, Any] = field(default_factory=dict)
     properties: tuple[str, ...] = ()
     faults: tuple[str, ...] = ()
-    protocol: str = USUAL
+    protocol: str = DEFAULT_PROTOCOL
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +55,7 @@ class Schedule:
 
 
 @dataclass(frozen=True, slots=True)
-class Broken:
+class ScheduleViolation:
     """A property violation, with its message and the number of commands that led to it."""
 
     property: str
@@ -74,52 +74,54 @@ class Trial:
     """
 
     schedule: Schedule
-    broken: tuple[Broken, ...]
-    found: Broken | None
+    broken: tuple[ScheduleViolation, ...]
+    found: ScheduleViolation | None
     """The first violation of a target property, if any."""
     events: int
     reached: tuple[str, ...]
     """The names of the coverage goals that the run reached."""
-    ending: recovery.Ending | None = None
+    ending: recovery.Stall | None = None
     """Details of the liveness violation, if the cluster stalled."""
 
 
 def explore(number: int, aim: Aim) -> Trial:
     """Generate and run schedule `number`, deterministically for a given `aim`."""
-    chance = rng.stream(aim.seed, f"schedule {number}")
-    if number % TREES == 0 and _may_fall_in_a_tree(aim):
-        return _grow(number, aim, chance)
-    made = swarm.draw(chance, number, aim.nodes, aim.options, aim.faults, aim.protocol)
-    scene = Scene()
+    stream = rng.stream(aim.seed, f"schedule {number}")
+    if number % TREE_INTERVAL == 0 and _suits_tree_search(aim):
+        return _run_tree_search(number, aim, stream)
+    config = swarm.draw(stream, number, aim.nodes, aim.options, aim.faults, aim.protocol)
+    state = ObservedState()
 
     def commands() -> Iterator[WrittenCommand]:
-        for _ in range(made.length):
-            yield from made.next(scene, chance)
-        if made.judged:
-            yield JUDGE
+        for _ in range(config.length):
+            yield from config.next(state, stream)
+        if config.check_linearizability:
+            yield CHECK_LINEARIZABILITY
 
-    tried = _asks_for_progress(aim.properties) or (not aim.properties and number % TRIED_OUT == 0)
-    return _carry_out(made.cluster, commands(), scene, aim.properties, tried)
+    with_liveness = _includes_liveness(aim.properties) or (
+        not aim.properties and number % LIVENESS_INTERVAL == 0
+    )
+    return _execute(config.cluster, commands(), state, aim.properties, with_liveness)
 
 
-def _may_fall_in_a_tree(aim: Aim) -> bool:
+def _suits_tree_search(aim: Aim) -> bool:
     """Return whether `aim` suits a tree search, which has manual timers and no reads or faults."""
     return (
         not aim.faults
         and aim.options.get("read_mode") != "lease"
         and aim.properties != (LINEARIZABILITY.name,)
-        and not _asks_for_progress(aim.properties)
+        and not _includes_liveness(aim.properties)
     )
 
 
-def _grow(number: int, aim: Aim, chance: Stream) -> Trial:
+def _run_tree_search(number: int, aim: Aim, stream: Stream) -> Trial:
     """Run a tree search, and return its last branch with the event count of the whole tree."""
     cluster: dict[str, Any] = {
         "nodes": aim.nodes or 3, "seed": number, "timers": "manual", "options": dict(aim.options),
     }  # fmt: skip
-    if aim.protocol != USUAL:
+    if aim.protocol != DEFAULT_PROTOCOL:
         cluster["protocol"] = aim.protocol
-    grown = tree.grow(cluster, aim.properties, number // TREES - 1, chance)
+    grown = tree.grow(cluster, aim.properties, number // TREE_INTERVAL - 1, stream)
     schedule = Schedule(cluster, grown.done)
     if grown.found:
         return replace(play(schedule, aim.properties), events=grown.events)
@@ -128,58 +130,61 @@ def _grow(number: int, aim: Aim, chance: Stream) -> Trial:
 
 def play(schedule: Schedule, properties: tuple[str, ...] = ()) -> Trial:
     """Run `schedule` until one of `properties` is violated, or any property if none is given."""
-    tried = _asks_for_progress(properties)
-    return _carry_out(schedule.cluster, schedule.commands, Scene(), properties, tried)
+    with_liveness = _includes_liveness(properties)
+    return _execute(schedule.cluster, schedule.commands, ObservedState(), properties, with_liveness)
 
 
-def _asks_for_progress(properties: Sequence[str]) -> bool:
-    return any(name in recovery.PROMISED for name in properties)
+def _includes_liveness(properties: Sequence[str]) -> bool:
+    return any(name in recovery.LIVENESS_PROPERTIES for name in properties)
 
 
-def _carry_out(
+def _execute(
     cluster: dict[str, Any],
     commands: Iterable[WrittenCommand],
-    scene: Scene,
+    state: ObservedState,
     properties: Sequence[str],
-    tried: bool,
+    with_liveness: bool,
 ) -> Trial:
-    sim = Simulation(**cluster, max_events=EVENTS_MOST)
-    scene.see(sim.events)
+    sim = Simulation(**cluster, max_events=MAX_EVENTS)
+    state.observe(sim.events)
     done: list[WrittenCommand] = []
-    broken: list[Broken] = []
-    found: Broken | None = None
+    broken: list[ScheduleViolation] = []
+    found: ScheduleViolation | None = None
     for command in commands:
         try:
             events = sim.do(command)
         except Error:
             continue
-        scene.see(events)
+        state.observe(events)
         done.append(command)
-        for event in scene.violations[len(broken) :]:
-            broken.append(_broken(event, len(done)))
+        for event in state.violations[len(broken) :]:
+            broken.append(_violation_from_event(event, len(done)))
             if found is None and (not properties or broken[-1].property in properties):
                 found = broken[-1]
         if found is not None:
             break
-    ending, more = None, 0
-    if tried and not broken and sim.timers == "manual":
-        ending, more = recovery.try_out(sim)
+    ending, extra_events = None, 0
+    if with_liveness and not broken and sim.timers == "manual":
+        ending, extra_events = recovery.check_liveness(sim)
         if ending is not None and (not properties or ending.property in properties):
-            found = Broken(ending.property, ending.message, len(done), ending.said)
+            found = ScheduleViolation(ending.property, ending.message, len(done), ending.said)
             broken.append(found)
     return Trial(
         Schedule(cluster, tuple(done)),
         tuple(broken),
         found,
-        len(sim.events) + more,
+        len(sim.events) + extra_events,
         tuple(sim.reached),
         ending if found is not None else None,
     )
 
 
-def _broken(event: Event, commands: int) -> Broken:
+def _violation_from_event(event: Event, commands: int) -> ScheduleViolation:
     data = event.data
-    said = event.payload.told["message"] if isinstance(event.payload, Judged) else None
-    return Broken(
-        data["property"], data["message"], commands, said if isinstance(said, Sentence) else None
+    sentence = event.payload.fields["message"] if isinstance(event.payload, CheckResult) else None
+    return ScheduleViolation(
+        data["property"],
+        data["message"],
+        commands,
+        sentence if isinstance(sentence, Sentence) else None,
     )

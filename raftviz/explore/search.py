@@ -14,12 +14,12 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 
 from raftviz.checks import RULE_BOOKS
-from raftviz.explore.recovery import Ending
-from raftviz.explore.schedule import Aim, Broken, Schedule, Trial, explore, play
+from raftviz.explore.recovery import Stall
+from raftviz.explore.schedule import Aim, Schedule, ScheduleViolation, Trial, explore, play
 from raftviz.explore.shrink import shrink
 from raftviz.simulation import PROTOCOLS
 
-BATCH = 20
+BATCH_SIZE = 20
 """Number of schedules that a worker runs before it reports back."""
 
 
@@ -31,11 +31,11 @@ class Finding:
     commands: int
     """The number of commands before shrinking."""
     schedule: Schedule
-    broken: tuple[Broken, ...]
+    broken: tuple[ScheduleViolation, ...]
     """All violations in the shrunk schedule, in order."""
-    found: Broken
+    found: ScheduleViolation
     """The violation of the target property."""
-    ending: Ending | None = None
+    ending: Stall | None = None
     """Details of the liveness violation, if the cluster stalled."""
     mistakes: tuple[str, ...] = ()
     """The injected bugs that are each necessary for the violation."""
@@ -72,25 +72,25 @@ def search(
     `events` is the event budget for all schedules together. `progress` is called with the report
     after each batch, in order.
     """
-    goals = RULE_BOOKS[PROTOCOLS[aim.protocol].judged_by].goals
+    goals = RULE_BOOKS[PROTOCOLS[aim.protocol].check_suite].goals
     report = Report(reached={goal.name: 0 for goal in goals})
     with _batches(aim, workers, events) as batches:
         for batch in batches:
-            whole = _add(report, batch, events)
+            within_budget = _add(report, batch, events)
             progress(report)
-            if not whole:
+            if not within_budget:
                 break
             if batch.trial is not None:
                 number = batch.first + len(batch.trials) - 1
-                report.finding = _shrunk(batch.trial, number, aim)
+                report.finding = _shrink_to_finding(batch.trial, number, aim)
                 break
     return report
 
 
-def _add(report: Report, batch: _Batch, most: int) -> bool:
-    """Add a batch's counts to `report`, and return whether they all fit within `most` events."""
+def _add(report: Report, batch: _Batch, max_events: int) -> bool:
+    """Add a batch's counts to `report`, and return whether they all fit within `max_events` events."""
     for events, reached in batch.trials:
-        if report.events + events > most:
+        if report.events + events > max_events:
             return False
         report.schedules += 1
         report.events += events
@@ -99,7 +99,7 @@ def _add(report: Report, batch: _Batch, most: int) -> bool:
     return True
 
 
-def _shrunk(trial: Trial, number: int, aim: Aim) -> Finding:
+def _shrink_to_finding(trial: Trial, number: int, aim: Aim) -> Finding:
     assert trial.found is not None
     best = shrink(trial, trial.found.property, tuple(aim.options), aim.faults)
     assert best.found is not None
@@ -110,17 +110,17 @@ def _shrunk(trial: Trial, number: int, aim: Aim) -> Finding:
         best.broken,
         best.found,
         best.ending,
-        _needed(best.schedule, best.found.property),
+        _required_bugs(best.schedule, best.found.property),
     )
 
 
-def _needed(schedule: Schedule, property: str) -> tuple[str, ...]:
+def _required_bugs(schedule: Schedule, property: str) -> tuple[str, ...]:
     """Return the injected bugs that are each necessary for `schedule` to violate `property`."""
     cluster = schedule.cluster
-    made = cluster["options"].get("bugs", ())
+    bugs = cluster["options"].get("bugs", ())
     needed = []
-    for name in made:
-        others = {**cluster["options"], "bugs": [other for other in made if other != name]}
+    for name in bugs:
+        others = {**cluster["options"], "bugs": [other for other in bugs if other != name]}
         without = Schedule({**cluster, "options": others}, schedule.commands)
         if play(without, (property,)).found is None:
             needed.append(name)
@@ -128,22 +128,22 @@ def _needed(schedule: Schedule, property: str) -> tuple[str, ...]:
 
 
 @contextmanager
-def _batches(aim: Aim, workers: int, most: int) -> Iterator[Iterator[_Batch]]:
+def _batches(aim: Aim, workers: int, max_events: int) -> Iterator[Iterator[_Batch]]:
     """Provide an endless iterator of batch results in order, using a process pool if `workers` > 1."""
-    orders = ((aim, first, most) for first in _firsts())
+    tasks = ((aim, first, max_events) for first in _batch_starts())
     if workers <= 1:
-        yield map(_carry_out, orders)
+        yield map(_run_batch, tasks)
         return
     # Spawn fresh interpreters, so that workers inherit no monkey patches or open resources.
     context = multiprocessing.get_context("spawn")
-    with _interrupts_held_back():
-        pool = context.Pool(workers, _leave_interrupts)
+    with _sigint_ignored():
+        pool = context.Pool(workers, _ignore_sigint)
     with pool:
-        yield _in_order(pool.apply_async, orders, ahead=3 * workers)
+        yield _in_order(pool.apply_async, tasks, ahead=3 * workers)
 
 
 @contextmanager
-def _interrupts_held_back() -> Iterator[None]:
+def _sigint_ignored() -> Iterator[None]:
     """Ignore SIGINT within the block, so that workers started in it inherit that setting.
 
     Ctrl-C reaches every process in the terminal, but only the parent should react and stop the
@@ -159,36 +159,36 @@ def _interrupts_held_back() -> Iterator[None]:
         signal.signal(signal.SIGINT, before)
 
 
-def _leave_interrupts() -> None:
+def _ignore_sigint() -> None:
     """Ignore SIGINT in a worker process, including one started later to replace a dead worker."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
 
 
 def _in_order(
     start: Callable[..., multiprocessing.pool.AsyncResult[_Batch]],
-    orders: Iterator[tuple[Aim, int, int]],
+    tasks: Iterator[tuple[Aim, int, int]],
     ahead: int,
 ) -> Iterator[_Batch]:
     """Yield batch results in submission order, keeping at most `ahead` batches pending."""
-    running = [start(_carry_out, (next(orders),)) for _ in range(ahead)]
+    running = [start(_run_batch, (next(tasks),)) for _ in range(ahead)]
     while True:
         batch = running.pop(0).get()
-        running.append(start(_carry_out, (next(orders),)))
+        running.append(start(_run_batch, (next(tasks),)))
         yield batch
 
 
-def _firsts() -> Iterator[int]:
+def _batch_starts() -> Iterator[int]:
     first = 1
     while True:
         yield first
-        first += BATCH
+        first += BATCH_SIZE
 
 
-def _carry_out(order: tuple[Aim, int, int]) -> _Batch:
+def _run_batch(task: tuple[Aim, int, int]) -> _Batch:
     """Run one batch of schedules, stopping at a target violation or at the event budget."""
-    aim, first, most = order
+    aim, first, max_events = task
     trials: list[tuple[int, tuple[str, ...]]] = []
-    for number in range(first, first + BATCH):
+    for number in range(first, first + BATCH_SIZE):
         try:
             trial = explore(number, aim)
         except Exception as error:
@@ -197,6 +197,6 @@ def _carry_out(order: tuple[Aim, int, int]) -> _Batch:
         trials.append((trial.events, tuple(trial.reached)))
         if trial.found is not None:
             return _Batch(first, tuple(trials), trial)
-        if sum(events for events, _ in trials) > most:
+        if sum(events for events, _ in trials) > max_events:
             break
     return _Batch(first, tuple(trials), None)

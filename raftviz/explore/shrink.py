@@ -16,10 +16,10 @@ from raftviz.explore import simplify
 from raftviz.explore.fairness import is_fair
 from raftviz.explore.schedule import Schedule, Trial, play
 
-TRIES_MOST = 4000
+MAX_TRIES = 4000
 """Maximum number of candidate schedules to run, which takes about ten seconds."""
 
-PAIRS_MOST = 40
+MAX_COMMANDS_FOR_PAIRS = 40
 """Maximum schedule length at which the shrinker tries removing pairs of commands."""
 
 
@@ -31,7 +31,7 @@ def shrink(
     Options in `keep` are left unchanged, and the commands in `faults` are allowed.
     """
     shrinker = _Shrinker(trial, property, faults)
-    while shrinker.passes(keep):
+    while shrinker.run_pass(keep):
         pass
     return shrinker.best
 
@@ -51,26 +51,26 @@ class _Shrinker:
         self._faults = faults
         self._property = property
         self._tries = 0
-        self._known: dict[str, None] = {}
+        self._seen: dict[str, None] = {}
 
-    def passes(self, keep: tuple[str, ...]) -> bool:
+    def run_pass(self, keep: tuple[str, ...]) -> bool:
         """Apply every shrinking strategy once, and return whether another pass is worthwhile."""
         before = size(self.best.schedule)
-        self._leave_out_chunks()
-        self._each(lambda schedule: simplify.clusters(schedule, keep))
-        self._each(simplify.commands)
-        if len(self.best.schedule.commands) <= PAIRS_MOST:
-            self._each(_without_pairs)
-        return size(self.best.schedule) < before and self._tries < TRIES_MOST
+        self._remove_chunks()
+        self._try_variants(lambda schedule: simplify.cluster_variants(schedule, keep))
+        self._try_variants(simplify.command_variants)
+        if len(self.best.schedule.commands) <= MAX_COMMANDS_FOR_PAIRS:
+            self._try_variants(_without_pairs)
+        return size(self.best.schedule) < before and self._tries < MAX_TRIES
 
     def _try(self, schedule: Schedule) -> bool:
         """Adopt `schedule` if it is smaller and still fails, and return whether it was adopted."""
-        if self._tries >= TRIES_MOST or not size(schedule) < size(self.best.schedule):
+        if self._tries >= MAX_TRIES or not size(schedule) < size(self.best.schedule):
             return False
         text = json.dumps([schedule.cluster, schedule.commands])
-        if text in self._known:
+        if text in self._seen:
             return False
-        self._known[text] = None
+        self._seen[text] = None
         if not is_fair(schedule, self._faults):
             return False
         self._tries += 1
@@ -83,7 +83,7 @@ class _Shrinker:
         self.best = trial
         return True
 
-    def _leave_out_chunks(self) -> None:
+    def _remove_chunks(self) -> None:
         """Try removing halves, quarters and so on down to single commands, working from the end."""
         width = max(1, len(self.best.schedule.commands) // 2)
         while True:
@@ -92,13 +92,13 @@ class _Shrinker:
                 commands = self.best.schedule.commands
                 end = min(end, len(commands))
                 begin = max(0, end - width)
-                self._try(_with(self.best.schedule, commands[:begin] + commands[end:]))
+                self._try(_with_commands(self.best.schedule, commands[:begin] + commands[end:]))
                 end = begin
             if width == 1:
                 return
             width //= 2
 
-    def _each(self, variants: Callable[[Schedule], Iterator[Schedule]]) -> None:
+    def _try_variants(self, variants: Callable[[Schedule], Iterator[Schedule]]) -> None:
         """Try the variants of the best schedule, starting over after each improvement."""
         while any(self._try(variant) for variant in variants(self.best.schedule)):
             pass
@@ -110,8 +110,8 @@ def _without_pairs(schedule: Schedule) -> Iterator[Schedule]:
     for second in range(len(commands) - 1, 0, -1):
         for first in range(second - 1, -1, -1):
             rest = commands[:first] + commands[first + 1 : second] + commands[second + 1 :]
-            yield _with(schedule, rest)
+            yield _with_commands(schedule, rest)
 
 
-def _with(schedule: Schedule, commands: tuple[dict[str, Any], ...]) -> Schedule:
+def _with_commands(schedule: Schedule, commands: tuple[dict[str, Any], ...]) -> Schedule:
     return Schedule(schedule.cluster, commands)

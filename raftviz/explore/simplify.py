@@ -12,7 +12,7 @@ from raftviz.explore.schedule import Schedule
 SETTLE: WrittenCommand = {"settle": True}
 
 
-def clusters(schedule: Schedule, keep: Sequence[str]) -> Iterator[Schedule]:
+def cluster_variants(schedule: Schedule, keep: Sequence[str]) -> Iterator[Schedule]:
     """Yield variants of `schedule` with a simpler cluster.
 
     Each has less initial state, fewer nodes, fewer options (except those in `keep`), default
@@ -21,7 +21,7 @@ def clusters(schedule: Schedule, keep: Sequence[str]) -> Iterator[Schedule]:
     cluster, commands = schedule.cluster, schedule.commands
     if "given" in cluster:
         yield Schedule(_without(cluster, "given"), commands)
-        for given in _beginnings(cluster["given"]):
+        for given in _given_variants(cluster["given"]):
             yield Schedule({**cluster, "given": given}, commands)
     for number in range(cluster["nodes"], 0, -1):
         if cluster["nodes"] > 1:
@@ -47,7 +47,7 @@ def _without(mapping: Mapping[str, Any], name: str) -> dict[str, Any]:
     return {key: value for key, value in mapping.items() if key != name}
 
 
-def _beginnings(given: Mapping[str, Mapping[str, Any]]) -> Iterator[dict[str, Any]]:
+def _given_variants(given: Mapping[str, Mapping[str, Any]]) -> Iterator[dict[str, Any]]:
     """Yield copies of an initial state with one node, field, log entry or nextIndex removed."""
     for node, fields in given.items():
         yield _without(given, node)
@@ -66,21 +66,21 @@ def without_node(schedule: Schedule, number: int) -> Schedule:
     new = [*old[: number - 1], "", *old[number - 1 :]]
     names = dict(zip(old, new))
 
-    def kept(value: Any) -> Any:
+    def renumber(value: Any) -> Any:
         if isinstance(value, str):
             return names.get(value, value)
         if isinstance(value, Mapping):
-            found = {kept(key): kept(each) for key, each in value.items()}
+            found = {renumber(key): renumber(each) for key, each in value.items()}
             return {key: each for key, each in found.items() if key != ""}
         if isinstance(value, (list, tuple)):
-            return [each for each in map(kept, value) if each not in ("", [])]
+            return [each for each in map(renumber, value) if each not in ("", [])]
         return value
 
     cluster = {**schedule.cluster, "nodes": schedule.cluster["nodes"] - 1}
     if "given" in cluster:
-        cluster["given"] = kept(cluster["given"])
-    whole = [command for command in schedule.commands if "" not in _leaves(kept(command))]
-    return Schedule(cluster, tuple(kept(command) for command in whole))
+        cluster["given"] = renumber(cluster["given"])
+    remaining = [command for command in schedule.commands if "" not in _leaves(renumber(command))]
+    return Schedule(cluster, tuple(renumber(command) for command in remaining))
 
 
 def _leaves(value: Any) -> list[Any]:
@@ -91,16 +91,16 @@ def _leaves(value: Any) -> list[Any]:
     return [value]
 
 
-def commands(schedule: Schedule) -> Iterator[Schedule]:
+def command_variants(schedule: Schedule) -> Iterator[Schedule]:
     """Yield variants of `schedule` with renumbered values, a single key or one simplified command."""
     done = schedule.commands
-    yield _with_values(schedule)
+    yield _renumber_values(schedule)
     yield Schedule(
-        schedule.cluster, tuple(_mapped(command, {"key": lambda _: "x"}) for command in done)
+        schedule.cluster, tuple(_map_fields(command, {"key": lambda _: "x"}) for command in done)
     )
-    for place, command in enumerate(done):
+    for index, command in enumerate(done):
         for variant in _variants(command):
-            yield Schedule(schedule.cluster, (*done[:place], variant, *done[place + 1 :]))
+            yield Schedule(schedule.cluster, (*done[:index], variant, *done[index + 1 :]))
 
 
 def _variants(command: WrittenCommand) -> Iterator[WrittenCommand]:
@@ -128,7 +128,7 @@ def _variants(command: WrittenCommand) -> Iterator[WrittenCommand]:
         yield {name: _without(argument, "client")}
 
 
-def _with_values(schedule: Schedule) -> Schedule:
+def _renumber_values(schedule: Schedule) -> Schedule:
     """Return `schedule` with the values that clients write renumbered from 1."""
     order: dict[str, int] = {}
 
@@ -137,11 +137,13 @@ def _with_values(schedule: Schedule) -> Schedule:
 
     change = {"value": counted, "expected": counted}
     return Schedule(
-        schedule.cluster, tuple(_mapped(command, change) for command in schedule.commands)
+        schedule.cluster, tuple(_map_fields(command, change) for command in schedule.commands)
     )
 
 
-def _mapped(command: WrittenCommand, change: Mapping[str, Callable[[Any], Any]]) -> WrittenCommand:
+def _map_fields(
+    command: WrittenCommand, change: Mapping[str, Callable[[Any], Any]]
+) -> WrittenCommand:
     """Apply the functions in `change` to the fields of `command`, if it is a client command."""
     ((name, argument),) = command.items()
     if name not in ("write", "read", "cas", "delete"):

@@ -13,50 +13,50 @@ from typing import Any
 
 from raftviz.engine.core.rng import Stream
 from raftviz.explore import initial_states, moves
-from raftviz.explore.capabilities import knows, options_of
+from raftviz.explore.capabilities import supported_options, supports
 from raftviz.explore.moves import Move, WeightedMoves, WrittenCommand
-from raftviz.explore.observed import Scene
+from raftviz.explore.observed import ObservedState
 from raftviz.explore.sampling import one_of, weighted
 from raftviz.protocols.description import Description
-from raftviz.simulation import PROTOCOLS, USUAL
+from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
 
-SIDES: WeightedMoves = ((moves.partition, 6), (moves.heal, 1))
+PARTITIONS: WeightedMoves = ((moves.partition, 6), (moves.heal, 1))
 LINKS: WeightedMoves = ((moves.isolate, 3), (moves.cut, 3), (moves.heal, 3))
 MESSAGES: WeightedMoves = (
     (moves.deliver, 8),
     (moves.drop, 2),
     (moves.delay, 3),
     (moves.duplicate, 2),
-    (moves.pass_moment, 2),
+    (moves.advance_briefly, 2),
 )
 LATE: WeightedMoves = (
     (moves.delay, 3),
     (moves.duplicate, 2),
     (moves.drop, 1),
-    (moves.pass_moment, 2),
+    (moves.advance_briefly, 2),
 )
-SLOW: WeightedMoves = ((moves.worsen_link, 5),)
+SLOW: WeightedMoves = ((moves.degrade_link, 5),)
 CRASHES: WeightedMoves = ((moves.crash, 2), (moves.restart, 3))
 BOUNCES: WeightedMoves = ((moves.bounce, 3),)
 HALTS: WeightedMoves = ((moves.halt, 3),)
 DISKS: WeightedMoves = ((moves.stall, 3), (moves.bounce, 1))
 
-TROUBLES_BY_HAND: Sequence[tuple[WeightedMoves, int]] = (
-    (SIDES, 6), (LINKS, 3), (MESSAGES, 4), (LATE, 2), (CRASHES, 2), (BOUNCES, 3), (HALTS, 1),
+MANUAL_TIMER_FAULTS: Sequence[tuple[WeightedMoves, int]] = (
+    (PARTITIONS, 6), (LINKS, 3), (MESSAGES, 4), (LATE, 2), (CRASHES, 2), (BOUNCES, 3), (HALTS, 1),
     (DISKS, 1),
 )  # fmt: skip
-TROUBLES_BY_ITSELF: Sequence[tuple[WeightedMoves, int]] = (
-    (SIDES, 3), (LINKS, 3), (LATE, 2), (SLOW, 4), (CRASHES, 2), (BOUNCES, 2), (HALTS, 1), (DISKS, 1),
+AUTO_TIMER_FAULTS: Sequence[tuple[WeightedMoves, int]] = (
+    (PARTITIONS, 3), (LINKS, 3), (LATE, 2), (SLOW, 4), (CRASHES, 2), (BOUNCES, 2), (HALTS, 1), (DISKS, 1),
 )  # fmt: skip
 """Fault groups with their weights, for manual timers and for automatic timers."""
 
 GAPS: WeightedMoves = ((moves.lose_write, 3), (moves.isolate, 2), (moves.heal, 1))
-MORE_TROUBLES: Mapping[str, Sequence[tuple[WeightedMoves, int]]] = {"multipaxos": ((GAPS, 4),)}
+PROTOCOL_FAULTS: Mapping[str, Sequence[tuple[WeightedMoves, int]]] = {"multipaxos": ((GAPS, 4),)}
 """Additional fault groups by protocol, such as those that create gaps in the log."""
 
 READS: WeightedMoves = ((moves.read, 4),)
 RETRIES: WeightedMoves = ((moves.retry, 4),)
-ALONE: WeightedMoves = ((moves.act_alone, 1), (moves.write, 2))
+AUTO_RETRIES: WeightedMoves = ((moves.enable_auto_retry, 1), (moves.write, 2))
 MEMBERS: WeightedMoves = ((moves.remove_node, 4), (moves.add_node, 3), (moves.reconfigure, 2))
 COMPARES: WeightedMoves = ((moves.cas, 2), (moves.delete, 1))
 SNAPSHOTS: WeightedMoves = ((moves.snapshot, 3),)
@@ -74,7 +74,7 @@ SMALL_EXTRAS: Sequence[tuple[tuple[WeightedMoves, ...], int]] = (
 )  # fmt: skip
 """Alternative sets of extra move groups for a small schedule, with their weights."""
 
-ALTERED: Mapping[str, Sequence[Any]] = {
+RUNTIME_OPTIONS: Mapping[str, Sequence[Any]] = {
     "pre_vote": (True, False),
     "noop_on_election": (True, False),
     "conflict_hints": (True, False),
@@ -114,10 +114,10 @@ FAULTS: Mapping[str, WeightedMoves] = {
 
 def faults(protocol: str) -> list[str]:
     """Return the names in `FAULTS` that `protocol` supports."""
-    return [name for name, kind in FAULTS.items() if knows(PROTOCOLS[protocol], kind)]
+    return [name for name, kind in FAULTS.items() if supports(PROTOCOLS[protocol], kind)]
 
 
-ACTS = (moves.timeout, moves.heartbeat, moves.write, moves.read, moves.cas, moves.delete,
+SENDING_MOVES = (moves.timeout, moves.heartbeat, moves.write, moves.read, moves.cas, moves.delete,
         moves.retry, moves.transfer, moves.add_node, moves.remove_node, moves.reconfigure)  # fmt: skip
 """Moves that send messages, and may therefore be followed by `settle`."""
 
@@ -126,173 +126,184 @@ ACTS = (moves.timeout, moves.heartbeat, moves.write, moves.read, moves.cas, move
 class Swarm:
     """The configuration from which one schedule is generated.
 
-    `cluster` holds the `Simulation` keyword arguments, and `length` is the number of moves. `tidy`
+    `cluster` holds the `Simulation` keyword arguments, and `length` is the number of moves. `settle_percent`
     is the percent chance that all messages are delivered after a move that sends any.
     """
 
     cluster: dict[str, Any]
     length: int
-    tidy: int
+    settle_percent: int
     moves: tuple[tuple[Move, int], ...]
-    judged: bool
+    check_linearizability: bool
     """Whether the schedule ends with a linearizability check."""
 
-    def next(self, scene: Scene, chance: Stream) -> list[WrittenCommand]:
+    def next(self, state: ObservedState, rng: Stream) -> list[WrittenCommand]:
         """Pick a move at random by weight, and return its commands."""
-        move = weighted(chance, self.moves)
-        commands = move(scene, chance)
-        if commands and move in ACTS and chance.between(1, 100) <= self.tidy:
+        move = weighted(rng, self.moves)
+        commands = move(state, rng)
+        if commands and move in SENDING_MOVES and rng.between(1, 100) <= self.settle_percent:
             commands = [*commands, {"settle": True}]
         return commands
 
 
 def draw(
-    chance: Stream,
+    rng: Stream,
     seed: int,
     nodes: int | None,
     fixed: Mapping[str, Any],
     faults: Sequence[str] = (),
-    protocol: str = USUAL,
+    protocol: str = DEFAULT_PROTOCOL,
 ) -> Swarm:
     """Draw a random schedule configuration with the given `nodes`, `fixed` options and `faults`.
 
     Most configurations are small, because most bugs appear with few nodes and few kinds of faults,
     and anything more gets in the way. The others are wide, for bugs that need more.
     """
-    small = fixed.get("read_mode") != "lease" and chance.chance(0.6)
-    make = _small if small else _wide
-    made = make(chance, nodes, fixed, PROTOCOLS[protocol])
-    made.cluster["seed"] = seed
-    if protocol != USUAL:
-        made.cluster["protocol"] = protocol
-    return replace(made, moves=(*made.moves, *(move for name in faults for move in FAULTS[name])))
+    small = fixed.get("read_mode") != "lease" and rng.chance(0.6)
+    make = _draw_small if small else _draw_wide
+    config = make(rng, nodes, fixed, PROTOCOLS[protocol])
+    config.cluster["seed"] = seed
+    if protocol != DEFAULT_PROTOCOL:
+        config.cluster["protocol"] = protocol
+    return replace(
+        config, moves=(*config.moves, *(move for name in faults for move in FAULTS[name]))
+    )
 
 
-def _small(
-    chance: Stream, nodes: int | None, fixed: Mapping[str, Any], protocol: Description
+def _draw_small(
+    rng: Stream, nodes: int | None, fixed: Mapping[str, Any], protocol: Description
 ) -> Swarm:
     """Draw a small configuration: three fresh nodes, manual timers, and one or two fault groups."""
-    choice = [each for each in SMALL_EXTRAS if all(knows(protocol, kind) for kind in each[0])]
-    extras = weighted(chance, choice)
+    choice = [each for each in SMALL_EXTRAS if all(supports(protocol, kind) for kind in each[0])]
+    extras = weighted(rng, choice)
     options: dict[str, Any] = {}
     if RETRIES in extras:
         # Without sessions, a retried command may legitimately execute twice (dissertation §6.3).
         options["client_sessions"] = True
         if not fixed.get("client_sessions", True):
             extras = (READS,)
-    by_hand = (*TROUBLES_BY_HAND, *MORE_TROUBLES.get(protocol.name, ()))
-    kinds = [*_troubles(chance, by_hand, [(1, 3), (2, 1)]), *extras]
+    fault_groups = (*MANUAL_TIMER_FAULTS, *PROTOCOL_FAULTS.get(protocol.name, ()))
+    kinds = [*_draw_fault_groups(rng, fault_groups, [(1, 3), (2, 1)]), *extras]
     cluster = {"nodes": nodes or 3, "options": {**options, **fixed}}
-    on = [*_basic_by_hand(chance), *_weighed(chance, kinds)]
-    return _made(chance, cluster, on, True, (60, 100))
+    enabled = [*_basic_manual_moves(rng), *_reweight(rng, kinds)]
+    return _build_swarm(rng, cluster, enabled, True, (60, 100))
 
 
-def _wide(
-    chance: Stream, nodes: int | None, fixed: Mapping[str, Any], protocol: Description
+def _draw_wide(
+    rng: Stream, nodes: int | None, fixed: Mapping[str, Any], protocol: Description
 ) -> Swarm:
     """Draw a wide configuration with a random size, options, timer mode and initial state."""
-    free = all(
+    lease_allowed = all(
         name in protocol.options and fixed.get(name, value) == value
         for name, value in LEASE.items()
     )
-    lease = fixed.get("read_mode") == "lease" or (free and chance.chance(0.1))
+    lease = fixed.get("read_mode") == "lease" or (lease_allowed and rng.chance(0.1))
     # Manual timers can fire early, which breaks the timing assumption of leases.
-    by_hand = not lease and chance.chance(0.6)
-    basic = _basic_by_hand(chance) if by_hand else [(moves.pass_time, 6), (moves.write, 3)]
-    choice = TROUBLES_BY_HAND if by_hand else TROUBLES_BY_ITSELF
-    choice = (*choice, *MORE_TROUBLES.get(protocol.name, ()))
-    kinds = _troubles(chance, choice, [(1, 4), (2, 3), (3, 1)])
-    if not by_hand and chance.chance(0.25):
+    manual_timers = not lease and rng.chance(0.6)
+    basic = (
+        _basic_manual_moves(rng) if manual_timers else [(moves.advance_time, 6), (moves.write, 3)]
+    )
+    choice = MANUAL_TIMER_FAULTS if manual_timers else AUTO_TIMER_FAULTS
+    choice = (*choice, *PROTOCOL_FAULTS.get(protocol.name, ()))
+    kinds = _draw_fault_groups(rng, choice, [(1, 4), (2, 3), (3, 1)])
+    if not manual_timers and rng.chance(0.25):
         kinds.append(((moves.clock(SMALL_DRIFTS if lease else DRIFTS), 2),))
-    options = {**_options(chance, options_of(protocol, OPTIONS)), **(LEASE if lease else {})}
-    for kind, likely in EXTRAS:
-        if not knows(protocol, kind):
+    options = {
+        **_draw_options(rng, supported_options(protocol, OPTIONS)),
+        **(LEASE if lease else {}),
+    }
+    for kind, probability in EXTRAS:
+        if not supports(protocol, kind):
             continue
-        if not chance.chance(likely) and not (lease and kind is READS):
+        if not rng.chance(probability) and not (lease and kind is READS):
             continue
         if kind is RETRIES:
             if not fixed.get("client_sessions", True):
                 continue
             options["client_sessions"] = True
-            if not by_hand:
-                kinds.append(ALONE)
+            if not manual_timers:
+                kinds.append(AUTO_RETRIES)
         kinds.append(kind)
     altered = {
-        name: values for name, values in options_of(protocol, ALTERED).items() if name not in fixed
+        name: values
+        for name, values in supported_options(protocol, RUNTIME_OPTIONS).items()
+        if name not in fixed
     }
-    if altered and chance.chance(0.15):
+    if altered and rng.chance(0.15):
         kinds.append(((moves.option(altered), 2),))
-    size = nodes or weighted(chance, [(3, 5), (4, 1), (5, 4)])
+    size = nodes or weighted(rng, [(3, 5), (4, 1), (5, 4)])
     cluster: dict[str, Any] = {"nodes": size, "options": {**options, **fixed}}
-    begin = initial_states.BEGINNINGS.get(protocol.name)
-    if begin is not None and size >= 3 and chance.chance(0.3):
-        cluster["given"] = begin(chance, size)
-    on = [*basic, *_weighed(chance, kinds)]
-    return _made(chance, cluster, on, by_hand, (20, 40, 80) if by_hand else (10, 20, 40))
-
-
-def _made(
-    chance: Stream,
-    cluster: dict[str, Any],
-    on: WeightedMoves,
-    by_hand: bool,
-    lengths: Sequence[int],
-) -> Swarm:
-    """Build a schedule configuration from the enabled moves, drawing its remaining settings."""
-    cluster["timers"] = "manual" if by_hand else "auto"
-    cluster["timing"] = {"latency": [10, 10] if by_hand else one_of(chance, ([10, 20], [1, 80]))}
-    reads = any(move is moves.read for move, _ in on)
-    return Swarm(
-        cluster,
-        length=one_of(chance, lengths),
-        tidy=one_of(chance, (0, 50, 90, 100)) if by_hand else 0,
-        moves=tuple(on),
-        judged=reads and cluster["options"].get("read_mode") != "local",
+    generate = initial_states.GENERATORS.get(protocol.name)
+    if generate is not None and size >= 3 and rng.chance(0.3):
+        cluster["given"] = generate(rng, size)
+    enabled = [*basic, *_reweight(rng, kinds)]
+    return _build_swarm(
+        rng, cluster, enabled, manual_timers, (20, 40, 80) if manual_timers else (10, 20, 40)
     )
 
 
-def _basic_by_hand(chance: Stream) -> list[tuple[Move, int]]:
+def _build_swarm(
+    rng: Stream,
+    cluster: dict[str, Any],
+    enabled: WeightedMoves,
+    manual_timers: bool,
+    lengths: Sequence[int],
+) -> Swarm:
+    """Build a schedule configuration from the enabled moves, drawing its remaining settings."""
+    cluster["timers"] = "manual" if manual_timers else "auto"
+    cluster["timing"] = {"latency": [10, 10] if manual_timers else one_of(rng, ([10, 20], [1, 80]))}
+    reads = any(move is moves.read for move, _ in enabled)
+    return Swarm(
+        cluster,
+        length=one_of(rng, lengths),
+        settle_percent=one_of(rng, (0, 50, 90, 100)) if manual_timers else 0,
+        moves=tuple(enabled),
+        check_linearizability=reads and cluster["options"].get("read_mode") != "local",
+    )
+
+
+def _basic_manual_moves(rng: Stream) -> list[tuple[Move, int]]:
     """Draw the basic weighted moves that every schedule with manual timers needs."""
     found: list[tuple[Move, int]] = [
         (moves.timeout, 5),
-        (moves.write, one_of(chance, (1, 1, 2, 4))),
+        (moves.write, one_of(rng, (1, 1, 2, 4))),
     ]
-    if chance.chance(0.5):
+    if rng.chance(0.5):
         found.append((moves.heartbeat, 2))
-    if chance.chance(0.5):
+    if rng.chance(0.5):
         found.append((moves.settle, 2))
     return found
 
 
-def _weighed(chance: Stream, kinds: Sequence[WeightedMoves]) -> list[tuple[Move, int]]:
+def _reweight(rng: Stream, kinds: Sequence[WeightedMoves]) -> list[tuple[Move, int]]:
     """Flatten move groups and randomly rescale their weights, always keeping each first move."""
     found = []
     for kind in kinds:
-        for place, (move, weight) in enumerate(kind):
-            times = one_of(chance, (0, 1, 1, 2) if place else (1, 1, 2))
+        for index, (move, weight) in enumerate(kind):
+            times = one_of(rng, (0, 1, 1, 2) if index else (1, 1, 2))
             if times:
                 found.append((move, weight * times))
     return found
 
 
-def _troubles(
-    chance: Stream, choice: Sequence[tuple[WeightedMoves, int]], how_many: Sequence[tuple[int, int]]
+def _draw_fault_groups(
+    rng: Stream, choice: Sequence[tuple[WeightedMoves, int]], how_many: Sequence[tuple[int, int]]
 ) -> list[WeightedMoves]:
     """Draw distinct fault groups by weight. `how_many` lists (count, weight) pairs."""
     left, found = list(choice), []
-    for _ in range(weighted(chance, how_many)):
-        kind = weighted(chance, left)
+    for _ in range(weighted(rng, how_many)):
+        kind = weighted(rng, left)
         left = [(other, weight) for other, weight in left if other is not kind]
         found.append(kind)
     return found
 
 
-def _options(chance: Stream, choices: Mapping[str, Sequence[Any]]) -> dict[str, Any]:
+def _draw_options(rng: Stream, choices: Mapping[str, Sequence[Any]]) -> dict[str, Any]:
     """Draw up to three options from `choices`, each with a random value."""
     found: dict[str, Any] = {}
     if not choices:
         return found
-    for _ in range(weighted(chance, [(0, 4), (1, 3), (2, 2), (3, 1)])):
-        name = one_of(chance, list(choices))
-        found[name] = one_of(chance, choices[name])
+    for _ in range(weighted(rng, [(0, 4), (1, 3), (2, 2), (3, 1)])):
+        name = one_of(rng, list(choices))
+        found[name] = one_of(rng, choices[name])
     return found

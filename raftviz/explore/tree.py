@@ -18,7 +18,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from raftviz.engine.core.events import Event, Flight
+from raftviz.engine.core.events import Event, InFlightMessage
 from raftviz.engine.core.rng import Stream
 from raftviz.errors import Error
 from raftviz.explore.moves import WrittenCommand
@@ -27,19 +27,19 @@ from raftviz.protocols.description import LEADER
 from raftviz.protocols.fields import Holds
 from raftviz.simulation import Simulation
 
-EVENTS_MOST = 30_000
+MAX_EVENTS = 30_000
 """Approximate event budget of one tree."""
 
-ASTRAY_MOST = 2
+MAX_FAULTS = 2
 """Maximum number of message faults on the path to a state."""
 
-EARLY = 2
+MAX_FAULT_DEPTH = 2
 """Message faults are injected only up to this depth. Deeper actions expose their consequences."""
 
 LATE_MS = 3_000
 """Delay of a duplicated message, long enough to arrive after the effects of several commands."""
 
-CALM_MS = 200
+EXCHANGE_MS = 200
 """Long enough for one exchange, but too short for a delayed duplicate to arrive."""
 
 SETTLE: WrittenCommand = {"settle": True}
@@ -47,15 +47,15 @@ SETTLE: WrittenCommand = {"settle": True}
 MessageKind = tuple[str, bool]
 """The message type, and whether the message is a reply."""
 
-TOLD_BY_VALUE = (Holds.ROLE, Holds.WORD, Holds.NODE, Holds.VOTE, Holds.NODES)
+COMPARED_BY_VALUE = (Holds.ROLE, Holds.WORD, Holds.NODE, Holds.VOTE, Holds.NODES)
 """Field types whose values distinguish states. For numbers, only the relative order matters."""
 
-OCCURRENCES = ("message_delivered", "message_dropped", "timer_fired")
+STEP_EVENTS = ("message_delivered", "message_dropped", "timer_fired")
 """The events that start each scheduled item that the `step` command counts."""
 
 
 @dataclass(frozen=True, slots=True)
-class Repertoire:
+class TreeConfig:
     """The settings of one tree search."""
 
     swing: str
@@ -66,33 +66,35 @@ class Repertoire:
 
 
 @dataclass(frozen=True, slots=True)
-class Way:
+class Action:
     """An action to try: commands, and optionally a message kind to fault after `steps` steps."""
 
     commands: tuple[WrittenCommand, ...]
     steps: int = 0
-    astray: MessageKind | None = None
+    fault: MessageKind | None = None
 
 
 @dataclass(slots=True)
-class Place:
+class SearchState:
     """A state in the search tree, with the commands that reached it and its untried actions."""
 
     simulation: Simulation
     done: tuple[WrittenCommand, ...]
-    ways: list[Way]
-    astray: int = 0
+    actions: list[Action]
+    faults: int = 0
     """The number of message faults on the path to this state."""
-    length: int = 0
+    depth: int = 0
     """The number of actions on the path to this state."""
     tried: int = 0
 
-    def next(self, chance: Stream) -> Way:
+    def next(self, rng: Stream) -> Action:
         """Remove and return a random untried action, preferring those without a message fault."""
-        way = one_of(chance, [way for way in self.ways if way.astray is None] or self.ways)
-        self.ways.remove(way)
+        action = one_of(
+            rng, [action for action in self.actions if action.fault is None] or self.actions
+        )
+        self.actions.remove(action)
         self.tried += 1
-        return way
+        return action
 
 
 @dataclass(slots=True)
@@ -106,57 +108,61 @@ class Tree:
     """The coverage goals that any branch reached."""
 
 
-def repertoire(turn: int, nodes: Sequence[str]) -> Repertoire:
-    """Return the settings for the 0-based tree number `turn`, cycling through the combinations."""
-    rounds, place = divmod(turn, len(nodes))
+def tree_config(number: int, nodes: Sequence[str]) -> TreeConfig:
+    """Return the settings for the 0-based tree number `number`, cycling through the combinations."""
+    rounds, index = divmod(number, len(nodes))
     late = rounds % 2 == 0
-    return Repertoire(nodes[place], late, writes=late or rounds % 4 == 3)
+    return TreeConfig(nodes[index], late, writes=late or rounds % 4 == 3)
 
 
-def grow(cluster: Mapping[str, Any], properties: Sequence[str], turn: int, chance: Stream) -> Tree:
-    """Run tree search number `turn` until it finds a violation or uses up its event budget.
+def grow(cluster: Mapping[str, Any], properties: Sequence[str], number: int, rng: Stream) -> Tree:
+    """Run tree search number `number` until it finds a violation or uses up its event budget.
 
     Only violations of `properties` count, unless `properties` is empty.
     """
-    simulation = Simulation(**cluster, max_events=EVENTS_MOST)
-    has = repertoire(turn, simulation.node_ids)
+    simulation = Simulation(**cluster, max_events=MAX_EVENTS)
+    config = tree_config(number, simulation.node_ids)
     tree = Tree(events=len(simulation.events))
-    places = [Place(simulation, (), _ways(simulation, has))]
-    least_astray = {_situation(simulation): 0}
-    while places and tree.events < EVENTS_MOST:
-        place = min((one_of(chance, places) for _ in range(3)), key=lambda each: each.tried)
-        if not place.ways:
-            places = [each for each in places if each.ways]
+    frontier = [SearchState(simulation, (), _available_actions(simulation, config))]
+    min_faults = {_fingerprint(simulation): 0}
+    while frontier and tree.events < MAX_EVENTS:
+        state = min((one_of(rng, frontier) for _ in range(3)), key=lambda each: each.tried)
+        if not state.actions:
+            frontier = [each for each in frontier if each.actions]
             continue
-        way = place.next(chance)
-        again = place.simulation.fork()
-        done, events = _go(again, way, has.late)
-        tree.done = (*place.done, *done)
+        action = state.next(rng)
+        fork = state.simulation.fork()
+        done, events = _execute(fork, action, config.late)
+        tree.done = (*state.done, *done)
         tree.events += len(events)
-        tree.reached |= dict.fromkeys(again.reached)
-        if any(_is_wanted(event, properties) for event in events):
+        tree.reached |= dict.fromkeys(fork.reached)
+        if any(_is_target_violation(event, properties) for event in events):
             tree.found = True
             break
         if (
-            way.astray is None
-            and place.length < EARLY
-            and place.astray < ASTRAY_MOST
-            and _is_quiet(place.simulation)
+            action.fault is None
+            and state.depth < MAX_FAULT_DEPTH
+            and state.faults < MAX_FAULTS
+            and _is_quiet(state.simulation)
         ):
-            place.ways += _with_one_astray(way, events)
-        astray = place.astray + (way.astray is not None)
-        situation = _situation(again)
-        if astray < least_astray.get(situation, ASTRAY_MOST + 1):
-            least_astray[situation] = astray
-            places.append(Place(again, tree.done, _ways(again, has), astray, place.length + 1))
+            state.actions += _faulty_variants(action, events)
+        faults = state.faults + (action.fault is not None)
+        fingerprint = _fingerprint(fork)
+        if faults < min_faults.get(fingerprint, MAX_FAULTS + 1):
+            min_faults[fingerprint] = faults
+            frontier.append(
+                SearchState(
+                    fork, tree.done, _available_actions(fork, config), faults, state.depth + 1
+                )
+            )
         else:
-            again.release()
+            fork.release()
     return tree
 
 
-def _is_wanted(event: Event, properties: Sequence[str]) -> bool:
-    fallen = event.kind == "invariant_violated"
-    return fallen and (not properties or event.data["property"] in properties)
+def _is_target_violation(event: Event, properties: Sequence[str]) -> bool:
+    violated = event.kind == "invariant_violated"
+    return violated and (not properties or event.data["property"] in properties)
 
 
 def _is_quiet(simulation: Simulation) -> bool:
@@ -164,25 +170,25 @@ def _is_quiet(simulation: Simulation) -> bool:
     return not simulation.view()["messages"]
 
 
-def _ways(simulation: Simulation, has: Repertoire) -> list[Way]:
+def _available_actions(simulation: Simulation, config: TreeConfig) -> list[Action]:
     """Return all actions without a message fault that can be tried from the current state."""
     protocol, nodes = simulation.description, simulation.node_ids
     value = simulation.now_us  # A value that has not been written yet.
-    others = [node for node in nodes if node != has.swing]
+    others = [node for node in nodes if node != config.swing]
     half = len(others) // 2
     found = []
     for away in (others[:half], others[half:]):
         near = [node for node in nodes if node not in away]
         # If all nodes share an election round, it does not matter which one starts it.
-        first = [has.swing] if protocol.shared_rounds else [has.swing, *near[:1]]
+        first = [config.swing] if protocol.shared_rounds else [config.swing, *near[:1]]
         for node in dict.fromkeys(first):
             asks = {"timeout": node} if protocol.has_leader else _write(node, value)
-            found.append(Way(({"partition": [away, near]}, asks)))
+            found.append(Action(({"partition": [away, near]}, asks)))
     leaders = [node for node in nodes if simulation.state(node)["state"] == LEADER]
-    if has.writes and leaders:
-        found.append(Way((_write(leaders[-1], value),)))
+    if config.writes and leaders:
+        found.append(Action((_write(leaders[-1], value),)))
     if not _is_quiet(simulation):
-        found.append(Way((SETTLE,)))
+        found.append(Action((SETTLE,)))
     return found
 
 
@@ -190,40 +196,42 @@ def _write(node: str, value: int) -> WrittenCommand:
     return {"write": {"key": "x", "value": value, "to": node}}
 
 
-def _with_one_astray(way: Way, events: Iterable[Event]) -> Iterator[Way]:
-    """Yield one variant of `way` per message kind in `events`, faulting the first such message."""
+def _faulty_variants(action: Action, events: Iterable[Event]) -> Iterator[Action]:
+    """Yield one variant of `action` per message kind in `events`, faulting the first such message."""
     seen: dict[MessageKind, None] = {}
     steps = 0
     for event in events:
         if event.kind == "command":
             steps = 0  # A command's immediate effects do not count as a step.
-        elif event.kind in OCCURRENCES:
+        elif event.kind in STEP_EVENTS:
             steps += 1
         elif event.kind == "message_sent":
             flight = event.payload
-            assert isinstance(flight, Flight)
+            assert isinstance(flight, InFlightMessage)
             kind = flight.message.TYPE, flight.message.REPLY
             if kind not in seen:
                 seen[kind] = None
-                yield replace(way, steps=steps, astray=kind)
+                yield replace(action, steps=steps, fault=kind)
 
 
-def _go(simulation: Simulation, way: Way, late: bool) -> tuple[list[WrittenCommand], list[Event]]:
+def _execute(
+    simulation: Simulation, action: Action, late: bool
+) -> tuple[list[WrittenCommand], list[Event]]:
     """Execute an action and deliver all messages but delayed duplicates.
 
     Return the accepted commands and their events.
     """
-    commands = list(way.commands)
-    if way.steps:
-        commands.append({"step": way.steps})
-    if way.astray is not None:
-        chosen = {"type": way.astray[0], "reply": way.astray[1]}
+    commands = list(action.commands)
+    if action.steps:
+        commands.append({"step": action.steps})
+    if action.fault is not None:
+        chosen = {"type": action.fault[0], "reply": action.fault[1]}
         if late:
             commands.append({"delay": {"messages": chosen, "by": LATE_MS}})
             commands.append({"duplicate": chosen})
         else:
             commands.append({"drop": chosen})
-    commands.append({"advance": CALM_MS} if late else SETTLE)
+    commands.append({"advance": EXCHANGE_MS} if late else SETTLE)
     done: list[WrittenCommand] = []
     events: list[Event] = []
     for command in commands:
@@ -235,29 +243,29 @@ def _go(simulation: Simulation, way: Way, late: bool) -> tuple[list[WrittenComma
     return done, events
 
 
-def _situation(simulation: Simulation) -> str:
+def _fingerprint(simulation: Simulation) -> str:
     """Return a fingerprint of the cluster state: roles, relative progress and in-flight messages."""
     view = simulation.view()
     nodes = list(view["nodes"].values())
     found: list[Any] = []
     for each in simulation.description.fields:
         values = [node.get(each.name) for node in nodes]
-        if each.holds in TOLD_BY_VALUE:
+        if each.holds in COMPARED_BY_VALUE:
             found.append(values)
         elif each.holds is Holds.INDEXES:
             found.append([bool(value) for value in values])
         elif each.holds is Holds.NUMBER:
-            found.append(_order(values))
+            found.append(_ranks(values))
     lasts = [(node["disk"].get("lastTerm", 0), node["disk"].get("lastIndex", 0)) for node in nodes]
-    found.append(_order(lasts))
+    found.append(_ranks(lasts))
     # A node's commit index may be past the end of its log.
     found.append([node.get("commitIndex", 0) > last for node, (_, last) in zip(nodes, lasts)])
-    flying = view["messages"].values()
-    found.append(sorted((each["type"], each["reply"], each["to"]) for each in flying))
+    in_flight = view["messages"].values()
+    found.append(sorted((each["type"], each["reply"], each["to"]) for each in in_flight))
     return repr(found)
 
 
-def _order(values: Sequence[Any]) -> list[int]:
+def _ranks(values: Sequence[Any]) -> list[int]:
     """Return the rank of each value, giving equal values the same rank."""
-    places = sorted(set(values))
-    return [places.index(value) for value in values]
+    distinct = sorted(set(values))
+    return [distinct.index(value) for value in values]

@@ -14,17 +14,17 @@ import re
 from collections.abc import Mapping
 from typing import Any, Protocol, TypedDict, runtime_checkable
 
-USUAL = "en"
+DEFAULT_LANGUAGE = "en"
 
 NOTHING = "file.nothing"
 """Catalog key for an omitted value, which is reported as missing rather than invalid."""
 
 _ENDS = (".", "?", "!", "…", "。", "？", "！")
 _WORD = re.compile(r"[a-z]+\b")
-_PLACE = re.compile(r"\{(\w+)\}")
+_PLACEHOLDER = re.compile(r"\{(\w+)\}")
 
 
-class ErrorTexts(TypedDict, total=False):
+class ErrorEntry(TypedDict, total=False):
     """An entry in the error catalog."""
 
     text: str | dict[str, str]
@@ -32,7 +32,7 @@ class ErrorTexts(TypedDict, total=False):
 
 
 @runtime_checkable
-class Sayable(Protocol):
+class Translatable(Protocol):
     """A placeholder value that can translate itself."""
 
     def said(self, lang: str) -> str:
@@ -41,73 +41,77 @@ class Sayable(Protocol):
 
 
 @functools.cache
-def error_texts(lang: str = USUAL) -> Mapping[str, ErrorTexts]:
+def error_catalog(lang: str = DEFAULT_LANGUAGE) -> Mapping[str, ErrorEntry]:
     """Load the error catalog for `lang`, keyed by error kind."""
     file = importlib.resources.files("raftviz.i18n") / "errors" / f"{lang}.json"
-    loaded: dict[str, ErrorTexts] = json.loads(file.read_text("utf-8"))
+    loaded: dict[str, ErrorEntry] = json.loads(file.read_text("utf-8"))
     return loaded
 
 
-def what_was_wrong(kind: str, facts: Mapping[str, Any], lang: str = USUAL) -> str:
+def format_error(kind: str, params: Mapping[str, Any], lang: str = DEFAULT_LANGUAGE) -> str:
     """Format the message for an error kind in `lang`. Raise KeyError if the kind is unknown."""
-    text = error_texts(lang)[kind]["text"]
-    if getattr(facts.get("value"), "kind", None) == NOTHING and str(text).startswith("{value}"):
-        text = error_texts(lang)["value.missing"]["text"]
+    text = error_catalog(lang)[kind]["text"]
+    if getattr(params.get("value"), "kind", None) == NOTHING and str(text).startswith("{value}"):
+        text = error_catalog(lang)["value.missing"]["text"]
     if isinstance(text, dict):
-        text = text.get("one", text["other"]) if facts["count"] == 1 else text["other"]
-    return filled(text, facts, lang)
+        text = text.get("one", text["other"]) if params["count"] == 1 else text["other"]
+    return fill_placeholders(text, params, lang)
 
 
-def what_is_right(kind: str, facts: Mapping[str, Any], lang: str = USUAL) -> str | None:
+def format_hint(kind: str, params: Mapping[str, Any], lang: str = DEFAULT_LANGUAGE) -> str | None:
     """Format the hint for an error, or return None if it has none.
 
-    The hint is the closest valid name, else the list of valid names, else the catalog's `remedy`.
+    The hint is the closest valid name, else the list of valid names, else the catalog's `hint`.
     """
-    texts = error_texts(lang)
-    general = "near" if facts.get("near") else "known" if facts.get("known") else None
+    texts = error_catalog(lang)
+    general = "near" if params.get("near") else "known" if params.get("known") else None
     if general:
-        return what_was_wrong(general, facts, lang)
-    remedy = texts[kind].get("remedy")
-    if remedy is None or any(facts[place] in ("", []) for place in _PLACE.findall(remedy)):
+        return format_error(general, params, lang)
+    hint = texts[kind].get("remedy")
+    if hint is None or any(
+        params[placeholder] in ("", []) for placeholder in _PLACEHOLDER.findall(hint)
+    ):
         return None  # The hint would have an empty placeholder.
-    return filled(remedy, facts, lang)
+    return fill_placeholders(hint, params, lang)
 
 
-def sentence_of(where: str | None, message: str, remedy: str | None, lang: str = USUAL) -> str:
+def join_error(
+    where: str | None, message: str, hint: str | None, lang: str = DEFAULT_LANGUAGE
+) -> str:
     """Join an error's location, message and hint into one sentence."""
-    if remedy:
-        message = what_was_wrong("sentence.remedy", {"message": message, "remedy": remedy}, lang)
+    if hint:
+        message = format_error("sentence.remedy", {"message": message, "remedy": hint}, lang)
     if where:
-        message = what_was_wrong("sentence.where", {"where": where, "message": message}, lang)
+        message = format_error("sentence.where", {"where": where, "message": message}, lang)
     return message
 
 
-def standing_alone(kind: str, said: str, lang: str = USUAL) -> str:
+def as_full_sentence(kind: str, message: str, lang: str = DEFAULT_LANGUAGE) -> str:
     """Capitalize and punctuate an error message so that it reads as a full sentence.
 
     Only English is capitalized, and not if it starts with an identifier such as node1 or nextIndex.
     """
-    if kind not in error_texts():
-        return said  # Custom messages are left unchanged.
-    text = error_texts()[kind]["text"]
+    if kind not in error_catalog():
+        return message  # Custom messages are left unchanged.
+    text = error_catalog()[kind]["text"]
     begins = _WORD.match(text if isinstance(text, str) else text["other"])
-    if begins and lang == USUAL:
-        said = said[:1].upper() + said[1:]
-    return said if said.endswith(_ENDS) else what_was_wrong("sentence", {"text": said}, lang)
+    if begins and lang == DEFAULT_LANGUAGE:
+        message = message[:1].upper() + message[1:]
+    return message if message.endswith(_ENDS) else format_error("sentence", {"text": message}, lang)
 
 
-def filled(text: str, facts: Mapping[str, Any], lang: str) -> str:
-    """Replace each {placeholder} in `text` with its formatted value from `facts`."""
-    return _PLACE.sub(lambda place: _shown(facts[place[1]], lang), text)
+def fill_placeholders(text: str, params: Mapping[str, Any], lang: str) -> str:
+    """Replace each {placeholder} in `text` with its formatted value from `params`."""
+    return _PLACEHOLDER.sub(lambda placeholder: _format_param(params[placeholder[1]], lang), text)
 
 
-def _shown(fact: Any, lang: str) -> str:
+def _format_param(value: Any, lang: str) -> str:
     """Format a placeholder value: translate fragments, group digits and join lists with commas."""
-    if isinstance(fact, Sayable):
-        return fact.said(lang)
-    if isinstance(fact, int) and not isinstance(fact, bool):
-        return f"{fact:,}"
-    if isinstance(fact, list | tuple):
-        comma = str(error_texts(lang)["sentence.comma"]["text"])
-        return comma.join(_shown(each, lang) for each in fact)
-    return str(fact)
+    if isinstance(value, Translatable):
+        return value.said(lang)
+    if isinstance(value, int) and not isinstance(value, bool):
+        return f"{value:,}"
+    if isinstance(value, list | tuple):
+        comma = str(error_catalog(lang)["sentence.comma"]["text"])
+        return comma.join(_format_param(each, lang) for each in value)
+    return str(value)

@@ -18,7 +18,7 @@ from dataclasses import dataclass
 from functools import reduce
 from typing import Any, TypedDict
 
-PLACE = re.compile(r"\{([a-zA-Z]+)\}")
+PLACEHOLDER = re.compile(r"\{([a-zA-Z]+)\}")
 TONES = ("info", "good", "warn", "bad")
 
 
@@ -66,9 +66,9 @@ def languages() -> tuple[str, ...]:
 
 
 @functools.cache
-def places(key: str) -> tuple[str, ...]:
+def placeholders(key: str) -> tuple[str, ...]:
     """Return the placeholder names in the English text of `key`. Translations use no others."""
-    return tuple(dict.fromkeys(PLACE.findall(catalogue()[key]["text"])))
+    return tuple(dict.fromkeys(PLACEHOLDER.findall(catalogue()[key]["text"])))
 
 
 def language(tag: str) -> str | None:
@@ -79,7 +79,7 @@ def language(tag: str) -> str | None:
 
 def sentence(key: str, /, **params: Value) -> Sentence:
     """Build the `Sentence` for `key`, dropping any `params` that its text does not use."""
-    kept = {place: params[place] for place in places(key)}
+    kept = {placeholder: params[placeholder] for placeholder in placeholders(key)}
     return Sentence(key, kept, catalogue()[key]["tone"])
 
 
@@ -94,7 +94,7 @@ def chained(key: str, parts: Sequence[Value]) -> Value:
     return whole
 
 
-def known(stem: str, *endings: str) -> str:
+def first_known_key(stem: str, *endings: str) -> str:
     """Return the first key `stem.ending` that exists in the catalog, or `stem.other`."""
     for ending in endings:
         if f"{stem}.{ending}" in catalogue():
@@ -104,38 +104,43 @@ def known(stem: str, *endings: str) -> str:
 
 def text(sentence: Sentence, lang: str = "en") -> str:
     """Render a sentence as plain text in `lang`."""
-    filled = {place: _written(value, lang) for place, value in sentence.params.items()}
+    filled = {
+        placeholder: _render_value(value, lang) for placeholder, value in sentence.params.items()
+    }
     return _fill(sentence.key, filled, lang)
 
 
 def _fill(key: str, values: Mapping[str, str], lang: str) -> str:
-    return PLACE.sub(lambda place: values[place[1]], catalogue(lang)[key]["text"])
+    return PLACEHOLDER.sub(lambda placeholder: values[placeholder[1]], catalogue(lang)[key]["text"])
 
 
 def wire(sentence: Sentence) -> list[Any]:
     """Serialize a sentence for the browser as [key, params]. Nested sentences become {"say": …}."""
-    return [sentence.key, {name: _wired(value) for name, value in sentence.params.items()}]
+    return [
+        sentence.key,
+        {name: _serialize_value(value) for name, value in sentence.params.items()},
+    ]
 
 
-def _wired(value: Value) -> Any:
+def _serialize_value(value: Value) -> Any:
     if isinstance(value, Sentence):
         return {"say": wire(value)}
-    return value if isinstance(value, str | int) else [_wired(item) for item in value]
+    return value if isinstance(value, str | int) else [_serialize_value(item) for item in value]
 
 
-def _written(value: Value, lang: str) -> str:
+def _render_value(value: Value, lang: str) -> str:
     if isinstance(value, Sentence):
         return text(value, lang)
     if isinstance(value, str | int):
         return str(value)
-    parts = [_written(item, lang) for item in value]
+    parts = [_render_value(item, lang) for item in value]
     if not parts or any(not isinstance(item, str | int | Sentence) for item in value):
         return " | ".join(parts)
     *before, last = parts
     if not before:
         return last
-    most = reduce(lambda a, b: _fill("listed.more", {"a": a, "b": b}, lang), before)
-    return _fill("listed.last", {"a": most, "b": last}, lang)
+    head = reduce(lambda a, b: _fill("listed.more", {"a": a, "b": b}, lang), before)
+    return _fill("listed.last", {"a": head, "b": last}, lang)
 
 
 def sources(key: str) -> list[str]:

@@ -10,7 +10,7 @@ import re
 from collections.abc import Sequence
 
 from raftviz.lessons import template
-from raftviz.lessons.schema_parts import node_words
+from raftviz.lessons.schema_parts import node_schema_for
 from raftviz.protocols.fields import Holds
 
 _ENTRY = re.compile(
@@ -21,55 +21,55 @@ _ENTRY = re.compile(
 _IN_BRACKETS = (Holds.SNAPSHOT, Holds.INDEXES, Holds.HOLDERS, Holds.VALUES, Holds.SERIALS)
 
 
-def held_by(field: str, protocol: str) -> Holds | None:
+def value_type_of(field: str, protocol: str) -> Holds | None:
     """Return the value type of a `node.field` or `node.field.part` reference, or None if unknown."""
     name, _, part = field.partition(".")[2].partition(".")
-    return node_words(protocol).holds.get(part if name == "disk" else name)
+    return node_schema_for(protocol).holds.get(part if name == "disk" else name)
 
 
-def in_words(choices: Sequence[str], field: str, protocol: str, lang: str) -> tuple[str, ...]:
+def choice_labels(choices: Sequence[str], field: str, protocol: str, lang: str) -> tuple[str, ...]:
     """Convert the choices for `field` from state notation to readable labels in `lang`.
 
     Choices that are already free text are left alone. If two labels would collide, return all
     choices unchanged.
     """
-    holds = held_by(field, protocol)
+    holds = value_type_of(field, protocol)
     has_part = field.count(".") > 1 and ".disk." not in field
-    found = tuple(_said(choice, field, holds, has_part, lang) for choice in choices)
+    found = tuple(_choice_label(choice, field, holds, has_part, lang) for choice in choices)
     return found if len(set(found)) == len(set(choices)) else tuple(choices)
 
 
-def _said(choice: str, field: str, holds: Holds | None, has_part: bool, lang: str) -> str:
+def _choice_label(choice: str, field: str, holds: Holds | None, has_part: bool, lang: str) -> str:
     if choice == template.something_else():
         return template.something_else(lang)
     if field == "leader":
-        return template.choice("nobody", lang) if choice == "none" else choice
+        return template.choice_label("nobody", lang) if choice == "none" else choice
     if holds in (Holds.NODE, Holds.VOTE, Holds.NODES):
         if choice in ("null", "[]"):
-            return template.choice("nobody", lang)
+            return template.choice_label("nobody", lang)
         if holds is Holds.VOTE and choice.isdecimal():
             return f"node{choice}"
-        return _bare(choice) if holds is Holds.NODES else choice
+        return _strip_brackets(choice) if holds is Holds.NODES else choice
     if holds is Holds.FLAG:
-        return template.choice(choice, lang) if choice in ("true", "false") else choice
+        return template.choice_label(choice, lang) if choice in ("true", "false") else choice
     if holds is Holds.LOG or holds in _IN_BRACKETS:
         if choice in ("null", "[]", "{}"):
-            return template.choice("nothing", lang)
-        if holds is Holds.LOG and choice != _bare(choice):
-            return _ENTRY.sub(lambda entry: _entry(entry, lang), _bare(choice))
-        return choice if has_part else _bare(choice)
+            return template.choice_label("nothing", lang)
+        if holds is Holds.LOG and choice != _strip_brackets(choice):
+            return _ENTRY.sub(lambda entry: _entry_label(entry, lang), _strip_brackets(choice))
+        return choice if has_part else _strip_brackets(choice)
     return choice
 
 
-def _bare(choice: str) -> str:
+def _strip_brackets(choice: str) -> str:
     """Strip the enclosing brackets or braces from a formatted list or mapping."""
     return choice[1:-1] if choice[:1] + choice[-1:] in ("[]", "{}") else choice
 
 
-def _entry(entry: re.Match[str], lang: str) -> str:
+def _entry_label(entry: re.Match[str], lang: str) -> str:
     """Format a matched log entry as a label such as "x=1" or "delete x"."""
     if entry["set"] is not None:
         return entry["set"]
     if entry["kind"]:
-        return template.choice(entry["kind"], lang, of=entry["of"])
-    return template.choice("blank" if entry["blank"] else "gap", lang)
+        return template.choice_label(entry["kind"], lang, of=entry["of"])
+    return template.choice_label("blank" if entry["blank"] else "gap", lang)

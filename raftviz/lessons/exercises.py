@@ -8,7 +8,7 @@ from textwrap import indent
 
 import yaml
 
-from raftviz.lessons.loader import shipped
+from raftviz.lessons.loader import load_builtin
 from raftviz.lessons.model import Lesson
 
 #: Exercise ids, easiest first.
@@ -25,7 +25,7 @@ EXERCISES = (
 
 def exercises() -> dict[str, Lesson]:
     """Return the built-in exercises, keyed by id."""
-    return {name: shipped("exercises", name) for name in EXERCISES}
+    return {name: load_builtin("exercises", name) for name in EXERCISES}
 
 
 def exercise_file(exercise: Lesson, language: str, solved: bool = False) -> str:
@@ -38,23 +38,23 @@ def exercise_file(exercise: Lesson, language: str, solved: bool = False) -> str:
     say, do, expect = (exercise.line((*step, part)) for part in ("say", "do", "expect"))
     # Edit from the bottom up, because each replacement shifts the lines after it.
     if solved:
-        lines[do : expect - 1] = [indent(_solution(exercise.id), _INSIDE)]
+        lines[do : expect - 1] = [indent(_solution(exercise.id), _STEP_INDENT)]
         if answer := _answers().get(exercise.id):
-            lines[do - 1 : do - 1] = ["", indent(answer[language].rstrip(), _INSIDE)]
-    if told := exercise.texts.get(language):
-        lines[say : do - 1] = [indent(told.steps[0].say, _INSIDE)]
+            lines[do - 1 : do - 1] = ["", indent(answer[language].rstrip(), _STEP_INDENT)]
+    if translation := exercise.texts.get(language):
+        lines[say : do - 1] = [indent(translation.steps[0].say, _STEP_INDENT)]
         titles = {
-            ("title",): told.title,
-            ("summary",): told.summary,
-            (*step, "title"): told.steps[0].title,
+            ("title",): translation.title,
+            ("summary",): translation.summary,
+            (*step, "title"): translation.steps[0].title,
         }
-        for path, said in titles.items():
-            place = exercise.line(path) - 1
-            lines[place] = f"{lines[place].partition(':')[0]}: {said}"
+        for path, text in titles.items():
+            index = exercise.line(path) - 1
+            lines[index] = f"{lines[index].partition(':')[0]}: {text}"
     return "\n".join(lines) + "\n"
 
 
-_INSIDE = 6 * " "
+_STEP_INDENT = 6 * " "
 _FOLDER = importlib.resources.files("raftviz.lessons") / "exercises"
 
 

@@ -14,15 +14,15 @@ from typing import Any
 
 from raftviz import checks
 from raftviz.engine.state_lines import entry_text
-from raftviz.lessons.schema_parts import GAP, LABELS, node_words
-from raftviz.lessons.template import shown
+from raftviz.lessons.schema_parts import GAP, LABELS, node_schema_for
+from raftviz.lessons.template import format_value
 from raftviz.lessons.yaml_tree import Path
 from raftviz.protocols.description import LEADER, Description
 from raftviz.protocols.fields import Holds
-from raftviz.simulation import PROTOCOLS, USUAL
+from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
 
 #: Keys of `expect` that are not node names.
-WORDS = ("leader", "messages", "event", "reply", "violations", "linearizable")
+RESERVED_KEYS = ("leader", "messages", "event", "reply", "violations", "linearizable")
 
 #: Value types for which `expect` may list only some of the keys.
 _PARTIAL = (Holds.INDEXES, Holds.SNAPSHOT, Holds.DISK)
@@ -34,7 +34,7 @@ _ENTRY_TEXT = re.compile(r"\s*\(\s*(.*?)\s*\)\s*")
 
 
 @dataclass(frozen=True, slots=True)
-class Facts:
+class StepState:
     """The state after a step: node states, in-flight messages, violations and the step's events."""
 
     nodes: Mapping[str, Mapping[str, Any]]
@@ -46,7 +46,7 @@ class Facts:
     """Whether the client history is linearizable, or None if the step does not check it."""
     verdict: str = ""
     """The message from the linearizability check."""
-    holds: Mapping[str, Holds] = made(default_factory=lambda: node_words().holds)
+    holds: Mapping[str, Holds] = made(default_factory=lambda: node_schema_for().holds)
     """The value type of each node field."""
     term: str = "term"
     """The protocol's word for a term, such as "ballot"."""
@@ -63,8 +63,8 @@ class Difference:
     got: str
 
 
-def differences(expected: Mapping[str, Any], facts: Facts) -> list[Difference]:
-    """Return every mismatch between `expected` and `facts`, in the order of the `expect` block.
+def differences(expected: Mapping[str, Any], actual: StepState) -> list[Difference]:
+    """Return every mismatch between `expected` and `actual`, in the order of the `expect` block.
 
     If the block has no `violations` key, an unexpected safety violation during the step also counts
     as a mismatch.
@@ -72,33 +72,33 @@ def differences(expected: Mapping[str, Any], facts: Facts) -> list[Difference]:
     found: list[Difference] = []
     for key, value in expected.items():
         if key == "leader":
-            found += _leader(value, facts)
+            found += _compare_leader(value, actual)
         elif key == "messages":
-            found += _messages(value, facts.messages, facts.term)
+            found += _compare_messages(value, actual.messages, actual.term)
         elif key == "event":
-            found += _events(value, facts.events)
+            found += _compare_events(value, actual.events)
         elif key == "reply":
-            found += _reply(value, facts.events)
+            found += _compare_reply(value, actual.events)
         elif key == "violations":
-            found += _violations(value, facts.broken)
+            found += _compare_violations(value, actual.broken)
         elif key == "linearizable":
-            found += _linearizable(value, facts)
+            found += _compare_linearizable(value, actual)
         else:
-            found += _node(key, value, facts)
-    surprising = [name for name in facts.broken_now if not is_expected(expected, name)]
-    if "violations" not in expected and surprising:
-        found.append(Difference((), None, "violations", "none", _names(surprising)))
+            found += _compare_node(key, value, actual)
+    unexpected = [name for name in actual.broken_now if not is_expected(expected, name)]
+    if "violations" not in expected and unexpected:
+        found.append(Difference((), None, "violations", "none", _format_names(unexpected)))
     return found
 
 
 def is_expected(expected: Mapping[str, Any], name: str) -> bool:
     """Return whether an `expect` block expects the property `name` to be violated."""
     if name == LINEARIZABILITY and expected.get("linearizable") is not None:
-        return not holds(expected["linearizable"])
-    return normal(name) in map(normal, expected.get("violations", ()))
+        return not expects_linearizable(expected["linearizable"])
+    return normalize_property(name) in map(normalize_property, expected.get("violations", ()))
 
 
-def holds(linearizable: bool | Mapping[str, bool]) -> bool:
+def expects_linearizable(linearizable: bool | Mapping[str, bool]) -> bool:
     """Return whether the `linearizable` value of an `expect` block requires a linearizable history."""
     return linearizable if isinstance(linearizable, bool) else linearizable["holds"]
 
@@ -112,51 +112,55 @@ def counts_local_reads(expected: Mapping[str, Any]) -> bool:
     return isinstance(linearizable, Mapping) and bool(linearizable.get("local_reads"))
 
 
-def property_names(protocol: Description = PROTOCOLS[USUAL]) -> list[str]:
+def property_names(protocol: Description = PROTOCOLS[DEFAULT_PROTOCOL]) -> list[str]:
     """Return the names of the safety properties that a lesson for `protocol` may refer to."""
-    promises = checks.RULE_BOOKS[protocol.judged_by].promises
-    return list(dict.fromkeys([*(promise.name for promise in promises), LINEARIZABILITY]))
+    properties = checks.RULE_BOOKS[protocol.check_suite].promises
+    return list(dict.fromkeys([*(promise.name for promise in properties), LINEARIZABILITY]))
 
 
-def normal(name: str) -> str:
+def normalize_property(name: str) -> str:
     """Normalize a property name so that `ElectionSafety` and `Election Safety` compare equal."""
     return "".join(name.split()).lower()
 
 
-def _node(node: str, expected: Mapping[str, Any], facts: Facts) -> list[Difference]:
-    state = facts.nodes.get(node)
+def _compare_node(node: str, expected: Mapping[str, Any], actual: StepState) -> list[Difference]:
+    state = actual.nodes.get(node)
     if state is None:
-        wanted = shown(expected)
+        wanted = format_value(expected)
         return [Difference((node,), node, "state", wanted, "no such node yet")]
     found = []
     for field, value in expected.items():
         got = state.get(LABELS.get(field, field))
-        if not _field_matches(field, value, got, facts):
+        if not _field_matches(field, value, got, actual):
             found.append(
                 Difference(
-                    (node, field), node, field, _shown(field, value), _shown(field, got, value)
+                    (node, field),
+                    node,
+                    field,
+                    _format_field(field, value),
+                    _format_field(field, got, value),
                 )
             )
     return found
 
 
-def _field_matches(field: str, expected: Any, got: Any, facts: Facts) -> bool:
-    holds, nodes = facts.holds.get(field), list(facts.nodes)
+def _field_matches(field: str, expected: Any, got: Any, actual: StepState) -> bool:
+    holds, nodes = actual.holds.get(field), list(actual.nodes)
     if holds is Holds.LOG:
         return log_matches(expected, got)
     if holds is Holds.VOTE:
-        return same(_ordinal(expected, nodes), _ordinal(got, nodes))
+        return strictly_equal(_vote_as_name(expected, nodes), _vote_as_name(got, nodes))
     if holds is Holds.NODES:
         return sorted(expected) == sorted(got or ())
     if holds in _PARTIAL and isinstance(expected, Mapping):
         return isinstance(got, Mapping) and all(
-            key in got and _field_matches(key, value, got[key], facts)
-            for key, value in in_wire_names(expected).items()
+            key in got and _field_matches(key, value, got[key], actual)
+            for key, value in to_wire_names(expected).items()
         )
-    return same(expected, got)
+    return strictly_equal(expected, got)
 
 
-def _ordinal(voted_for: Any, nodes: list[str]) -> Any:
+def _vote_as_name(voted_for: Any, nodes: list[str]) -> Any:
     """Convert a vote given as the number N to the node name nodeN, leaving other values as is."""
     if isinstance(voted_for, int) and f"node{voted_for}" in nodes:
         return f"node{voted_for}"
@@ -170,60 +174,60 @@ def log_matches(expected: Sequence[Any], got: Sequence[Mapping[str, Any]]) -> bo
 
 def _entry_matches(expected: Any, got: Mapping[str, Any]) -> bool:
     if isinstance(expected, int):
-        return same(expected, got.get("term"))
+        return strictly_equal(expected, got.get("term"))
     if expected == GAP:
         return "gap" in got
     if isinstance(expected, str):
-        return _squeezed(expected) == _squeezed(entry_text(got))
-    return partial(in_wire_names(expected), got)
+        return _normalize_entry_text(expected) == _normalize_entry_text(entry_text(got))
+    return matches_partially(to_wire_names(expected), got)
 
 
-def _squeezed(text: str) -> str:
+def _normalize_entry_text(text: str) -> str:
     match = _ENTRY_TEXT.fullmatch(text)
     return re.sub(r"\s*([,=])\s*", r"\1", match.group(1) if match else text)
 
 
-def in_wire_names(written: Any) -> Any:
+def to_wire_names(written: Any) -> Any:
     """Recursively replace field labels with wire names, such as `ballot` with `term`.
 
     The keys of client data are left unchanged.
     """
     if isinstance(written, list):
-        return [in_wire_names(each) for each in written]
+        return [to_wire_names(each) for each in written]
     if not isinstance(written, Mapping):
         return written
     return {
-        LABELS.get(key, key): each if key in ("set", "stateMachine") else in_wire_names(each)
+        LABELS.get(key, key): each if key in ("set", "stateMachine") else to_wire_names(each)
         for key, each in written.items()
     }
 
 
-def partial(expected: Any, got: Any) -> bool:
+def matches_partially(expected: Any, got: Any) -> bool:
     """Return whether `got` matches `expected` recursively, allowing extra keys in mappings."""
     if isinstance(expected, Mapping):
         return isinstance(got, Mapping) and all(
-            key in got and partial(value, got[key]) for key, value in expected.items()
+            key in got and matches_partially(value, got[key]) for key, value in expected.items()
         )
     if isinstance(expected, list):
         return (
             isinstance(got, Sequence)
             and not isinstance(got, str)
             and len(expected) == len(got)
-            and all(map(partial, expected, got))
+            and all(map(matches_partially, expected, got))
         )
-    return same(expected, got)
+    return strictly_equal(expected, got)
 
 
-def same(left: Any, right: Any) -> bool:
+def strictly_equal(left: Any, right: Any) -> bool:
     """Return whether two values are deeply equal, treating booleans and numbers as different."""
     if isinstance(left, bool) != isinstance(right, bool):
         return False
     if isinstance(left, Mapping) and isinstance(right, Mapping):
         return left.keys() == right.keys() and all(
-            same(value, right[key]) for key, value in left.items()
+            strictly_equal(value, right[key]) for key, value in left.items()
         )
     if isinstance(left, list | tuple) and isinstance(right, list | tuple):
-        return len(left) == len(right) and all(map(same, left, right))
+        return len(left) == len(right) and all(map(strictly_equal, left, right))
     return bool(left == right)
 
 
@@ -237,9 +241,9 @@ def leader_of(nodes: Mapping[str, Mapping[str, Any]]) -> str | None:
     return max(leaders, key=lambda name: nodes[name]["term"], default=None)
 
 
-def _leader(expected: str | None, facts: Facts) -> list[Difference]:
-    got = leader_of(facts.nodes)
-    wanted = None if expected == "none" and "none" not in facts.nodes else expected
+def _compare_leader(expected: str | None, actual: StepState) -> list[Difference]:
+    got = leader_of(actual.nodes)
+    wanted = None if expected == "none" and "none" not in actual.nodes else expected
     return (
         []
         if got == wanted
@@ -247,7 +251,7 @@ def _leader(expected: str | None, facts: Facts) -> list[Difference]:
     )
 
 
-def _messages(
+def _compare_messages(
     expected: Sequence[Any], got: Sequence[Mapping[str, Any]], term: str
 ) -> list[Difference]:
     """Pair expected and in-flight messages by augmenting paths, and return the mismatches."""
@@ -255,7 +259,7 @@ def _messages(
 
     def place(i: int, seen: list[int]) -> bool:
         for j, message in enumerate(got):
-            if j not in seen and partial(in_wire_names(expected[i]), message):
+            if j not in seen and matches_partially(to_wire_names(expected[i]), message):
                 seen.append(j)
                 if j not in owner or place(owner[j], seen):
                     owner[j] = i
@@ -268,7 +272,9 @@ def _messages(
         "; ".join(_message_text(each, term) for each in extra) or "no other message in flight"
     )
     found = [
-        Difference(("messages", i), None, f"messages, item {i + 1}", shown(expected[i]), in_flight)
+        Difference(
+            ("messages", i), None, f"messages, item {i + 1}", format_value(expected[i]), in_flight
+        )
         for i in unmatched
     ]
     if not found and extra:
@@ -283,69 +289,87 @@ def _message_text(message: Mapping[str, Any], term: str) -> str:
     return f"{message.get('type')}{reply} {way} of {term} {message.get('term')}"
 
 
-def _events(expected: Any, events: Sequence[Mapping[str, Any]]) -> list[Difference]:
+def _compare_events(expected: Any, events: Sequence[Mapping[str, Any]]) -> list[Difference]:
     several = isinstance(expected, list)
     found = []
     for i, wanted in enumerate(expected if several else [expected]):
-        named = in_wire_names(wanted)
-        if not any(partial(named, {**event["data"], **event}) for event in events):
+        named = to_wire_names(wanted)
+        if not any(matches_partially(named, {**event["data"], **event}) for event in events):
             path: Path = ("event", i) if several else ("event",)
-            alike = (
+            same_kind = (
                 [e for e in events if e["kind"] == wanted.get("kind")]
                 if "kind" in wanted
                 else list(events)
             )
-            found.append(Difference(path, None, "event", shown(wanted), _event_list(alike, events)))
+            found.append(
+                Difference(
+                    path, None, "event", format_value(wanted), _event_list(same_kind, events)
+                )
+            )
     return found
 
 
-def _event_list(alike: Sequence[Mapping[str, Any]], events: Sequence[Mapping[str, Any]]) -> str:
+def _event_list(same_kind: Sequence[Mapping[str, Any]], events: Sequence[Mapping[str, Any]]) -> str:
     if not events:
         return "no event in this step"
-    if not alike:
+    if not same_kind:
         return "only " + ", ".join(dict.fromkeys(event["kind"] for event in events))
-    texts = [f"{e['kind']} {e['node'] or ''} {shown(e['data'])}" for e in alike[:4]]
-    return "; ".join(" ".join(text.split()) for text in texts) + ("; …" if len(alike) > 4 else "")
+    texts = [f"{e['kind']} {e['node'] or ''} {format_value(e['data'])}" for e in same_kind[:4]]
+    return "; ".join(" ".join(text.split()) for text in texts) + (
+        "; …" if len(same_kind) > 4 else ""
+    )
 
 
-def _reply(expected: Mapping[str, Any], events: Sequence[Mapping[str, Any]]) -> list[Difference]:
+def _compare_reply(
+    expected: Mapping[str, Any], events: Sequence[Mapping[str, Any]]
+) -> list[Difference]:
     replies = [event["data"] for event in events if event["kind"] == "client_reply"]
     wanted = {key: value for key, value in expected.items() if key != "ok"}
     for reply in replies:
         right_outcome = "ok" not in expected or expected["ok"] == (reply["outcome"] == "ok")
-        if right_outcome and partial(wanted, reply):
+        if right_outcome and matches_partially(wanted, reply):
             return []
-    got = "; ".join(shown(reply) for reply in replies) or "no answer to a client in this step"
-    return [Difference(("reply",), None, "reply", shown(expected), got)]
+    got = (
+        "; ".join(format_value(reply) for reply in replies) or "no answer to a client in this step"
+    )
+    return [Difference(("reply",), None, "reply", format_value(expected), got)]
 
 
-def _violations(expected: Sequence[str], broken: Sequence[str]) -> list[Difference]:
-    if sorted(map(normal, set(expected))) == sorted(map(normal, set(broken))):
+def _compare_violations(expected: Sequence[str], violated: Sequence[str]) -> list[Difference]:
+    if sorted(map(normalize_property, set(expected))) == sorted(
+        map(normalize_property, set(violated))
+    ):
         return []
-    return [Difference(("violations",), None, "violations", _names(expected), _names(broken))]
+    return [
+        Difference(
+            ("violations",), None, "violations", _format_names(expected), _format_names(violated)
+        )
+    ]
 
 
-def _linearizable(expected: bool | Mapping[str, bool], facts: Facts) -> list[Difference]:
-    wanted = holds(expected)
-    if facts.linearizable is wanted:
+def _compare_linearizable(
+    expected: bool | Mapping[str, bool], actual: StepState
+) -> list[Difference]:
+    wanted = expects_linearizable(expected)
+    if actual.linearizable is wanted:
         return []
-    got = "true" if facts.linearizable else f"false: {facts.verdict}"
-    return [Difference(("linearizable",), None, "linearizable", shown(wanted), got)]
+    got = "true" if actual.linearizable else f"false: {actual.verdict}"
+    return [Difference(("linearizable",), None, "linearizable", format_value(wanted), got)]
 
 
-def _names(names: Sequence[str]) -> str:
+def _format_names(names: Sequence[str]) -> str:
     return ", ".join(dict.fromkeys(names)) or "none"
 
 
-def _shown(field: str, value: Any, like: Any = None) -> str:
+def _format_field(field: str, value: Any, like: Any = None) -> str:
     """Format a field value for a failure message, writing a log in the same notation as `like`."""
     if field == "log" and isinstance(value, Sequence):
         if value and like and all(isinstance(entry, int) for entry in like):
-            return shown([entry.get("term", GAP) for entry in value])
-        return shown(
+            return format_value([entry.get("term", GAP) for entry in value])
+        return format_value(
             [entry_text(entry) if _is_wire_entry(entry, like) else entry for entry in value]
         )
-    return shown(value)
+    return format_value(value)
 
 
 def _is_wire_entry(entry: Any, like: Any) -> bool:

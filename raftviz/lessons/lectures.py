@@ -13,7 +13,7 @@ def lecture_plans(language: str) -> list[dict[str, Any]]:
     """Return the plans from `lectures.yaml`, translated into `language` if a translation exists."""
     plans: list[dict[str, Any]] = _read("lectures.yaml")
     texts = f"lectures.{language}.yaml"
-    return _told(plans, _read(texts)) if (_FOLDER / texts).is_file() else plans
+    return _translate(plans, _read(texts)) if (_FOLDER / texts).is_file() else plans
 
 
 _FOLDER = importlib.resources.files("raftviz.lessons")
@@ -24,10 +24,10 @@ def _read(name: str) -> Any:
     return yaml.safe_load((_FOLDER / name).read_text("utf-8"))
 
 
-def _told(value: Any, texts: Any) -> Any:
+def _translate(value: Any, texts: Any) -> Any:
     """Return a copy of the nested `value` with the translations in `texts` merged into it."""
     if isinstance(texts, dict):
-        return value | {name: _told(value[name], text) for name, text in texts.items()}
+        return value | {name: _translate(value[name], text) for name, text in texts.items()}
     if isinstance(texts, list):
-        return [_told(each, text) for each, text in zip(value, texts, strict=True)]
+        return [_translate(each, text) for each, text in zip(value, texts, strict=True)]
     return texts

@@ -8,18 +8,20 @@ from dataclasses import replace
 
 from raftviz.lessons.model import Lesson
 from raftviz.lessons.runner import run_as_far_as_it_goes
-from raftviz.session.migrations import make
-from raftviz.simulation import CORRECTED, USUAL
+from raftviz.session.migrations import enable_bugs
+from raftviz.simulation import CORRECTED, DEFAULT_PROTOCOL
 
 
 def with_mistakes(lesson: Lesson, mistakes: Sequence[str]) -> Lesson:
     """Return a copy of `lesson` with the bugs in `mistakes` injected for the whole run."""
-    made = copy.deepcopy(lesson.cluster)
+    cluster = copy.deepcopy(lesson.cluster)
     steps = tuple(replace(step, do=copy.deepcopy(step.do)) for step in lesson.steps)
-    make(
-        mistakes, made.setdefault("options", {}), [command for step in steps for command in step.do]
+    enable_bugs(
+        mistakes,
+        cluster.setdefault("options", {}),
+        [command for step in steps for command in step.do],
     )
-    return replace(lesson, cluster=made, steps=steps)
+    return replace(lesson, cluster=cluster, steps=steps)
 
 
 def held_with(lesson: Lesson) -> Sequence[str]:
@@ -27,7 +29,7 @@ def held_with(lesson: Lesson) -> Sequence[str]:
 
     Return an empty sequence if the lesson fails with those bugs as well.
     """
-    before = with_mistakes(lesson, CORRECTED[lesson.cluster.get("protocol", USUAL)])
-    run, broken = run_as_far_as_it_goes(before)
-    bugs: Sequence[str] = before.cluster["options"]["bugs"]
-    return bugs if run.ok and broken is None else ()
+    legacy = with_mistakes(lesson, CORRECTED[lesson.cluster.get("protocol", DEFAULT_PROTOCOL)])
+    run, error = run_as_far_as_it_goes(legacy)
+    bugs: Sequence[str] = legacy.cluster["options"]["bugs"]
+    return bugs if run.ok and error is None else ()

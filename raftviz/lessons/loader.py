@@ -17,21 +17,21 @@ from raftviz.engine.core import commands
 from raftviz.engine.core.events import KINDS
 from raftviz.errors import Error, LessonError, Part
 from raftviz.lessons import expect, template, typos
-from raftviz.lessons.checker import Checker, joining, nodes_of, one_of
+from raftviz.lessons.checker import Checker, initial_nodes, joining_nodes, name_hint
 from raftviz.lessons.model import Ask, Differs, Lesson, Predict, Screen, Step, WrittenCommand
 from raftviz.lessons.schema import loader_schema
-from raftviz.lessons.schema_errors import complaint
+from raftviz.lessons.schema_errors import schema_error
 from raftviz.lessons.schema_parts import protocol_of
-from raftviz.lessons.spelling import usual
-from raftviz.lessons.translations import named, with_texts
-from raftviz.lessons.warnings import doubts
+from raftviz.lessons.spelling import normalize_spelling
+from raftviz.lessons.translations import parse_translation_name, with_translations
+from raftviz.lessons.warnings import find_warnings
 from raftviz.lessons.yaml_tree import MAX_BYTES, Path, Tree, parse
-from raftviz.simulation import PROTOCOLS, USUAL
+from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
 from raftviz.utils import files as text_files
 from raftviz.utils.program_name import program_name
-from raftviz.validation import find_problem, hint
+from raftviz.validation import find_problem, hint_with_suggestion
 
-LONGEST_FILE = 4 * MAX_BYTES
+MAX_FILE_BYTES = 4 * MAX_BYTES
 """Maximum file size in bytes. Other encodings take up to four times as much space as UTF-8."""
 
 #: The ids of the built-in lessons by chapter, in teaching order. Each lesson is in exactly one
@@ -88,19 +88,23 @@ def load(path: str | pathlib.Path) -> Lesson:
     """
     if is_shipped(str(path)):
         return _from_library(str(path))
-    if str(path) == text_files.STANDARD:
-        return loads(_content(path), text_files.called(text_files.STANDARD))
+    if str(path) == text_files.STDIO:
+        return loads(_read_file(path), text_files.display_name(text_files.STDIO))
     file = pathlib.Path(path)
-    of = lesson_of(file)
-    if of is not None:
-        raise LessonError(kind="lesson.texts.of", file=str(path), name=of.name, lesson=str(of))
-    lesson = loads(_content(path), str(path))
+    original = lesson_of(file)
+    if original is not None:
+        raise LessonError(
+            kind="lesson.texts.of", file=str(path), name=original.name, lesson=str(original)
+        )
+    lesson = loads(_read_file(path), str(path))
     siblings = [
-        (found[1], str(each), _content(each))
+        (found[1], str(each), _read_file(each))
         for each in sorted(file.parent.iterdir())
-        if (found := named(each.name)) and found[0] == file.stem and lesson_of(each) in (None, file)
+        if (found := parse_translation_name(each.name))
+        and found[0] == file.stem
+        and lesson_of(each) in (None, file)
     ]
-    return with_texts(lesson, siblings) if siblings else lesson
+    return with_translations(lesson, siblings) if siblings else lesson
 
 
 def is_shipped(name: str) -> bool:
@@ -115,20 +119,20 @@ def is_lesson_file(name: str) -> bool:
 
 def lesson_of(file: pathlib.Path) -> pathlib.Path | None:
     """Return the path of the lesson that `file` translates, judging by its name, or None."""
-    found = named(file.name)
+    found = parse_translation_name(file.name)
     endings = dict.fromkeys((file.suffix, ".yaml", ".yml")) if found else {}
     lessons = [file.with_name(f"{found[0]}{ending}") for ending in endings if found]
     return next(filter(pathlib.Path.is_file, lessons), None)
 
 
-def _content(path: str | pathlib.Path) -> str:
+def _read_file(path: str | pathlib.Path) -> str:
     """Read a lesson file as text, and raise LessonError if it is unreadable or too large."""
-    file = text_files.called(str(path))
+    file = text_files.display_name(str(path))
     try:
-        return text_files.read(str(path), LONGEST_FILE)
+        return text_files.read(str(path), MAX_FILE_BYTES)
     except FileNotFoundError:
-        right = hint(file, ORDER, Part("file.path"))
-        raise LessonError(kind="file.none", file=file, right=right) from None
+        suggestion = hint_with_suggestion(file, ORDER, Part("file.path"))
+        raise LessonError(kind="file.none", file=file, right=suggestion) from None
     except IsADirectoryError:
         raise LessonError(kind="lesson.folder", file=file) from None
     except OSError as error:
@@ -136,7 +140,7 @@ def _content(path: str | pathlib.Path) -> str:
     except text_files.FileError as error:
         if error.remedy is None:
             raise LessonError(
-                kind="lesson.large", file=file, most=LONGEST_FILE, program=program_name()
+                kind="lesson.large", file=file, most=MAX_FILE_BYTES, program=program_name()
             ) from None
         raise LessonError.of(error, file=file, line=error.line) from None
 
@@ -149,22 +153,22 @@ def loads(text: str, name: str, trusted: bool = False) -> Lesson:
     """
     if is_session(text):
         raise LessonError(
-            kind="lesson.session", file=name, program=program_name(), name=_typed(name)
+            kind="lesson.session", file=name, program=program_name(), name=_shell_quote(name)
         )
     tree = parse(text, name, trusted)
     if not trusted:
-        tree = usual(tree, _schema(protocol_of(tree.value)))
+        tree = normalize_spelling(tree, _schema(protocol_of(tree.value)))
     schema = _schema(protocol_of(tree.value))
     problem = find_problem(tree.value, schema)
     if problem:
-        raise complaint(problem, schema, tree, name)
+        raise schema_error(problem, schema, tree, name)
     return _Reader(tree, name).lesson()
 
 
-def _typed(name: str) -> str:
+def _shell_quote(name: str) -> str:
     """Return a file name quoted for the shell, or "-" for standard input."""
     return (
-        text_files.STANDARD if name == text_files.called(text_files.STANDARD) else shlex.quote(name)
+        text_files.STDIO if name == text_files.display_name(text_files.STDIO) else shlex.quote(name)
     )
 
 
@@ -187,20 +191,20 @@ def library() -> list[Lesson]:
 
 
 def _from_library(name: str) -> Lesson:
-    return shipped("library", name)
+    return load_builtin("library", name)
 
 
 @functools.cache
-def shipped(folder: str, name: str) -> Lesson:
+def load_builtin(folder: str, name: str) -> Lesson:
     """Load and cache the built-in lesson `name` and its translations from a package folder."""
     files = importlib.resources.files("raftviz.lessons") / folder
     lesson = loads((files / f"{name}.yaml").read_text("utf-8"), f"{name}.yaml", trusted=True)
     siblings = [
         (found[1], file.name, file.read_text("utf-8"))
         for file in sorted(files.iterdir(), key=lambda file: file.name)
-        if (found := named(file.name)) and found[0] == name
+        if (found := parse_translation_name(file.name)) and found[0] == name
     ]
-    return with_texts(lesson, siblings, trusted=True)
+    return with_translations(lesson, siblings, trusted=True)
 
 
 def find(name: str) -> Lesson:
@@ -211,13 +215,13 @@ def find(name: str) -> Lesson:
     if name in ORDER:
         return _from_library(name)
     looks_like_a_path = "/" in name or "\\" in name or is_lesson_file(name)
-    if name == text_files.STANDARD or looks_like_a_path or pathlib.Path(name).exists():
+    if name == text_files.STDIO or looks_like_a_path or pathlib.Path(name).exists():
         return load(name)
-    right = hint(name, ORDER, Part("lesson.known", names=list(ORDER)))
-    raise LessonError(kind="lesson.unknown", name=repr(name), right=right)
+    suggestion = hint_with_suggestion(name, ORDER, Part("lesson.known", names=list(ORDER)))
+    raise LessonError(kind="lesson.unknown", name=repr(name), right=suggestion)
 
 
-def _listed(written: str | list[str]) -> tuple[str, ...]:
+def _as_tuple(written: str | list[str]) -> tuple[str, ...]:
     """Convert a single name or a list of names to a tuple."""
     return (written,) if isinstance(written, str) else tuple(written)
 
@@ -227,20 +231,20 @@ class _Reader(Checker):
 
     def __init__(self, tree: Tree, file: str) -> None:
         super().__init__(tree, file, tree.value)
-        self.nodes = nodes_of(tree.value)
-        self.described = PROTOCOLS.get(protocol_of(tree.value), PROTOCOLS[USUAL])
+        self.nodes = initial_nodes(tree.value)
+        self.description = PROTOCOLS.get(protocol_of(tree.value), PROTOCOLS[DEFAULT_PROTOCOL])
 
     def lesson(self) -> Lesson:
         """Build the Lesson, and start its cluster once so that invalid options are reported early."""
         value = self.tree.value
         for i, name in enumerate(self.nodes):
-            if name in expect.WORDS or name == "none":
+            if name in expect.RESERVED_KEYS or name == "none":
                 raise self.error("lesson.name.taken", ("cluster", "nodes", i), name=name)
             if name in self.nodes[:i]:
                 raise self.error("lesson.name.twice", ("cluster", "nodes", i), name=name)
         for name, given in (value.get("given") or {}).items():
-            self.node(name, ("given", name), self.nodes)
-            if any(field.given for field in self.described.fields):
+            self.check_node(name, ("given", name), self.nodes)
+            if any(field.given for field in self.description.fields):
                 self._check_members(given, ("given", name))
         cluster = {"seed": 1, "timers": "manual", "nodes": 3, **(value.get("cluster") or {})}
         if value.get("given"):
@@ -261,13 +265,13 @@ class _Reader(Checker):
             try_it=value.get("try", "").strip(),
             follow=tuple(value.get("next", ())),
             needs=tuple(value["needs"]) if "needs" in value else None,
-            picture=self._picture(value),
-            warnings=doubts(self.tree, self.file),
+            picture=self._thumbnail_step(value),
+            warnings=find_warnings(self.tree, self.file),
         )
         lesson.start()
         return lesson
 
-    def _picture(self, value: dict[str, Any]) -> int | None:
+    def _thumbnail_step(self, value: dict[str, Any]) -> int | None:
         """Return the number of the lesson's thumbnail step, if set, and check that the step exists."""
         number: int | None = value.get("picture")
         if number is not None and number > len(value["steps"]):
@@ -279,16 +283,16 @@ class _Reader(Checker):
     def _step(self, step: dict[str, Any], path: Path) -> Step:
         comments = step.get("comments", {})
         for name in comments:
-            self.node(name, (*path, "comments", name))
-        self.texts(step, ("title", "say"), path)
+            self.check_node(name, (*path, "comments", name))
+        self.check_placeholders(step, ("title", "say"), path)
         expected = step.get("expect", {})
         self._check_expect(expected, (*path, "expect"))
         differs = step.get("differs")
         if differs:
-            self.texts(differs, ("document", "paper"), (*path, "differs"))
+            self.check_placeholders(differs, ("document", "paper"), (*path, "differs"))
         return Step(
             path=path,
-            title=step.get("title") or template.title(template.kind(step)),
+            title=step.get("title") or template.default_title(template.step_kind(step)),
             say=step.get("say", "").strip(),
             do=self._commands(step.get("do", []), (*path, "do")),
             expect=expected,
@@ -309,17 +313,17 @@ class _Reader(Checker):
     def _screen(self, step: dict[str, Any], path: Path) -> Screen:
         """Build and validate a step's display settings."""
         focus = step.get("focus", self.tree.value.get("focus"))
-        marked = _listed(step.get("mark", []))
+        marked = _as_tuple(step.get("mark", []))
         for each in marked:
-            self.node(each.split()[0], (*path, "mark"))
+            self.check_node(each.split()[0], (*path, "mark"))
         beside = step.get("beside")
-        if beside == self.described.name:
+        if beside == self.description.name:
             raise self.error("lesson.beside.itself", (*path, "beside"), name=beside)
         if beside and self.tree.value.get("given"):
             raise self.error("lesson.beside.given", (*path, "beside"))
         return Screen(
-            shows=_listed(step["shows"]) if "shows" in step else None,
-            hides=_listed(self.tree.value.get("hides", [])),
+            shows=_as_tuple(step["shows"]) if "shows" in step else None,
+            hides=_as_tuple(self.tree.value.get("hides", [])),
             focus=None if focus == "cluster" else focus,
             panel=step.get("panel", self.tree.value.get("panel")),
             mark=marked,
@@ -329,11 +333,11 @@ class _Reader(Checker):
     def _check_members(self, given: dict[str, Any], path: Path) -> None:
         """Raise LessonError if a node's `given` state lists a member that is not in the cluster."""
         for name in given.get("members", ()):
-            self.node(name, (*path, "members"), self.nodes)
+            self.check_node(name, (*path, "members"), self.nodes)
         for i, entry in enumerate(given.get("log", ())):
             configuration = entry.get("configuration", {}) if isinstance(entry, dict) else {}
             for name in (*configuration.get("members", ()), *configuration.get("old", ())):
-                self.node(name, (*path, "log", i), self.nodes)
+                self.check_node(name, (*path, "log", i), self.nodes)
 
     def _commands(
         self, written: WrittenCommand | list[WrittenCommand], path: Path
@@ -346,68 +350,76 @@ class _Reader(Checker):
         return tuple(written)
 
     def _check_command(self, command: WrittenCommand, path: Path) -> None:
-        for place, name in joining(command):
-            if name in expect.WORDS or name == "none":
-                raise self.error("lesson.name.taken", (*path, *place), name=name)
+        for location, name in joining_nodes(command):
+            if name in expect.RESERVED_KEYS or name == "none":
+                raise self.error("lesson.name.taken", (*path, *location), name=name)
         try:
             commands.validate(command)
         except Error as error:
             keys: Path = tuple(list(command)[:1])
             line = self.tree.line((*path, *keys))
-            if slip := typos.in_complaint(error.message):
-                raise slip.error(self.file, slip.line_in(self.tree.text, line)) from None
+            if typo := typos.find_in_error(error.message):
+                raise typo.error(self.file, typo.find_line(self.tree.text, line)) from None
             raise LessonError.of(error, error.where, file=self.file, line=line) from None
 
     def _check_expect(self, expected: dict[str, Any], path: Path) -> None:
         for key, value in expected.items():
-            if key in expect.WORDS:
+            if key in expect.RESERVED_KEYS:
                 continue
-            if key not in self.known:
-                names = [*self.known, *expect.WORDS]
-                right = hint(key, names, Part("lesson.use", names=names))
-                raise self.error("lesson.expect.unknown", (*path, key), key=key, right=right)
+            if key not in self.known_nodes:
+                names = [*self.known_nodes, *expect.RESERVED_KEYS]
+                suggestion = hint_with_suggestion(key, names, Part("lesson.use", names=names))
+                raise self.error("lesson.expect.unknown", (*path, key), key=key, right=suggestion)
             for name in ("leader",):
                 if value.get(name) is not None:
-                    self.node(value[name], (*path, key, name))
+                    self.check_node(value[name], (*path, key, name))
         if expected.get("leader") not in (None, "none"):
-            self.node(expected["leader"], (*path, "leader"))
+            self.check_node(expected["leader"], (*path, "leader"))
         for i, name in enumerate(expected.get("violations", ())):
-            known = expect.property_names(self.described)
-            if expect.normal(name) not in {expect.normal(one) for one in known}:
-                right = hint(name, known, Part("lesson.use", names=list(known)))
-                place = (*path, "violations", i)
-                raise self.error("lesson.property", place, name=repr(name), right=right)
+            known = expect.property_names(self.description)
+            if expect.normalize_property(name) not in {
+                expect.normalize_property(one) for one in known
+            }:
+                suggestion = hint_with_suggestion(
+                    name, known, Part("lesson.use", names=list(known))
+                )
+                location = (*path, "violations", i)
+                raise self.error("lesson.property", location, name=repr(name), right=suggestion)
 
         events = expected.get("event") or []
         for event in [events] if isinstance(events, dict) else events:
-            self._named(event, "kind", KINDS, (*path, "event"))
+            self._check_known_name(event, "kind", KINDS, (*path, "event"))
         for i, message in enumerate(expected.get("messages") or []):
-            types = tuple(self.described.requests)
-            self._named(message, "type", types, (*path, "messages", i))
+            types = tuple(self.description.requests)
+            self._check_known_name(message, "type", types, (*path, "messages", i))
 
-    def _named(self, wanted: dict[str, Any], key: str, known: tuple[str, ...], path: Path) -> None:
+    def _check_known_name(
+        self, wanted: dict[str, Any], key: str, known: tuple[str, ...], path: Path
+    ) -> None:
         """Raise LessonError if `wanted[key]` is not in `known`, because it could never match."""
         if key in wanted and wanted[key] not in known:
-            right = one_of(wanted[key], known)
-            raise self.error(f"lesson.no_{key}", path, name=repr(wanted[key]), right=right)
+            suggestion = name_hint(wanted[key], known)
+            raise self.error(f"lesson.no_{key}", path, name=repr(wanted[key]), right=suggestion)
 
     def _ask(self, ask: dict[str, Any], path: Path) -> Ask:
-        choices = tuple(template.shown(choice) for choice in ask["choices"])
-        answer = template.shown(ask["answer"])
-        self.chosen(answer, choices, (*path, "answer"))
-        self.distinct(choices, (*path, "choices"))
-        question, why = template.flowing(ask["question"]), template.flowing(ask.get("why", ""))
-        return Ask(question, choices, answer, why, self.wrong(ask, choices, answer, path))
+        choices = tuple(template.format_value(choice) for choice in ask["choices"])
+        answer = template.format_value(ask["answer"])
+        self.check_answer(answer, choices, (*path, "answer"))
+        self.check_distinct(choices, (*path, "choices"))
+        question, why = template.unwrap(ask["question"]), template.unwrap(ask.get("why", ""))
+        return Ask(
+            question, choices, answer, why, self.wrong_explanations(ask, choices, answer, path)
+        )
 
     def _predict(self, predict: dict[str, Any], path: Path) -> Predict:
-        choices = tuple(template.shown(choice) for choice in predict.get("choices", ()))
-        self.distinct(choices, (*path, "choices"))
+        choices = tuple(template.format_value(choice) for choice in predict.get("choices", ()))
+        self.check_distinct(choices, (*path, "choices"))
         field = predict["field"]
-        self.field(field, (*path, "field"))
+        self.check_field(field, (*path, "field"))
         after = self._commands(predict["after"], (*path, "after"))
         if not after:
             raise self.error("lesson.after", (*path, "after"))
-        question = template.flowing(predict.get("question", "")) or template.question(field)
-        why = template.flowing(predict.get("why", ""))
-        wrong = self.wrong(predict, choices, None, path)
+        question = template.unwrap(predict.get("question", "")) or template.default_question(field)
+        why = template.unwrap(predict.get("why", ""))
+        wrong = self.wrong_explanations(predict, choices, None, path)
         return Predict(question, field, after, choices, why, wrong)

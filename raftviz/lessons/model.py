@@ -93,7 +93,7 @@ class Step:
 
 
 @dataclass(frozen=True, slots=True)
-class Question:
+class QuestionTranslation:
     """The translation of a question. Empty `choices` means that the lesson's own choices apply."""
 
     question: str
@@ -103,14 +103,14 @@ class Question:
 
 
 @dataclass(frozen=True, slots=True)
-class StepTexts:
+class StepTranslation:
     """The translation of one step. Fields that the step lacks are empty or None."""
 
     title: str
     say: str
     differs: Differs | None
-    ask: Question | None
-    predict: Question | None
+    ask: QuestionTranslation | None
+    predict: QuestionTranslation | None
     notes: str
     sources: tuple[str, ...] = ()
 
@@ -124,7 +124,7 @@ class Texts:
     goal: str
     recap: str
     try_it: str
-    steps: tuple[StepTexts, ...]
+    steps: tuple[StepTranslation, ...]
     file: str
 
 
@@ -167,20 +167,20 @@ class Lesson:
         except LessonError:
             raise
         except Error as error:
-            raise self.error(error, self._place(error)) from None
+            raise self.error(error, self._error_path(error)) from None
 
     def error(self, error: Error, path: Path) -> LessonError:
         """Convert `error` to a LessonError located at `path` in this lesson's file."""
-        slip = typos.in_complaint(error.message) if isinstance(error, CommandError) else None
-        if slip:
-            return slip.error(self.file, slip.line_in(self.tree.text, self.tree.line(path)))
+        typo = typos.find_in_error(error.message) if isinstance(error, CommandError) else None
+        if typo:
+            return typo.error(self.file, typo.find_line(self.tree.text, self.tree.line(path)))
         return LessonError.of(error, error.where, file=self.file, line=self.tree.line(path))
 
     def line(self, path: Path) -> int:
         """Return the line number of `path` in the lesson file."""
         return self.tree.line(path)
 
-    def _place(self, error: Error) -> Path:
+    def _error_path(self, error: Error) -> Path:
         """Return the path of the setting in the lesson file that caused a cluster startup error."""
         parts = (error.where or "").replace("[", ".").replace("]", "").split(".")
         for stem in (("given",), ("cluster",), ()):

@@ -25,13 +25,13 @@ from raftviz.simulation import Simulation
 from raftviz.utils.generators import finish
 
 #: Commands that only advance time. They extend the current step instead of starting one.
-_TIME = ("advance", "step", "run_until", "settle")
-_LONGEST_ADVANCE_US = 10_000_000
+_TIME_COMMANDS = ("advance", "step", "run_until", "settle")
+_MAX_ADVANCE_US = 10_000_000
 _SLICE_US = 5_000
-_MOST_SAID = 4
-_LONGEST_TITLE = 120
+_MAX_SENTENCES = 4
+_MAX_TITLE_LENGTH = 120
 _START = -1
-_STEPS_MOST = 100
+_MAX_STEPS = 100
 """Maximum number of steps in a recorded lesson."""
 
 
@@ -71,7 +71,7 @@ def recording(
     the run diverges. Raise LessonError if the run has no commands or needs too many steps.
     """
     log = simulation.command_log
-    told = script and _told(script, lang)
+    translation = script and _translation_of(script, lang)
     if not log:
         raise LessonError(
             kind="record.nothing",
@@ -79,14 +79,16 @@ def recording(
     start = dict(simulation.events[0].data["command"]["start"])
     given = start.pop("given", None)
     cluster = {name: value for name, value in start.items() if value is not None}
-    usual = Simulation(nodes=1, protocol=simulation.protocol).options
-    cluster["options"] = {k: v for k, v in cluster["options"].items() if v != usual[k]}
-    again = Simulation(**{**cluster, "given": given or {}})
-    again.max_events = simulation.max_events
+    defaults = Simulation(nodes=1, protocol=simulation.protocol).options
+    cluster["options"] = {k: v for k, v in cluster["options"].items() if v != defaults[k]}
+    replay = Simulation(**{**cluster, "given": given or {}})
+    replay.max_events = simulation.max_events
     lesson: dict[str, Any] = {
         "id": lesson_id,
         "title": title or lesson_id,
-        "summary": told.summary if told else narrate.text(_say(simulation.events, 0), lang),
+        "summary": translation.summary
+        if translation
+        else narrate.text(_narrate_event(simulation.events, 0), lang),
         "level": "beginner",
         "cluster": cluster,
     }
@@ -94,12 +96,12 @@ def recording(
         lesson["given"] = given
     events = simulation.events
     titles = _titles(script, lang, log) if script else {}
-    moments = [
-        (event.time, narrate.text(_say(events, event.seq - 1), lang))
+    milestones = [
+        (event.time, narrate.text(_narrate_event(events, event.seq - 1), lang))
         for event in events
-        if _tells(event)
+        if _starts_step(event)
     ]
-    lesson["steps"] = yield from _Recorder(again, moments, lang, titles).steps(log)
+    lesson["steps"] = yield from _Recorder(replay, milestones, lang, titles).steps(log)
     plain = json.loads(json.dumps(lesson))  # Unshare objects, so that YAML emits no anchors.
     return yaml.safe_dump(
         plain, sort_keys=False, allow_unicode=True, width=100, default_flow_style=None
@@ -118,138 +120,141 @@ class _Recorder:
     def __init__(
         self,
         simulation: Simulation,
-        moments: Sequence[tuple[int, str]],
+        milestones: Sequence[tuple[int, str]],
         lang: str,
         titles: Mapping[int, str | None],
     ) -> None:
         self._simulation = simulation
-        self._moments = moments
+        self._milestones = milestones
         self._lang = lang
         self._titles = titles
         self._steps: list[dict[str, Any]] = []
         self._before: Mapping[str, Any] = {}
-        self._broken = 0
-        self._facts = [
+        self._violation_count = 0
+        self._fields = [
             field
             for field in simulation.description.fields
             if field.line and field.holds not in (Holds.LOG, Holds.VALUES)
         ]
-        first = titles.get(_START) or narrate.text(_say(simulation.events, 0), lang)
+        first = titles.get(_START) or narrate.text(_narrate_event(simulation.events, 0), lang)
         self._step = _Step(first, 0)
 
     def steps(
         self, log: Sequence[Mapping[str, Any]]
     ) -> Generator[None, None, list[dict[str, Any]]]:
         """Replay the command log, yielding periodically, and return the lesson steps."""
-        for place, item in enumerate(log):
+        for position, item in enumerate(log):
             yield
             command = item.get("command")
-            if place in self._titles:
-                title = self._titles[place]
+            if position in self._titles:
+                title = self._titles[position]
                 if title is not None:
-                    self._next(title)
-                self._do(dict(command or {}))
+                    self._start_step(title)
+                self._execute(dict(command or {}))
             elif command is None:
-                yield from self._pass(int(item["run_to"]))
-            elif next(iter(command)) in _TIME:
-                self._do(dict(command))
+                yield from self._run_until(int(item["run_to"]))
+            elif next(iter(command)) in _TIME_COMMANDS:
+                self._execute(dict(command))
             else:
-                self._next(title_of(command, self._lang))
-                self._do(dict(command))
-        self._next("")
+                self._start_step(title_of(command, self._lang))
+                self._execute(dict(command))
+        self._start_step("")
         expected = self._steps[-1].setdefault("expect", {})
-        expected |= self._all()
+        expected |= self._expect_full_state()
         if not self._simulation.linearizability(local_reads=False).ok:
             expected["linearizable"] = False
         return self._steps
 
-    def _do(self, command: dict[str, Any]) -> None:
+    def _execute(self, command: dict[str, Any]) -> None:
         self._simulation.redo(command)
         self._step.do.append(command)
 
-    def _pass(self, until: int) -> Generator[None, None, None]:
+    def _run_until(self, until: int) -> Generator[None, None, None]:
         """Advance to the time `until`, giving each notable event on the way its own step."""
-        begun = self._simulation.now_us
-        for time, title in [each for each in self._moments if begun < each[0] <= until]:
+        start = self._simulation.now_us
+        for time, title in [each for each in self._milestones if start < each[0] <= until]:
             if time > self._simulation.now_us:
-                self._next(title)
+                self._start_step(title)
                 yield from self._advance(time)
                 if time < until:
-                    self._next(self._after())
+                    self._start_step(self._later_title())
         yield from self._advance(until)
 
     def _advance(self, until: int) -> Generator[None, None, None]:
         """Advance to the time `until` in small slices, recording it as `advance` commands."""
         simulation = self._simulation
         while simulation.now_us < until:
-            begun = simulation.now_us
-            stop = min(until, begun + _LONGEST_ADVANCE_US)
+            start = simulation.now_us
+            stop = min(until, start + _MAX_ADVANCE_US)
             while simulation.now_us < stop:
                 simulation.run_to(min(stop, simulation.now_us + _SLICE_US))
                 yield
-            self._step.do.append({"advance": _ms(stop - begun)})
+            self._step.do.append({"advance": _ms(stop - start)})
 
-    def _after(self) -> str:
+    def _later_title(self) -> str:
         return narrate.text(narrate.sentence("lesson.later"), self._lang)
 
-    def _next(self, title: str) -> None:
+    def _start_step(self, title: str) -> None:
         """Finish the current step and start a new one with `title`."""
         if self._step.do or not self._steps:
-            if len(self._steps) >= _STEPS_MOST:
+            if len(self._steps) >= _MAX_STEPS:
                 raise LessonError(
                     kind="record.steps",
-                    most=str(_STEPS_MOST),
+                    most=str(_MAX_STEPS),
                 )
-            self._steps.append(self._written())
-        self._step = _Step(title[:_LONGEST_TITLE], len(self._simulation.events))
+            self._steps.append(self._finish_step())
+        self._step = _Step(title[:_MAX_TITLE_LENGTH], len(self._simulation.events))
 
-    def _written(self) -> dict[str, Any]:
+    def _finish_step(self) -> dict[str, Any]:
         step, simulation = self._step, self._simulation
         written: dict[str, Any] = {"title": step.title}
-        words = self._words(step.start)
-        if words and step.do:
-            written["say"] = words
+        narration = self._narration(step.start)
+        if narration and step.do:
+            written["say"] = narration
         if step.do:
             written["do"] = step.do
-        expected = self._changed()
-        broken = [event.data["property"] for event in simulation.violations]
-        if len(broken) > self._broken:
-            expected["violations"] = list(dict.fromkeys(broken))
-            self._broken = len(broken)
+        expected = self._expect_changes()
+        violated = [event.data["property"] for event in simulation.violations]
+        if len(violated) > self._violation_count:
+            expected["violations"] = list(dict.fromkeys(violated))
+            self._violation_count = len(violated)
         if expected:
             written["expect"] = expected
         self._before = simulation.view()["nodes"]
         return written
 
-    def _words(self, start: int) -> str:
+    def _narration(self, start: int) -> str:
         """Return the narration of the first few notable events from index `start` on."""
         events = self._simulation.events
-        told = [narrate.text(_say(events, i), self._lang) for i in _worth_telling(events, start)]
-        return " ".join(dict.fromkeys(told[:_MOST_SAID]))
+        sentences = [
+            narrate.text(_narrate_event(events, i), self._lang)
+            for i in _notable_indexes(events, start)
+        ]
+        return " ".join(dict.fromkeys(sentences[:_MAX_SENTENCES]))
 
-    def _changed(self) -> dict[str, Any]:
+    def _expect_changes(self) -> dict[str, Any]:
         nodes = self._simulation.view()["nodes"]
         expected: dict[str, Any] = (
-            {"leader": self._leader(nodes)} if self._one_leader(nodes) else {}
+            {"leader": self._leader(nodes)} if self._has_at_most_one_leader(nodes) else {}
         )
         for name, node in nodes.items():
             old = self._before.get(name, {})
-            facts = {
+            changes = {
                 fact.shown_as: node[fact.name]
-                for fact in self._facts
+                for fact in self._fields
                 if old.get(fact.name) != node[fact.name]
             }
             if old.get("crashed") != node["crashed"]:
-                facts["crashed"] = node["crashed"]
-            if facts and self._before:
-                expected[name] = facts
+                changes["crashed"] = node["crashed"]
+            if changes and self._before:
+                expected[name] = changes
         return expected
 
-    def _all(self) -> dict[str, Any]:
+    def _expect_full_state(self) -> dict[str, Any]:
         nodes = self._simulation.view()["nodes"]
         return {
             name: {
-                **{fact.shown_as: node[fact.name] for fact in self._facts},
+                **{fact.shown_as: node[fact.name] for fact in self._fields},
                 "log": [entry.get("term", GAP) for entry in node["log"]],
                 **({"crashed": True} if node["crashed"] else {}),
             }
@@ -258,24 +263,24 @@ class _Recorder:
 
     @staticmethod
     def _leader(nodes: Mapping[str, Any]) -> str:
-        return next((n for n, node in nodes.items() if _leads(node)), "none")
+        return next((n for n, node in nodes.items() if _is_leader(node)), "none")
 
     @staticmethod
-    def _one_leader(nodes: Mapping[str, Any]) -> bool:
-        return sum(map(_leads, nodes.values())) <= 1
+    def _has_at_most_one_leader(nodes: Mapping[str, Any]) -> bool:
+        return sum(map(_is_leader, nodes.values())) <= 1
 
 
 def title_of(command: Mapping[str, Any], lang: str = "en") -> str:
     """Return a step title in `lang` that describes `command`."""
-    said = narrate.text(narrate.say_command(command), lang)
+    title = narrate.text(narrate.say_command(command), lang)
     for prefix in ("By command, ", "按命令，"):
-        said = said.removeprefix(prefix)
-    first = said.partition(" ")[0]
-    begun = said if re.search(r"\d", first) else said[:1].upper() + said[1:]
-    return begun.removesuffix(".").removesuffix("。")[:_LONGEST_TITLE]
+        title = title.removeprefix(prefix)
+    first = title.partition(" ")[0]
+    capitalized = title if re.search(r"\d", first) else title[:1].upper() + title[1:]
+    return capitalized.removesuffix(".").removesuffix("。")[:_MAX_TITLE_LENGTH]
 
 
-def _told(script: Lesson, lang: str) -> Lesson | Texts:
+def _translation_of(script: Lesson, lang: str) -> Lesson | Texts:
     return script.texts.get(lang) or script
 
 
@@ -285,41 +290,43 @@ def _titles(script: Lesson, lang: str, log: Sequence[Mapping[str, Any]]) -> dict
     A step's first command maps to its title, and its other commands map to None. The title of a
     first step without commands is stored under `_START`.
     """
-    names = [step.title for step in _told(script, lang).steps]
+    names = [step.title for step in _translation_of(script, lang).steps]
     titles: dict[int, str | None] = {}
     if not script.steps[0].do:
         titles[_START] = names[0]
-    place = 0
+    position = 0
     for step, name in zip(script.steps, names, strict=True):
         for number, command in enumerate(step.do):
-            if place == len(log) or not _is_same(command, log[place].get("command")):
+            if position == len(log) or not _command_matches(command, log[position].get("command")):
                 return titles
-            titles[place] = name if number == 0 else None
-            place += 1
+            titles[position] = name if number == 0 else None
+            position += 1
     return titles
 
 
-def _is_same(written: Any, done: Any) -> bool:
+def _command_matches(written: Any, done: Any) -> bool:
     """Return whether a lesson command matches a logged one, where `leader` matches any node name."""
     if isinstance(written, Mapping) and isinstance(done, Mapping):
-        return written.keys() == done.keys() and all(_is_same(written[k], done[k]) for k in written)
+        return written.keys() == done.keys() and all(
+            _command_matches(written[k], done[k]) for k in written
+        )
     if isinstance(written, list) and isinstance(done, list):
-        return len(written) == len(done) and all(map(_is_same, written, done))
+        return len(written) == len(done) and all(map(_command_matches, written, done))
     return bool(written == done or (written == "leader" and isinstance(done, str)))
 
 
-def _leads(node: Mapping[str, Any]) -> bool:
+def _is_leader(node: Mapping[str, Any]) -> bool:
     return bool(node["state"] == LEADER and not node["crashed"])
 
 
-def _tells(event: Event) -> bool:
+def _starts_step(event: Event) -> bool:
     """Return whether `event` gets its own step: it is a safety violation or a node becoming leader."""
     return event.kind == "invariant_violated" or (
         event.kind == "role_changed" and event.data["to"] == LEADER
     )
 
 
-def _worth_telling(events: Sequence[Event], start: int) -> list[int]:
+def _notable_indexes(events: Sequence[Event], start: int) -> list[int]:
     kinds = ("invariant_violated", "role_changed", "crashed", "restarted", "log_truncated")
     return [
         i
@@ -329,10 +336,10 @@ def _worth_telling(events: Sequence[Event], start: int) -> list[int]:
     ]
 
 
-def _say(events: Sequence[Event], index: int) -> narrate.Sentence:
-    said = narrate.say(events[index], lambda seq: events[seq - 1])
-    assert said is not None, events[index].kind
-    return said
+def _narrate_event(events: Sequence[Event], index: int) -> narrate.Sentence:
+    sentence = narrate.say(events[index], lambda seq: events[seq - 1])
+    assert sentence is not None, events[index].kind
+    return sentence
 
 
 def _ms(span_us: int) -> float | int:

@@ -10,7 +10,7 @@ from raftviz.engine.actions.leader import LEADER
 from raftviz.engine.state_lines import entry_text
 from raftviz.errors import Error, LessonError
 from raftviz.lessons import expect, template
-from raftviz.lessons.choices import held_by, in_words
+from raftviz.lessons.choices import choice_labels, value_type_of
 from raftviz.lessons.model import (
     Differs,
     Failure,
@@ -22,7 +22,7 @@ from raftviz.lessons.model import (
     StepResult,
     WrittenCommand,
 )
-from raftviz.lessons.schema_parts import LABELS, node_words
+from raftviz.lessons.schema_parts import LABELS, node_schema_for
 from raftviz.lessons.yaml_tree import Path
 from raftviz.protocols.fields import Holds
 from raftviz.simulation import Simulation
@@ -36,11 +36,11 @@ def run(lesson: Lesson, on_step: Callable[[StepResult], object] | None = None) -
     raise: it is recorded as a Failure in the step's result.
     """
 
-    def tell(result: StepResult | None) -> None:
+    def notify(result: StepResult | None) -> None:
         if on_step is not None and result is not None:
             on_step(result)
 
-    return finish(running(lesson, lesson.start()), tell)
+    return finish(running(lesson, lesson.start()), notify)
 
 
 def run_as_far_as_it_goes(lesson: Lesson) -> tuple[Run, LessonError | None]:
@@ -52,22 +52,26 @@ def run_as_far_as_it_goes(lesson: Lesson) -> tuple[Run, LessonError | None]:
     simulation = lesson.start()
     steps: list[StepResult] = []
 
-    def keep(result: StepResult | None) -> None:
+    def collect(result: StepResult | None) -> None:
         if result is not None:
             steps.append(result)
 
     try:
-        return finish(running(lesson, simulation), keep), None
+        return finish(running(lesson, simulation), collect), None
     except LessonError as error:
-        return Run(lesson, simulation, [*steps, _cut_short(lesson, simulation, steps)]), error
+        return Run(
+            lesson, simulation, [*steps, _interrupted_result(lesson, simulation, steps)]
+        ), error
 
 
-def _cut_short(lesson: Lesson, simulation: Simulation, before: list[StepResult]) -> StepResult:
+def _interrupted_result(
+    lesson: Lesson, simulation: Simulation, before: list[StepResult]
+) -> StepResult:
     """Build the partial result of the interrupted step that follows the steps in `before`."""
     step, view = lesson.steps[len(before)], simulation.view()
     title = step.title
     with suppress(Error):  # The title may refer to a node that has not been added yet.
-        title = template.fill_title(title, lambda field: read(view, field))
+        title = template.fill_title(title, lambda field: read_field(view, field))
     return StepResult(
         index=len(before),
         title=title,
@@ -99,7 +103,7 @@ def running(lesson: Lesson, simulation: Simulation) -> Generator[StepResult | No
             comments = step.comments
         result = yield from _run_step(lesson, simulation, index, step, comments)
         if index == len(lesson.steps) - 1:
-            result.failures.extend(_judge_clients(lesson, simulation, result.failures))
+            result.failures.extend(_check_linearizability(lesson, simulation, result.failures))
         steps.append(result)
         yield result
     return Run(lesson, simulation, steps)
@@ -114,35 +118,36 @@ def _run_step(
     comments.
     """
     start = len(simulation.events) if index else 0
-    broken_before = len(simulation.violations)
-    yield from _doing(lesson, simulation, step.do, (*step.path, "do"))
+    violations_before = len(simulation.violations)
+    yield from _execute_incrementally(lesson, simulation, step.do, (*step.path, "do"))
     view = simulation.view()
     local_reads = expect.counts_local_reads(step.expect)
     asked = "linearizable" in step.expect
     verdict = simulation.linearizability(local_reads=local_reads) if asked else None
-    facts = expect.Facts(
+    actual = expect.StepState(
         nodes=view["nodes"],
         messages=list(view["messages"].values()),
         events=[event.to_json() for event in simulation.events[start:]],
         broken=[event.data["property"] for event in simulation.violations],
-        broken_now=[event.data["property"] for event in simulation.violations[broken_before:]],
+        broken_now=[event.data["property"] for event in simulation.violations[violations_before:]],
         linearizable=verdict.ok if verdict is not None else None,
         verdict=verdict.message if verdict is not None else "",
-        holds=node_words(simulation.protocol).holds,
+        holds=node_schema_for(simulation.protocol).holds,
         term=next(each.shown_as for each in simulation.description.fields if each.name == "term"),
     )
     failures = [
-        _failure(lesson, index, difference) for difference in expect.differences(step.expect, facts)
+        _failure(lesson, index, difference)
+        for difference in expect.differences(step.expect, actual)
     ]
 
-    def fill(text: str, *place: str) -> str:
-        filled = template.fill_title if place == ("title",) else template.fill
+    def fill(text: str, *location: str) -> str:
+        filled = template.fill_title if location == ("title",) else template.fill
         try:
-            return filled(text, lambda field: read(view, field))
+            return filled(text, lambda field: read_field(view, field))
         except Error as error:
-            raise lesson.error(error, (*step.path, *place)) from None
+            raise lesson.error(error, (*step.path, *location)) from None
 
-    title, said = fill(step.title, "title"), fill(step.say, "say")
+    title, body = fill(step.title, "title"), fill(step.say, "say")
     differs = step.differs and Differs(
         fill(step.differs.document, "differs", "document"),
         fill(step.differs.paper, "differs", "paper"),
@@ -150,8 +155,8 @@ def _run_step(
     return StepResult(
         index=index,
         title=title,
-        say=said,
-        say_html=template.html(said),
+        say=body,
+        say_html=template.html(body),
         sources=step.sources,
         start_seq=start,
         end_seq=len(simulation.events),
@@ -181,7 +186,9 @@ def _failure(lesson: Lesson, index: int, difference: expect.Difference) -> Failu
     )
 
 
-def _judge_clients(lesson: Lesson, simulation: Simulation, found: list[Failure]) -> list[Failure]:
+def _check_linearizability(
+    lesson: Lesson, simulation: Simulation, found: list[Failure]
+) -> list[Failure]:
     """Check the whole run for linearizability, and report an unexpected violation on the last step.
 
     Local reads are included only if a step asks for them.
@@ -199,14 +206,14 @@ def _judge_clients(lesson: Lesson, simulation: Simulation, found: list[Failure])
     return [_failure(lesson, len(lesson.steps) - 1, difference)]
 
 
-def _do(
+def _execute(
     lesson: Lesson, simulation: Simulation, commands: tuple[WrittenCommand, ...], path: Path
 ) -> None:
-    for _ in _doing(lesson, simulation, commands, path):
+    for _ in _execute_incrementally(lesson, simulation, commands, path):
         pass
 
 
-def _doing(
+def _execute_incrementally(
     lesson: Lesson, simulation: Simulation, commands: tuple[WrittenCommand, ...], path: Path
 ) -> Generator[None, None, None]:
     for number, command in enumerate(commands):
@@ -214,16 +221,16 @@ def _doing(
             simulation.do(command)
         except Error as error:
             name = next(iter(command))
-            place = (
+            location = (
                 (*path, number, name)
                 if (*path, number, name) in lesson.tree.lines
                 else (*path, name)
             )
-            raise lesson.error(error, place) from None
+            raise lesson.error(error, location) from None
         yield
 
 
-def read(view: dict[str, Any], field: str) -> str:
+def read_field(view: dict[str, Any], field: str) -> str:
     """Return the value of a field reference in a cluster view, formatted in state notation.
 
     `field` is `node.field`, `node.field.part` or `leader`. As a node name, `leader` means the
@@ -243,50 +250,50 @@ def read(view: dict[str, Any], field: str) -> str:
         value = value.get(LABELS.get(part, part)) if isinstance(value, dict) else None
     elif name == "log":
         value = [entry_text(entry) for entry in value]
-    return template.shown(value)
+    return template.format_value(value)
 
 
 def _predict(lesson: Lesson, simulation: Simulation, step: Step, predict: Predict) -> Prediction:
     """Compute the answer to a prediction on a fork, leaving `simulation` unchanged."""
     fork = simulation.fork()
     path = (*step.path, "predict")
-    there = predict.field.partition(".")[0] in ("leader", *fork.node_ids)
-    before = read(fork.view(), predict.field) if there else ""
-    _do(lesson, fork, predict.after, (*path, "after"))
+    node_exists = predict.field.partition(".")[0] in ("leader", *fork.node_ids)
+    before = read_field(fork.view(), predict.field) if node_exists else ""
+    _execute(lesson, fork, predict.after, (*path, "after"))
     try:
-        answer = read(fork.view(), predict.field)
+        answer = read_field(fork.view(), predict.field)
     except Error as absent:
         raise lesson.error(absent, (*path, "field")) from None
     before = before or answer
-    choices = predict.choices or _choices(predict.field, before, answer, fork)
+    choices = predict.choices or _default_choices(predict.field, before, answer, fork)
     if answer not in choices:
         error = Error(kind="lesson.answer.other", answer=repr(answer))
         raise lesson.error(error, (*path, "choices"))
     language = template.language_of(predict.question)
-    said = in_words(choices, predict.field, simulation.protocol, language)
+    labels = choice_labels(choices, predict.field, simulation.protocol, language)
     return Prediction(
         question=predict.question,
         field=predict.field,
         after=predict.after,
-        choices=said,
-        answer=said[choices.index(answer)],
+        choices=labels,
+        answer=labels[choices.index(answer)],
         why=predict.why,
         wrong=predict.wrong,
         written=choices,
     )
 
 
-def _choices(field: str, before: str, answer: str, fork: Simulation) -> tuple[str, ...]:
+def _default_choices(field: str, before: str, answer: str, fork: Simulation) -> tuple[str, ...]:
     """Generate plausible choices for a prediction whose author listed none."""
     nodes = fork.node_ids
     name, _, part = field.partition(".")[2].partition(".")
-    holds = held_by(field, fork.protocol)
+    holds = value_type_of(field, fork.protocol)
     if holds is Holds.ROLE:
         return tuple(
             role.name
             for role in fork.description.roles
-            if role.only_with is None
-            or fork.options[role.only_with]
+            if role.required_option is None
+            or fork.options[role.required_option]
             or role.name in (before, answer)
         )
     if holds is Holds.FLAG:

@@ -16,9 +16,9 @@ from raftviz.lessons.schema_parts import (
     NODE_NAME,
     SOURCES,
     TEXT,
-    node_words,
+    node_schema_for,
 )
-from raftviz.simulation import PROTOCOLS, USUAL
+from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
 
 _do = {
     "anyOf": [
@@ -164,7 +164,7 @@ def lesson_schema(protocol: str | None = None) -> dict[str, Any]:
     Commands are defined in `$defs`. Node fields are those of `protocol`, or of all protocols if it
     is None.
     """
-    words = node_words(protocol)
+    node_schema = node_schema_for(protocol)
     command = dict(commands.json_schema())
     definitions: dict[str, Any] = command.pop("$defs", {})
     command.pop("$schema", None)
@@ -200,10 +200,10 @@ def lesson_schema(protocol: str | None = None) -> dict[str, Any]:
             },
             "sources": SOURCES,
             "cluster": CLUSTER,
-            "given": words.given,
+            "given": node_schema.given,
             "steps": {
                 "type": "array",
-                "items": _step(words.expect),
+                "items": _step(node_schema.expect),
                 "minItems": 1,
                 "maxItems": 200,
                 "description": Part("lesson.steps"),
@@ -227,7 +227,7 @@ def lesson_schema(protocol: str | None = None) -> dict[str, Any]:
     }
 
 
-def loader_schema(protocol: str = USUAL) -> dict[str, Any]:
+def loader_schema(protocol: str = DEFAULT_PROTOCOL) -> dict[str, Any]:
     """Return the lesson schema with commands relaxed to any object.
 
     The loader validates commands with `engine.core.commands`, which gives better error messages.

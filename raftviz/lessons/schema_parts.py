@@ -12,11 +12,11 @@ from typing import Any
 
 from raftviz.errors import Part
 from raftviz.protocols.fields import Holds
-from raftviz.simulation import PROTOCOLS, USUAL, VISIBLE
+from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS, VISIBLE
 
 NODE_NAME = "^[A-Za-z][A-Za-z0-9_-]{0,19}$"
 INDEX = {"type": "integer", "minimum": 0, "description": Part("lesson.index")}
-FROM_ONE = {"type": "integer", "minimum": 1, "description": Part("lesson.one")}
+POSITIVE_INTEGER = {"type": "integer", "minimum": 1, "description": Part("lesson.one")}
 TEXT = {"type": "string", "minLength": 1, "maxLength": 8000, "description": Part("lesson.text")}
 LINE = {
     "type": "string",
@@ -127,7 +127,7 @@ CLUSTER = {
         },
     },
 }
-WRITTEN: dict[Holds, dict[str, Any]] = {
+VALUE_SCHEMAS: dict[Holds, dict[str, Any]] = {
     Holds.WORD: {"type": "string"},
     Holds.NUMBER: INDEX,
     Holds.RATE: {"type": "number", "minimum": 0, "description": Part("lesson.expect.clock")},
@@ -149,13 +149,13 @@ WRITTEN: dict[Holds, dict[str, Any]] = {
         "description": Part("lesson.expect.sessions")},
 }  # fmt: skip
 """The schemas of the value types that are the same in every protocol."""
-GIVEN_APART = {
+GIVEN_OVERRIDES = {
     "members": MEMBERS,
     "snapshot": {
         "type": "object", "title": Part("thing.given.snapshot"), "additionalProperties": False,
         "required": ["index", "term"],
         "properties": {
-            "index": FROM_ONE, "term": FROM_ONE,
+            "index": POSITIVE_INTEGER, "term": POSITIVE_INTEGER,
             "stateMachine": {"type": "object", "description": Part("lesson.pairs")}},
         "description": Part("lesson.given.snapshot")},
 }  # fmt: skip
@@ -164,7 +164,7 @@ PARTIAL = {
     "minProperties": 1,
     "description": Part("lesson.expect.partial"),
 }
-EXPECTED_APART_FROM_NODES = {
+CLUSTER_EXPECTATIONS = {
     "leader": {
         "anyOf": [{"type": "null"}, NODE],
         "description": Part("lesson.expect.leader"),
@@ -217,7 +217,7 @@ EXPECTED_APART_FROM_NODES = {
 
 
 @dataclass(frozen=True, slots=True)
-class NodeWords:
+class NodeSchema:
     """The node fields that a lesson may refer to under a protocol, and their schemas."""
 
     holds: Mapping[str, Holds]
@@ -241,13 +241,13 @@ LABELS: Mapping[str, str] = _labels(PROTOCOLS)
 """Field labels mapped to wire names, such as `ballot` to `term`. Lessons may use either."""
 
 
-def _labelled(shape: Any, labels: Mapping[str, str]) -> Any:
+def _with_labels(schema: Any, labels: Mapping[str, str]) -> Any:
     """Return a copy of a schema that also accepts each labeled field under its label."""
-    if isinstance(shape, list):
-        return [_labelled(each, labels) for each in shape]
-    if not isinstance(shape, dict):
-        return shape
-    found = {key: _labelled(each, labels) for key, each in shape.items()}
+    if isinstance(schema, list):
+        return [_with_labels(each, labels) for each in schema]
+    if not isinstance(schema, dict):
+        return schema
+    found = {key: _with_labels(each, labels) for key, each in schema.items()}
     if isinstance(known := found.get("properties"), dict):
         also = {label: known[name] for label, name in labels.items() if name in known}
         found["properties"] = {**known, **also}
@@ -255,29 +255,31 @@ def _labelled(shape: Any, labels: Mapping[str, str]) -> Any:
 
 
 @functools.cache
-def node_words(protocol: str | None = USUAL) -> NodeWords:
+def node_schema_for(protocol: str | None = DEFAULT_PROTOCOL) -> NodeSchema:
     """Return the node fields and schemas for `protocol`, or for all protocols if it is None.
 
     An unknown protocol falls back to the default one, and is rejected elsewhere.
     """
     if protocol is not None and protocol not in PROTOCOLS:
-        return node_words()
-    meant = list(PROTOCOLS) if protocol is None else [protocol]
-    fields = tuple({each.name: each for name in meant for each in VISIBLE[name]}.values())
-    on_disk = tuple({each.name: each for name in meant for each in PROTOCOLS[name].disk}.values())
-    roles = dict.fromkeys(role for name in meant for role in PROTOCOLS[name].role_names)
-    labels = _labels(meant)
-    written: dict[Holds, dict[str, Any]] = {**WRITTEN, Holds.ROLE: {"enum": list(roles)}}
+        return node_schema_for()
+    protocols = list(PROTOCOLS) if protocol is None else [protocol]
+    fields = tuple({each.name: each for name in protocols for each in VISIBLE[name]}.values())
+    on_disk = tuple(
+        {each.name: each for name in protocols for each in PROTOCOLS[name].disk}.values()
+    )
+    roles = dict.fromkeys(role for name in protocols for role in PROTOCOLS[name].role_names)
+    labels = _labels(protocols)
+    schemas: dict[Holds, dict[str, Any]] = {**VALUE_SCHEMAS, Holds.ROLE: {"enum": list(roles)}}
     disk = {
         "type": "object",
         "title": Part("thing.expected.disk"),
         "additionalProperties": False,
         "minProperties": 1,
-        "properties": {field.name: written[field.holds] for field in on_disk},
+        "properties": {field.name: schemas[field.holds] for field in on_disk},
         "description": Part("lesson.expect.disk"),
     }
-    written[Holds.DISK] = disk
-    expected_apart = {
+    schemas[Holds.DISK] = disk
+    expect_overrides = {
         "backup": {"anyOf": [{"type": "null"}, disk], "description": Part("lesson.expect.backup")},
         "options": {
             "anyOf": [{"type": "null"}, {"type": "object"}],
@@ -285,8 +287,8 @@ def node_words(protocol: str | None = USUAL) -> NodeWords:
         },
     }
     given_node = {
-        field.name: GIVEN_APART.get(field.name) or written[field.holds]
-        for name in meant
+        field.name: GIVEN_OVERRIDES.get(field.name) or schemas[field.holds]
+        for name in protocols
         for field in VISIBLE[name]
         if field.given
     }
@@ -310,7 +312,7 @@ def node_words(protocol: str | None = USUAL) -> NodeWords:
         "additionalProperties": False,
         "minProperties": 1,
         "properties": {
-            field.name: expected_apart.get(field.name) or written[field.holds]
+            field.name: expect_overrides.get(field.name) or schemas[field.holds]
             for field in fields
             if field.expected
         },
@@ -318,7 +320,7 @@ def node_words(protocol: str | None = USUAL) -> NodeWords:
     }
     holds = {field.name: field.holds for field in (*on_disk, *fields)}
     known = [field.name for field in fields if field.expected]
-    return NodeWords(
+    return NodeSchema(
         holds={**holds, **{label: holds[name] for label, name in labels.items()}},
         fields=(*known, *(label for label, name in labels.items() if name in known)),
         parts={
@@ -334,8 +336,8 @@ def node_words(protocol: str | None = USUAL) -> NodeWords:
             "type": "object",
             "title": Part("thing.expect"),
             "minProperties": 1,
-            "properties": EXPECTED_APART_FROM_NODES,
-            "additionalProperties": _labelled(expected_node, labels),
+            "properties": CLUSTER_EXPECTATIONS,
+            "additionalProperties": _with_labels(expected_node, labels),
             "description": Part("lesson.expect"),
         },
     )
@@ -345,8 +347,8 @@ def protocol_of(lesson: Any) -> str:
     """Return the protocol name from parsed, unvalidated lesson YAML, or the default protocol."""
     cluster = lesson.get("cluster") if isinstance(lesson, dict) else None
     protocol = cluster.get("protocol") if isinstance(cluster, dict) else None
-    return protocol if isinstance(protocol, str) else USUAL
+    return protocol if isinstance(protocol, str) else DEFAULT_PROTOCOL
 
 
-NODE_FIELDS = node_words(None).fields
+NODE_FIELDS = node_schema_for(None).fields
 """The node fields that lessons may refer to, across all protocols."""

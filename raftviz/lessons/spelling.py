@@ -13,7 +13,7 @@ from typing import Any, TypeVar
 
 from raftviz.engine.core.commands import COMMANDS, MS, TRUE
 from raftviz.lessons.yaml_tree import Path, Tree
-from raftviz.validation import Schema, fitting
+from raftviz.validation import Schema, matching_alternative
 
 Value = TypeVar("Value")
 
@@ -21,12 +21,12 @@ _DURATION = re.compile(r"(\d{1,9}(?:\.\d{1,6})?) ?(ms|s)")
 _TIMING = ("cluster", "timing")
 
 
-def usual(tree: Tree, schema: Schema) -> Tree:
+def normalize_spelling(tree: Tree, schema: Schema) -> Tree:
     """Return `tree` with keys and values in the schema's spelling, preserving line numbers."""
-    reader = _Reader(schema)
-    value = reader.read(tree.value, schema, ())
+    reader = _Normalizer(schema)
+    value = reader.normalize(tree.value, schema, ())
 
-    def kept(of: Mapping[Path, Value]) -> dict[Path, Value]:
+    def rekey(of: Mapping[Path, Value]) -> dict[Path, Value]:
         return (
             {reader.renamed_path(path): each for path, each in of.items()}
             if reader.names
@@ -36,13 +36,13 @@ def usual(tree: Tree, schema: Schema) -> Tree:
     return replace(
         tree,
         value=value,
-        lines=kept(tree.lines),
-        plain=kept(tree.plain),
-        comments=kept(tree.comments),
+        lines=rekey(tree.lines),
+        plain=rekey(tree.plain),
+        comments=rekey(tree.comments),
     )
 
 
-class _Reader:
+class _Normalizer:
     """Normalizer that walks a value and its schema together. `names` maps paths to renamed keys."""
 
     def __init__(self, root: Schema) -> None:
@@ -53,34 +53,36 @@ class _Reader:
         """Return `path` with each key replaced by its normalized name."""
         return tuple(self.names.get(path[: i + 1], part) for i, part in enumerate(path))
 
-    def read(self, value: Any, schema: Schema, path: Path) -> Any:
+    def normalize(self, value: Any, schema: Schema, path: Path) -> Any:
         """Return `value` with its spelling recursively normalized according to `schema`."""
         if schema.get("$ref") == "#/$defs/command":
             return self._command(value, path)
         if "anyOf" in schema:
             for branch in schema["anyOf"]:
-                value = self.read(value, branch, path)
+                value = self.normalize(value, branch, path)
             return value
         if isinstance(value, str):
             if "enum" in schema:
-                return _one_of(value, schema["enum"])
+                return _match_case(value, schema["enum"])
             return _milliseconds(value) if path[:2] == _TIMING else value
         if isinstance(value, list) and "items" in schema:
-            return [self.read(item, schema["items"], (*path, i)) for i, item in enumerate(value)]
+            return [
+                self.normalize(item, schema["items"], (*path, i)) for i, item in enumerate(value)
+            ]
         if isinstance(value, dict) and ("properties" in schema or "additionalProperties" in schema):
             known = schema.get("properties", {})
             others = schema.get("additionalProperties")
             names = self._keys(value, known if others is False else (), path)
             inner = others if isinstance(others, dict) else {}
             return {
-                names[key]: self.read(item, known.get(names[key], inner), (*path, key))
+                names[key]: self.normalize(item, known.get(names[key], inner), (*path, key))
                 for key, item in value.items()
             }
         return value
 
     def _keys(self, value: dict[str, Any], known: Iterable[str], path: Path) -> dict[str, str]:
         """Map each key of `value` to its normalized name, or to itself if any names collide."""
-        names = {key: _one_of(key, known) for key in value}
+        names = {key: _match_case(key, known) for key in value}
         if len(set(names.values())) < len(names):
             return {key: key for key in value}
         self.names |= {(*path, key): name for key, name in names.items() if name != key}
@@ -91,33 +93,33 @@ class _Reader:
             return value
         names = self._keys(value, COMMANDS, path)
         return {
-            names[key]: _argument(COMMANDS[names[key]].argument, item)
+            names[key]: _normalize_argument(COMMANDS[names[key]].argument, item)
             if names[key] in COMMANDS
             else item
             for key, item in value.items()
         }
 
 
-def _argument(shape: Schema, value: Any) -> Any:
+def _normalize_argument(schema: Schema, value: Any) -> Any:
     """Normalize a command argument, converting durations to milliseconds and "yes" or "on" to true."""
-    if "anyOf" in shape:
-        shape = fitting(value, shape)
-    if shape is MS:
+    if "anyOf" in schema:
+        schema = matching_alternative(value, schema)
+    if schema is MS:
         return _milliseconds(value)
-    if shape is TRUE:
+    if schema is TRUE:
         return True if isinstance(value, str) and value.lower() in ("yes", "on") else value
-    if isinstance(value, list) and "items" in shape:
-        return [_argument(shape["items"], item) for item in value]
-    fields = shape.get("properties", {})
+    if isinstance(value, list) and "items" in schema:
+        return [_normalize_argument(schema["items"], item) for item in value]
+    fields = schema.get("properties", {})
     if fields and isinstance(value, dict):
         return {
-            key: _argument(fields[key], item) if key in fields else item
+            key: _normalize_argument(fields[key], item) if key in fields else item
             for key, item in value.items()
         }
     return value
 
 
-def _one_of(word: str, known: Iterable[Any]) -> str:
+def _match_case(word: str, known: Iterable[Any]) -> str:
     """Return the only item of `known` that matches `word` ignoring case, or else `word` itself."""
     if word in known:
         return word

@@ -13,7 +13,7 @@ from markdown_it.token import Token
 from raftviz import narrate
 from raftviz.engine.state_lines import value_text
 
-_PLACE = re.compile(
+_PLACEHOLDER = re.compile(
     r"\{([A-Za-z][A-Za-z0-9_-]*\.[A-Za-z][A-Za-z0-9_-]*(?:\.[A-Za-z0-9_-]+)?|leader)\}"
 )
 _SPECIAL = re.compile(r"([\\`*_\[\]<>&!#|~])")
@@ -41,15 +41,15 @@ _markdown = MarkdownIt("commonmark", {"html": False})
 _markdown.core.ruler.push("join_wide", _join_wide)
 
 
-def places(text: str) -> list[str]:
+def placeholders(text: str) -> list[str]:
     """Return the {node.field} and {leader} placeholders in `text`, without their braces."""
-    return _PLACE.findall(text)
+    return _PLACEHOLDER.findall(text)
 
 
 def fill(text: str, value_of: Callable[[str], str]) -> str:
     """Substitute the placeholders in Markdown `text`, escaping values that are outside code spans."""
     filled, end = "", 0
-    for match in _PLACE.finditer(text):
+    for match in _PLACEHOLDER.finditer(text):
         before = text[: match.start()]
         in_code = before[before.rfind("\n\n") + 1 :].count("`") % 2 == 1
         value = _LINE_END.sub(" ", value_of(match.group(1)))
@@ -58,11 +58,11 @@ def fill(text: str, value_of: Callable[[str], str]) -> str:
         if in_code:
             filled += value.replace("`", "'")
         else:
-            filled += _as_text(value, filled, text[end : end + 1])
+            filled += _escape_markdown(value, filled, text[end : end + 1])
     return filled + text[end:]
 
 
-def _as_text(value: str, before: str, after: str) -> str:
+def _escape_markdown(value: str, before: str, after: str) -> str:
     """Escape Markdown syntax in `value`, including list and heading markers at a line start."""
     value = _SPECIAL.sub(r"\\\1", value)
     if _LINE_START.search(before):
@@ -74,10 +74,10 @@ def _as_text(value: str, before: str, after: str) -> str:
 
 def fill_title(text: str, value_of: Callable[[str], str]) -> str:
     """Substitute the placeholders in a plain-text title, without escaping."""
-    return _PLACE.sub(lambda match: value_of(match.group(1)), text)
+    return _PLACEHOLDER.sub(lambda match: value_of(match.group(1)), text)
 
 
-def flowing(text: str) -> str:
+def unwrap(text: str) -> str:
     """Join wrapped text into a single line, adding no space between CJK characters."""
     return " ".join(_WIDE_BREAK.sub("", text).split())
 
@@ -112,24 +112,24 @@ def _inline(token: Token) -> str:
     return "".join(words)
 
 
-def shown(value: Any) -> str:
+def format_value(value: Any) -> str:
     """Format a value in state notation, such as null, true, 1, [(set, k=v)] or {k: v}."""
     if isinstance(value, Mapping):
-        return "{" + ", ".join(f"{key}: {shown(item)}" for key, item in value.items()) + "}"
+        return "{" + ", ".join(f"{key}: {format_value(item)}" for key, item in value.items()) + "}"
     if isinstance(value, list | tuple):
-        return "[" + ", ".join(shown(item) for item in value) + "]"
+        return "[" + ", ".join(format_value(item) for item in value) + "]"
     return value_text(value)
 
 
-def question(field: str, lang: str = "en") -> str:
+def default_question(field: str, lang: str = "en") -> str:
     """Return the default question for a prediction about `field`."""
     if field == "leader":
-        return _usual("predict.leader", lang)
+        return _catalog_text("predict.leader", lang)
     node, _, rest = field.partition(".")
-    return _usual("predict.field", lang, node=node, field=rest)
+    return _catalog_text("predict.field", lang, node=node, field=rest)
 
 
-def kind(step: Mapping[str, Any]) -> str:
+def step_kind(step: Mapping[str, Any]) -> str:
     """Classify a parsed lesson step as "question", "prediction", "acts" or "looks" (no commands)."""
     if "ask" in step:
         return "question"
@@ -138,19 +138,19 @@ def kind(step: Mapping[str, Any]) -> str:
     return "acts" if step.get("do") else "looks"
 
 
-def title(kind: str, lang: str = "en") -> str:
+def default_title(kind: str, lang: str = "en") -> str:
     """Return the default title for a step of the given kind."""
-    return _usual(f"title.{kind}", lang)
+    return _catalog_text(f"title.{kind}", lang)
 
 
 def something_else(lang: str = "en") -> str:
     """Return the localized "something else" choice, used when no wrong answer can be generated."""
-    return _usual("something_else", lang)
+    return _catalog_text("something_else", lang)
 
 
-def choice(key: str, lang: str, **params: str) -> str:
+def choice_label(key: str, lang: str, **params: str) -> str:
     """Return the localized label of a prediction choice, such as "nobody", "nothing" or "yes"."""
-    return _usual(f"choice.{key}", lang, **params)
+    return _catalog_text(f"choice.{key}", lang, **params)
 
 
 def language_of(text: str) -> str:
@@ -158,5 +158,5 @@ def language_of(text: str) -> str:
     return "zh" if re.search(_WIDE, text) else "en"
 
 
-def _usual(key: str, lang: str, **params: str) -> str:
+def _catalog_text(key: str, lang: str, **params: str) -> str:
     return narrate.text(narrate.sentence(f"lesson.{key}", **params), lang)

@@ -58,6 +58,6 @@ def texts_schema() -> dict[str, Any]:
 def _only(schema: dict[str, Any], *keys: str) -> dict[str, Any]:
     """Return a copy of an object schema that allows only `keys` and requires none of them."""
     kept = {key: schema["properties"][key] for key in keys}
-    right = Part("give", wanted=", ".join(keys))
+    hint = Part("give", wanted=", ".join(keys))
     rest = {key: value for key, value in schema.items() if key != "required"}
-    return {**rest, "properties": kept, "description": right}
+    return {**rest, "properties": kept, "description": hint}

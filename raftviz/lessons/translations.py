@@ -16,23 +16,23 @@ from raftviz import narrate
 from raftviz.errors import LessonError, Part
 from raftviz.lessons import template
 from raftviz.lessons.checker import Checker
-from raftviz.lessons.choices import in_words
+from raftviz.lessons.choices import choice_labels
 from raftviz.lessons.model import (
     Ask,
     Differs,
     Lesson,
     Prediction,
-    Question,
+    QuestionTranslation,
     Run,
     StepResult,
-    StepTexts,
+    StepTranslation,
     Texts,
 )
-from raftviz.lessons.runner import read
-from raftviz.lessons.schema_errors import complaint
-from raftviz.lessons.spelling import usual
+from raftviz.lessons.runner import read_field
+from raftviz.lessons.schema_errors import schema_error
+from raftviz.lessons.spelling import normalize_spelling
 from raftviz.lessons.translation_schema import texts_schema
-from raftviz.lessons.warnings import doubts
+from raftviz.lessons.warnings import find_warnings
 from raftviz.lessons.yaml_tree import Path, Tree, parse
 from raftviz.validation import find_problem
 
@@ -40,7 +40,7 @@ from raftviz.validation import find_problem
 _NAME = re.compile(r"(.+)\.([A-Za-z]{2})([-_][A-Za-z]{2,4})?\.ya?ml", re.IGNORECASE)
 
 
-def named(file: str) -> tuple[str, str] | None:
+def parse_translation_name(file: str) -> tuple[str, str] | None:
     """Split the name of a translation file into its lesson name and language, or return None.
 
     Both lesson.zh.yaml and lesson.zh-CN.yml give ("lesson", "zh").
@@ -52,7 +52,7 @@ def named(file: str) -> tuple[str, str] | None:
     return (found[1], language) if language else None
 
 
-def with_texts(
+def with_translations(
     lesson: Lesson, siblings: Iterable[tuple[str, str, str]], trusted: bool = False
 ) -> Lesson:
     """Return `lesson` with translations parsed from the (language, file, content) `siblings`.
@@ -68,9 +68,9 @@ def with_texts(
             )
         tree = parse(text, file, trusted)
         if not trusted:
-            tree = usual(tree, _schema())
+            tree = normalize_spelling(tree, _schema())
         found[language] = _read(tree, file, lesson, language)
-        warnings += doubts(tree, file)
+        warnings += find_warnings(tree, file)
     return replace(lesson, texts=found, warnings=warnings)
 
 
@@ -92,14 +92,16 @@ def told_in(run: Run, language: str) -> Run:
         ),
     )
     pairs = zip(texts.steps, run.steps)
-    return Run(lesson, run.simulation, [_told(run, each, step, language) for each, step in pairs])
+    return Run(
+        lesson, run.simulation, [_translate_step(run, each, step, language) for each, step in pairs]
+    )
 
 
-def sources_in(sources: Iterable[str], language: str) -> tuple[str, ...]:
+def localize_sources(sources: Iterable[str], language: str) -> tuple[str, ...]:
     """Localize the name of the Raft dissertation in citations that have no explicit translation."""
     known = Part("source.dissertation")
-    said = known.said(language if language in narrate.languages() else "en")
-    return tuple(source.replace(known, said) for source in sources)
+    localized = known.said(language if language in narrate.languages() else "en")
+    return tuple(source.replace(known, localized) for source in sources)
 
 
 @functools.cache
@@ -111,7 +113,7 @@ def _read(tree: Tree, name: str, lesson: Lesson, language: str) -> Texts:
     checker = _Reader(tree, name, lesson, language)
     problem = find_problem(tree.value, _schema())
     if problem:
-        raise complaint(problem, _schema(), tree, name)
+        raise schema_error(problem, _schema(), tree, name)
     return checker.read()
 
 
@@ -135,10 +137,10 @@ class _Reader(Checker):
                 lesson=lesson.file,
                 steps=len(wanted),
             )
-        self._same(value, lesson.tree.value, ("goal", "recap", "try"), ())
+        self._check_same_keys(value, lesson.tree.value, ("goal", "recap", "try"), ())
         steps = tuple(
-            self._step(step, there, ("steps", i))
-            for i, (step, there) in enumerate(zip(written, wanted, strict=True))
+            self._step(step, source_item, ("steps", i))
+            for i, (step, source_item) in enumerate(zip(written, wanted, strict=True))
         )
         return Texts(
             title=value["title"],
@@ -150,100 +152,124 @@ class _Reader(Checker):
             file=self.file,
         )
 
-    def _step(self, step: dict[str, Any], there: dict[str, Any], path: Path) -> StepTexts:
+    def _step(
+        self, step: dict[str, Any], source_item: dict[str, Any], path: Path
+    ) -> StepTranslation:
         # Only the presenter reads notes, so translating them is optional.
-        spoken = ("say", "differs", "ask", "predict")
-        self._same(step, there, (*spoken, "notes") if "notes" in step else spoken, path)
-        if "title" in there:
-            self._needed(step, there, "title", path)
-        self.texts(step, ("title", "say"), path)
+        text_keys = ("say", "differs", "ask", "predict")
+        self._check_same_keys(
+            step, source_item, (*text_keys, "notes") if "notes" in step else text_keys, path
+        )
+        if "title" in source_item:
+            self._require(step, source_item, "title", path)
+        self.check_placeholders(step, ("title", "say"), path)
         differs = step.get("differs")
         if differs:
-            self.texts(differs, ("document", "paper"), (*path, "differs"))
-        return StepTexts(
+            self.check_placeholders(differs, ("document", "paper"), (*path, "differs"))
+        return StepTranslation(
             title=step.get("title", ""),
             say=step.get("say", "").strip(),
             differs=Differs(differs["document"].strip(), differs["paper"].strip())
             if differs
             else None,
-            ask=self._ask(step["ask"], there["ask"], (*path, "ask")) if "ask" in step else None,
-            predict=self._predict(step["predict"], there["predict"], (*path, "predict"))
+            ask=self._ask(step["ask"], source_item["ask"], (*path, "ask"))
+            if "ask" in step
+            else None,
+            predict=self._predict(step["predict"], source_item["predict"], (*path, "predict"))
             if "predict" in step
             else None,
             notes=step.get("notes", "").strip(),
-            sources=self._sources(step, there, path),
+            sources=self._sources(step, source_item, path),
         )
 
-    def _sources(self, step: dict[str, Any], there: dict[str, Any], path: Path) -> tuple[str, ...]:
+    def _sources(
+        self, step: dict[str, Any], source_item: dict[str, Any], path: Path
+    ) -> tuple[str, ...]:
         """Return a step's translated or original sources, checking that their number matches."""
-        wanted = there.get("sources", ())
-        found = step.get("sources") or sources_in(wanted, self.language)
+        wanted = source_item.get("sources", ())
+        found = step.get("sources") or localize_sources(wanted, self.language)
         if len(found) != len(wanted):
             raise self.error(
                 "texts.sources", (*path, "sources"), count=len(found), wanted=len(wanted)
             )
         return tuple(found)
 
-    def _ask(self, ask: dict[str, Any], there: dict[str, Any], path: Path) -> Question:
-        self._same(ask, there, ("why", "wrong"), path)
-        choices = self._choices(ask, there, path)
-        answer = template.shown(ask["answer"])
-        self.chosen(answer, choices, (*path, "answer"))
-        place = [template.shown(choice) for choice in there["choices"]].index(
-            template.shown(there["answer"])
+    def _ask(
+        self, ask: dict[str, Any], source_item: dict[str, Any], path: Path
+    ) -> QuestionTranslation:
+        self._check_same_keys(ask, source_item, ("why", "wrong"), path)
+        choices = self._choices(ask, source_item, path)
+        answer = template.format_value(ask["answer"])
+        self.check_answer(answer, choices, (*path, "answer"))
+        position = [template.format_value(choice) for choice in source_item["choices"]].index(
+            template.format_value(source_item["answer"])
         )
-        if choices[place] != answer:
+        if choices[position] != answer:
             raise self.error(
                 "texts.answer",
                 (*path, "answer"),
                 place=str(choices.index(answer) + 1),
-                wanted=str(place + 1),
-                answer=repr(template.shown(there["answer"])),
+                wanted=str(position + 1),
+                answer=repr(template.format_value(source_item["answer"])),
             )
-        question, why = template.flowing(ask["question"]), template.flowing(ask.get("why", ""))
-        return Question(question, choices, why, self._wrong(ask, there, choices, answer, path))
+        question, why = template.unwrap(ask["question"]), template.unwrap(ask.get("why", ""))
+        return QuestionTranslation(
+            question, choices, why, self._wrong(ask, source_item, choices, answer, path)
+        )
 
-    def _predict(self, predict: dict[str, Any], there: dict[str, Any], path: Path) -> Question:
-        self._same(predict, there, ("why", "wrong"), path)
-        if "question" in there:
-            self._needed(predict, there, "question", path)
+    def _predict(
+        self, predict: dict[str, Any], source_item: dict[str, Any], path: Path
+    ) -> QuestionTranslation:
+        self._check_same_keys(predict, source_item, ("why", "wrong"), path)
+        if "question" in source_item:
+            self._require(predict, source_item, "question", path)
         choices: tuple[str, ...] = ()
         if "choices" in predict:
-            if "choices" not in there:
-                raise self._too_much(there, (*path, "choices"))
-            choices = self._choices(predict, there, path)
+            if "choices" not in source_item:
+                raise self._extra_key_error(source_item, (*path, "choices"))
+            choices = self._choices(predict, source_item, path)
         question, why = (
-            template.flowing(predict.get("question", "")),
-            template.flowing(predict.get("why", "")),
+            template.unwrap(predict.get("question", "")),
+            template.unwrap(predict.get("why", "")),
         )
-        return Question(question, choices, why, self._wrong(predict, there, choices, None, path))
+        return QuestionTranslation(
+            question, choices, why, self._wrong(predict, source_item, choices, None, path)
+        )
 
     def _wrong(
         self,
-        of: dict[str, Any],
-        there: dict[str, Any],
+        translated: dict[str, Any],
+        source_item: dict[str, Any],
         choices: tuple[str, ...],
         answer: str | None,
         path: Path,
     ) -> tuple[str, ...]:
         """Return the translated wrong-answer explanations, which must match the original's."""
-        if "wrong" not in there:
+        if "wrong" not in source_item:
             return ()
-        said = self.wrong(of, choices or self._given(there), answer, path)
-        wanted = self.wrong(there, self._given(there), None, path)
-        for choice, here, original in zip(choices or self._given(there), said, wanted, strict=True):
+        explanations = self.wrong_explanations(
+            translated, choices or self._original_choices(source_item), answer, path
+        )
+        wanted = self.wrong_explanations(
+            source_item, self._original_choices(source_item), None, path
+        )
+        for choice, here, original in zip(
+            choices or self._original_choices(source_item), explanations, wanted, strict=True
+        ):
             if bool(here) != bool(original):
                 raise self.error("texts.wrong", (*path, "wrong"), name=repr(choice))
-        return said
+        return explanations
 
     @staticmethod
-    def _given(there: dict[str, Any]) -> tuple[str, ...]:
+    def _original_choices(source_item: dict[str, Any]) -> tuple[str, ...]:
         """Return the choices of the original question as strings."""
-        return tuple(template.shown(choice) for choice in there.get("choices", ()))
+        return tuple(template.format_value(choice) for choice in source_item.get("choices", ()))
 
-    def _choices(self, of: dict[str, Any], there: dict[str, Any], path: Path) -> tuple[str, ...]:
-        choices = tuple(template.shown(choice) for choice in of["choices"])
-        wanted = [template.shown(choice) for choice in there["choices"]]
+    def _choices(
+        self, translated: dict[str, Any], source_item: dict[str, Any], path: Path
+    ) -> tuple[str, ...]:
+        choices = tuple(template.format_value(choice) for choice in translated["choices"])
+        wanted = [template.format_value(choice) for choice in source_item["choices"]]
         if len(choices) != len(wanted):
             raise self.error(
                 "texts.choices",
@@ -252,86 +278,102 @@ class _Reader(Checker):
                 wanted=len(wanted),
                 names=wanted,
             )
-        self.distinct(choices, (*path, "choices"))
+        self.check_distinct(choices, (*path, "choices"))
         return choices
 
-    def _same(
-        self, of: dict[str, Any], there: dict[str, Any], keys: tuple[str, ...], path: Path
+    def _check_same_keys(
+        self,
+        translated: dict[str, Any],
+        source_item: dict[str, Any],
+        keys: tuple[str, ...],
+        path: Path,
     ) -> None:
         """Raise LessonError unless the translation and the original have the same `keys`."""
         for key in keys:
-            if key in there:
-                self._needed(of, there, key, path)
-            elif key in of:
-                raise self._too_much(there, (*path, key))
+            if key in source_item:
+                self._require(translated, source_item, key, path)
+            elif key in translated:
+                raise self._extra_key_error(source_item, (*path, key))
 
-    def _needed(self, of: dict[str, Any], there: dict[str, Any], key: str, path: Path) -> None:
-        if key not in of:
+    def _require(
+        self, translated: dict[str, Any], source_item: dict[str, Any], key: str, path: Path
+    ) -> None:
+        if key not in translated:
             line = self.lesson.line((*path, key))
             raise self.error(
                 "texts.missing",
                 path,
                 key=key,
-                what=_part(path),
+                what=_describe_location(path),
                 place=str(line),
                 lesson=self.lesson.file,
             )
 
-    def _too_much(self, there: dict[str, Any], path: Path) -> LessonError:
+    def _extra_key_error(self, source_item: dict[str, Any], path: Path) -> LessonError:
         return self.error(
-            "texts.too_much", path, key=str(path[-1]), what=_part(path), names=list(there)
+            "texts.too_much",
+            path,
+            key=str(path[-1]),
+            what=_describe_location(path),
+            names=list(source_item),
         )
 
 
-def _part(path: Path) -> str:
+def _describe_location(path: Path) -> str:
     """Describe the location of `path` for an error message: a 1-based step or the file header."""
     in_a_step = path[:1] == ("steps",)
     return Part("texts.step", step=str(int(path[1]) + 1)) if in_a_step else Part("texts.head")
 
 
-def _told(run: Run, texts: StepTexts, step: StepResult, language: str) -> StepResult:
+def _translate_step(
+    run: Run, texts: StepTranslation, step: StepResult, language: str
+) -> StepResult:
     if not step.whole:
-        named = texts.title and not template.places(texts.title)
-        return replace(step, title=texts.title if named else step.title)
-    kind = template.kind(run.lesson.tree.value["steps"][step.index])
+        has_static_title = texts.title and not template.placeholders(texts.title)
+        return replace(step, title=texts.title if has_static_title else step.title)
+    kind = template.step_kind(run.lesson.tree.value["steps"][step.index])
 
     view = functools.cache(lambda: run.simulation.view_at(step.end_seq))
 
     def value_of(field: str) -> str:
-        return read(view(), field)
+        return read_field(view(), field)
 
     def fill(text: str) -> str:
         return template.fill(text, value_of)
 
-    said, differs = fill(texts.say), texts.differs
+    body, differs = fill(texts.say), texts.differs
     if differs is not None:
         differs = Differs(fill(differs.document), fill(differs.paper))
     return replace(
         step,
-        title=template.fill_title(texts.title, value_of) or template.title(kind, language),
-        say=said,
-        say_html=template.html(said),
+        title=template.fill_title(texts.title, value_of) or template.default_title(kind, language),
+        say=body,
+        say_html=template.html(body),
         sources=texts.sources,
         differs=differs,
         differs_html=differs
         and Differs(template.html(differs.document), template.html(differs.paper)),
-        ask=_asked(step.ask, texts.ask) if step.ask and texts.ask else None,
-        predict=_predicted(step.predict, texts.predict, run.simulation.protocol, language)
+        ask=_translate_ask(step.ask, texts.ask) if step.ask and texts.ask else None,
+        predict=_translate_prediction(
+            step.predict, texts.predict, run.simulation.protocol, language
+        )
         if step.predict and texts.predict
         else None,
     )
 
 
-def _asked(ask: Ask, texts: Question) -> Ask:
+def _translate_ask(ask: Ask, texts: QuestionTranslation) -> Ask:
     answer = texts.choices[ask.choices.index(ask.answer)]
     return Ask(texts.question, texts.choices, answer, texts.why, texts.wrong)
 
 
-def _predicted(predict: Prediction, texts: Question, protocol: str, language: str) -> Prediction:
-    choices = in_words(texts.choices or predict.written, predict.field, protocol, language)
+def _translate_prediction(
+    predict: Prediction, texts: QuestionTranslation, protocol: str, language: str
+) -> Prediction:
+    choices = choice_labels(texts.choices or predict.written, predict.field, protocol, language)
     return replace(
         predict,
-        question=texts.question or template.question(predict.field, language),
+        question=texts.question or template.default_question(predict.field, language),
         choices=choices,
         answer=choices[predict.choices.index(predict.answer)],
         why=texts.why,

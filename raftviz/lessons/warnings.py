@@ -9,33 +9,33 @@ from raftviz.lessons import typos
 from raftviz.lessons.yaml_tree import Path, Tree, plain_scalar
 
 #: Keys whose values are free text or lists of it. The two sets after this one also allow numbers.
-_TEXTS = frozenset(
+_TEXT_KEYS = frozenset(
     ("title", "summary", "goal", "recap", "try", "say", "question", "why", "document", "paper", "notes", "sources")
 )  # fmt: skip
-_DATA = frozenset(("key", "value", "expected"))
-_VALUES = frozenset(("choices", "answer", *_DATA))
+_DATA_KEYS = frozenset(("key", "value", "expected"))
+_VALUE_KEYS = frozenset(("choices", "answer", *_DATA_KEYS))
 
 
-def doubts(tree: Tree, file: str) -> tuple[LessonError, ...]:
+def find_warnings(tree: Tree, file: str) -> tuple[LessonError, ...]:
     """Return the warnings about likely typos in a parsed lesson or translation, sorted by line."""
-    found = [slip.error(file, tree.line(path)) for path, slip in _slips(tree)]
+    found = [typo.error(file, tree.line(path)) for path, typo in _find_typos(tree)]
     return tuple(sorted(found, key=lambda each: each.line or 0))
 
 
-def _slips(tree: Tree) -> Iterator[tuple[Path, typos.Slip]]:
+def _find_typos(tree: Tree) -> Iterator[tuple[Path, typos.Typo]]:
     for path, comment in tree.comments.items():
-        if _key(path) in _TEXTS | _VALUES or path[-2:-1] == ("comments",):
-            yield path, typos.comment(comment)
+        if _key(path) in _TEXT_KEYS | _VALUE_KEYS or path[-2:-1] == ("comments",):
+            yield path, typos.comment_typo(comment)
     for path, written in tree.plain.items():
-        if _key(path) not in _VALUES | {"sources"}:
+        if _key(path) not in _VALUE_KEYS | {"sources"}:
             continue
         value = plain_scalar(written)
-        if slip := typos.in_value(written, whole=_key(path) in _DATA):
-            yield path, slip
+        if typo := typos.find_in_value(written, whole=_key(path) in _DATA_KEYS):
+            yield path, typo
         elif (
             isinstance(value, int | float) and not isinstance(value, bool) and str(value) != written
         ):
-            yield path, typos.number(written, value)
+            yield path, typos.number_typo(written, value)
 
 
 def _key(path: Path) -> str | int:

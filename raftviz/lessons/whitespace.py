@@ -10,10 +10,10 @@ import re
 import unicodedata
 from collections.abc import Iterator
 
-from raftviz.utils.files import unfenced
+from raftviz.utils.files import strip_fences
 
 #: Unicode spaces mapped to ASCII spaces of the same width. Zero-width characters are removed.
-_BLANKS = str.maketrans(
+_UNICODE_SPACES = str.maketrans(
     {"\u00a0": " ", "\u2007": " ", "\u2009": " ", "\u202f": " ", "\u3000": "  "}
     | dict.fromkeys("\u200b\u2060\ufeff", "")
 )
@@ -34,36 +34,36 @@ _BLOCK = re.compile(r"(?:^|[\s:])[|>][-+\d]*\s*(?:\s#.*)?$")
 _TAB_WIDTH = "  "
 
 
-def tidy(text: str) -> str:
+def normalize_whitespace(text: str) -> str:
     """Normalize the whitespace and accents in YAML `text`, and remove a surrounding code fence.
 
     Tab indentation is converted to spaces only if no line is indented with spaces.
     """
     text = _ACCENTED.sub(lambda letter: unicodedata.normalize("NFC", letter[0]), text)
-    lines = unfenced(text.translate(_BREAKS)).split("\n")
+    lines = strip_fences(text.translate(_BREAKS)).split("\n")
     indents = [line[0] for line in lines if line[:1] in (" ", "\t") and line.strip()]
     if indents and " " not in indents:
-        lines = [_spaced(line) for line in lines]
-    for place, line in structure(lines):
+        lines = [_expand_indent(line) for line in lines]
+    for index, line in structural_lines(lines):
         indent = _INDENT.match(line)
         assert indent
         rest = line[indent.end() :].rstrip().replace("\t", " ")
-        lines[place] = rest and indent[0].translate(_BLANKS) + _BEFORE_GAP.sub(r"\1 ", rest)
+        lines[index] = rest and indent[0].translate(_UNICODE_SPACES) + _BEFORE_GAP.sub(r"\1 ", rest)
     return "\n".join(lines)
 
 
-def structure(lines: list[str]) -> Iterator[tuple[int, str]]:
+def structural_lines(lines: list[str]) -> Iterator[tuple[int, str]]:
     """Yield the index and text of each line that is not inside a `|` or `>` block scalar."""
     inside: int | None = None
-    for place, line in enumerate(lines):
+    for index, line in enumerate(lines):
         column = len(line) - len(line.lstrip())
         if inside is not None and (not line.strip() or column > inside):
             continue
-        yield place, line
+        yield index, line
         dashes = re.match(r"\s*(?:- +)*", line)
         inside = dashes.end() if dashes and _BLOCK.search(line) else None
 
 
-def _spaced(line: str) -> str:
+def _expand_indent(line: str) -> str:
     rest = line.lstrip("\t")
     return _TAB_WIDTH * (len(line) - len(rest)) + rest

@@ -18,7 +18,7 @@ import yaml
 
 from raftviz.errors import LessonError, Part
 from raftviz.lessons import typos
-from raftviz.lessons.whitespace import tidy
+from raftviz.lessons.whitespace import normalize_whitespace
 
 MAX_BYTES = 1_000_000
 MAX_DEPTH = 40
@@ -37,7 +37,7 @@ _NULL = {"", "~", "null", "Null", "NULL"}
 _TRUE = {"true", "True", "TRUE"}
 _FALSE = {"false", "False", "FALSE"}
 
-_QUICK: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+_FAST_LOADER: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
 #: Fragments of PyYAML error messages, each with the catalog key of its hint. The first match wins.
 _HINTS = (
@@ -82,8 +82,8 @@ def parse(text: str, file: str, trusted: bool = False) -> Tree:
     """
     if len(text.encode("utf-8", "surrogatepass")) > MAX_BYTES:
         raise LessonError(kind="yaml.large", file=file, line=1, most=MAX_BYTES)
-    clean = text if trusted else _check_characters(tidy(text), file)
-    node = _compose(text, file, _QUICK) if trusted else _compose_telling(clean, file)
+    clean = text if trusted else _check_characters(normalize_whitespace(text), file)
+    node = _compose(text, file, _FAST_LOADER) if trusted else _compose_with_diagnostics(clean, file)
     if node is None:
         raise LessonError(kind="yaml.empty", file=file, line=1)
     builder = _Builder(file, [] if trusted else clean.split("\n"))
@@ -91,16 +91,16 @@ def parse(text: str, file: str, trusted: bool = False) -> Tree:
     return Tree(value, builder.lines, text, builder.plain, builder.comments)
 
 
-def _compose(text: str, file: str, kind: Any) -> yaml.Node | None:
-    """Return the document's root node, using the loader class `kind`.
+def _compose(text: str, file: str, loader_class: Any) -> yaml.Node | None:
+    """Return the document's root node, using the loader class `loader_class`.
 
     Raise LessonError if the nesting is too deep. The loader's own errors propagate.
     """
     try:
-        _check_depth(text, file, _QUICK)
+        _check_depth(text, file, _FAST_LOADER)
     except yaml.YAMLError:
-        _check_depth(text, file, kind)
-    loader = kind(text)
+        _check_depth(text, file, loader_class)
+    loader = loader_class(text)
     try:
         node: yaml.Node | None = loader.get_single_node()
         return node
@@ -108,7 +108,7 @@ def _compose(text: str, file: str, kind: Any) -> yaml.Node | None:
         loader.dispose()
 
 
-def _compose_telling(text: str, file: str) -> yaml.Node | None:
+def _compose_with_diagnostics(text: str, file: str) -> yaml.Node | None:
     """Return the root node using the pure-Python loader, converting its errors to LessonError."""
     try:
         return _compose(text, file, yaml.SafeLoader)
@@ -129,13 +129,13 @@ def _check_characters(text: str, file: str) -> str:
     return text
 
 
-def _check_depth(text: str, file: str, kind: Any) -> None:
+def _check_depth(text: str, file: str, loader_class: Any) -> None:
     """Raise LessonError if the YAML is nested too deeply.
 
     This uses the iterative event parser, because composing nodes is recursive.
     """
     depth = 0
-    for event in yaml.parse(text, Loader=kind):
+    for event in yaml.parse(text, Loader=loader_class):
         if isinstance(event, yaml.CollectionStartEvent):
             depth += 1
             if depth > MAX_DEPTH:
@@ -164,14 +164,16 @@ def _from_composer(error: yaml.composer.ComposerError, file: str) -> LessonError
 
 
 def _from_yaml(error: yaml.MarkedYAMLError, text: str, file: str) -> LessonError:
-    line, begun = _line_of(error), error.context_mark
-    slip = typos.in_text(text, min(begun.line + 1, line) if begun else line, line)
-    if slip:
-        return slip.error(file, line)
+    line, context_mark = _line_of(error), error.context_mark
+    typo = typos.find_in_text(
+        text, min(context_mark.line + 1, line) if context_mark else line, line
+    )
+    if typo:
+        return typo.error(file, line)
     problem = error.problem or "?"
-    told = f"{error.context or ''} {problem}"
-    right = Part(next((kind for part, kind in _HINTS if part in told), "yaml.any"))
-    return LessonError(kind="yaml", file=file, line=line, problem=problem, right=right)
+    message = f"{error.context or ''} {problem}"
+    hint = Part(next((kind for part, kind in _HINTS if part in message), "yaml.any"))
+    return LessonError(kind="yaml", file=file, line=line, problem=problem, right=hint)
 
 
 def _line_of(error: yaml.MarkedYAMLError) -> int:
@@ -182,48 +184,48 @@ def _line_of(error: yaml.MarkedYAMLError) -> int:
 class _Builder:
     """Converter from YAML nodes to plain values, which expands every alias into a separate copy."""
 
-    def __init__(self, file: str, written: list[str]) -> None:
+    def __init__(self, file: str, source_lines: list[str]) -> None:
         self.file = file
-        self.written = written
+        self.source_lines = source_lines
         self.lines: dict[Path, int] = {}
         self.plain: dict[Path, str] = {}
         self.comments: dict[Path, str] = {}
         self.count = 0
 
-    def build(self, node: yaml.Node, path: Path, around: tuple[yaml.Node, ...]) -> Any:
+    def build(self, node: yaml.Node, path: Path, ancestors: tuple[yaml.Node, ...]) -> Any:
         """Convert the YAML `node` to a plain value, and record its line under `path`."""
         line = node.start_mark.line + 1
         self.lines.setdefault(path, line)
         self.count += 1
         if self.count > MAX_VALUES:
             raise self._error("yaml.unfolds", line, most=MAX_VALUES)
-        if any(node is outer for outer in around):
+        if any(node is outer for outer in ancestors):
             raise self._error("yaml.itself", line)
         if isinstance(node, yaml.ScalarNode):
-            if self.written and not node.style:
-                self._keep(node, path)
+            if self.source_lines and not node.style:
+                self._record_plain_scalar(node, path)
             return self._scalar(node, line)
         if not node.tag.startswith("tag:yaml.org,2002:") or node.tag.rpartition(":")[2] not in (
             "map",
             "seq",
         ):
             raise self._error("yaml.tag", line, tag=node.tag)
-        inner = (*around, node)
+        inner = (*ancestors, node)
         if isinstance(node, yaml.SequenceNode):
             return [self.build(item, (*path, i), inner) for i, item in enumerate(node.value)]
         return self._mapping(node, path, inner)
 
-    def _keep(self, node: yaml.ScalarNode, path: Path) -> None:
+    def _record_plain_scalar(self, node: yaml.ScalarNode, path: Path) -> None:
         """Record the source text of an unquoted scalar and any suspicious comment after it."""
         self.plain[path] = node.value
         end = node.end_mark
-        if end is not None and end.line < len(self.written):
-            comment = typos.COMMENT.match(self.written[end.line], end.column)
+        if end is not None and end.line < len(self.source_lines):
+            comment = typos.COMMENT.match(self.source_lines[end.line], end.column)
             if comment:
                 self.comments[path] = comment[1] or comment[2]
 
     def _mapping(
-        self, node: yaml.Node, path: Path, around: tuple[yaml.Node, ...]
+        self, node: yaml.Node, path: Path, ancestors: tuple[yaml.Node, ...]
     ) -> dict[str, Any]:
         result: dict[str, Any] = {}
         for key_node, value_node in node.value:
@@ -237,7 +239,7 @@ class _Builder:
                 first = self.lines[(*path, key)]
                 raise self._error("yaml.twice", line, key=key, first=str(first))
             self.lines[(*path, key)] = line
-            result[key] = self.build(value_node, (*path, key), around)
+            result[key] = self.build(value_node, (*path, key), ancestors)
         return result
 
     def _scalar(self, node: yaml.ScalarNode, line: int) -> str | int | float | bool | None:
@@ -250,8 +252,8 @@ class _Builder:
             raise self._error("yaml.tag", line, tag=node.tag)
         return plain_scalar(text)
 
-    def _error(self, kind: str, line: int, **facts: Any) -> LessonError:
-        return LessonError(kind=kind, file=self.file, line=line, **facts)
+    def _error(self, kind: str, line: int, **params: Any) -> LessonError:
+        return LessonError(kind=kind, file=self.file, line=line, **params)
 
 
 def plain_scalar(text: str) -> str | int | float | bool | None:

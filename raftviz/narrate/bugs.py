@@ -9,64 +9,64 @@ from typing import Any
 
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Value
-from raftviz.narrate.context import Lookup, back, handled
-from raftviz.narrate.formatting import clip, entry
+from raftviz.narrate.context import Lookup, preceding_events, triggering_input
+from raftviz.narrate.formatting import clip, format_entry
 
 Data = dict[str, Any]
-Facts = dict[str, Value]
+Params = dict[str, Value]
 
-SHORT = "majority-minus-one"
+MAJORITY_MINUS_ONE = "majority-minus-one"
 """The bug that accepts one node fewer than a majority as a quorum."""
 
 
-def makes(data: Data, *names: str) -> bool:
+def has_bug(data: Data, *names: str) -> bool:
     """Return whether the event data lists any of the injected bugs in `names`."""
     return any(name in data.get("bugs", ()) for name in names)
 
 
-def short(data: Data) -> str:
+def short_quorum_suffix(data: Data) -> str:
     """Return the key suffix ".short" if the node has the majority-minus-one bug, or else ""."""
-    return ".short" if makes(data, SHORT) else ""
+    return ".short" if has_bug(data, MAJORITY_MINUS_ONE) else ""
 
 
-def ending(mistake: str) -> str:
+def key_name(bug: str) -> str:
     """Convert a bug name to its spelling in catalog keys, with underscores for hyphens."""
-    return mistake.replace("-", "_")
+    return bug.replace("-", "_")
 
 
-def lost(event: Event, lookup: Lookup) -> str:
+def crash_loss_suffix(event: Event, lookup: Lookup) -> str:
     """Return the key suffix for a crash that loses state that an injected bug did not persist.
 
     Return "" if the last write was complete, or if the node has written nothing since it restarted
     and so knows only what is on disk.
     """
-    for earlier in back(event, lookup):
+    for earlier in preceding_events(event, lookup):
         if earlier.node == event.node and earlier.kind in ("persisted", "restarted"):
-            return f".{ending(earlier.data['leftOut'])}" if "leftOut" in earlier.data else ""
+            return f".{key_name(earlier.data['leftOut'])}" if "leftOut" in earlier.data else ""
     return ""
 
 
 # Paxos.
 
 
-def of_role(data: Data) -> str:
+def role_suffix(data: Data) -> str:
     """Return the key suffix for a proposer's role change that was caused by an injected bug, or ""."""
     if data["why"] != "promises":
         return ""
-    return ".closed" if "promised" in data else short(data)
+    return ".closed" if "promised" in data else short_quorum_suffix(data)
 
 
-def of_choice(data: Data) -> str:
+def chosen_key(data: Data) -> str:
     """Return the catalog key for a value that a bug may have wrongly marked chosen, or ""."""
-    if makes(data, SHORT):
+    if has_bug(data, MAJORITY_MINUS_ONE):
         return "chosen.short"
-    return "chosen.forgotten" if makes(data, "forget-acceptance") else ""
+    return "chosen.forgotten" if has_bug(data, "forget-acceptance") else ""
 
 
-def of_acceptance(event: Event, lookup: Lookup) -> tuple[str, Facts]:
+def acceptance_key(event: Event, lookup: Lookup) -> tuple[str, Params]:
     """Return the catalog key and parameters for an acceptance that breaks the rules, or ("", {})."""
     data = event.data
-    if "promised" in data and makes(data, "accept-below-promise", "use-closed-ballot"):
+    if "promised" in data and has_bug(data, "accept-below-promise", "use-closed-ballot"):
         return "accepted.broken", {"promised": data["promised"]}
     if "owner" in data:
         return "accepted.shared", {"owner": clip(data["owner"])}
@@ -75,33 +75,38 @@ def of_acceptance(event: Event, lookup: Lookup) -> tuple[str, Facts]:
     if "emptySlot" in data:
         return "accepted.after_gap", {"from": data["emptySlot"]}
     if "reported" in data:
-        most = "most-copies-win" in data["bugs"] and data["why"] == "reported"
-        return "accepted.copies" if most else "accepted.own", {"reported": entry(data["reported"])}
-    return _by_what_was_lost(event, lookup) if "bugs" in data else ("", {})
+        by_copies = "most-copies-win" in data["bugs"] and data["why"] == "reported"
+        return "accepted.copies" if by_copies else "accepted.own", {
+            "reported": format_entry(data["reported"])
+        }
+    return _lost_state_key(event, lookup) if "bugs" in data else ("", {})
 
 
-def _by_what_was_lost(event: Event, lookup: Lookup) -> tuple[str, Facts]:
+def _lost_state_key(event: Event, lookup: Lookup) -> tuple[str, Params]:
     """Return the catalog key and parameters for an acceptance explained by lost state, or ("", {})."""
     data = event.data
-    if makes(data, "forget-promise") and "promised" not in data:
+    if has_bug(data, "forget-promise") and "promised" not in data:
         promised = _forgotten_promise(event, lookup)
         if promised > data["term"]:
             return "accepted.forgotten", {"promised": promised}
     if data["why"] == "asked":
         return "", {}
-    if makes(data, "drop-gap") and _is_vacated(event, lookup):
+    if has_bug(data, "drop-gap") and _is_vacated(event, lookup):
         return "accepted.vacated", {}
-    forgets = makes(data, "forget-acceptance") and data["why"] != "reported"
+    forgets = has_bug(data, "forget-acceptance") and data["why"] != "reported"
     lost = _forgotten_value(event, lookup) if forgets else None
     if lost is not None:
-        return "accepted.lost", {"other": clip(lost.node), "reported": entry(lost.data["entry"])}
-    return ("accepted.short", {}) if makes(data, SHORT) else ("", {})
+        return "accepted.lost", {
+            "other": clip(lost.node),
+            "reported": format_entry(lost.data["entry"]),
+        }
+    return ("accepted.short", {}) if has_bug(data, MAJORITY_MINUS_ONE) else ("", {})
 
 
 def _forgotten_promise(event: Event, lookup: Lookup) -> int:
     """Return the highest ballot that the event's node promised before its last crash, or 0."""
     crashed, highest = False, 0
-    for earlier in back(event, lookup):
+    for earlier in preceding_events(event, lookup):
         if earlier.node == event.node:
             crashed = crashed or earlier.kind == "crashed"
             if crashed and earlier.kind == "promised":
@@ -111,7 +116,7 @@ def _forgotten_promise(event: Event, lookup: Lookup) -> int:
 
 def _is_vacated(event: Event, lookup: Lookup) -> bool:
     """Return whether the current leader has moved the value of the event's slot to another slot."""
-    for earlier in back(event, lookup):
+    for earlier in preceding_events(event, lookup):
         if earlier.node == event.node and earlier.kind == "role_changed":
             break
         if earlier.node == event.node and earlier.data.get("movedFrom") == event.data["index"]:
@@ -126,7 +131,7 @@ def _forgotten_value(event: Event, lookup: Lookup) -> Event | None:
     """
     index, crashed = event.data["index"], False
     held: int | None = None
-    for earlier in back(event, lookup):
+    for earlier in preceding_events(event, lookup):
         if earlier.node != event.node:
             continue
         if earlier.kind == "crashed":
@@ -141,12 +146,12 @@ def _forgotten_value(event: Event, lookup: Lookup) -> Event | None:
     return None
 
 
-def is_done_again(event: Event, lookup: Lookup) -> bool:
+def is_reapplied(event: Event, lookup: Lookup) -> bool:
     """Return whether the retry-twice bug is applying a client command again since a restart."""
     done = event.data["entry"]
-    if not makes(event.data, "retry-twice") or "client" not in done:
+    if not has_bug(event.data, "retry-twice") or "client" not in done:
         return False
-    for earlier in back(event, lookup):
+    for earlier in preceding_events(event, lookup):
         if earlier.node != event.node:
             continue
         if earlier.kind == "restarted":
@@ -161,11 +166,11 @@ def is_done_again(event: Event, lookup: Lookup) -> bool:
 # ZAB.
 
 
-def already_leads(event: Event, lookup: Lookup) -> str | None:
+def other_epoch_leader(event: Event, lookup: Lookup) -> str | None:
     """Return another node already elected for this epoch under the share-epoch bug, or None."""
-    if not makes(event.data, "share-epoch"):
+    if not has_bug(event.data, "share-epoch"):
         return None
-    for earlier in back(event, lookup):
+    for earlier in preceding_events(event, lookup):
         elected = earlier.kind == "role_changed" and earlier.data["why"] == "elected"
         if elected and earlier.data["term"] == event.data["term"] and earlier.node != event.node:
             return earlier.node
@@ -174,10 +179,10 @@ def already_leads(event: Event, lookup: Lookup) -> str | None:
 
 def accepted_from(event: Event, lookup: Lookup) -> str | None:
     """Return the other leader that gave the replying node this epoch (share-epoch bug), or None."""
-    if not makes(event.data, "share-epoch"):
+    if not has_bug(event.data, "share-epoch"):
         return None
-    epoch = handled(event, lookup).data["term"]
-    for earlier in back(event, lookup):
+    epoch = triggering_input(event, lookup).data["term"]
+    for earlier in preceding_events(event, lookup):
         accepted = earlier.kind == "epoch_accepted" and earlier.node == event.data["from"]
         if accepted and earlier.data["to"] == epoch:
             by = str(earlier.data["by"])
@@ -185,12 +190,12 @@ def accepted_from(event: Event, lookup: Lookup) -> str | None:
     return None
 
 
-def cuts_again(event: Event, lookup: Lookup) -> bool:
+def truncates_again(event: Event, lookup: Lookup) -> bool:
     """Return whether the cut-again bug is truncating entries stored after synchronization."""
-    if not makes(event.data, "cut-again") or event.cause is None:
+    if not has_bug(event.data, "cut-again") or event.cause is None:
         return False
     epoch = lookup(event.cause).data.get("term")
-    for earlier in back(event, lookup):
+    for earlier in preceding_events(event, lookup):
         if earlier.node != event.node:
             continue
         if earlier.kind == "crashed" and earlier.data.get("wiped"):

@@ -5,25 +5,25 @@ from __future__ import annotations
 from typing import Any
 
 from raftviz.engine.core.events import Event
-from raftviz.i18n.narration import Sentence, known, sentence
+from raftviz.i18n.narration import Sentence, first_known_key, sentence
 from raftviz.narrate import context
 from raftviz.narrate.context import Lookup
-from raftviz.narrate.formatting import clip, held, shown
+from raftviz.narrate.formatting import clip, format_stored_value, format_value
 
 
 def request(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     """Narrate a client's request or retry."""
     asked = data["request"]
     again = data.get("attempt", 1) > 1
-    key = "client_request.again" if again else known("client_request", asked["op"])
+    key = "client_request.again" if again else first_known_key("client_request", asked["op"])
     return sentence(
         f"{key}.{data['waits']}" if "waits" in data else key,
         client=clip(data["client"]),
         node=clip(data["to"]),
         op=clip(asked["op"]),
         key=clip(asked.get("key")),
-        value=shown(asked.get("value")),
-        expected=held(asked.get("expected")),
+        value=format_value(asked.get("value")),
+        expected=format_stored_value(asked.get("expected")),
         attempt=data.get("attempt", 1),
     )
 
@@ -33,36 +33,38 @@ def reply(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     outcome, why, value = data["outcome"], data.get("why"), data.get("value")
     hint = data.get("hint")
     if outcome == "ok":
-        key = _done(event, why, value, lookup)
+        key = _success_key(event, why, value, lookup)
     else:
-        key = known(f"client_reply.{outcome}", f"{why}.hint" if hint else f"{why}", f"{why}")
-        key += ".read" if why == "crashed" and _asked(event, lookup) == "read" else ""
+        key = first_known_key(
+            f"client_reply.{outcome}", f"{why}.hint" if hint else f"{why}", f"{why}"
+        )
+        key += ".read" if why == "crashed" and _requested_op(event, lookup) == "read" else ""
     return sentence(
         key,
         node=clip(event.node),
         client=clip(data["client"]),
-        value=held(value),
+        value=format_stored_value(value),
         hint=clip(hint),
         why=clip(why).replace("_", " "),
     )
 
 
-def _asked(event: Event, lookup: Lookup) -> str | None:
+def _requested_op(event: Event, lookup: Lookup) -> str | None:
     """Return the operation that a client reply answers, or None if the request is too far back."""
-    for earlier in context.back(event, lookup):
+    for earlier in context.preceding_events(event, lookup):
         if earlier.kind == "client_request" and earlier.data["client"] == event.data["client"]:
             return str(earlier.data["request"]["op"])
     return None
 
 
-def _done(event: Event, why: str | None, value: Any, lookup: Lookup) -> str:
+def _success_key(event: Event, why: str | None, value: Any, lookup: Lookup) -> str:
     """Return the catalog key for a successful client reply.
 
     An immediate reply involved no replication or confirmation. It is either a read from the node's
     own state or a write answered from the session cache.
     """
-    handled = context.handled(event, lookup).kind
-    at_once = handled == "client_request"
+    handled = context.triggering_input(event, lookup).kind
+    immediate = handled == "client_request"
     if why in ("local", "lease"):
         return f"client_reply.ok.{why}"
     if why == "read_index":
@@ -70,7 +72,7 @@ def _done(event: Event, why: str | None, value: Any, lookup: Lookup) -> str:
         if handled == "message_delivered" and not alone:
             return "client_reply.ok.confirmed"
         return "client_reply.ok.alone" if alone else "client_reply.ok.unconfirmed"
-    if at_once and event.cause and lookup(event.cause).kind == "client_request":
+    if immediate and event.cause and lookup(event.cause).kind == "client_request":
         return "client_reply.ok.session"
     return "client_reply.ok" if value is None else "client_reply.ok.value"
 

@@ -7,32 +7,34 @@ from typing import Any
 
 from raftviz.i18n.narration import Sentence, Value, catalogue, chained, sentence
 from raftviz.narrate.formatting import (
-    chosen,
     clip,
-    held,
+    format_names,
+    format_option,
+    format_stored_value,
+    format_value,
     latency,
-    listed,
     milliseconds,
     percent,
     role,
     settings,
-    shown,
 )
 
 
 def say_command(command: Mapping[str, Any]) -> Sentence:
     """Return a sentence that describes `command`, a mapping from one command name to its argument."""
     ((name, argument),) = command.items()
-    tell = _TELL.get(name)
-    if tell is not None:
-        return tell(argument)
+    narrator = _NARRATORS.get(name)
+    if narrator is not None:
+        return narrator(argument)
     if f"command.{name}" not in catalogue():
-        return sentence("command.other", name=clip(f"{name} {shown(argument)}"))
-    facts = argument if isinstance(argument, Mapping) else {"node": argument}
-    return sentence(f"command.{name}", **{place: shown(fact) for place, fact in facts.items()})
+        return sentence("command.other", name=clip(f"{name} {format_value(argument)}"))
+    params = argument if isinstance(argument, Mapping) else {"node": argument}
+    return sentence(
+        f"command.{name}", **{place: format_value(fact) for place, fact in params.items()}
+    )
 
 
-def selected(selector: Any) -> Sentence:
+def describe_selector(selector: Any) -> Sentence:
     """Describe a message selector, such as "all messages in flight" or "RequestVote from node1"."""
     if not isinstance(selector, Mapping):
         return sentence("selected.all")
@@ -54,15 +56,15 @@ def selected(selector: Any) -> Sentence:
 def _start(argument: Mapping[str, Any]) -> Sentence:
     nodes = argument.get("nodes", [])
     names = [f"node{n + 1}" for n in range(nodes)] if isinstance(nodes, int) else list(nodes)
-    return sentence("command.start", count=len(names), nodes=listed(names))
+    return sentence("command.start", count=len(names), nodes=format_names(names))
 
 
 def _settings(argument: Mapping[str, Any]) -> Value:
     named = {k: v for k, v in argument.items() if k not in ("from", "to", "node")}
-    return settings({k: _quality(k, v) for k, v in named.items()})
+    return settings({k: _link_setting(k, v) for k, v in named.items()})
 
 
-def _quality(name: str, value: Any) -> Value:
+def _link_setting(name: str, value: Any) -> Value:
     """Format a link setting, with latencies in milliseconds and probabilities as percentages."""
     if name == "latency" and isinstance(value, list | tuple):
         return latency(*value)
@@ -70,11 +72,11 @@ def _quality(name: str, value: Any) -> Value:
         return sentence("span.usual")
     if name in ("loss", "duplicate") and isinstance(value, int | float):
         return percent(value)
-    return chosen(value)
+    return format_option(value)
 
 
 def _groups(argument: Any) -> Sentence:
-    return sentence("command.partition", groups=[listed(group) for group in argument])
+    return sentence("command.partition", groups=[format_names(group) for group in argument])
 
 
 def _cut(argument: Any) -> Sentence:
@@ -121,7 +123,7 @@ def _goal(argument: Mapping[str, Any]) -> Sentence:
 
 
 def _write(argument: Mapping[str, Any]) -> Sentence:
-    key, value = clip(argument["key"]), shown(argument["value"])
+    key, value = clip(argument["key"]), format_value(argument["value"])
     if "to" in argument:
         return sentence("command.write.to", node=clip(argument["to"]), key=key, value=value)
     return sentence("command.write", key=key, value=value)
@@ -131,8 +133,8 @@ def _cas(argument: Mapping[str, Any]) -> Sentence:
     return sentence(
         "command.cas",
         key=clip(argument["key"]),
-        expected=held(argument.get("expected")),
-        value=shown(argument["value"]),
+        expected=format_stored_value(argument.get("expected")),
+        value=format_value(argument["value"]),
     )
 
 
@@ -158,19 +160,21 @@ def _option(argument: Mapping[str, Any]) -> Sentence:
 
 def _delay(argument: Mapping[str, Any]) -> Sentence:
     return sentence(
-        "command.delay", messages=selected(argument["messages"]), ms=milliseconds(argument["by"])
+        "command.delay",
+        messages=describe_selector(argument["messages"]),
+        ms=milliseconds(argument["by"]),
     )
 
 
 def _pause(name: str) -> Callable[[Any], Sentence]:
     """Return a narrator for the `pause` or `resume` command, which targets a node or only its disk."""
 
-    def tell(argument: Any) -> Sentence:
+    def narrator(argument: Any) -> Sentence:
         if isinstance(argument, Mapping):
             return sentence(f"command.{name}.disk", node=clip(argument["disk"]))
         return sentence(f"command.{name}", node=clip(argument))
 
-    return tell
+    return narrator
 
 
 def _read(argument: Mapping[str, Any]) -> Sentence:
@@ -192,11 +196,11 @@ def _clock(argument: Mapping[str, Any]) -> Sentence:
 
 
 #: Narrators for commands that need more than their arguments substituted into a template.
-_TELL: dict[str, Callable[[Any], Sentence]] = {
+_NARRATORS: dict[str, Callable[[Any], Sentence]] = {
     "start": _start,
-    "deliver": lambda a: sentence("command.deliver", messages=selected(a)),
-    "drop": lambda a: sentence("command.drop", messages=selected(a)),
-    "duplicate": lambda a: sentence("command.duplicate", messages=selected(a)),
+    "deliver": lambda a: sentence("command.deliver", messages=describe_selector(a)),
+    "drop": lambda a: sentence("command.drop", messages=describe_selector(a)),
+    "duplicate": lambda a: sentence("command.duplicate", messages=describe_selector(a)),
     "delay": _delay,
     "inject": _inject,
     "step": lambda a: sentence("command.step.one" if a == 1 else "command.step", count=a),
@@ -217,7 +221,7 @@ _TELL: dict[str, Callable[[Any], Sentence]] = {
     "pause": _pause("pause"),
     "resume": _pause("resume"),
     "clock": _clock,
-    "reconfigure": lambda a: sentence("command.reconfigure", members=listed(a)),
+    "reconfigure": lambda a: sentence("command.reconfigure", members=format_names(a)),
     "retry": lambda a: sentence("command.retry", client=clip(a.get("client", "client"))),
     "transfer": lambda a: sentence("command.transfer", node=clip(a["to"])),
     "option": _option,

@@ -15,16 +15,16 @@ from raftviz.engine.core.events import Event
 Lookup = Callable[[int], Event]
 
 #: Maximum number of events that one backward scan visits.
-REACH = 3000
+MAX_LOOKBACK = 3000
 
 
-def back(event: Event, lookup: Lookup) -> Iterator[Event]:
-    """Yield up to `REACH` events that precede `event`, most recent first."""
-    for seq in range(event.seq - 1, max(0, event.seq - 1 - REACH), -1):
+def preceding_events(event: Event, lookup: Lookup) -> Iterator[Event]:
+    """Yield up to `MAX_LOOKBACK` events that precede `event`, most recent first."""
+    for seq in range(event.seq - 1, max(0, event.seq - 1 - MAX_LOOKBACK), -1):
         yield lookup(seq)
 
 
-def handled(event: Event, lookup: Lookup) -> Event:
+def triggering_input(event: Event, lookup: Lookup) -> Event:
     """Return the input that caused `event`: a message delivery, client request, timer or command."""
     while event.cause is not None and event.kind not in _INPUTS:
         event = lookup(event.cause)
@@ -35,7 +35,7 @@ def handled(event: Event, lookup: Lookup) -> Event:
 _INPUTS = ("message_delivered", "client_request", "timer_fired", "command")
 
 
-def sending(event: Event, lookup: Lookup) -> Event | None:
+def send_event_of(event: Event, lookup: Lookup) -> Event | None:
     """Return the `message_sent` event for the message that `event` delivers, or None if not found."""
     number = event.data["message"]
     cause = lookup(event.cause) if event.cause else None
@@ -45,7 +45,7 @@ def sending(event: Event, lookup: Lookup) -> Event | None:
         if cause.kind == "message_duplicated" and cause.data["copy"] == number:
             number = cause.data["message"]
         cause = lookup(cause.cause) if cause.cause else None
-    for earlier in back(event, lookup):
+    for earlier in preceding_events(event, lookup):
         if earlier.kind == "message_sent" and earlier.data["message"] == number:
             return earlier
     return None
@@ -53,17 +53,17 @@ def sending(event: Event, lookup: Lookup) -> Event | None:
 
 def request_of(reply: Event, lookup: Lookup) -> Event | None:
     """Return the `message_sent` event of the request that a delivered reply answers, or None."""
-    sent = sending(reply, lookup)
+    sent = send_event_of(reply, lookup)
     cause = lookup(sent.cause) if sent is not None and sent.cause else None
     while cause is not None and cause.kind not in ("message_delivered", "command"):
         cause = lookup(cause.cause) if cause.cause else None
     if cause is None or cause.kind != "message_delivered":
         return None
-    request = sending(cause, lookup)
+    request = send_event_of(cause, lookup)
     return request if request is not None and request.node == reply.node else None
 
 
-def standing(event: Event, lookup: Lookup) -> tuple[int, str]:
+def receiver_term_and_role(event: Event, lookup: Lookup) -> tuple[int, str]:
     """Return the current term and role of the node that receives the reply in `event`.
 
     The request gives the starting point: a candidate sends RequestVote, a precandidate sends
@@ -73,7 +73,7 @@ def standing(event: Event, lookup: Lookup) -> tuple[int, str]:
     request = request_of(event, lookup)
     term: int | None = None
     role: str | None = None
-    for earlier in back(event, lookup):
+    for earlier in preceding_events(event, lookup):
         if request is not None and earlier.seq <= request.seq:
             break
         if earlier.node != event.node:
@@ -84,21 +84,21 @@ def standing(event: Event, lookup: Lookup) -> tuple[int, str]:
             role = str(earlier.data["to"])
         elif earlier.kind == "crashed" and role is None:
             role = "follower"
-        if term is None and (held := _disk_since(earlier)) is not None:
+        if term is None and (held := _replaced_disk_state(earlier)) is not None:
             term = int(held["term"])
         if term is not None and role is not None:
             break
     if request is None:
         return (0 if term is None else term), role or "follower"
-    asked_as, ahead = _ASKING.get(str(request.data["type"]), ("leader", 0))
+    asked_as, ahead = _REQUEST_SENDERS.get(str(request.data["type"]), ("leader", 0))
     return (int(request.data["term"]) - ahead if term is None else term), role or asked_as
 
 
 #: For each request type, the sender's role and how far the request's term is ahead of its own.
-_ASKING = {"RequestVote": ("candidate", 0), "PreVote": ("precandidate", 1)}
+_REQUEST_SENDERS = {"RequestVote": ("candidate", 0), "PreVote": ("precandidate", 1)}
 
 
-def least_election_timeout_ms(lookup: Lookup) -> str:
+def min_election_timeout_ms(lookup: Lookup) -> str:
     """Return the cluster's minimum election timeout in milliseconds, formatted as a string."""
     timing = _start(lookup).get("timing") or {}
     low = (timing.get("election_timeout") or [150])[0]
@@ -106,10 +106,10 @@ def least_election_timeout_ms(lookup: Lookup) -> str:
 
 
 #: The largest factor by which a clock can run slow.
-_SLOWEST = 10
+_MAX_CLOCK_SLOWDOWN = 10
 
 
-def loyalty(event: Event, lookup: Lookup) -> tuple[str, str | None, str]:
+def stickiness_reason(event: Event, lookup: Lookup) -> tuple[str, str | None, str]:
     """Return (reason, leader, milliseconds) to explain why `event.node` denied a vote in favor of a
     leader.
 
@@ -118,25 +118,28 @@ def loyalty(event: Event, lookup: Lookup) -> tuple[str, str | None, str]:
     contact: the minimum election timeout, or more with a slow clock. Contact is detected by the
     timer that a node sets when it hears from a leader, and not when it rejects a message.
     """
-    least = least_election_timeout_ms(lookup)
+    min_timeout = min_election_timeout_ms(lookup)
     oldest = event.time
     role: str | None = None
-    for earlier in back(event, lookup):
+    for earlier in preceding_events(event, lookup):
         oldest = earlier.time
         if earlier.node != event.node:
             continue
         if earlier.kind == "role_changed" and role is None:
             role = str(earlier.data["to"])
             if role == "leader":
-                return "leader", event.node, least
+                return "leader", event.node, min_timeout
         if _is_contact(earlier):
-            passed = f"{max(float(least), (event.time - earlier.time) // 1000 + 1):g}"
-            heard = handled(earlier, lookup)
+            passed = f"{max(float(min_timeout), (event.time - earlier.time) // 1000 + 1):g}"
+            heard = triggering_input(earlier, lookup)
             if heard.kind == "message_delivered":
                 return "follower", str(heard.data["from"]), passed
             return "restarted", None, passed
-    whole = event.seq <= REACH or oldest < event.time - float(least) * 1000 * _SLOWEST
-    return ("leader" if whole else "other"), None, least
+    scanned_enough = (
+        event.seq <= MAX_LOOKBACK
+        or oldest < event.time - float(min_timeout) * 1000 * _MAX_CLOCK_SLOWDOWN
+    )
+    return ("leader" if scanned_enough else "other"), None, min_timeout
 
 
 def _is_contact(event: Event) -> bool:
@@ -146,23 +149,23 @@ def _is_contact(event: Event) -> bool:
 
 def has_heard_leader(event: Event, lookup: Lookup) -> bool:
     """Return whether a message, rather than a restart, last set the node's leader-contact timer."""
-    for earlier in back(event, lookup):
+    for earlier in preceding_events(event, lookup):
         if earlier.node == event.node and _is_contact(earlier):
-            return handled(earlier, lookup).kind == "message_delivered"
+            return triggering_input(earlier, lookup).kind == "message_delivered"
     return True
 
 
-def disk(event: Event, lookup: Lookup) -> dict[str, Any] | None:
+def disk_state(event: Event, lookup: Lookup) -> dict[str, Any] | None:
     """Return the disk state of `event.node` at the time of `event`, or None if it is too far back."""
-    for earlier in back(event, lookup):
+    for earlier in preceding_events(event, lookup):
         if earlier.node == event.node:
-            held = earlier.data if earlier.kind == "persisted" else _disk_since(earlier)
+            held = earlier.data if earlier.kind == "persisted" else _replaced_disk_state(earlier)
             if held is not None:
                 return held
-    return _EMPTY_DISK if event.seq <= REACH else None
+    return _EMPTY_DISK if event.seq <= MAX_LOOKBACK else None
 
 
-def _disk_since(event: Event) -> dict[str, Any] | None:
+def _replaced_disk_state(event: Event) -> dict[str, Any] | None:
     """Return the new disk state if `event` wiped or restored a disk, or else None."""
     if event.kind == "disk_restored":
         return event.data
@@ -183,7 +186,7 @@ def log_end(event: Event, lookup: Lookup) -> tuple[int, int] | None:
     """
     crashed = False
     written: tuple[int, int] | None = None
-    for earlier in back(event, lookup):
+    for earlier in preceding_events(event, lookup):
         if earlier.node != event.node:
             continue
         if earlier.kind == "log_appended" and not crashed:
@@ -194,20 +197,20 @@ def log_end(event: Event, lookup: Lookup) -> tuple[int, int] | None:
             "crashed",
         ):
             return written
-        held = earlier.data if earlier.kind == "persisted" else _disk_since(earlier)
+        held = earlier.data if earlier.kind == "persisted" else _replaced_disk_state(earlier)
         if held is not None and written is None:
             written = held["lastTerm"], held["lastIndex"]
             # With an injected bug, the disk may lack the last entry, which was appended earlier.
             if crashed or not event.mistaken or earlier.kind != "persisted":
                 return written
         crashed = crashed or earlier.kind == "crashed"
-    return written or ((0, 0) if event.seq <= REACH else None)
+    return written or ((0, 0) if event.seq <= MAX_LOOKBACK else None)
 
 
 def earlier_vote(event: Event, lookup: Lookup) -> str | None:
     """Return another candidate that the voting node already voted for in the same term, or None."""
     data = event.data
-    for earlier in back(event, lookup):
+    for earlier in preceding_events(event, lookup):
         if earlier.node == event.node and earlier.kind == "voted":
             then = earlier.data
             if then["granted"] and then["term"] == data["term"] and then["for"] != data["for"]:
@@ -232,7 +235,7 @@ def electorate(event: Event, lookup: Lookup) -> str:
     Return "joint" for joint consensus, "outside" if the node is not a member and its own vote does
     not count, and "" otherwise.
     """
-    for earlier in _kept(event, lookup):
+    for earlier in _surviving_events(event, lookup):
         if earlier.kind == "configuration_changed":
             if earlier.data["old"]:
                 return "joint"
@@ -240,19 +243,19 @@ def electorate(event: Event, lookup: Lookup) -> str:
     return ""
 
 
-def _kept(event: Event, lookup: Lookup) -> Iterator[Event]:
+def _surviving_events(event: Event, lookup: Lookup) -> Iterator[Event]:
     """Yield the earlier events of `event.node` whose effects survive, most recent first.
 
     A crash discards unpersisted changes, and a disk restore discards everything after the backup.
     """
-    lost = set_back = False
-    for earlier in back(event, lookup):
+    lost = restored = False
+    for earlier in preceding_events(event, lookup):
         if earlier.node != event.node:
             continue
-        if set_back:
-            set_back = earlier.kind != "disk_copied"
+        if restored:
+            restored = earlier.kind != "disk_copied"
         elif earlier.kind == "disk_restored":
-            lost = set_back = True
+            lost = restored = True
         elif earlier.kind == "crashed":
             if earlier.data.get("wiped"):
                 return
@@ -265,13 +268,13 @@ def _kept(event: Event, lookup: Lookup) -> Iterator[Event]:
 
 def is_alone(event: Event, lookup: Lookup) -> bool:
     """Return whether `event.node` is the only member of its current configuration."""
-    for earlier in _kept(event, lookup):
+    for earlier in _surviving_events(event, lookup):
         if earlier.kind == "configuration_changed":
             return earlier.data["members"] == [event.node] and not earlier.data["old"]
     return bool(_start(lookup).get("nodes") == [event.node])
 
 
-def commitment(event: Event, lookup: Lookup) -> str:
+def commit_suffix(event: Event, lookup: Lookup) -> str:
     """Return the key suffix that explains how a leader committed an entry.
 
     It is "" for a normal majority, ".joint" for two majorities, ".old" for counting replicas of an
@@ -279,25 +282,25 @@ def commitment(event: Event, lookup: Lookup) -> str:
     where the leader appended the entry, because all acknowledgments come later.
     """
     index, kinds = event.data["to"], ("index_changed", "log_appended", "message_sent")
-    holders, servers = {event.node: True}, {event.node: True}
-    for earlier in back(event, lookup):
+    holders, nodes = {event.node: True}, {event.node: True}
+    for earlier in preceding_events(event, lookup):
         if earlier.node != event.node or earlier.kind not in kinds:
             continue
         data = earlier.data
         if earlier.kind == "message_sent":
-            servers[data["to"]] = True
+            nodes[data["to"]] = True
         elif earlier.kind == "index_changed":
             if data["what"] == "matchIndex" and data["to"] >= index:
                 holders[data["peer"]] = True
         elif data["index"] == index:
-            few = len(holders) <= len(servers) // 2
-            return _way_of_committing(event, data, few, lookup)
+            few = len(holders) <= len(nodes) // 2
+            return _classify_commit(event, data, few, lookup)
     return ""
 
 
-def _way_of_committing(event: Event, entry: dict[str, Any], few: bool, lookup: Lookup) -> str:
+def _classify_commit(event: Event, entry: dict[str, Any], few: bool, lookup: Lookup) -> str:
     # Scan further back for the bug only if there appear to be too few replicas.
-    if few and "majority-minus-one" in mistakes(event, lookup):
+    if few and "majority-minus-one" in injected_bugs(event, lookup):
         return ".short"
     if event.cause and entry["term"] < lookup(event.cause).data.get("requestTerm", 0):
         return ".old"
@@ -310,7 +313,7 @@ def _commits_jointly(event: Event, lookup: Lookup) -> bool:
     The joint configuration is not committed yet in that case, so the scan can stop at the first
     newly committed entry.
     """
-    for earlier in back(event, lookup):
+    for earlier in preceding_events(event, lookup):
         if earlier.node != event.node:
             continue
         if earlier.kind == "configuration_changed":
@@ -320,11 +323,11 @@ def _commits_jointly(event: Event, lookup: Lookup) -> bool:
     return False
 
 
-def mistakes(event: Event, lookup: Lookup) -> list[str]:
+def injected_bugs(event: Event, lookup: Lookup) -> list[str]:
     """Return the names of the bugs injected into `event.node` at the time of `event`."""
-    for earlier in back(event, lookup):
-        of_it = earlier.kind == "option_changed" and earlier.node in (None, event.node)
-        if of_it and earlier.data["name"] == "bugs":
+    for earlier in preceding_events(event, lookup):
+        applies = earlier.kind == "option_changed" and earlier.node in (None, event.node)
+        if applies and earlier.data["name"] == "bugs":
             return list(earlier.data["value"])
     return list(_start(lookup).get("options", {}).get("bugs", ()))
 

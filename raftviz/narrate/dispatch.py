@@ -9,13 +9,13 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from raftviz.engine.core.events import Event
-from raftviz.i18n.narration import Sentence, Value, catalogue, known, sentence
+from raftviz.i18n.narration import Sentence, Value, catalogue, first_known_key, sentence
 from raftviz.narrate import clients, context, logs, messages, paxos, verdicts, votes, zab
 from raftviz.narrate.commands import say_command
 from raftviz.narrate.context import Lookup
-from raftviz.narrate.formatting import chosen, clip, latency, percent, settings
+from raftviz.narrate.formatting import clip, format_option, latency, percent, settings
 
-Teller = Callable[[Event, dict[str, Any], Lookup], Sentence | None]
+Narrator = Callable[[Event, dict[str, Any], Lookup], Sentence | None]
 
 
 def say(event: Event, lookup: Lookup) -> Sentence | None:
@@ -23,17 +23,17 @@ def say(event: Event, lookup: Lookup) -> Sentence | None:
 
     `lookup` returns an earlier event by sequence number, and is called a bounded number of times.
     """
-    tell = TELL.get(event.kind)
-    if tell is None:
+    narrator = NARRATORS.get(event.kind)
+    if narrator is None:
         return sentence("other", kind=clip(event.kind), node=clip(event.node))
-    prefix, own = OWN_WORDS.get(context.protocol(lookup), ("", {}))
-    said = own.get(event.kind, tell)(event, event.data, lookup)
-    if said is None:
+    prefix, overrides = PROTOCOL_OVERRIDES.get(context.protocol(lookup), ("", {}))
+    phrase = overrides.get(event.kind, narrator)(event, event.data, lookup)
+    if phrase is None:
         return None
-    key = f"{prefix}{said.key}" if f"{prefix}{said.key}" in catalogue() else said.key
+    key = f"{prefix}{phrase.key}" if f"{prefix}{phrase.key}" in catalogue() else phrase.key
     if event.mistaken and f"{key}.unsure" in catalogue():
         key += ".unsure"
-    return said if key == said.key else sentence(key, **said.params)
+    return phrase if key == phrase.key else sentence(key, **phrase.params)
 
 
 def _command(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
@@ -41,7 +41,7 @@ def _command(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
 
 
 def _timer_fired(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    key = known("timer_fired", data["name"], data["name"].partition("_")[0])
+    key = first_known_key("timer_fired", data["name"], data["name"].partition("_")[0])
     if data["name"] == "leader_contact" and not context.has_heard_leader(event, lookup):
         key += ".restarted"
     return sentence(key, node=clip(event.node), name=clip(data["name"]))
@@ -55,7 +55,7 @@ def _crashed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
 
 
 def _restarted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
-    disk = context.disk(event, lookup)
+    disk = context.disk_state(event, lookup)
     if disk is None:
         return sentence("restarted.other", node=clip(event.node))
     index = disk["snapshotIndex"]
@@ -100,18 +100,18 @@ def _link_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentenc
 def _option_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     key = "option_changed.node" if event.node else "option_changed"
     return sentence(
-        key, node=clip(event.node), name=clip(data["name"]), value=chosen(data["value"])
+        key, node=clip(event.node), name=clip(data["name"]), value=format_option(data["value"])
     )
 
 
-def _nothing(event: Event, data: dict[str, Any], lookup: Lookup) -> None:
+def _no_narration(event: Event, data: dict[str, Any], lookup: Lookup) -> None:
     return None
 
 
-TELL: dict[str, Teller] = {
+NARRATORS: dict[str, Narrator] = {
     "command": _command,
-    "timer_set": _nothing,
-    "timer_cancelled": _nothing,
+    "timer_set": _no_narration,
+    "timer_cancelled": _no_narration,
     "timer_fired": _timer_fired,
     "message_sent": messages.sent,
     "message_delivered": messages.delivered,
@@ -165,10 +165,10 @@ TELL: dict[str, Teller] = {
     "invariant_violated": verdicts.violated,
 }
 
-OWN_WORDS: Mapping[str, tuple[str, Mapping[str, Teller]]] = {
-    "paxos": ("paxos.", paxos.TELL),
-    "multipaxos": ("paxos.", paxos.TELL),
-    "zab": ("zab.", zab.TELL),
+PROTOCOL_OVERRIDES: Mapping[str, tuple[str, Mapping[str, Narrator]]] = {
+    "paxos": ("paxos.", paxos.NARRATORS),
+    "multipaxos": ("paxos.", paxos.NARRATORS),
+    "zab": ("zab.", zab.NARRATORS),
 }
 """Each protocol's catalog key prefix and the narrators that override Raft's. A key that exists with
 the prefix replaces the Raft key of the same name.

@@ -6,34 +6,38 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from raftviz.i18n.narration import Sentence, Value, catalogue, chained, known, sentence
+from raftviz.i18n.narration import Sentence, Value, catalogue, chained, first_known_key, sentence
 
-LONGEST = 60
+MAX_LENGTH = 60
 
 
-def clip(value: Any, longest: int = LONGEST) -> str:
+def clip(value: Any, max_length: int = MAX_LENGTH) -> str:
     """Convert `value` to one truncated line, replacing unprintable characters with spaces."""
     text = str(value)
     if not text.isprintable():
         text = "".join(letter if letter.isprintable() else " " for letter in text)
-    return text if len(text) <= longest else text[: longest - 1] + "…"
+    return text if len(text) <= max_length else text[: max_length - 1] + "…"
 
 
-def clipped(value: Value) -> Value:
+def clip_nested(value: Value) -> Value:
     """Apply `clip` recursively to every string in a sentence parameter."""
     if isinstance(value, Sentence):
-        return replace(value, params={name: clipped(each) for name, each in value.params.items()})
+        return replace(
+            value, params={name: clip_nested(each) for name, each in value.params.items()}
+        )
     if isinstance(value, str):
         return clip(value)
-    return value if isinstance(value, int) else [clipped(each) for each in value]
+    return value if isinstance(value, int) else [clip_nested(each) for each in value]
 
 
-def shown(value: Any) -> str:
+def format_value(value: Any) -> str:
     """Format a value in state notation, quoting blank strings so that they remain visible."""
     if isinstance(value, Mapping):
-        return clip("{" + ", ".join(f"{key}: {shown(item)}" for key, item in value.items()) + "}")
+        return clip(
+            "{" + ", ".join(f"{key}: {format_value(item)}" for key, item in value.items()) + "}"
+        )
     if isinstance(value, list | tuple):
-        return clip("[" + ", ".join(shown(item) for item in value) + "]")
+        return clip("[" + ", ".join(format_value(item) for item in value) + "]")
     if value is None:
         return "null"
     if isinstance(value, bool):
@@ -42,28 +46,30 @@ def shown(value: Any) -> str:
     return text if text.strip() else f'"{text}"'
 
 
-def chosen(value: Any) -> Value:
+def format_option(value: Any) -> Value:
     """Format an option's value as a sentence parameter, with a phrase for an empty list."""
     if not isinstance(value, list | tuple):
-        return shown(value)
+        return format_value(value)
     return [clip(each) for each in value] or sentence("setting.none")
 
 
-def held(value: Any) -> Value:
+def format_stored_value(value: Any) -> Value:
     """Format a key's value as a sentence parameter, with a phrase for a missing value."""
-    return sentence("value.none") if value is None else shown(value)
+    return sentence("value.none") if value is None else format_value(value)
 
 
-def entry(value: Mapping[str, Any]) -> str:
+def format_entry(value: Mapping[str, Any]) -> str:
     """Format a log entry in state notation, such as (set, key=value)."""
     if "set" in value:
         ((key, new),) = value["set"].items()
-        return clip(f"(set, {key}={shown(new)})")
+        return clip(f"(set, {key}={format_value(new)})")
     if "delete" in value:
         return clip(f"(delete, {value['delete']})")
     if "cas" in value:
         cas = value["cas"]
-        return clip(f"(cas, {cas['key']}={shown(cas['expected'])}→{shown(cas['value'])})")
+        return clip(
+            f"(cas, {cas['key']}={format_value(cas['expected'])}→{format_value(cas['value'])})"
+        )
     if "configuration" in value:
         members, old = value["configuration"]["members"], value["configuration"]["old"]
         before = f"{' '.join(old)} → " if old else ""
@@ -71,30 +77,32 @@ def entry(value: Mapping[str, Any]) -> str:
     return "(no-op)"
 
 
-def listed(names: Sequence[Any]) -> list[str]:
+def format_names(names: Sequence[Any]) -> list[str]:
     """Return the names as a list of short strings, which the renderer joins as "a, b and c"."""
     return [clip(name) for name in names]
 
 
 def role(name: Any) -> Value:
     """Return the translatable name of a role, or the raw name if the catalog lacks it."""
-    return _named("role", name)
+    return _translatable_name("role", name)
 
 
-def promise(name: Any) -> Value:
+def property_name(name: Any) -> Value:
     """Return the translatable name of a property such as "Election Safety", or the raw name."""
-    return _named("promise", str(name).lower().replace(" ", "_").replace("-", "_"), name)
+    return _translatable_name(
+        "promise", str(name).lower().replace(" ", "_").replace("-", "_"), name
+    )
 
 
-def _named(stem: str, ending: str, name: Any = None) -> Value:
-    key = f"{stem}.{ending}"
-    return sentence(key) if key in catalogue() else clip(ending if name is None else name)
+def _translatable_name(stem: str, suffix: str, name: Any = None) -> Value:
+    key = f"{stem}.{suffix}"
+    return sentence(key) if key in catalogue() else clip(suffix if name is None else name)
 
 
 def settings(values: Mapping[str, Value]) -> Value:
     """Format named settings as a phrase such as "latency 5 ms, loss 30 %"."""
     each = [
-        sentence(known("setting", name), name=clip(name), value=value)
+        sentence(first_known_key("setting", name), name=clip(name), value=value)
         for name, value in values.items()
     ]
     return chained("setting.more", each) if each else ""
@@ -106,9 +114,9 @@ def latency(lowest: float, highest: float) -> Sentence:
     return sentence("span.one" if low == high else "span", low=low, high=high)
 
 
-def percent(share: float) -> str:
+def percent(fraction: float) -> str:
     """Format a fraction as a percentage, so that 0.3 becomes "30 %"."""
-    return f"{share * 100:g} %"
+    return f"{fraction * 100:g} %"
 
 
 def milliseconds(ms: float) -> str:

@@ -5,10 +5,16 @@ from __future__ import annotations
 from typing import Any
 
 from raftviz.engine.core.events import Event
-from raftviz.i18n.narration import Sentence, Value, catalogue, known, sentence
+from raftviz.i18n.narration import Sentence, Value, catalogue, first_known_key, sentence
 from raftviz.narrate import context
 from raftviz.narrate.context import Lookup
-from raftviz.narrate.formatting import clip, entry, held, listed, shown
+from raftviz.narrate.formatting import (
+    clip,
+    format_entry,
+    format_names,
+    format_stored_value,
+    format_value,
+)
 
 Params = dict[str, Value]
 
@@ -16,9 +22,9 @@ Params = dict[str, Value]
 def log_appended(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     """Narrate a node appending an entry to its log."""
     return sentence(
-        known("log_appended", data.get("why") or "other"),
+        first_known_key("log_appended", data.get("why") or "other"),
         node=clip(event.node),
-        entry=entry(data["entry"]),
+        entry=format_entry(data["entry"]),
         index=data["index"],
         term=data["term"],
     )
@@ -35,7 +41,7 @@ def index_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentenc
     """Narrate a change of commitIndex, nextIndex or matchIndex."""
     key = f"index_changed.{data['what']}.{data.get('why')}"
     if key == "index_changed.commitIndex.majority":
-        key += context.commitment(event, lookup)
+        key += context.commit_suffix(event, lookup)
     elif key == "index_changed.commitIndex.leader_commit":
         key += _past_new_entries(event, data["to"], lookup)
     elif key not in catalogue():
@@ -66,13 +72,13 @@ def applied(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     params: Params = {"node": clip(event.node), "index": data["index"]}
     cause = lookup(event.cause) if event.cause else None
     if cause is not None and cause.kind != "index_changed":
-        return sentence("applied.early", **params, entry=entry(done))
+        return sentence("applied.early", **params, entry=format_entry(done))
     if data.get("duplicate"):
         client, serial = clip(done["client"]), done["serial"]
         return sentence("applied.duplicate", **params, client=client, serial=serial)
     if "set" in done:
         ((key, value),) = done["set"].items()
-        return sentence("applied.set", **params, key=clip(key), value=shown(value))
+        return sentence("applied.set", **params, key=clip(key), value=format_value(value))
     if "delete" in done:
         return sentence("applied.delete", **params, key=clip(done["delete"]))
     if "cas" in done:
@@ -81,9 +87,9 @@ def applied(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
             "applied.cas",
             **params,
             key=clip(cas["key"]),
-            expected=held(cas.get("expected")),
-            value=shown(cas["value"]),
-            result=held(data.get("result")),
+            expected=format_stored_value(cas.get("expected")),
+            value=format_value(cas["value"]),
+            result=format_stored_value(data.get("result")),
         )
     return sentence(
         "applied.configuration" if "configuration" in done else "applied.noop", **params
@@ -111,7 +117,7 @@ def persisted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
 
 def snapshot_taken(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     """Narrate a node compacting its log into a snapshot."""
-    key = known("snapshot_taken", data.get("why") or "other")
+    key = first_known_key("snapshot_taken", data.get("why") or "other")
     return sentence(key, node=clip(event.node), index=data["index"], term=data["term"])
 
 
@@ -123,7 +129,7 @@ def snapshot_installed(event: Event, data: dict[str, Any], lookup: Lookup) -> Se
             "node": clip(event.node),
             "from": clip(data["from"]),
             "index": data["index"],
-            "stateMachine": shown(data["stateMachine"]),
+            "stateMachine": format_value(data["stateMachine"]),
         },
     )
 
@@ -134,19 +140,21 @@ def snapshot_installed(event: Event, data: dict[str, Any], lookup: Lookup) -> Se
 def configuration_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     """Narrate a node adopting a new cluster configuration."""
     members, old = data["members"], data["old"]
-    key = known("configuration_changed", data.get("why") or "other")
+    key = first_known_key("configuration_changed", data.get("why") or "other")
     if not members:
         key = "configuration_changed.none"
     elif old and f"{key}.joint" in catalogue():
         key += ".joint"
-    return sentence(key, node=clip(event.node), members=listed(members), old=listed(old))
+    return sentence(
+        key, node=clip(event.node), members=format_names(members), old=format_names(old)
+    )
 
 
 def learner_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     """Narrate a leader's progress in catching up a new, non-voting node."""
     why = data["why"]
     return sentence(
-        known("learner_changed", why),
+        first_known_key("learner_changed", why),
         node=clip(event.node),
         learner=clip(data["learner"]),
         round=data["round"],

@@ -6,15 +6,15 @@ from collections.abc import Callable
 from typing import Any
 
 from raftviz.engine.core.events import Event
-from raftviz.i18n.narration import Sentence, Value, catalogue, known, sentence
+from raftviz.i18n.narration import Sentence, Value, catalogue, first_known_key, sentence
 from raftviz.narrate import context
 from raftviz.narrate.context import Lookup
-from raftviz.narrate.formatting import clip, entry, milliseconds
+from raftviz.narrate.formatting import clip, format_entry, milliseconds
 
 Params = dict[str, Value]
 
 
-def _message(event: Event, data: dict[str, Any]) -> Params:
+def _message_params(event: Event, data: dict[str, Any]) -> Params:
     """Return the sentence parameters shared by all message events."""
     params: Params = {
         "node": clip(event.node),
@@ -33,7 +33,7 @@ def _message(event: Event, data: dict[str, Any]) -> Params:
     if entries:
         first = int(data.get("prevLogIndex", 0)) + 1
         params |= {
-            "entry": entry(entries[0]),
+            "entry": format_entry(entries[0]),
             "count": len(entries),
             "first": first,
             "last": first + len(entries) - 1,
@@ -50,9 +50,9 @@ def _entries(data: dict[str, Any]) -> str:
 def sent(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     """Narrate a message being sent, giving no reason if the user injected it."""
     cause = lookup(event.cause) if event.cause else None
-    by_hand = cause is not None and cause.kind == "command" and "inject" in cause.data["command"]
-    key = "message_sent.injected" if by_hand else _sent_key(data)
-    return sentence(key, **_message(event, data))
+    injected = cause is not None and cause.kind == "command" and "inject" in cause.data["command"]
+    key = "message_sent.injected" if injected else _sent_key(data)
+    return sentence(key, **_message_params(event, data))
 
 
 def _sent_key(data: dict[str, Any]) -> str:
@@ -60,8 +60,8 @@ def _sent_key(data: dict[str, Any]) -> str:
     if kind in ("RequestVote", "PreVote"):
         if reply:
             return f"message_sent.{kind}Reply.{'granted' if data['voteGranted'] else 'refused'}"
-        wished = ".transfer" if data.get("leadershipTransfer") else ""
-        return f"message_sent.{kind}{wished}" + ("" if data["lastLogIndex"] else ".empty")
+        transfer = ".transfer" if data.get("leadershipTransfer") else ""
+        return f"message_sent.{kind}{transfer}" + ("" if data["lastLogIndex"] else ".empty")
     if kind == "TimeoutNow":
         return "message_sent.TimeoutNow"
     if kind == "AppendEntries" and reply:
@@ -86,10 +86,10 @@ def _reason(data: dict[str, Any]) -> str:
 
 def delivered(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     """Narrate a message being delivered, noting if it is a reply that came too late to matter."""
-    params = _message(event, data)
-    key, now = _delivered_key(event, data, lookup)
-    if now is not None:
-        params["now"] = now
+    params = _message_params(event, data)
+    key, current_term = _delivered_key(event, data, lookup)
+    if current_term is not None:
+        params["now"] = current_term
     return sentence(key, **params)
 
 
@@ -100,77 +100,77 @@ def _delivered_key(event: Event, data: dict[str, Any], lookup: Lookup) -> tuple[
     if not reply:
         stem += f".{_entries(data)}" if kind == "AppendEntries" else ""
         return (stem if stem in catalogue() else "message_delivered.other"), None
-    if kind not in _STANDING:
+    if kind not in _REPLY_SUFFIXES:
         return "message_delivered.other.reply", None
-    now, role = context.standing(event, lookup)
-    return f"{stem}Reply.{_STANDING[kind](data, now, role)}", now
+    current_term, role = context.receiver_term_and_role(event, lookup)
+    return f"{stem}Reply.{_REPLY_SUFFIXES[kind](data, current_term, role)}", current_term
 
 
-def _vote_standing(data: dict[str, Any], now: int, role: str) -> str:
+def _vote_reply_suffix(data: dict[str, Any], current_term: int, role: str) -> str:
     """Return the key suffix for a RequestVote reply, given the receiver's current term and role."""
-    if data["term"] < now:
+    if data["term"] < current_term:
         return "stale"
-    if data["term"] == now and role != "candidate":
+    if data["term"] == current_term and role != "candidate":
         return "leads" if role == "leader" else "over"
     return "granted" if data["voteGranted"] else "refused"
 
 
-def _pre_vote_standing(data: dict[str, Any], now: int, role: str) -> str:
+def _pre_vote_reply_suffix(data: dict[str, Any], current_term: int, role: str) -> str:
     """Return the key suffix for a PreVote reply, given the receiver's current term and role.
 
     A grant carries the proposed term, which is the receiver's plus one. A denial carries the
     voter's term.
     """
     granted = data["voteGranted"]
-    if not granted and data["term"] > now:
+    if not granted and data["term"] > current_term:
         return "newer"
     if role != "precandidate":
         return "over"
     if granted:
-        return "granted" if data["term"] == now + 1 else "stale"
-    return "refused" if data["term"] == now else "behind"
+        return "granted" if data["term"] == current_term + 1 else "stale"
+    return "refused" if data["term"] == current_term else "behind"
 
 
-def _append_standing(data: dict[str, Any], now: int, role: str) -> str:
+def _append_reply_suffix(data: dict[str, Any], current_term: int, role: str) -> str:
     """Return the key suffix for an AppendEntries reply, given the receiver's current term and role."""
-    if data["term"] > now:
+    if data["term"] > current_term:
         return "deposed"
     if role != "leader":
         return "over"
-    if data["term"] < now or data.get("requestTerm", now) != now:
+    if data["term"] < current_term or data.get("requestTerm", current_term) != current_term:
         return "stale"
     if data["success"]:
         return "success"
     return "leads" if data.get("reason") == "is_leader" else "refused"
 
 
-def _install_standing(data: dict[str, Any], now: int, role: str) -> str:
+def _install_reply_suffix(data: dict[str, Any], current_term: int, role: str) -> str:
     """Return the key suffix for an InstallSnapshot reply, given the receiver's term and role."""
-    return _append_standing({**data, "success": True}, now, role)
+    return _append_reply_suffix({**data, "success": True}, current_term, role)
 
 
-_STANDING: dict[str, Callable[[dict[str, Any], int, str], str]] = {
-    "RequestVote": _vote_standing,
-    "AppendEntries": _append_standing,
-    "PreVote": _pre_vote_standing,
-    "InstallSnapshot": _install_standing,
+_REPLY_SUFFIXES: dict[str, Callable[[dict[str, Any], int, str], str]] = {
+    "RequestVote": _vote_reply_suffix,
+    "AppendEntries": _append_reply_suffix,
+    "PreVote": _pre_vote_reply_suffix,
+    "InstallSnapshot": _install_reply_suffix,
 }
 
 
 def dropped(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     """Narrate a message being dropped, with the reason."""
-    key = known("message_dropped", data["why"])
-    params = _message(event, data) | {"why": clip(data["why"])}
+    key = first_known_key("message_dropped", data["why"])
+    params = _message_params(event, data) | {"why": clip(data["why"])}
     return sentence(f"{key}.reply" if data["reply"] else key, **params)
 
 
 def duplicated(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     """Narrate a message being duplicated."""
     key = "message_duplicated.reply" if data["reply"] else "message_duplicated"
-    return sentence(key, **_message(event, data))
+    return sentence(key, **_message_params(event, data))
 
 
 def delayed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     """Narrate a message being delayed."""
     key = "message_delayed.reply" if data["reply"] else "message_delayed"
-    return sentence(key, **_message(event, data), ms=milliseconds(data["by"] / 1000))
+    return sentence(key, **_message_params(event, data), ms=milliseconds(data["by"] / 1000))

@@ -8,14 +8,21 @@ from typing import Any
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, sentence
 from raftviz.narrate import bugs, clients
-from raftviz.narrate.context import Lookup, back, disk, protocol
-from raftviz.narrate.formatting import clip, entry, held, listed, milliseconds, shown
+from raftviz.narrate.context import Lookup, disk_state, preceding_events, protocol
+from raftviz.narrate.formatting import (
+    clip,
+    format_entry,
+    format_names,
+    format_stored_value,
+    format_value,
+    milliseconds,
+)
 
 Data = dict[str, Any]
 Params = dict[str, Value]
 
 
-def _message(event: Event, data: Data) -> Params:
+def _message_params(event: Event, data: Data) -> Params:
     entries = data.get("entries") or ()
     snapshot = data.get("snapshot")
     params: Params = {
@@ -29,13 +36,13 @@ def _message(event: Event, data: Data) -> Params:
     }
     if entries:
         first = entries[0]
-        params |= {"first": first["index"], "entry": entry(first), "older": first["term"]}
+        params |= {"first": first["index"], "entry": format_entry(first), "older": first["term"]}
     params |= {name: data[name] for name in ("lacks", "chosen") if name in data}
     return params if snapshot is None else {**params, "snapshot": snapshot["index"]}
 
 
 def _sent(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    return sentence(f"paxos.sent.{_sent_key(data)}", **_message(event, data))
+    return sentence(f"paxos.sent.{_sent_key(data)}", **_message_params(event, data))
 
 
 def _sent_key(data: Data) -> str:
@@ -61,19 +68,21 @@ def _sent_key(data: Data) -> str:
 
 def _delivered(event: Event, data: Data, lookup: Lookup) -> Sentence:
     key = "paxos.delivered.answer" if data["reply"] else "paxos.delivered"
-    return sentence(key, **_message(event, data))
+    return sentence(key, **_message_params(event, data))
 
 
 def _dropped(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    return sentence(f"paxos.dropped.{data['why']}", **_message(event, data))
+    return sentence(f"paxos.dropped.{data['why']}", **_message_params(event, data))
 
 
 def _duplicated(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    return sentence("paxos.duplicated", **_message(event, data))
+    return sentence("paxos.duplicated", **_message_params(event, data))
 
 
 def _delayed(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    return sentence("paxos.delayed", **_message(event, data), ms=milliseconds(data["by"] / 1000))
+    return sentence(
+        "paxos.delayed", **_message_params(event, data), ms=milliseconds(data["by"] / 1000)
+    )
 
 
 def _role_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
@@ -81,7 +90,7 @@ def _role_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
     key = f"{why}.{data['to']}" if why == "promises" else why
     if (why, data["from"]) == ("higher_ballot", "leader"):
         key = "higher_ballot.leader"
-    key += bugs.of_role(data)
+    key += bugs.role_suffix(data)
     params: Params = {"term": data["term"], "promised": data.get("promised", 0)}
     return sentence(f"paxos.role_changed.{key}", node=clip(event.node), **params)
 
@@ -106,26 +115,26 @@ def acceptance_counted(event: Event, data: Data, lookup: Lookup) -> Sentence:
     return sentence("acceptance_counted", node=clip(event.node), **counts)
 
 
-def _slot(event: Event, data: Data) -> Params:
+def _slot_params(event: Event, data: Data) -> Params:
     """Return the sentence parameters shared by all events about a slot."""
     return {
         "node": clip(event.node),
         "index": data["index"],
         "term": data.get("term", 0),
-        "entry": entry(data["entry"]),
+        "entry": format_entry(data["entry"]),
     }
 
 
 def accepted(event: Event, data: Data, lookup: Lookup) -> Sentence:
     """Narrate a node accepting a value, or proposing it if the node is the first to accept."""
-    key, facts = bugs.of_acceptance(event, lookup)
-    return sentence(key or f"accepted.{data['why']}", **_slot(event, data), **facts)
+    key, params = bugs.acceptance_key(event, lookup)
+    return sentence(key or f"accepted.{data['why']}", **_slot_params(event, data), **params)
 
 
 def chosen(event: Event, data: Data, lookup: Lookup) -> Sentence:
     """Narrate a value being chosen by a majority of acceptors."""
     acceptors = data["acceptors"]
-    key = bugs.of_choice(data) or ("chosen" if len(acceptors) > 1 else "chosen.alone")
+    key = bugs.chosen_key(data) or ("chosen" if len(acceptors) > 1 else "chosen.alone")
     if key == "chosen" and not _have_accepted(event, acceptors, lookup):
         key = "chosen.answered"
     return sentence(
@@ -133,7 +142,7 @@ def chosen(event: Event, data: Data, lookup: Lookup) -> Sentence:
         node=clip(event.node),
         index=data["index"],
         term=data["term"],
-        acceptors=listed(acceptors),
+        acceptors=format_names(acceptors),
     )
 
 
@@ -144,7 +153,7 @@ def _have_accepted(event: Event, acceptors: list[str], lookup: Lookup) -> bool:
     """
     held: dict[str | None, Any] = {}
     slot = (event.data["index"], event.data["term"])
-    for earlier in back(event, lookup):
+    for earlier in preceding_events(event, lookup):
         if earlier.kind == "accepted" and slot == (earlier.data["index"], earlier.data["term"]):
             held.setdefault(earlier.node, earlier.data["entry"])
             if held.keys() >= set(acceptors):
@@ -154,7 +163,7 @@ def _have_accepted(event: Event, acceptors: list[str], lookup: Lookup) -> bool:
 
 def learned(event: Event, data: Data, lookup: Lookup) -> Sentence:
     """Narrate a node learning a chosen value from another node."""
-    return sentence("learned", **_slot(event, data), **{"from": clip(data["from"])})
+    return sentence("learned", **_slot_params(event, data), **{"from": clip(data["from"])})
 
 
 def _index_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
@@ -162,17 +171,17 @@ def _index_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 
 def _applied(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    again = bugs.is_done_again(event, lookup)
+    again = bugs.is_reapplied(event, lookup)
     if not data.get("duplicate") and not again:
-        return sentence("paxos.applied", **_slot(event, data))
+        return sentence("paxos.applied", **_slot_params(event, data))
     whose = {"client": clip(data["entry"]["client"]), "serial": data["entry"]["serial"]}
     key = "paxos.applied.again" if again else "paxos.applied.duplicate"
-    return sentence(key, **_slot(event, data), **whose)
+    return sentence(key, **_slot_params(event, data), **whose)
 
 
 def _persisted(event: Event, data: Data, lookup: Lookup) -> Sentence:
     key = "paxos.persisted" if data["lastIndex"] else "paxos.persisted.empty"
-    key = f"paxos.persisted.{bugs.ending(data['leftOut'])}" if "leftOut" in data else key
+    key = f"paxos.persisted.{bugs.key_name(data['leftOut'])}" if "leftOut" in data else key
     return sentence(key, node=clip(event.node), term=data["term"], lastIndex=data["lastIndex"])
 
 
@@ -192,16 +201,16 @@ def _timer_fired(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 
 def _crashed(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    ending = ".wiped" if data.get("wiped") else bugs.lost(event, lookup)
-    return sentence(f"paxos.crashed{ending}", node=clip(event.node))
+    suffix = ".wiped" if data.get("wiped") else bugs.crash_loss_suffix(event, lookup)
+    return sentence(f"paxos.crashed{suffix}", node=clip(event.node))
 
 
 def _restarted(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    held = disk(event, lookup)
+    held = disk_state(event, lookup)
     index = held["snapshotIndex"] if held else 0
     key = "paxos.restarted.snapshot" if index else "paxos.restarted"
     if held and "leftOut" in held:
-        key = f"paxos.restarted.{bugs.ending(held['leftOut'])}"
+        key = f"paxos.restarted.{bugs.key_name(held['leftOut'])}"
     return sentence(key, node=clip(event.node), index=index)
 
 
@@ -209,7 +218,7 @@ def _snapshot(event: Event, data: Data, lookup: Lookup) -> Sentence:
     """Narrate a node taking or installing a snapshot."""
     params: Params = {"node": clip(event.node), "index": data["index"]}
     if event.kind == "snapshot_installed":
-        machine = shown(data["stateMachine"])
+        machine = format_value(data["stateMachine"])
         params |= {"from": clip(data["from"]), "stateMachine": machine}
     return sentence(f"paxos.{event.kind}", **params)
 
@@ -221,8 +230,8 @@ def _client_request(event: Event, data: Data, lookup: Lookup) -> Sentence:
         client=clip(data["client"]),
         node=clip(data["to"]),
         key=clip(asked["key"]),
-        value=shown(asked.get("value")),
-        expected=held(asked.get("expected")),
+        value=format_value(asked.get("value")),
+        expected=format_stored_value(asked.get("expected")),
     )
 
 
@@ -239,12 +248,12 @@ def _client_reply(event: Event, data: Data, lookup: Lookup) -> Sentence:
         key,
         node=clip(event.node),
         client=clip(data["client"]),
-        value=held(data["value"]),
+        value=format_stored_value(data["value"]),
         hint=clip(data["hint"]),
     )
 
 
-TELL: dict[str, Callable[[Event, Data, Lookup], Sentence | None]] = {
+NARRATORS: dict[str, Callable[[Event, Data, Lookup], Sentence | None]] = {
     "timer_fired": _timer_fired,
     "message_sent": _sent,
     "message_delivered": _delivered,

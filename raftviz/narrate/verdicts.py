@@ -5,10 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from raftviz.engine.core.events import Event, Judged
+from raftviz.engine.core.events import CheckResult, Event
 from raftviz.i18n.narration import Sentence, Value, sentence
 from raftviz.narrate.context import Lookup
-from raftviz.narrate.formatting import clipped, promise
+from raftviz.narrate.formatting import clip_nested, property_name
 
 #: The safety properties in Figure 3 of the Raft paper. Other properties cite different sources.
 FIGURE_3 = (
@@ -22,7 +22,7 @@ def violated(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     key = "invariant_violated"
     if name not in FIGURE_3:
         key += ".clients" if name == "Linearizability" else ".other"
-    return sentence(key, property=promise(name), message=_message(event))
+    return sentence(key, property=property_name(name), message=_message(event))
 
 
 def checked(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
@@ -32,13 +32,13 @@ def checked(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     """
     message = _message(event)
     key = "checked.ok" if data["ok"] else "checked.broken"
-    said = sentence(key, property=promise(data["property"]), message=message)
-    return replace(said, params={**said.params, "message": message})
+    phrase = sentence(key, property=property_name(data["property"]), message=message)
+    return replace(phrase, params={**phrase.params, "message": message})
 
 
 def _message(event: Event) -> Value:
     """Return a check event's translatable message, or its plain text if it has no translatable one."""
     payload = event.payload
-    return clipped(
-        payload.told["message"] if isinstance(payload, Judged) else event.data["message"]
+    return clip_nested(
+        payload.fields["message"] if isinstance(payload, CheckResult) else event.data["message"]
     )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from raftviz.engine.core.events import Event
-from raftviz.i18n.narration import Sentence, Value, known, sentence
+from raftviz.i18n.narration import Sentence, Value, first_known_key, sentence
 from raftviz.narrate import context
 from raftviz.narrate.context import Lookup
 from raftviz.narrate.formatting import clip, role
@@ -16,7 +16,7 @@ Params = dict[str, Value]
 def role_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     """Narrate a node changing its role, with the reason."""
     why = data.get("why") or "other"
-    key = known("role_changed", f"{why}.{data['to']}", f"{why}.{data['from']}", why)
+    key = first_known_key("role_changed", f"{why}.{data['to']}", f"{why}.{data['from']}", why)
     if why in ("majority", "pre_vote_majority") and context.lacks_votes(event, lookup):
         key = f"role_changed.{why}.short"
     return sentence(
@@ -32,7 +32,7 @@ def role_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence
 
 def term_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     """Narrate a node changing its term, with the reason."""
-    key = known("term_changed", data.get("why") or "other")
+    key = first_known_key("term_changed", data.get("why") or "other")
     if key == "term_changed.higher_term" and not data.get("by"):
         key = "term_changed.other"
     return sentence(
@@ -56,23 +56,23 @@ def voted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
         "why": clip(why),
     }
     if why in ("refused_leader_stickiness", "refused_leader_alive"):
-        ending, leader, ms = context.loyalty(event, lookup)
-        return sentence(f"{kind}.{why}.{ending}", **params, leader=clip(leader), ms=ms)
+        suffix, leader, ms = context.stickiness_reason(event, lookup)
+        return sentence(f"{kind}.{why}.{suffix}", **params, leader=clip(leader), ms=ms)
     if why not in ("granted", "refused_log_behind"):
-        return sentence(known(kind, why), **params)
+        return sentence(first_known_key(kind, why), **params)
     request = lookup(event.cause).data if event.cause else {}
     if "lastLogIndex" not in request:
         return sentence(f"{kind}.granted" if why == "granted" else f"{kind}.other", **params)
     params |= {name: request[name] for name in ("lastLogIndex", "lastLogTerm")}
-    key, params["other"] = _weighed(event, data, request, lookup)
-    if key == "voted.granted" and event.mistaken and event.seq > context.REACH:
+    key, params["other"] = _vote_key(event, data, request, lookup)
+    if key == "voted.granted" and event.mistaken and event.seq > context.MAX_LOOKBACK:
         key += ".plain"  # Evidence that the normal reason is false may be too far back.
     if key.endswith("behind") and not request["lastLogIndex"]:
         key += ".empty"
     return sentence(key, **params)
 
 
-def _weighed(
+def _vote_key(
     event: Event, data: dict[str, Any], request: dict[str, Any], lookup: Lookup
 ) -> tuple[str, str]:
     """Return the catalog key for a vote decided by comparing logs, and any candidate voted for
@@ -89,8 +89,8 @@ def _weighed(
     own = context.log_end(event, lookup)
     up_to_date = own is None or (request["lastLogTerm"], request["lastLogIndex"]) >= own
     if granted:
-        usual = "" if data.get("heeds_leader", True) else ".heedless"
-        return f"{kind}.granted" + (usual if up_to_date else ".behind"), ""
+        suffix = "" if data.get("heeds_leader", True) else ".heedless"
+        return f"{kind}.granted" + (suffix if up_to_date else ".behind"), ""
     longer = own is not None and up_to_date
     return f"{kind}.refused_log_{'longer' if longer else 'behind'}", ""
 
@@ -122,14 +122,17 @@ def transfer_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sent
     """Narrate a leadership transfer being started or abandoned."""
     why = data["why"]
     return sentence(
-        known("transfer_changed", why), node=clip(event.node), to=clip(data["to"]), why=clip(why)
+        first_known_key("transfer_changed", why),
+        node=clip(event.node),
+        to=clip(data["to"]),
+        why=clip(why),
     )
 
 
 def lease_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     """Narrate a leader acquiring or losing its lease."""
     why = data["why"]
-    return sentence(known("lease_changed", why), node=clip(event.node), why=clip(why))
+    return sentence(first_known_key("lease_changed", why), node=clip(event.node), why=clip(why))
 
 
 def leader_known(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:

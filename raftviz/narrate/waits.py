@@ -7,37 +7,37 @@ from functools import reduce
 from typing import Any
 
 from raftviz.i18n.narration import Sentence, Value, chained, sentence, sources
-from raftviz.narrate.formatting import clip, listed, milliseconds
-from raftviz.protocols.waits import Said, Topic, Way, WrittenCommand
+from raftviz.narrate.formatting import clip, format_names, milliseconds
+from raftviz.protocols.waits import CommandSequence, RawCommand, Topic, WaitPhrase
 
 
-def say_wait(told: Sequence[Said]) -> Sentence:
+def say_wait(told: Sequence[WaitPhrase]) -> Sentence:
     """Combine the reasons for a wait into a single Sentence."""
     return reduce(lambda a, b: sentence("help.sentences", a=a, b=b), map(_say, told))
 
 
-def wait_sources(told: Sequence[Said]) -> list[str]:
+def wait_sources(told: Sequence[WaitPhrase]) -> list[str]:
     """Return the citations for the rules behind a wait, without duplicates."""
     return list(dict.fromkeys(source for each in told for source in sources(each.key)))
 
 
-def _say(told: Said) -> Sentence:
-    return sentence(told.key, **{name: _value(fact) for name, fact in told.facts.items()})
+def _say(reason: WaitPhrase) -> Sentence:
+    return sentence(reason.key, **{name: _value(fact) for name, fact in reason.params.items()})
 
 
-def _value(fact: str | int | Sequence[str]) -> Value:
-    if isinstance(fact, int):
-        return fact
-    return clip(fact) if isinstance(fact, str) else listed(fact)
+def _value(param: str | int | Sequence[str]) -> Value:
+    if isinstance(param, int):
+        return param
+    return clip(param) if isinstance(param, str) else format_names(param)
 
 
-def say_help(command: WrittenCommand) -> Sentence:
+def say_help(command: RawCommand) -> Sentence:
     """Describe a command that would end a wait, phrased as advice to the user."""
     ((name, argument),) = command.items()
-    return _HELPS[name](argument)
+    return _ADVICE[name](argument)
 
 
-def say_way_out(passes: bool, helps: Way) -> Sentence | None:
+def say_way_out(passes: bool, helps: CommandSequence) -> Sentence | None:
     """Return a sentence that explains how a wait can end, or None if no way is known.
 
     `passes` means that it ends by itself. Otherwise, `helps` lists the commands that end it.
@@ -63,12 +63,12 @@ def say_topic(about: Topic) -> Sentence | None:
 
 
 def _of_node(name: str) -> Callable[[Any], Sentence]:
-    def tell(argument: Any) -> Sentence:
+    def narrator(argument: Any) -> Sentence:
         if isinstance(argument, Mapping):
             return sentence(f"help.{name}.disk", node=clip(argument["disk"]))
         return sentence(f"help.{name}", node=clip(argument))
 
-    return tell
+    return narrator
 
 
 def _heal(argument: Any) -> Sentence:
@@ -86,7 +86,7 @@ def _write(argument: Any) -> Sentence:
     return sentence("help.write")
 
 
-_HELPS: dict[str, Callable[[Any], Sentence]] = {
+_ADVICE: dict[str, Callable[[Any], Sentence]] = {
     "write": _write,
     "read": lambda argument: sentence("help.read", node=clip(argument["to"])),
     "heal": _heal,

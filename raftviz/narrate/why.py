@@ -8,7 +8,7 @@ from raftviz.narrate.context import Lookup
 from raftviz.narrate.dispatch import say
 
 #: Maximum length of a chain, far above that of any run that a user could follow.
-LONGEST = 500
+MAX_CHAIN_LENGTH = 500
 
 
 def why(event: Event, lookup: Lookup) -> list[tuple[Event, Sentence]]:
@@ -18,9 +18,9 @@ def why(event: Event, lookup: Lookup) -> list[tuple[Event, Sentence]]:
     """
     chain: list[tuple[Event, Sentence]] = []
     link: Event | None = event
-    while link is not None and len(chain) < LONGEST:
-        said = say(link, lookup)
-        if said is not None:
-            chain.append((link, said))
+    while link is not None and len(chain) < MAX_CHAIN_LENGTH:
+        sentence = say(link, lookup)
+        if sentence is not None:
+            chain.append((link, sentence))
         link = lookup(link.cause) if link.cause is not None else None
     return chain

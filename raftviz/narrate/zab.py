@@ -7,8 +7,8 @@ from typing import Any
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, sentence
 from raftviz.narrate import bugs, clients, logs, votes
-from raftviz.narrate.context import Lookup, disk, handled
-from raftviz.narrate.formatting import clip, entry, held
+from raftviz.narrate.context import Lookup, disk_state, triggering_input
+from raftviz.narrate.formatting import clip, format_entry, format_stored_value
 
 Data = dict[str, Any]
 Params = dict[str, Value]
@@ -51,15 +51,17 @@ def phase_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
     why = data["why"]
     params: Params = {"node": clip(event.node)}
     if why == "answers":
-        return sentence(f"phase_changed.answers.{data['to']}{bugs.short(data)}", **params)
+        return sentence(
+            f"phase_changed.answers.{data['to']}{bugs.short_quorum_suffix(data)}", **params
+        )
     if why == "majority":
-        return sentence(f"phase_changed.majority{bugs.short(data)}", **params)
+        return sentence(f"phase_changed.majority{bugs.short_quorum_suffix(data)}", **params)
     if why != "looks":
         if why == "up_to_date":
             why += ".early" if _is_early(event, lookup) else ""
         params["to"] = clip(data["leader"])
         return sentence(f"phase_changed.{why}", **params)
-    cause = handled(event, lookup)
+    cause = triggering_input(event, lookup)
     if cause.kind == "timer_fired" and cause.data["name"] == "election":
         return sentence("phase_changed.looks.timer", **params)
     if cause.kind == "message_delivered" and cause.data["type"] in ("LeaderInfo", "Notification"):
@@ -73,7 +75,7 @@ def phase_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 def epoch_accepted(event: Event, data: Data, lookup: Lookup) -> Sentence:
     """Narrate a node accepting or proposing a new epoch."""
-    own = f"epoch_accepted.own{bugs.short(data)}"
+    own = f"epoch_accepted.own{bugs.short_quorum_suffix(data)}"
     key = own if data["by"] == event.node else "epoch_accepted"
     return sentence(key, node=clip(event.node), to=data["to"], by=clip(data["by"]))
 
@@ -103,11 +105,11 @@ def _term_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
 def _role_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
     why = data["why"]
     key = f"{why}.{data['from']}" if why == "newer_epoch" else why
-    other = bugs.already_leads(event, lookup) if why == "elected" else None
+    other = bugs.other_epoch_leader(event, lookup) if why == "elected" else None
     if other:
         key = "elected.shared"
     elif why == "elected":
-        key += bugs.short(data)
+        key += bugs.short_quorum_suffix(data)
     names = {"node": clip(event.node), "other": clip(other)}
     return sentence(f"zab.role_changed.{key}", **names, term=data["term"])
 
@@ -121,31 +123,31 @@ def _leader_known(event: Event, data: Data, lookup: Lookup) -> Sentence:
 # Histories.
 
 
-def _transaction(event: Event, data: Data) -> Params:
+def _transaction_params(event: Event, data: Data) -> Params:
     """Return the sentence parameters shared by all events about a transaction."""
     held = data["entry"]
     zxid = _zxid(held["term"], held["counter"])
-    return {"node": clip(event.node), "zxid": zxid, "entry": entry(held)}
+    return {"node": clip(event.node), "zxid": zxid, "entry": format_entry(held)}
 
 
 def _log_appended(event: Event, data: Data, lookup: Lookup) -> Sentence:
     key = f"zab.log_appended.{data['why']}"
     if data["why"] == "proposal":
         key += ".gap" if "gap" in data else ".early" if _is_early(event, lookup) else ""
-    return sentence(key, **_transaction(event, data))
+    return sentence(key, **_transaction_params(event, data))
 
 
 def _is_early(event: Event, lookup: Lookup) -> bool:
     """Return whether the store-too-early bug made a node obey a leader before synchronizing."""
-    if not bugs.makes(event.data, "store-too-early"):
+    if not bugs.has_bug(event.data, "store-too-early"):
         return False
-    held = disk(event, lookup)
-    epoch = handled(event, lookup).data.get("term", 0)
+    held = disk_state(event, lookup)
+    epoch = triggering_input(event, lookup).data.get("term", 0)
     return held is not None and held["term"] < max(held.get("acceptedEpoch", 0), epoch)
 
 
 def _log_truncated(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    if not bugs.cuts_again(event, lookup):
+    if not bugs.truncates_again(event, lookup):
         return logs.log_truncated(event, data, lookup)
     return sentence("zab.log_truncated.again", **{"node": clip(event.node), "from": data["from"]})
 
@@ -153,7 +155,7 @@ def _log_truncated(event: Event, data: Data, lookup: Lookup) -> Sentence:
 def _index_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
     key = f"zab.index_changed.{data['what']}.{data['why']}"
     if data["why"] in ("majority", "new_leader"):
-        key += bugs.short(data)
+        key += bugs.short_quorum_suffix(data)
     return sentence(
         key,
         node=clip(event.node),
@@ -163,7 +165,7 @@ def _index_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
 
 
 def _applied(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    params = _transaction(event, data)
+    params = _transaction_params(event, data)
     if not data.get("duplicate"):
         return sentence("zab.applied", **params)
     held = data["entry"]
@@ -175,7 +177,7 @@ def _disk(event: Event, data: Data, lookup: Lookup) -> Sentence:
     """Narrate a disk being written, backed up or restored."""
     key = f"zab.{event.kind}"
     if event.kind == "persisted" and "leftOut" in data:
-        key += f".{bugs.ending(data['leftOut'])}"
+        key += f".{bugs.key_name(data['leftOut'])}"
     elif event.kind == "persisted" and not data["lastIndex"]:
         key += ".empty"
     return sentence(
@@ -187,9 +189,9 @@ def _disk(event: Event, data: Data, lookup: Lookup) -> Sentence:
     )
 
 
-def _stopped(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _crashed_or_restarted(event: Event, data: Data, lookup: Lookup) -> Sentence:
     """Narrate a node crashing or restarting, including what survives on its disk."""
-    held = disk(event, lookup)
+    held = disk_state(event, lookup)
     if held is None and event.kind == "restarted":
         return sentence("restarted.other", node=clip(event.node))
     held = held or {}
@@ -197,9 +199,9 @@ def _stopped(event: Event, data: Data, lookup: Lookup) -> Sentence:
     if data.get("wiped"):
         key += ".wiped"
     elif event.kind == "crashed":
-        key += bugs.lost(event, lookup)
+        key += bugs.crash_loss_suffix(event, lookup)
     elif "leftOut" in held:
-        key += f".{bugs.ending(held['leftOut'])}"
+        key += f".{bugs.key_name(held['leftOut'])}"
     elif index:
         key += ".snapshot"
     return sentence(key, node=clip(event.node), index=index)
@@ -221,17 +223,17 @@ def _sent(event: Event, data: Data, lookup: Lookup) -> Sentence:
         "last": _zxid(data.get("lastEpoch", 0), data.get("lastCounter", 0)),
     }
     if entries:
-        params |= _transaction(event, {"entry": entries[0]}) | {"first": entries[0]["index"]}
+        params |= _transaction_params(event, {"entry": entries[0]}) | {"first": entries[0]["index"]}
     if "vote" in data:
         vote = data["vote"]
         params |= {"vote": clip(vote["node"]), "zxid": _zxid(vote["lastEpoch"], vote["counter"])}
     if "snapshot" in data:
         params["snapshot"] = data["snapshot"]["index"]
-    key = _ANSWERED if data["reply"] else _ASKED
-    ending = key[data["type"]](event, data, lookup)
-    if ending != ".refused" and "lacks" in data:
-        return sentence(f"zab.sent.stored.{bugs.ending(data['lacks'])}", **params)
-    return sentence(f"zab.sent.{data['type']}{ending}", **params)
+    key = _REPLY_SUFFIXES if data["reply"] else _REQUEST_SUFFIXES
+    suffix = key[data["type"]](event, data, lookup)
+    if suffix != ".refused" and "lacks" in data:
+        return sentence(f"zab.sent.stored.{bugs.key_name(data['lacks'])}", **params)
+    return sentence(f"zab.sent.{data['type']}{suffix}", **params)
 
 
 def _notification(event: Event, data: Data, lookup: Lookup) -> str:
@@ -254,14 +256,14 @@ def _ping(event: Event, data: Data, lookup: Lookup) -> str:
     return ".entries" if data["entries"] else ".committed" if data["commitIndex"] else ""
 
 
-def _epoch_answer(event: Event, data: Data, lookup: Lookup) -> str:
+def _epoch_reply(event: Event, data: Data, lookup: Lookup) -> str:
     if not data["counts"]:
         return ".uncounted"
     return ".accepted" if data["lastCounter"] else ".accepted.empty"
 
 
-def _ping_answer(event: Event, data: Data, lookup: Lookup) -> str:
-    if data["term"] > handled(event, lookup).data["term"]:
+def _ping_reply(event: Event, data: Data, lookup: Lookup) -> str:
+    if data["term"] > triggering_input(event, lookup).data["term"]:
         return ".refused"
     return ".answer" if data["lastCounter"] else ".answer.empty"
 
@@ -270,11 +272,11 @@ def _plain(event: Event, data: Data, lookup: Lookup) -> str:
     return ""
 
 
-def _answer(event: Event, data: Data, lookup: Lookup) -> str:
+def _reply(event: Event, data: Data, lookup: Lookup) -> str:
     return ".answer"
 
 
-_ASKED = {
+_REQUEST_SUFFIXES = {
     "Notification": _notification,
     "FollowerInfo": lambda event, data, lookup: "" if data["acceptedEpoch"] else ".first",
     "LeaderInfo": _plain,
@@ -284,11 +286,11 @@ _ASKED = {
     "Commit": _plain,
     "Ping": _ping,
 }
-_ANSWERED = {
-    "LeaderInfo": _epoch_answer,
-    "NewLeader": _answer,
-    "Proposal": _answer,
-    "Ping": _ping_answer,
+_REPLY_SUFFIXES = {
+    "LeaderInfo": _epoch_reply,
+    "NewLeader": _reply,
+    "Proposal": _reply,
+    "Ping": _ping_reply,
 }
 """Functions that return the catalog key suffix for a sent message, by message type."""
 
@@ -318,7 +320,7 @@ def _client_reply(event: Event, data: Data, lookup: Lookup) -> Sentence:
         f"zab.client_reply.{data['outcome']}.{data['why']}",
         node=clip(event.node),
         client=clip(data["client"]),
-        value=held(data["value"]),
+        value=format_stored_value(data["value"]),
     )
 
 
@@ -326,7 +328,7 @@ def _timer_fired(event: Event, data: Data, lookup: Lookup) -> Sentence:
     return sentence(f"zab.timer_fired.{data['name']}", node=clip(event.node))
 
 
-TELL = {
+NARRATORS = {
     "timer_fired": _timer_fired,
     "term_changed": _term_changed,
     "role_changed": _role_changed,
@@ -336,8 +338,8 @@ TELL = {
     "index_changed": _index_changed,
     "applied": _applied,
     "persisted": _disk,
-    "crashed": _stopped,
-    "restarted": _stopped,
+    "crashed": _crashed_or_restarted,
+    "restarted": _crashed_or_restarted,
     "disk_copied": _disk,
     "disk_restored": _disk,
     "message_sent": _sent,

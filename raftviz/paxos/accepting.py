@@ -13,10 +13,10 @@ from raftviz.paxos.slots import Entry, Index
 from raftviz.paxos.state import Proposer
 from raftviz.protocols.base import NodeId
 
-NOTHING: Final[Mapping[str, Any]] = {}
+NO_DATA: Final[Mapping[str, Any]] = {}
 
 
-def reported(promises: Iterable[Promise], index: Index) -> Entry | None:
+def highest_reported(promises: Iterable[Promise], index: Index) -> Entry | None:
     """Return the highest-ballot entry that the promises report for a slot (P2c).
 
     The proposer must propose that value. None means that it is free to choose one.
@@ -25,7 +25,7 @@ def reported(promises: Iterable[Promise], index: Index) -> Entry | None:
     return max(found, key=lambda entry: entry.ballot, default=None)
 
 
-def bound_to(node: Core, promises: Collection[Promise], index: Index) -> Entry | None:
+def entry_to_adopt(node: Core, promises: Collection[Promise], index: Index) -> Entry | None:
     """Return the entry that the proposer adopts for a slot, or None if it is free to choose.
 
     This is the highest-ballot entry in the promises, unless an injected bug picks another.
@@ -37,25 +37,27 @@ def bound_to(node: Core, promises: Collection[Promise], index: Index) -> Entry |
     own = node.state.persistent.slots.entry(index)
     if own is not None and bugs.OWN_VALUE_FIRST in node.bugs:
         return own
-    return reported(promises, index)
+    return highest_reported(promises, index)
 
 
-def unheeded(promises: Iterable[Promise], entry: Entry) -> dict[str, Any]:
+def ignored_report_data(promises: Iterable[Promise], entry: Entry) -> dict[str, Any]:
     """Return event data naming the value that P2c required, if a bug proposed `entry` instead."""
-    right = reported(promises, entry.index)
-    return {} if right is None or right.value == entry.value else {"reported": right.view()}
+    required = highest_reported(promises, entry.index)
+    return (
+        {} if required is None or required.value == entry.value else {"reported": required.view()}
+    )
 
 
-def propose(node: Core, entry: Entry, why: str, unheeded: Mapping[str, Any] = NOTHING) -> None:
+def propose(node: Core, entry: Entry, why: str, bug_data: Mapping[str, Any] = NO_DATA) -> None:
     """Start phase 2a for an entry by accepting it at the proposer itself."""
     proposer = node.state.proposer or Proposer()
     acceptances = {**proposer.acceptances, entry.index: (node.id,)}
     node.state = replace(node.state, proposer=replace(proposer, acceptances=acceptances))
     node.store(
-        "accepted", entry, {"by": node.id, "why": why, **unheeded, **node.owner(entry.ballot)}
+        "accepted", entry, {"by": node.id, "why": why, **bug_data, **node.owner_data(entry.ballot)}
     )
     if node.is_majority((node.id,)):
-        tell_chosen(node, entry.index)
+        note_chosen(node, entry.index)
 
 
 def receive_accept(node: Core, source: NodeId, request: Accept) -> None:
@@ -68,8 +70,8 @@ def receive_accept(node: Core, source: NodeId, request: Accept) -> None:
     if request.ballot < persistent.promised and bugs.ACCEPT_BELOW_PROMISE not in node.bugs:
         node.send(source, Accepted(persistent.promised, accepted=False))
         return
-    broken = persistent.promised if request.ballot < persistent.promised else None
-    node.heed(source, leads=True)
+    broken_promise = persistent.promised if request.ballot < persistent.promised else None
+    node.defer_to(source, leads=True)
     for entry in request.entries:
         slots = node.state.persistent.slots
         if entry.index > slots.snapshot.last_index and slots.entry(entry.index) != entry:
@@ -77,16 +79,16 @@ def receive_accept(node: Core, source: NodeId, request: Accept) -> None:
     accepted = tuple(entry.index for entry in request.entries)
     lacks = None
     if request.chosen is not None:
-        lacks = learning.hear_chosen(node, request.ballot, request.chosen)
-    node.send(source, Accepted(request.ballot, True, accepted, lacks, broken))
+        lacks = learning.follow_leader_commit(node, request.ballot, request.chosen)
+    node.send(source, Accepted(request.ballot, True, accepted, lacks, broken_promise))
 
 
-def counts(node: Core, reply: Accepted) -> bool:
+def is_current_acceptance(node: Core, reply: Accepted) -> bool:
     """Return whether a reply is an acceptance in the node's current ballot."""
     return reply.accepted and reply.ballot == node.ballot
 
 
-def count(node: Core, source: NodeId, reply: Accepted) -> None:
+def count_acceptance(node: Core, source: NodeId, reply: Accepted) -> None:
     """Count an Accepted reply. A value is chosen once a majority accepts it in one ballot."""
     proposer = node.state.proposer
     if proposer is None:
@@ -107,11 +109,11 @@ def count(node: Core, source: NodeId, reply: Accepted) -> None:
             },
             replace(node.state, proposer=proposer),
         )
-        if len(acceptors) == node.needed:
-            tell_chosen(node, index)
+        if len(acceptors) == node.quorum_size:
+            note_chosen(node, index)
 
 
-def tell_chosen(node: Core, index: Index) -> None:
+def note_chosen(node: Core, index: Index) -> None:
     """Emit the event that a majority has accepted the value in slot `index`."""
     proposer = node.state.proposer
     assert proposer is not None

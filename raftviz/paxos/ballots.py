@@ -8,15 +8,15 @@ from __future__ import annotations
 
 Ballot = int
 
-PLACES = 10
+BALLOT_BASE = 10
 
 
-def place_of(ballot: Ballot) -> int:
+def proposer_position(ballot: Ballot) -> int:
     """Return the 1-based position of the proposer that owns a ballot."""
-    return ballot % PLACES
+    return ballot % BALLOT_BASE
 
 
-def next_ballot(place: int, promised: Ballot) -> Ballot:
-    """Return the smallest ballot above `promised` for the proposer at the 1-based position `place`."""
-    ballot = max(promised - promised % PLACES, PLACES) + place
-    return ballot if ballot > promised else ballot + PLACES
+def next_ballot(position: int, promised: Ballot) -> Ballot:
+    """Return the smallest ballot above `promised` for the proposer at the 1-based position `position`."""
+    ballot = max(promised - promised % BALLOT_BASE, BALLOT_BASE) + position
+    return ballot if ballot > promised else ballot + BALLOT_BASE

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from raftviz.protocols.bugs import Mistakes
+from raftviz.protocols.bugs import BugTable
 from raftviz.protocols.replica import MAJORITY_MINUS_ONE
 
 FORGET_PROMISE: Final = "forget-promise"
@@ -26,7 +26,7 @@ LEAVE_GAP: Final = "leave-gap"
 RETRY_TWICE: Final = "retry-twice"
 STALE_LOCAL_READ: Final = "stale-local-read"
 
-OF_A_DECISION: Final[Mistakes] = {
+SINGLE_DECREE_BUGS: Final[BugTable] = {
     FORGET_PROMISE: (
         "Promise kept",
         "A promise is kept in memory alone, and a restart forgets it (Paxos Made Simple §2.5).",
@@ -64,8 +64,8 @@ OF_A_DECISION: Final[Mistakes] = {
 }
 """Injectable bugs for single-decree Paxos."""
 
-OF_A_LOG: Final[Mistakes] = {
-    **OF_A_DECISION,
+MULTI_PAXOS_BUGS: Final[BugTable] = {
+    **SINGLE_DECREE_BUGS,
     KEEP_LEADING: (
         "One value per ballot",
         "A leader that hears of a higher ballot goes on leading in it, as if it were its own.",

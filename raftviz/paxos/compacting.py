@@ -7,7 +7,7 @@ from raftviz.paxos.core import Core
 from raftviz.paxos.slots import Snapshot
 
 
-def take(node: Core) -> None:
+def take_snapshot(node: Core) -> None:
     """Snapshot the state machine and discard the slots that the snapshot covers.
 
     Raises CommandError if there is nothing to compact.
@@ -22,5 +22,5 @@ def take(node: Core) -> None:
     node.note(
         "snapshot_taken",
         {"index": index, "term": entry.ballot, "why": "asked"},
-        node.with_slots(slots.resting_on(snapshot)),
+        node.with_slots(slots.with_snapshot(snapshot)),
     )

@@ -12,8 +12,8 @@ from dataclasses import replace
 from typing import Any, ClassVar
 
 from raftviz.paxos import bugs
-from raftviz.paxos.ballots import Ballot, place_of
-from raftviz.paxos.slots import Entry, Index, Slots, filled
+from raftviz.paxos.ballots import Ballot, proposer_position
+from raftviz.paxos.slots import Entry, Index, Slots, build_slots
 from raftviz.paxos.state import NodeState, PersistentState, Role
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.machine import ClientSession
@@ -28,7 +28,7 @@ class Core(Replica[NodeState]):
 
     __slots__ = ()
 
-    AT_REST: ClassVar[Role]
+    IDLE_ROLE: ClassVar[Role]
     """The role of a node that is not running a ballot of its own."""
 
     @abstractmethod
@@ -36,17 +36,17 @@ class Core(Replica[NodeState]):
         """Start phase 2, after a majority has promised the node's ballot."""
 
     @abstractmethod
-    def give_up(self, why: str) -> None:
+    def abandon_ballot(self, why: str) -> None:
         """Abandon the node's own ballot, because it has promised a higher one."""
 
     @abstractmethod
-    def heed(self, proposer: NodeId, leads: bool) -> None:
+    def defer_to(self, proposer: NodeId, leads: bool) -> None:
         """Defer to another proposer's ballot. `leads` is true if a majority has promised it."""
 
     # Ballots.
 
     @property
-    def place(self) -> int:
+    def position(self) -> int:
         """The node's 1-based position among the members, which is the last digit of its ballots."""
         return 1 if bugs.SHARED_BALLOTS in self.bugs else self.members.index(self.id) + 1
 
@@ -54,11 +54,15 @@ class Core(Replica[NodeState]):
     def ballot(self) -> Ballot:
         """The node's own active ballot, which is the last one it promised unless a bug is injected."""
         proposer = self.state.proposer
-        return proposer.closed if proposer and proposer.closed else self.state.persistent.promised
+        return (
+            proposer.stale_ballot
+            if proposer and proposer.stale_ballot
+            else self.state.persistent.promised
+        )
 
-    def owner(self, ballot: Ballot) -> dict[str, NodeId]:
+    def owner_data(self, ballot: Ballot) -> dict[str, NodeId]:
         """Return event data naming the ballot's owner, if a bug made this node borrow it."""
-        owner = self.members[place_of(ballot) - 1]
+        owner = self.members[proposer_position(ballot) - 1]
         return {} if owner == self.id else {"owner": owner}
 
     # Acceptor state.
@@ -71,7 +75,7 @@ class Core(Replica[NodeState]):
                 (entry.ballot for entry in slots.since(1)), default=slots.snapshot.last_ballot
             )
         if bugs.FORGET_ACCEPTANCE in self.bugs:
-            slots = filled(slots.snapshot, slots.since(1)[:-1])
+            slots = build_slots(slots.snapshot, slots.since(1)[:-1])
         left_out = bugs.FORGET_ACCEPTANCE if slots.last_index < persistent.slots.last_index else ""
         if promised < persistent.promised:
             left_out = bugs.FORGET_PROMISE
@@ -86,11 +90,11 @@ class Core(Replica[NodeState]):
                 "from": persistent.promised,
                 "to": ballot,
                 "by": by,
-                **(self.owner(ballot) if by == self.id else {}),
+                **(self.owner_data(ballot) if by == self.id else {}),
             },
             replace(self.state, persistent=PersistentState(ballot, persistent.slots)),
         )
-        self.know_leader(None)
+        self.set_leader(None)
 
     def store(self, kind: str, entry: Entry, data: Mapping[str, Any]) -> None:
         """Store an entry in its slot and emit an event of `kind`, "accepted" or "learned"."""
@@ -115,9 +119,9 @@ class Core(Replica[NodeState]):
         """Return the entry stored in slot `index`, or None if there is none."""
         return self.state.persistent.slots.entry(index)
 
-    def is_repeated(self, entry: Any, known: ClientSession) -> bool:
+    def is_duplicate(self, entry: Any, session: ClientSession) -> bool:
         """Return whether the client's session shows that the entry's command was already executed."""
-        return bugs.RETRY_TWICE not in self.bugs and super().is_repeated(entry, known)
+        return bugs.RETRY_TWICE not in self.bugs and super().is_duplicate(entry, session)
 
     def become(self, role: Role, why: str, state: NodeState) -> None:
         """Switch to `state` with the given role, and emit an event if the role changed."""
@@ -130,6 +134,6 @@ class Core(Replica[NodeState]):
             "term": state.persistent.promised,
             "why": why,
         }
-        if state.proposer is not None and state.proposer.closed:
-            data |= {"term": state.proposer.closed, "promised": state.persistent.promised}
+        if state.proposer is not None and state.proposer.stale_ballot:
+            data |= {"term": state.proposer.stale_ballot, "promised": state.persistent.promised}
         self.note("role_changed", data, replace(state, role=role))

@@ -14,21 +14,21 @@ from raftviz.paxos.ballots import Ballot
 from raftviz.paxos.messages import Accept, Accepted, Learn, Learned
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.slots import Entry
-from raftviz.paxos.state import Role, Waiting
+from raftviz.paxos.state import PendingRequest, Role
 from raftviz.protocols.base import ClientRequest, Effect, NodeId
-from raftviz.protocols.machine import ClientSession, command_of, execute
+from raftviz.protocols.machine import ClientSession, execute, to_command
 from raftviz.protocols.server import ELECTION, HEARTBEAT
 
 SLOT = 1
 """Index of the log's only slot."""
 
 
-class DecisionNode(PaxosNode):
+class SingleDecreeNode(PaxosNode):
     """The single-decree Paxos node that the simulator drives. Inputs return their effects in order."""
 
     __slots__ = ()
 
-    AT_REST: ClassVar[Role] = Role.ACCEPTOR
+    IDLE_ROLE: ClassVar[Role] = Role.ACCEPTOR
 
     def start(self) -> list[Effect]:
         """Start the node. It sets no timers, because an acceptor only responds to messages."""
@@ -36,14 +36,14 @@ class DecisionNode(PaxosNode):
 
     def timer(self, name: str) -> list[Effect]:
         """Handle a timeout: retry a stalled proposal, or resend the chosen value to learners."""
-        if name == ELECTION and self.is_open:
+        if name == ELECTION and self.has_pending_request:
             preparing.prepare(self, None, "again")
         elif name == HEARTBEAT:
-            self._tell()
+            self._announce_chosen()
         return self.take_effects()
 
     @property
-    def is_open(self) -> bool:
+    def has_pending_request(self) -> bool:
         """Whether a client is waiting at this node for a value to be chosen."""
         return bool(self.state.waiting) and not self.state.volatile.commit_index
 
@@ -52,50 +52,50 @@ class DecisionNode(PaxosNode):
         proposer = self.state.proposer
         assert proposer is not None
         ballot = self.ballot
-        found = accepting.bound_to(self, proposer.promises.values(), SLOT)
+        found = accepting.entry_to_adopt(self, proposer.promises.values(), SLOT)
         if found is None:
-            self._answer_reads(ballot)
+            self._reply_to_reads(ballot)
         command = next((each.command for each in self.state.waiting if each.command), None)
         if command is not None and (found is None or bugs.OWN_VALUE_FIRST in self.bugs):
             entry, why = Entry(ballot, SLOT, command), "client"
         elif found is not None:
-            entry, why = found.under(ballot), "reported"
+            entry, why = found.with_ballot(ballot), "reported"
         else:
-            self._rest("nothing_to_propose")
+            self._become_acceptor("nothing_to_propose")
             if self.state.waiting:
                 preparing.prepare(self, None, "client")
             return
-        unheeded = accepting.unheeded(proposer.promises.values(), entry)
+        bug_data = accepting.ignored_report_data(proposer.promises.values(), entry)
         proposing = replace(self.state, proposer=replace(proposer, promises={}))
         self.become(Role.PROPOSING, "promises", proposing)
-        accepting.propose(self, entry, why, unheeded)
+        accepting.propose(self, entry, why, bug_data)
         for peer in self.peers:
             self.send(peer, Accept(ballot, (entry,)))
-        self._conclude()
+        self._finish_if_chosen()
 
     def receive_accepted(self, source: NodeId, reply: Accepted) -> None:
         """Count an acceptance of the node's ballot, and finish if it completes a majority."""
-        if self.state.role is Role.PROPOSING and accepting.counts(self, reply):
+        if self.state.role is Role.PROPOSING and accepting.is_current_acceptance(self, reply):
             # a proposer that is making progress must not preempt itself
             self.restart_election_timer()
-            accepting.count(self, source, reply)
-            self._conclude()
+            accepting.count_acceptance(self, source, reply)
+            self._finish_if_chosen()
 
-    def _conclude(self) -> None:
+    def _finish_if_chosen(self) -> None:
         """Apply the value and announce it to all peers, if a majority has accepted it."""
         proposer = self.state.proposer
         if proposer is None or not self.is_majority(proposer.acceptances[SLOT]):
             return
-        self.state = replace(self.state, untold=self.peers)
+        self.state = replace(self.state, unacknowledged=self.peers)
         self.set_commit_index(SLOT, "chosen")
-        self._tell()
+        self._announce_chosen()
 
-    def _tell(self) -> None:
+    def _announce_chosen(self) -> None:
         """Send the chosen value to every peer that has not acknowledged it."""
         persistent = self.state.persistent
-        for peer in self.state.untold:
+        for peer in self.state.unacknowledged:
             self.send(peer, Learn(persistent.promised, persistent.slots.since(SLOT)))
-        if self.state.untold:
+        if self.state.unacknowledged:
             self.restart_heartbeat_timer()
 
     def receive_learn(self, source: NodeId, message: Learn) -> None:
@@ -105,25 +105,25 @@ class DecisionNode(PaxosNode):
 
     def receive_learned(self, source: NodeId) -> None:
         """Record that `source` knows the chosen value, and stop retransmitting once all peers do."""
-        untold = tuple(peer for peer in self.state.untold if peer != source)
-        if untold != self.state.untold:
-            self.state = replace(self.state, untold=untold)
-            if not untold:
+        unacknowledged = tuple(peer for peer in self.state.unacknowledged if peer != source)
+        if unacknowledged != self.state.unacknowledged:
+            self.state = replace(self.state, unacknowledged=unacknowledged)
+            if not unacknowledged:
                 self.cancel_timer(HEARTBEAT)
 
-    def _rest(self, why: str) -> None:
+    def _become_acceptor(self, why: str) -> None:
         """Return to the acceptor role and cancel the retry timer."""
         self.become(Role.ACCEPTOR, why, replace(self.state, proposer=None))
         self.cancel_timer(ELECTION)
 
-    def give_up(self, why: str) -> None:
+    def abandon_ballot(self, why: str) -> None:
         """Abandon the node's ballot and retry after a random timeout. Its clients keep waiting."""
         self.become(Role.ACCEPTOR, why, replace(self.state, proposer=None))
         self.restart_election_timer()
 
-    def heed(self, proposer: NodeId, leads: bool) -> None:
+    def defer_to(self, proposer: NodeId, leads: bool) -> None:
         """Postpone the next retry while another proposer is active, to avoid dueling proposers."""
-        if self.is_open:
+        if self.has_pending_request:
             self.restart_election_timer()
 
     def request(self, request: ClientRequest) -> list[Effect]:
@@ -133,57 +133,57 @@ class DecisionNode(PaxosNode):
         """
         operation = request.operation
         client, serial = request.client, request.serial
-        reads = operation["op"] == "read"
+        is_read = operation["op"] == "read"
         known = self.state.volatile.commit_index
-        if reads and (operation.get("mode") == "local" or known):
+        if is_read and (operation.get("mode") == "local" or known):
             why = "chosen" if known else "local"
-            self.answer_read(client, serial, operation["key"], why)
+            self.reply_to_read(client, serial, operation["key"], why)
             return self.take_effects()
         waiting = (
-            Waiting(client, serial, None, operation["key"])
-            if reads
-            else Waiting(client, serial, command_of(operation))
+            PendingRequest(client, serial, None, operation["key"])
+            if is_read
+            else PendingRequest(client, serial, to_command(operation))
         )
-        waiting = replace(waiting, since=self.state.persistent.promised)
+        waiting = replace(waiting, promised_at_arrival=self.state.persistent.promised)
         self.state = replace(self.state, waiting=(*self.state.waiting, waiting))
         if self.state.volatile.commit_index:
-            self._answer_all()
+            self._reply_to_all()
         elif self.state.role is Role.ACCEPTOR:
             preparing.prepare(self, None, "client")
         return self.take_effects()
 
-    def answer_clients(self, entry: Entry, result: ClientSession) -> None:
+    def reply_to_clients(self, entry: Entry, result: ClientSession) -> None:
         """Stop proposing and reply to all waiting clients, now that the chosen value is applied."""
-        self._rest("chosen")
-        self._answer_all()
+        self._become_acceptor("chosen")
+        self._reply_to_all()
 
-    def _answer_all(self) -> None:
+    def _reply_to_all(self) -> None:
         """Reply to every waiting client. A write succeeds only if its command is the chosen one."""
         waiting, self.state = self.state.waiting, replace(self.state, waiting=())
         chosen = self.state.persistent.slots.entry(SLOT)
         assert chosen is not None
         for each in waiting:
             if each.key is not None:
-                self.answer_read(each.client, each.serial, each.key, "chosen")
+                self.reply_to_read(each.client, each.serial, each.key, "chosen")
             elif each.command == chosen.command:
-                _, done, value = execute(chosen.command, {})
-                self.answer_result(each.client, each.serial, ClientSession(0, done, value))
+                _, succeeded, value = execute(chosen.command, {})
+                self.reply_with_result(each.client, each.serial, ClientSession(0, succeeded, value))
             else:
                 self.reply(each.client, each.serial, "failed", why="different_value")
 
-    def _answer_reads(self, ballot: Ballot) -> None:
+    def _reply_to_reads(self, ballot: Ballot) -> None:
         """Reply to pending reads that no value is chosen, after a majority reported no acceptances.
 
         That only proves nothing was chosen when `ballot` started, so later reads wait for the next
         ballot.
         """
-        left = []
+        remaining = []
         for each in self.state.waiting:
-            if each.key is not None and each.since < ballot:
-                self.answer_read(each.client, each.serial, each.key, "nothing_chosen")
+            if each.key is not None and each.promised_at_arrival < ballot:
+                self.reply_to_read(each.client, each.serial, each.key, "nothing_chosen")
             else:
-                left.append(each)
-        self.state = replace(self.state, waiting=tuple(left))
+                remaining.append(each)
+        self.state = replace(self.state, waiting=tuple(remaining))
 
     def order(self, name: str, argument: Any) -> list[Effect]:
         """Raise ValueError, because single-decree Paxos has no admin commands."""

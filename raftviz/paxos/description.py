@@ -17,34 +17,34 @@ from raftviz.protocols.description import (
 )
 from raftviz.protocols.server import ELECTION, HEARTBEAT
 
-MESSAGES = {"Prepare": Purpose.ASKS, "Accept": Purpose.TELLS, "Learn": Purpose.REPAIRS}
+MESSAGES = {"Prepare": Purpose.CAMPAIGN, "Accept": Purpose.REPLICATE, "Learn": Purpose.CATCH_UP}
 READ_MODES = ("linearizable", "local")
 
 PAXOS = Description(
     name=PaxosRules.NAME,
     roles=(
-        Role(PaxosRole.ACCEPTOR.value, RoleKind.LISTENING),
-        Role(PaxosRole.PREPARING.value, RoleKind.ASKING, counts="promises"),
-        Role(PaxosRole.PROPOSING.value, RoleKind.ASKING, counts="acceptances"),
+        Role(PaxosRole.ACCEPTOR.value, RoleKind.PASSIVE),
+        Role(PaxosRole.PREPARING.value, RoleKind.CAMPAIGNING, tally_field="promises"),
+        Role(PaxosRole.PROPOSING.value, RoleKind.CAMPAIGNING, tally_field="acceptances"),
     ),
     messages=MESSAGES,
-    answers=tuple(MESSAGES),
+    replies=tuple(MESSAGES),
     timers=(ELECTION, HEARTBEAT),
-    orders=(),
+    admin_commands=(),
     read_modes=READ_MODES,
     options=PaxosRules.OPTIONS,
     owned_terms=True,
-    one_decision=True,
-    offered=(),
+    single_decree=True,
+    offered_options=(),
     fields=view.FIELDS,
     disk=view.DISK,
-    mistakes=PaxosRules.MISTAKES,
-    corrected=(),
-    explains=True,
+    bugs=PaxosRules.BUGS,
+    fixed_bugs=(),
+    explains_waits=True,
     moments=(Moment.BALLOT, *COMMON_MOMENTS),
-    phrases="paxos.",
-    judged_by="paxos",
-    rules=PaxosRules.of,
+    phrase_prefix="paxos.",
+    check_suite="paxos",
+    rules=PaxosRules.create,
 )
 """Single-decree Paxos."""
 
@@ -52,17 +52,17 @@ MULTIPAXOS = replace(
     PAXOS,
     name=MultiPaxosRules.NAME,
     roles=(
-        Role(PaxosRole.FOLLOWER.value, RoleKind.LISTENING),
-        Role(PaxosRole.PREPARING.value, RoleKind.ASKING, counts="promises"),
+        Role(PaxosRole.FOLLOWER.value, RoleKind.PASSIVE),
+        Role(PaxosRole.PREPARING.value, RoleKind.CAMPAIGNING, tally_field="promises"),
         Role(PaxosRole.LEADER.value, RoleKind.LEADING),
     ),
-    answers=("Prepare", "Accept"),
-    orders=tuple(multi.ORDERS),
+    replies=("Prepare", "Accept"),
+    admin_commands=tuple(multi.ADMIN_COMMANDS),
     heartbeat="Accept",
-    one_decision=False,
+    single_decree=False,
     moments=(Moment.ROLE, Moment.BALLOT, *COMMON_MOMENTS),
     options=MultiPaxosRules.OPTIONS,
-    mistakes=MultiPaxosRules.MISTAKES,
-    rules=MultiPaxosRules.of,
+    bugs=MultiPaxosRules.BUGS,
+    rules=MultiPaxosRules.create,
 )
 """Multi-Paxos: a log of decisions with a leader."""

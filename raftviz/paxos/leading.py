@@ -17,7 +17,7 @@ from raftviz.protocols.machine import Noop
 from raftviz.protocols.server import ELECTION
 
 
-def lead(node: Core) -> None:
+def become_leader(node: Core) -> None:
     """Become leader after a majority has promised, and recover the log.
 
     The leader learns the values that any acceptor knows are chosen, re-proposes later accepted
@@ -37,35 +37,35 @@ def lead(node: Core) -> None:
     last = max((entry.index for promise in promises for entry in promise.entries), default=0)
     dropped = empty = 0
     for index in range(volatile.commit_index + 1, last + 1):
-        found = accepting.bound_to(node, promises, index)
+        found = accepting.entry_to_adopt(node, promises, index)
         if found is not None:
             moved = replace(found, index=index - dropped)
-            wrong = (
+            bug_data = (
                 {"movedFrom": index}
                 if dropped
                 else {"emptySlot": empty}
                 if empty
-                else accepting.unheeded(promises, found)
+                else accepting.ignored_report_data(promises, found)
             )
-            accepting.propose(node, moved.under(node.ballot), "reported", wrong)
+            accepting.propose(node, moved.with_ballot(node.ballot), "reported", bug_data)
         elif bugs.DROP_GAP in node.bugs:
             dropped += 1
         elif bugs.LEAVE_GAP in node.bugs:
             empty = empty or index
         else:
             accepting.propose(node, Entry(node.ballot, index, Noop()), "gap")
-    advance(node)
-    repeat(node)
+    advance_commit_index(node)
+    send_heartbeats(node)
 
 
-def repeat(node: Core) -> None:
+def send_heartbeats(node: Core) -> None:
     """Send each peer a heartbeat with the open slots that it has not accepted yet."""
     for peer in node.peers:
-        send_accept(node, peer, unaccepted(node, peer))
+        send_accept(node, peer, unaccepted_entries(node, peer))
     node.restart_heartbeat_timer()
 
 
-def unaccepted(node: Core, peer: NodeId) -> tuple[Entry, ...]:
+def unaccepted_entries(node: Core, peer: NodeId) -> tuple[Entry, ...]:
     """Return the entries in open slots whose acceptance `peer` has not acknowledged."""
     proposer = node.state.proposer
     acceptances = proposer.acceptances if proposer else {}
@@ -79,7 +79,7 @@ def send_accept(node: Core, peer: NodeId, entries: tuple[Entry, ...]) -> None:
     node.send(peer, Accept(node.ballot, entries, state.volatile.commit_index))
 
 
-def next_free(node: Core) -> Index:
+def next_free_slot(node: Core) -> Index:
     """Return the index of the slot after the last occupied one."""
     if bugs.DROP_GAP in node.bugs and node.state.proposer is not None:
         return max((node.state.volatile.commit_index, *node.state.proposer.acceptances)) + 1
@@ -90,24 +90,24 @@ def propose(
     node: Core, command: Command, why: str, client: str | None = None, serial: int = 0
 ) -> None:
     """Propose a command in the next free slot, without waiting for earlier slots to be chosen."""
-    entry = Entry(node.ballot, next_free(node), command, client, serial)
+    entry = Entry(node.ballot, next_free_slot(node), command, client, serial)
     accepting.propose(node, entry, why)
     for peer in node.peers:
         send_accept(node, peer, (entry,))
-    advance(node)
+    advance_commit_index(node)
 
 
 def receive_accepted(node: Core, source: NodeId, reply: Accepted) -> None:
     """Count an acceptance of the leader's ballot, and send any chosen values the acceptor lacks."""
-    if node.state.role is not Role.LEADER or not accepting.counts(node, reply):
+    if node.state.role is not Role.LEADER or not accepting.is_current_acceptance(node, reply):
         return
-    accepting.count(node, source, reply)
-    advance(node)
-    if reply.lacks is not None:
-        teach(node, source, reply.lacks)
+    accepting.count_acceptance(node, source, reply)
+    advance_commit_index(node)
+    if reply.first_missing is not None:
+        send_chosen(node, source, reply.first_missing)
 
 
-def advance(node: Core) -> None:
+def advance_commit_index(node: Core) -> None:
     """Advance the leader's commit index over consecutive chosen slots, and apply them in order."""
     proposer = node.state.proposer
     assert proposer is not None
@@ -120,12 +120,12 @@ def advance(node: Core) -> None:
         while index < max(chosen, default=0) and node.entry(index + 1) is not None:
             index, why = index + 1, "over_gap"
     if index > node.state.volatile.commit_index:
-        left = {slot: by for slot, by in proposer.acceptances.items() if slot > index}
-        node.state = replace(node.state, proposer=replace(proposer, acceptances=left))
+        remaining = {slot: by for slot, by in proposer.acceptances.items() if slot > index}
+        node.state = replace(node.state, proposer=replace(proposer, acceptances=remaining))
         node.set_commit_index(index, why)
 
 
-def teach(node: Core, source: NodeId, first: Index) -> None:
+def send_chosen(node: Core, source: NodeId, first: Index) -> None:
     """Send a peer the chosen values from slot `first` onward, with the snapshot if needed."""
     persistent, chosen = node.state.persistent, node.state.volatile.commit_index
     slots = persistent.slots

@@ -11,7 +11,7 @@ from raftviz.paxos.slots import Entry, Index, Snapshot
 from raftviz.protocols.base import NodeId
 
 
-def is_the_chosen(entry: Entry | None, ballot: Ballot) -> bool:
+def is_chosen_value(entry: Entry | None, ballot: Ballot) -> bool:
     """Return whether a local entry is certain to hold the value that a leader reports chosen.
 
     It is only if it was accepted in that leader's `ballot`, because an older value may have lost.
@@ -19,26 +19,26 @@ def is_the_chosen(entry: Entry | None, ballot: Ballot) -> bool:
     return entry is not None and entry.ballot == ballot
 
 
-def hear_chosen(node: Core, ballot: Ballot, chosen: Index) -> Index | None:
+def follow_leader_commit(node: Core, ballot: Ballot, chosen: Index) -> Index | None:
     """Commit slots up to the leader's commit index `chosen`, while the local values are certain.
 
     Return the first slot whose value is uncertain, or None if all were committed.
     """
     known = node.state.volatile.commit_index
     slots = node.state.persistent.slots
-    sure = known
+    certain = known
     trusts = bugs.TRUST_CHOSEN_INDEX in node.bugs
     why = "leader_chosen"
-    while sure < chosen:
-        entry = slots.entry(sure + 1)
-        if not is_the_chosen(entry, ballot):
+    while certain < chosen:
+        entry = slots.entry(certain + 1)
+        if not is_chosen_value(entry, ballot):
             if not trusts or entry is None:
                 break
             why = "trusted"
-        sure += 1
-    if sure > known:
-        node.set_commit_index(sure, why)
-    return sure + 1 if sure < chosen else None
+        certain += 1
+    if certain > known:
+        node.set_commit_index(certain, why)
+    return certain + 1 if certain < chosen else None
 
 
 def heavier(held: Entry | None, learned: Entry) -> Entry:
@@ -57,7 +57,7 @@ def learn(
     Learning is not accepting, so the entries' ballots may be below the promised ballot.
     """
     if snapshot is not None and snapshot.last_index > node.state.volatile.commit_index:
-        install(node, source, snapshot)
+        install_snapshot(node, source, snapshot)
     known = node.state.volatile.commit_index
     for entry in entries:
         slots = node.state.persistent.slots
@@ -72,8 +72,10 @@ def learn(
         node.set_commit_index(known, "learned")
 
 
-def install(node: Core, source: NodeId, snapshot: Snapshot) -> None:
+def install_snapshot(node: Core, source: NodeId, snapshot: Snapshot) -> None:
     """Install a snapshot, replacing the slots it covers and the state machine."""
-    slots = node.state.persistent.slots.resting_on(snapshot)
+    slots = node.state.persistent.slots.with_snapshot(snapshot)
     kept = slots.last_index - snapshot.last_index
-    node.install(source, snapshot.last_ballot, snapshot.applied, kept, node.with_slots(slots))
+    node.install_snapshot(
+        source, snapshot.last_ballot, snapshot.applied, kept, node.with_slots(slots)
+    )

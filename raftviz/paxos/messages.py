@@ -105,9 +105,9 @@ class Accepted:
     ballot: Ballot
     accepted: bool
     slots: tuple[Index, ...] = ()
-    lacks: Index | None = None
+    first_missing: Index | None = None
     """The first slot that the leader reports chosen but whose value the sender is unsure of."""
-    broken: Ballot | None = None
+    broken_promise: Ballot | None = None
     """The higher promised ballot, if an injected bug made the sender accept despite it."""
 
     @property
@@ -119,8 +119,8 @@ class Accepted:
         """Return all fields except the ballot, in wire format."""
         if not self.accepted:
             return {"accepted": False}
-        lacks = {} if self.lacks is None else {"lacks": self.lacks}
-        broken = {} if self.broken is None else {"promised": self.broken}
+        lacks = {} if self.first_missing is None else {"lacks": self.first_missing}
+        broken = {} if self.broken_promise is None else {"promised": self.broken_promise}
         return {"accepted": True, "slots": list(self.slots), **lacks, **broken}
 
 

@@ -10,12 +10,12 @@ from raftviz.paxos import bugs, compacting, leading, preparing
 from raftviz.paxos.core import Core
 from raftviz.paxos.messages import Accepted
 from raftviz.paxos.node import PaxosNode
-from raftviz.paxos.state import Role, Waiting
+from raftviz.paxos.state import PendingRequest, Role
 from raftviz.protocols.base import ClientRequest, Effect, NodeId
-from raftviz.protocols.machine import Noop, command_of
+from raftviz.protocols.machine import Noop, to_command
 from raftviz.protocols.server import ELECTION, HEARTBEAT
 
-ORDERS: Mapping[str, Callable[[Core], None]] = {"snapshot": compacting.take}
+ADMIN_COMMANDS: Mapping[str, Callable[[Core], None]] = {"snapshot": compacting.take_snapshot}
 
 
 class MultiPaxosNode(PaxosNode):
@@ -23,7 +23,7 @@ class MultiPaxosNode(PaxosNode):
 
     __slots__ = ()
 
-    AT_REST: ClassVar[Role] = Role.FOLLOWER
+    IDLE_ROLE: ClassVar[Role] = Role.FOLLOWER
 
     def start(self) -> list[Effect]:
         """Start the election timer, so that the node runs phase 1 if it hears from no leader."""
@@ -39,33 +39,33 @@ class MultiPaxosNode(PaxosNode):
         if name == ELECTION:
             preparing.prepare(self, self.state.volatile.commit_index + 1, "no_leader")
         elif name == HEARTBEAT:
-            leading.repeat(self)
+            leading.send_heartbeats(self)
         return self.take_effects()
 
     def propose(self) -> None:
         """Become leader. Phase 1 is not repeated for as long as this ballot lasts."""
-        leading.lead(self)
+        leading.become_leader(self)
 
-    def give_up(self, why: str) -> None:
+    def abandon_ballot(self, why: str) -> None:
         """Step down to follower.
 
         A leader fails its pending reads and reports an unknown outcome for its pending writes,
         which a later leader may still get chosen.
         """
-        led = self.state.role is Role.LEADER
+        was_leader = self.state.role is Role.LEADER
         waiting = self.state.waiting
         self.become(Role.FOLLOWER, why, replace(self.state, proposer=None, waiting=()))
-        if led:
+        if was_leader:
             self.cancel_timer(HEARTBEAT)
             for each in waiting:
                 outcome = "unknown" if each.key is None else "failed"
                 self.reply(each.client, each.serial, outcome, why="stepped_down")
             self.restart_election_timer()
 
-    def heed(self, proposer: NodeId, leads: bool) -> None:
+    def defer_to(self, proposer: NodeId, leads: bool) -> None:
         """Restart the election timer, and record `proposer` as the leader if `leads` is true."""
         if leads:
-            self.know_leader(proposer)
+            self.set_leader(proposer)
         self.restart_election_timer()
 
     def request(self, request: ClientRequest) -> list[Effect]:
@@ -76,38 +76,40 @@ class MultiPaxosNode(PaxosNode):
         """
         operation = request.operation
         client, serial = request.client, request.serial
-        reads = operation["op"] == "read"
-        if reads and operation.get("mode") == "local":
-            self.answer_read(client, serial, operation["key"], "local")
+        is_read = operation["op"] == "read"
+        if is_read and operation.get("mode") == "local":
+            self.reply_to_read(client, serial, operation["key"], "local")
         elif self.state.role is not Role.LEADER:
             hint = self.state.volatile.leader_id
             self.reply(client, serial, "failed", why="not_leader", hint=hint)
-        elif reads and bugs.STALE_LOCAL_READ in self.bugs:
-            self.answer_read(client, serial, operation["key"], "unconfirmed")
-        elif reads:
-            self._wait(Waiting(client, serial, None, operation["key"]))
+        elif is_read and bugs.STALE_LOCAL_READ in self.bugs:
+            self.reply_to_read(client, serial, operation["key"], "unconfirmed")
+        elif is_read:
+            self._add_pending(PendingRequest(client, serial, None, operation["key"]))
             leading.propose(self, Noop(), "read")
         else:
             self._write(request)
         return self.take_effects()
 
     def _write(self, request: ClientRequest) -> None:
-        author = request.client if self.options.client_sessions else None
-        known = self.state.volatile.sessions.get(request.client) if author else None
-        repeated = known is not None and known.serial == request.serial
-        if known is not None and repeated and bugs.RETRY_TWICE not in self.bugs:
-            self.answer_result(request.client, request.serial, known)
+        session_client = request.client if self.options.client_sessions else None
+        session = self.state.volatile.sessions.get(request.client) if session_client else None
+        duplicate = session is not None and session.serial == request.serial
+        if session is not None and duplicate and bugs.RETRY_TWICE not in self.bugs:
+            self.reply_with_result(request.client, request.serial, session)
             return
-        command = command_of(request.operation)
-        self._wait(Waiting(request.client, request.serial, command))
-        leading.propose(self, command, "client", author, request.serial if author else 0)
+        command = to_command(request.operation)
+        self._add_pending(PendingRequest(request.client, request.serial, command))
+        leading.propose(
+            self, command, "client", session_client, request.serial if session_client else 0
+        )
 
-    def _wait(self, waiting: Waiting) -> None:
+    def _add_pending(self, waiting: PendingRequest) -> None:
         """Register a pending request before proposing it, since a one-node cluster chooses at once."""
-        waiting = replace(waiting, index=leading.next_free(self))
+        waiting = replace(waiting, index=leading.next_free_slot(self))
         self.state = replace(self.state, waiting=(*self.state.waiting, waiting))
 
     def order(self, name: str, argument: Any) -> list[Effect]:
-        """Run an admin command from `ORDERS`. Raises CommandError, changing nothing, if rejected."""
-        ORDERS[name](self)
+        """Run an admin command from `ADMIN_COMMANDS`. Raises CommandError, changing nothing, if rejected."""
+        ADMIN_COMMANDS[name](self)
         return self.take_effects()

@@ -55,8 +55,8 @@ class PaxosNode(Core):
         if message.ballot > self.state.persistent.promised:
             own = self.ballot
             self.raise_promise(message.ballot, source)
-            if self.state.role is not self.AT_REST and not self._goes_on(own):
-                self.give_up("higher_ballot")
+            if self.state.role is not self.IDLE_ROLE and not self._keeps_stale_ballot(own):
+                self.abandon_ballot("higher_ballot")
         match message:
             case Prepare():
                 preparing.receive_prepare(self, source, message)
@@ -72,10 +72,10 @@ class PaxosNode(Core):
                 self.receive_learned(source)
         return self.take_effects()
 
-    def _goes_on(self, ballot: Ballot) -> bool:
+    def _keeps_stale_ballot(self, ballot: Ballot) -> bool:
         """Return whether an injected bug makes the node keep using its superseded ballot."""
         proposer = self.state.proposer
         if self.state.role is Role.PREPARING and proposer and bugs.USE_CLOSED_BALLOT in self.bugs:
-            self.state = replace(self.state, proposer=replace(proposer, closed=ballot))
+            self.state = replace(self.state, proposer=replace(proposer, stale_ballot=ballot))
             return True
         return self.state.role is Role.LEADER and bugs.KEEP_LEADING in self.bugs

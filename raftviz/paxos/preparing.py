@@ -21,9 +21,9 @@ def prepare(node: Core, first: Index | None, why: str) -> None:
     The node first persists its own promise, so that it cannot reuse the ballot for another value
     after a crash.
     """
-    ballot = next_ballot(node.place, node.state.persistent.promised)
+    ballot = next_ballot(node.position, node.state.persistent.promised)
     node.raise_promise(ballot, node.id)
-    own = promise(node, first)
+    own = build_promise(node, first)
     node.become(Role.PREPARING, why, replace(node.state, proposer=Proposer({node.id: own})))
     for peer in node.peers:
         node.send(peer, Prepare(ballot, first))
@@ -32,7 +32,7 @@ def prepare(node: Core, first: Index | None, why: str) -> None:
         node.propose()
 
 
-def promise(node: Core, first: Index | None) -> Promise:
+def build_promise(node: Core, first: Index | None) -> Promise:
     """Return a Promise for the node's promised ballot, with its entries from slot `first` onward."""
     persistent = node.state.persistent
     slots = persistent.slots
@@ -53,8 +53,8 @@ def receive_prepare(node: Core, source: NodeId, request: Prepare) -> None:
     if request.ballot < promised:
         node.send(source, Promise(promised, promised=False))
         return
-    node.heed(source, leads=False)
-    node.send(source, promise(node, request.first))
+    node.defer_to(source, leads=False)
+    node.send(source, build_promise(node, request.first))
 
 
 def receive_promise(node: Core, source: NodeId, reply: Promise) -> None:

@@ -6,24 +6,24 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, ClassVar
 
 from raftviz.paxos import bugs, view, waiting
-from raftviz.paxos.decision import DecisionNode
+from raftviz.paxos.decision import SingleDecreeNode
 from raftviz.paxos.multi import MultiPaxosNode
 from raftviz.paxos.node import PaxosNode
-from raftviz.paxos.state import NodeState, PersistentState, restarted
+from raftviz.paxos.state import NodeState, PersistentState, state_after_restart
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.bugs import OPTION, Mistakes
-from raftviz.protocols.default_rules import UsualRules
+from raftviz.protocols.bugs import OPTION, BugTable
+from raftviz.protocols.default_rules import DefaultRules
 from raftviz.protocols.table import Row
 from raftviz.protocols.waits import Situation, Wait
 
 
-class MultiPaxosRules(UsualRules):
+class MultiPaxosRules(DefaultRules):
     """Multi-Paxos configured for one cluster."""
 
     NAME: ClassVar[str] = "multipaxos"
     NODE: ClassVar[type[PaxosNode]] = MultiPaxosNode
     OPTIONS: ClassVar[Sequence[str]] = ("client_sessions", OPTION)
-    MISTAKES: ClassVar[Mistakes] = bugs.OF_A_LOG
+    BUGS: ClassVar[BugTable] = bugs.MULTI_PAXOS_BUGS
 
     @staticmethod
     def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row]:
@@ -32,7 +32,9 @@ class MultiPaxosRules(UsualRules):
 
     def node(self, node_id: NodeId, durable: PersistentState | None = None) -> PaxosNode:
         """Create a fresh node, or a node that restarts from the disk contents `durable`."""
-        return self.resume(node_id, restarted(self.NODE.AT_REST, durable or PersistentState()))
+        return self.resume(
+            node_id, state_after_restart(self.NODE.IDLE_ROLE, durable or PersistentState())
+        )
 
     def newcomer(self) -> PersistentState:
         """Return the contents of an empty disk. Paxos has no command for adding a node."""
@@ -52,16 +54,16 @@ class MultiPaxosRules(UsualRules):
 
     def waits(self, situation: Situation) -> Iterable[Wait]:
         """Return everything that is blocked in `situation`, with the reason for each."""
-        return waiting.in_a_log(self.resume, situation)
+        return waiting.multi_paxos_waits(self.resume, situation)
 
 
 class PaxosRules(MultiPaxosRules):
     """Single-decree Paxos configured for one cluster."""
 
     NAME = "paxos"
-    NODE = DecisionNode
+    NODE = SingleDecreeNode
     OPTIONS = (OPTION,)
-    MISTAKES = bugs.OF_A_DECISION
+    BUGS = bugs.SINGLE_DECREE_BUGS
 
     def serves(self, state: NodeState) -> bool:
         """Return True, because any node can propose a client's command."""
@@ -69,4 +71,4 @@ class PaxosRules(MultiPaxosRules):
 
     def waits(self, situation: Situation) -> Iterable[Wait]:
         """Return everything that is blocked in `situation`, with the reason for each."""
-        return waiting.in_a_decision(self.resume, situation)
+        return waiting.single_decree_waits(self.resume, situation)

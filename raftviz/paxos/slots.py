@@ -13,13 +13,13 @@ from typing import Any
 from raftviz.paxos.ballots import Ballot
 from raftviz.protocols.base import Value
 from raftviz.protocols.machine import Cas, ClientSession, Delete, Noop, Set
-from raftviz.protocols.replica import Applied
+from raftviz.protocols.replica import AppliedState
 from raftviz.utils.immutable import immutable
 
 Index = int
 Command = Set | Delete | Cas | Noop
 
-BLOCK = 64
+BLOCK_SIZE = 64
 
 
 @immutable
@@ -40,7 +40,7 @@ class Entry:
         """The value that is proposed and chosen: the command, client and serial number."""
         return self.command, self.client, self.serial
 
-    def under(self, ballot: Ballot) -> Entry:
+    def with_ballot(self, ballot: Ballot) -> Entry:
         """Return a copy of the entry with a different ballot."""
         return Entry(ballot, self.index, self.command, self.client, self.serial)
 
@@ -62,9 +62,9 @@ class Snapshot:
     sessions: Mapping[str, ClientSession] = field(default_factory=dict)
 
     @property
-    def applied(self) -> Applied:
+    def applied(self) -> AppliedState:
         """The volatile state of a node that has applied exactly this snapshot."""
-        return Applied(self.last_index, self.last_index, self.state_machine, self.sessions)
+        return AppliedState(self.last_index, self.last_index, self.state_machine, self.sessions)
 
 
 Block = tuple[Entry | None, ...]
@@ -81,7 +81,7 @@ class Slots:
     @property
     def last_index(self) -> Index:
         """The index of the last occupied slot."""
-        rest = (len(self.blocks) - 1) * BLOCK + len(self.blocks[-1]) if self.blocks else 0
+        rest = (len(self.blocks) - 1) * BLOCK_SIZE + len(self.blocks[-1]) if self.blocks else 0
         return self.snapshot.last_index + rest
 
     def __iter__(self) -> Iterator[Entry | None]:
@@ -89,10 +89,10 @@ class Slots:
 
     def entry(self, index: Index) -> Entry | None:
         """Return the entry in slot `index`, or None if the slot is empty or was compacted."""
-        place = index - self.snapshot.last_index - 1
-        if place < 0 or index > self.last_index:
+        offset = index - self.snapshot.last_index - 1
+        if offset < 0 or index > self.last_index:
             return None
-        return self.blocks[place // BLOCK][place % BLOCK]
+        return self.blocks[offset // BLOCK_SIZE][offset % BLOCK_SIZE]
 
     def since(self, index: Index) -> tuple[Entry, ...]:
         """Return the entries from slot `index` onward, skipping gaps."""
@@ -102,26 +102,26 @@ class Slots:
 
     def with_entry(self, entry: Entry) -> Slots:
         """Return a copy with `entry` stored in its slot."""
-        number, place = divmod(entry.index - self.snapshot.last_index - 1, BLOCK)
+        number, offset = divmod(entry.index - self.snapshot.last_index - 1, BLOCK_SIZE)
         if number < 0:
             raise IndexError(entry.index)
         blocks = self.blocks
         while len(blocks) <= number:
             last = blocks[-1] if blocks else None
-            if last is not None and len(last) < BLOCK:
-                blocks = (*blocks[:-1], last + (None,) * (BLOCK - len(last)))
+            if last is not None and len(last) < BLOCK_SIZE:
+                blocks = (*blocks[:-1], last + (None,) * (BLOCK_SIZE - len(last)))
             blocks = (*blocks, ())
         block = blocks[number]
-        block += (None,) * (place - len(block))
-        block = (*block[:place], entry, *block[place + 1 :])
+        block += (None,) * (offset - len(block))
+        block = (*block[:offset], entry, *block[offset + 1 :])
         return Slots(self.snapshot, (*blocks[:number], block, *blocks[number + 1 :]))
 
-    def resting_on(self, snapshot: Snapshot) -> Slots:
+    def with_snapshot(self, snapshot: Snapshot) -> Slots:
         """Return a copy in which `snapshot` replaces the slots it covers. Later slots are retained."""
-        return filled(snapshot, self.since(snapshot.last_index + 1))
+        return build_slots(snapshot, self.since(snapshot.last_index + 1))
 
 
-def filled(snapshot: Snapshot, entries: Iterable[Entry]) -> Slots:
+def build_slots(snapshot: Snapshot, entries: Iterable[Entry]) -> Slots:
     """Build a `Slots` from a snapshot and the entries that follow it."""
     slots = Slots(snapshot)
     for entry in entries:

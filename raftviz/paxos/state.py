@@ -13,7 +13,7 @@ from raftviz.paxos.ballots import Ballot
 from raftviz.paxos.messages import Promise
 from raftviz.paxos.slots import Command, Index, Slots
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.replica import Applied
+from raftviz.protocols.replica import AppliedState
 from raftviz.utils.immutable import immutable
 
 
@@ -39,7 +39,7 @@ class PersistentState:
     promised: Ballot = 0
     """The highest ballot promised. Lower ones are rejected. For a proposer, this is its own."""
     slots: Slots = field(default_factory=Slots)
-    left_out: str = ""
+    omitted_by_bug: str = ""
     """On disk only: the name of the injected bug that left this state incomplete."""
 
 
@@ -50,12 +50,12 @@ class Proposer:
     promises: Mapping[NodeId, Promise] = field(default_factory=dict)
     acceptances: Mapping[Index, tuple[NodeId, ...]] = field(default_factory=dict)
     """The acceptors that have accepted each open slot."""
-    closed: Ballot = 0
+    stale_ballot: Ballot = 0
     """The superseded ballot that an injected bug makes the proposer keep using, or 0."""
 
 
 @immutable
-class Waiting:
+class PendingRequest:
     """A pending client request: a write of `command` or a read of `key`."""
 
     client: str
@@ -64,7 +64,7 @@ class Waiting:
     key: str | None = None
     index: Index = 0
     """Multi-Paxos: the slot in which the request was proposed."""
-    since: Ballot = 0
+    promised_at_arrival: Ballot = 0
     """Single-decree Paxos: the highest promised ballot when the request arrived."""
 
 
@@ -74,14 +74,14 @@ class NodeState:
 
     role: Role
     persistent: PersistentState = field(default_factory=PersistentState)
-    volatile: Applied = field(default_factory=Applied)
+    volatile: AppliedState = field(default_factory=AppliedState)
     proposer: Proposer | None = None
-    waiting: tuple[Waiting, ...] = ()
-    untold: tuple[NodeId, ...] = ()
+    waiting: tuple[PendingRequest, ...] = ()
+    unacknowledged: tuple[NodeId, ...] = ()
     """Single-decree Paxos: the peers that have not yet acknowledged the chosen value."""
 
 
-def restarted(role: Role, persistent: PersistentState) -> NodeState:
+def state_after_restart(role: Role, persistent: PersistentState) -> NodeState:
     """Return the state of a node that restarts from its persistent state.
 
     The node must learn again which slots are chosen, except those that its snapshot covers.

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from raftviz.paxos.slots import BLOCK, Entry, Index, Slots
+from raftviz.paxos.slots import BLOCK_SIZE, Entry, Index, Slots
 from raftviz.paxos.state import NodeState, PersistentState
 from raftviz.protocols import replica
 from raftviz.protocols.base import Change, NodeId
@@ -50,12 +50,16 @@ def _log_changes(path: Path, old_state: NodeState, new_state: NodeState) -> list
         ((*path, index - first), _slot(old.entry(index), index), None)
         for index in range(old.last_index, common, -1)
     ]
-    for number, (was, now) in enumerate(zip(old.blocks, new.blocks)):
-        if was is not now:
-            for place, (held, holds) in enumerate(zip(was, now), number * BLOCK):
-                if held != holds:
-                    index = first + place
-                    found.append(((*path, place), _slot(held, index), _slot(holds, index)))
+    for number, (previous, current) in enumerate(zip(old.blocks, new.blocks)):
+        if previous is not current:
+            for position, (old_entry, new_entry) in enumerate(
+                zip(previous, current), number * BLOCK_SIZE
+            ):
+                if old_entry != new_entry:
+                    index = first + position
+                    found.append(
+                        ((*path, position), _slot(old_entry, index), _slot(new_entry, index))
+                    )
     found += [
         ((*path, index - first), None, _slot(new.entry(index), index))
         for index in range(common + 1, new.last_index + 1)
@@ -68,15 +72,15 @@ def _acceptances(state: NodeState) -> Mapping[Index, tuple[NodeId, ...]]:
 
 
 def _changed_acceptances(path: Path, old: NodeState, new: NodeState) -> list[Change]:
-    was, now = _acceptances(old), _acceptances(new)
+    previous, current = _acceptances(old), _acceptances(new)
 
     def shown(by: Mapping[Index, tuple[NodeId, ...]], index: Index) -> list[NodeId] | None:
         return list(by[index]) if index in by else None
 
     return [
-        ((*path, str(index)), shown(was, index), shown(now, index))
-        for index in (*was, *(index for index in now if index not in was))
-        if was.get(index) != now.get(index)
+        ((*path, str(index)), shown(previous, index), shown(current, index))
+        for index in (*previous, *(index for index in current if index not in previous))
+        if previous.get(index) != current.get(index)
     ]
 
 
@@ -135,5 +139,5 @@ def disk_view(durable: PersistentState) -> dict[str, Any]:
         "lastIndex": slots.last_index,
         "lastTerm": last.ballot if last else slots.snapshot.last_ballot,
         "snapshotIndex": slots.snapshot.last_index,
-        **({"leftOut": durable.left_out} if durable.left_out else {}),
+        **({"leftOut": durable.omitted_by_bug} if durable.omitted_by_bug else {}),
     }

@@ -7,12 +7,12 @@ from typing import Any
 
 from raftviz.errors import OptionError, meant, named, shown
 
-Mistakes = Mapping[str, tuple[str, str]]
+BugTable = Mapping[str, tuple[str, str]]
 """Mapping from bug name to (the property it violates, a description of the bug)."""
 
 OPTION = "bugs"
 
-HARMLESS = frozenset(
+INVARIANT_SAFE = frozenset(
     {
         "stale-local-read",
         "retry-twice",
@@ -26,12 +26,12 @@ HARMLESS = frozenset(
 """Bugs that only corrupt client replies or stop progress. Node invariants still hold under them."""
 
 
-def do_harm(names: Iterable[str]) -> bool:
+def can_violate_invariants(names: Iterable[str]) -> bool:
     """Return whether any of the named bugs can violate a node invariant."""
-    return not HARMLESS.issuperset(names)
+    return not INVARIANT_SAFE.issuperset(names)
 
 
-def parse(value: Any, known: Mistakes, protocol: str = "") -> tuple[str, ...]:
+def parse(value: Any, known: BugTable, protocol: str = "") -> tuple[str, ...]:
     """Validate a `bugs` option value and return the bug names in the order of `known`.
 
     Raises OptionError for an invalid list or an unknown name. The error names `protocol` if given.
@@ -41,8 +41,8 @@ def parse(value: Any, known: Mistakes, protocol: str = "") -> tuple[str, ...]:
         raise OptionError(kind="bugs", where=where, value=shown(value))
     for name in value:
         if not isinstance(name, str) or name not in known:
-            facts = {"name": shown(name), **meant(name, known)}
+            params = {"name": shown(name), **meant(name, known)}
             if protocol:
-                facts["protocol"] = named("protocol", protocol)
-            raise OptionError(kind="bug.protocol" if protocol else "bug", where=where, **facts)
+                params["protocol"] = named("protocol", protocol)
+            raise OptionError(kind="bug.protocol" if protocol else "bug", where=where, **params)
     return tuple(name for name in known if name in value)

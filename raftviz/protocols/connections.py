@@ -12,18 +12,18 @@ from typing import Any
 from raftviz.protocols.base import Effect, Node, NodeId, Send
 from raftviz.protocols.server import ELECTION, HEARTBEAT
 from raftviz.protocols.waits import (
-    Asking,
-    Count,
+    CommandSequence,
+    LastRequest,
+    RawCommand,
     Reason,
-    Said,
     Situation,
+    Tally,
     Wait,
-    Way,
-    WrittenCommand,
-    said,
+    WaitPhrase,
+    phrase,
 )
 
-Letter = tuple[NodeId, NodeId, Any]
+Envelope = tuple[NodeId, NodeId, Any]
 """A message with its endpoints, as (source, target, message)."""
 
 
@@ -33,165 +33,177 @@ class Connections:
     def __init__(self, situation: Situation) -> None:
         self.situation = situation
         self._cuts = set(situation.cuts)
-        self._repairs: dict[tuple[NodeId, NodeId], Way] = {}
-        self._under_way = {
+        self._reconnect_cache: dict[tuple[NodeId, NodeId], CommandSequence] = {}
+        self._in_flight = {
             (each.source, each.target) for each in situation.travelling if each.lost is None
         }
 
     @property
-    def is_under_way(self) -> bool:
+    def has_in_flight(self) -> bool:
         """Whether any in-flight message will be delivered."""
-        return bool(self._under_way)
+        return bool(self._in_flight)
 
-    def is_up(self, server: NodeId) -> bool:
+    def is_up(self, node_id: NodeId) -> bool:
         """Return whether a node has not crashed. A paused node counts as up."""
-        return self.still(server) != "down"
+        return self.stall_reason(node_id) != "down"
 
-    def still(self, server: NodeId) -> str | None:
+    def stall_reason(self, node_id: NodeId) -> str | None:
         """Return why a node is stalled ("down", "paused" or "disk"), or None if it is running."""
-        why = self.situation.still.get(server)
+        why = self.situation.still.get(node_id)
         return why[0] if why else None
 
-    def reaches(self, source: NodeId, target: NodeId) -> bool:
+    def can_reach(self, source: NodeId, target: NodeId) -> bool:
         """Return whether `target` would receive and process a message that `source` sent now."""
         return target not in self.situation.still and (source, target) not in self._cuts
 
-    def obstacle(self, asker: NodeId, peer: NodeId) -> str:
-        """Return a code for why `asker` has not heard from `peer`.
+    def obstacle(self, sender_id: NodeId, peer: NodeId) -> str:
+        """Return a code for why `sender_id` has not heard from `peer`.
 
         The code is "down", "paused" or "disk" if the peer is stalled, "sent" or "answered" if a
         request or reply is in flight, and "cut" or "back" if the outbound or return link is cut.
-        Otherwise it is the result of `refusal`.
+        Otherwise it is the result of `rejection_reason`.
         """
-        still = self.still(peer)
-        if still is not None:
-            return still
-        if (asker, peer) in self._under_way:
+        stalled = self.stall_reason(peer)
+        if stalled is not None:
+            return stalled
+        if (sender_id, peer) in self._in_flight:
             return "sent"
-        if (peer, asker) in self._under_way:
+        if (peer, sender_id) in self._in_flight:
             return "answered"
-        if (asker, peer) in self._cuts:
+        if (sender_id, peer) in self._cuts:
             return "cut"
-        if (peer, asker) in self._cuts:
+        if (peer, sender_id) in self._cuts:
             return "back"
-        return self.refusal(asker, peer)
+        return self.rejection_reason(sender_id, peer)
 
-    def refusal(self, asker: NodeId, peer: NodeId) -> str:
-        """Return a code for why a reachable peer rejects `asker`, or "silent" if it does not.
+    def rejection_reason(self, sender_id: NodeId, peer: NodeId) -> str:
+        """Return a code for why a reachable peer rejects `sender_id`, or "silent" if it does not.
 
         Protocols override this method.
         """
         return "silent"
 
-    def obstacles(self, asker: NodeId, peers: Iterable[NodeId]) -> tuple[Said, ...]:
-        """Return phrases that explain why `asker` has not heard from each peer, grouped by cause."""
+    def explain_obstacles(
+        self, sender_id: NodeId, peers: Iterable[NodeId]
+    ) -> tuple[WaitPhrase, ...]:
+        """Return phrases that explain why `sender_id` has not heard from each peer, grouped by cause."""
         found: dict[str, list[NodeId]] = {}
         for peer in peers:
-            if peer != asker:
-                found.setdefault(self.obstacle(asker, peer), []).append(peer)
-        return tuple(of_peers(why, who, asker) for why, who in found.items() if why != "silent")
+            if peer != sender_id:
+                found.setdefault(self.obstacle(sender_id, peer), []).append(peer)
+        return tuple(
+            peers_phrase(why, group, sender_id) for why, group in found.items() if why != "silent"
+        )
 
-    def forgotten(
-        self, asker: NodeId, counted: Sequence[Count], holds: Callable[[NodeId], bool]
-    ) -> tuple[Said, ...]:
-        """Return a phrase naming peers that `asker` still counts although their disk was lost."""
-        members = {each: stands for count in counted for each, stands in count.members.items()}
-        gone = [
+    def explain_lost_replicas(
+        self, sender_id: NodeId, tallies: Sequence[Tally], holds: Callable[[NodeId], bool]
+    ) -> tuple[WaitPhrase, ...]:
+        """Return a phrase naming peers that `sender_id` still counts although their disk was lost."""
+        members = {each: status for tally in tallies for each, status in tally.members.items()}
+        lost = [
             member
-            for member, stands in members.items()
-            if stands == "counted" and member != asker and not holds(member)
+            for member, status in members.items()
+            if status == "counted" and member != sender_id and not holds(member)
         ]
-        return (said("peer.forgot", peers=gone, node=asker),) if gone else ()
+        return (phrase("peer.forgot", peers=lost, node=sender_id),) if lost else ()
 
-    def next_election(self) -> tuple[Said, ...]:
+    def explain_next_election(self) -> tuple[WaitPhrase, ...]:
         """Return a phrase saying whose election timer expires next, or that timers are manual."""
         if self.situation.by_hand:
-            return (said("timer.hand"),)
+            return (phrase("timer.hand"),)
         due = {
-            server: at
-            for (server, name), at in self.situation.due_us.items()
+            node_id: at
+            for (node_id, name), at in self.situation.due_us.items()
             if name == ELECTION and at is not None
         }
         if not due:
             return ()
         first = min(due, key=due.__getitem__)
-        return (said("timer.election", node=first, ms=milliseconds(due[first])),)
+        return (phrase("timer.election", node=first, ms=format_ms(due[first])),)
 
-    def next_heartbeat(self, sender: NodeId) -> tuple[Said, ...]:
+    def explain_next_heartbeat(self, sender: NodeId) -> tuple[WaitPhrase, ...]:
         """Return a phrase saying when `sender` sends its next heartbeat, or that timers are manual."""
         if self.situation.by_hand:
-            return (said("timer.heartbeat.hand", node=sender),)
+            return (phrase("timer.heartbeat.hand", node=sender),)
         due = self.situation.due_us.get((sender, HEARTBEAT))
         if due is None:
             return ()
-        return (said("timer.heartbeat", node=sender, ms=milliseconds(due)),)
+        return (phrase("timer.heartbeat", node=sender, ms=format_ms(due)),)
 
-    def unanswered(self, why: Callable[[Asking], Reason]) -> Iterator[Wait]:
+    def client_waits(self, why: Callable[[LastRequest], Reason]) -> Iterator[Wait]:
         """Yield a `Wait` for each client that awaits a reply, with the reason that `why` returns."""
-        for name, asking in self.situation.clients.items():
-            if asking.outcome == "waiting":
-                yield Wait(("client", name), why(asking), is_answered(name), main=True)
+        for name, request in self.situation.clients.items():
+            if request.outcome == "waiting":
+                yield Wait(("client", name), why(request), answered_predicate(name), main=True)
 
     # Suggested commands.
 
-    def revival(self, server: NodeId) -> Way:
+    def revive_commands(self, node_id: NodeId) -> CommandSequence:
         """Return the commands that restart or resume a stalled node."""
-        how = {"down": {"restart": server}, "paused": {"resume": server}}
-        why = self.situation.still.get(server, ())
-        return tuple(how.get(each, {"resume": {"disk": server}}) for each in why)
+        commands = {"down": {"restart": node_id}, "paused": {"resume": node_id}}
+        why = self.situation.still.get(node_id, ())
+        return tuple(commands.get(each, {"resume": {"disk": node_id}}) for each in why)
 
-    def repairs(self, asker: NodeId, peer: NodeId) -> Way:
-        """Return the commands that let `asker` and `peer` exchange messages again (cached)."""
-        found = self._repairs.get((asker, peer))
+    def reconnect_commands(self, sender_id: NodeId, peer: NodeId) -> CommandSequence:
+        """Return the commands that let `sender_id` and `peer` exchange messages again (cached)."""
+        found = self._reconnect_cache.get((sender_id, peer))
         if found is None:
-            found = self._repairs[asker, peer] = self._mended(asker, peer)
+            found = self._reconnect_cache[sender_id, peer] = self._build_reconnect_commands(
+                sender_id, peer
+            )
         return found
 
-    def _mended(self, asker: NodeId, peer: NodeId) -> Way:
+    def _build_reconnect_commands(self, sender_id: NodeId, peer: NodeId) -> CommandSequence:
         cut = [
             (source, target)
-            for source, target in ((asker, peer), (peer, asker))
+            for source, target in ((sender_id, peer), (peer, sender_id))
             if (source, target) in self._cuts
         ]
-        mended: list[WrittenCommand] = [
+        heals: list[RawCommand] = [
             {"heal": {"from": source, "to": target}} for source, target in cut
         ]
         if len(cut) == 2:
-            mended = [{"heal": [asker, peer]}]
-        return (*self.revival(asker), *self.revival(peer), *mended)
+            heals = [{"heal": [sender_id, peer]}]
+        return (*self.revive_commands(sender_id), *self.revive_commands(peer), *heals)
 
-    def reunion(self, asker: NodeId, counted: Sequence[Count], yes: str, also: str = "") -> Way:
-        """Return the commands that revive `asker` and connect it to a quorum of each member set.
+    def quorum_commands(
+        self, sender_id: NodeId, tallies: Sequence[Tally], wanted: str, preferred: str = ""
+    ) -> CommandSequence:
+        """Return the commands that revive `sender_id` and connect it to a quorum of each member set.
 
-        Members whose status is `yes` already count. Of the others, those that need the fewest
-        commands are chosen. Ties go to members whose status is `also`, then to members that are up.
+        Members whose status is `wanted` already count. Of the others, those that need the fewest
+        commands are chosen. Ties go to members whose status is `preferred`, then to members that are up.
         """
-        commands = list(self.revival(asker))
-        for count in counted:
+        commands = list(self.revive_commands(sender_id))
+        for tally in tallies:
             others = sorted(
                 (
-                    len(self.repairs(asker, member)),
-                    stands != also,
+                    len(self.reconnect_commands(sender_id, member)),
+                    status != preferred,
                     not self.is_up(member),
-                    place,
+                    position,
                     member,
                 )
-                for place, (member, stands) in enumerate(count.members.items())
-                if stands != yes and member != asker
+                for position, (member, status) in enumerate(tally.members.items())
+                if status != wanted and member != sender_id
             )
-            for *_, member in others[: max(0, count.needed - have(count, yes))]:
-                commands += [each for each in self.repairs(asker, member) if each not in commands]
+            for *_, member in others[: max(0, tally.needed - count_with_status(tally, wanted))]:
+                commands += [
+                    each
+                    for each in self.reconnect_commands(sender_id, member)
+                    if each not in commands
+                ]
         return tuple(commands)
 
-    def write(self, to: NodeId | None = None) -> WrittenCommand:
+    def write_command(self, to: NodeId | None = None) -> RawCommand:
         """Return a write command from an idle client. A busy one would abandon its request."""
-        return {"write": {"key": "more", "value": 1, **self._asker(to)}}
+        return {"write": {"key": "more", "value": 1, **self._request_args(to)}}
 
-    def read(self, to: NodeId) -> WrittenCommand:
+    def read_command(self, to: NodeId) -> RawCommand:
         """Return a read command from an idle client."""
-        return {"read": {"key": "more", **self._asker(to)}}
+        return {"read": {"key": "more", **self._request_args(to)}}
 
-    def _asker(self, to: NodeId | None) -> dict[str, str]:
+    def _request_args(self, to: NodeId | None) -> dict[str, str]:
         """Return the non-default `client` and `to` arguments for an idle client's request."""
         clients = self.situation.clients
         free = ("client", *(f"client{number}" for number in range(2, len(clients) + 3)))
@@ -202,67 +214,67 @@ class Connections:
         return client if to is None else {**client, "to": to}
 
 
-def milliseconds(time_us: int) -> str:
+def format_ms(time_us: int) -> str:
     """Format a virtual time in microseconds as milliseconds, with at most one decimal."""
     return f"{time_us / 1000:.1f}".removesuffix(".0")
 
 
-def sent(source: NodeId, effects: Iterable[Effect]) -> Iterator[Letter]:
+def sent_messages(source: NodeId, effects: Iterable[Effect]) -> Iterator[Envelope]:
     """Return a (source, target, message) tuple for each `Send` among a node's effects."""
     return ((source, each.target, each.message) for each in effects if isinstance(each, Send))
 
 
-def talk(
+def simulate_exchange(
     copy_of: Callable[[NodeId], Node],
-    first: Iterable[Letter],
+    first: Iterable[Envelope],
     reaches: Callable[[NodeId, NodeId], bool],
-) -> Iterator[Letter]:
+) -> Iterator[Envelope]:
     """Simulate a message exchange between copies of nodes, starting with the messages in `first`.
 
     Messages to unreachable nodes are dropped. Every other message is yielded before it is
     delivered, so the caller can stop the exchange early.
     """
-    under_way = deque(first)
-    while under_way:
-        source, target, message = under_way.popleft()
+    queue = deque(first)
+    while queue:
+        source, target, message = queue.popleft()
         if reaches(source, target):
             yield source, target, message
-            under_way.extend(sent(target, copy_of(target).receive(source, message)))
+            queue.extend(sent_messages(target, copy_of(target).receive(source, message)))
 
 
-def of_peers(why: str, peers: Sequence[NodeId], asker: NodeId) -> Said:
+def peers_phrase(why: str, peers: Sequence[NodeId], sender_id: NodeId) -> WaitPhrase:
     """Return the singular or plural phrase that reports the condition `why` of `peers`."""
-    return said(f"peer.{why}.{'one' if len(peers) == 1 else 'many'}", peers=peers, node=asker)
+    return phrase(f"peer.{why}.{'one' if len(peers) == 1 else 'many'}", peers=peers, node=sender_id)
 
 
-def beat(leader: NodeId) -> WrittenCommand:
+def heartbeat_command(leader: NodeId) -> RawCommand:
     """Return the command that makes `leader` send heartbeats."""
     return {"heartbeat": leader}
 
 
-def have(count: Count, yes: str) -> int:
-    """Return the number of members in `count` whose status is `yes`."""
-    return sum(stands == yes for stands in count.members.values())
+def count_with_status(tally: Tally, wanted: str) -> int:
+    """Return the number of members in `tally` whose status is `wanted`."""
+    return sum(status == wanted for status in tally.members.values())
 
 
-def lacking(counted: Sequence[Count], yes: str) -> list[NodeId]:
-    """Return the members whose status is not `yes`, from the member sets that lack a quorum."""
-    undecided = [count for count in counted if have(count, yes) < count.needed]
+def missing_members(tallies: Sequence[Tally], wanted: str) -> list[NodeId]:
+    """Return the members whose status is not `wanted`, from the member sets that lack a quorum."""
+    undecided = [tally for tally in tallies if count_with_status(tally, wanted) < tally.needed]
     return list(
         dict.fromkeys(
             member
-            for count in undecided
-            for member, stands in count.members.items()
-            if stands != yes
+            for tally in undecided
+            for member, status in tally.members.items()
+            if status != wanted
         )
     )
 
 
-def has_arrived(then: Situation) -> bool:
+def all_delivered(later: Situation) -> bool:
     """Return whether no message that will be delivered is still in flight."""
-    return all(each.lost is not None for each in then.travelling)
+    return all(each.lost is not None for each in later.travelling)
 
 
-def is_answered(client: str) -> Callable[[Situation], bool]:
+def answered_predicate(client: str) -> Callable[[Situation], bool]:
     """Return a predicate that tests whether `client` has received its reply in a later situation."""
-    return lambda then: then.clients[client].outcome not in ("waiting", "gave_up")
+    return lambda later: later.clients[client].outcome not in ("waiting", "gave_up")

@@ -9,19 +9,19 @@ from typing import Any, ClassVar, NoReturn
 from raftviz.errors import ClusterError, CommandError, OptionError, Part, named
 from raftviz.protocols import table
 from raftviz.protocols.base import Change, ClientRequest, Effect, Node, NodeId
-from raftviz.protocols.bugs import OPTION, Mistakes
+from raftviz.protocols.bugs import OPTION, BugTable
 from raftviz.protocols.description import LEADER, Timing
 from raftviz.protocols.options import Options
 from raftviz.protocols.table import Row
 from raftviz.protocols.waits import Situation, Wait
 
 
-class UsualRules(ABC):
+class DefaultRules(ABC):
     """Base class for a protocol configured for one cluster (see `protocols.rules.Rules`)."""
 
     NAME: ClassVar[str]
     OPTIONS: ClassVar[Sequence[str]]
-    MISTAKES: ClassVar[Mistakes] = {}
+    BUGS: ClassVar[BugTable] = {}
 
     def __init__(
         self,
@@ -37,15 +37,15 @@ class UsualRules(ABC):
         self._rows = self.rows(ordinals)
 
     @classmethod
-    def of(
+    def create(
         cls,
         members: tuple[NodeId, ...],
         ordinals: Mapping[NodeId, int | str],
         options: Mapping[str, Any],
         timing: Timing,
-    ) -> UsualRules:
+    ) -> DefaultRules:
         """Create the rules for a cluster from wire-format options (see `MakeRules`)."""
-        changed = Options().changed(options, cls.OPTIONS, cls.MISTAKES, cls.NAME)
+        changed = Options().updated(options, cls.OPTIONS, cls.BUGS, cls.NAME)
         return cls(members, ordinals, changed, timing)
 
     @staticmethod
@@ -120,12 +120,12 @@ class UsualRules(ABC):
         options = {name: getattr(self._options, name) for name in self.OPTIONS}
         return {**options, OPTION: list(self._options.bugs)} if OPTION in options else options
 
-    def with_options(self, options: Mapping[str, Any], states: Sequence[Any]) -> UsualRules:
+    def with_options(self, options: Mapping[str, Any], states: Sequence[Any]) -> DefaultRules:
         """Return a copy of these rules with some options changed, or raise OptionError."""
-        changed = self._options.changed(options, self.OPTIONS, self.MISTAKES, self.NAME)
+        changed = self._options.updated(options, self.OPTIONS, self.BUGS, self.NAME)
         return type(self)(self._members, self._ordinals, changed, self._timing)
 
-    def with_own(self, options: Mapping[str, Any]) -> UsualRules:
+    def with_own(self, options: Mapping[str, Any]) -> DefaultRules:
         """Return a copy of these rules with per-node options, of which only `bugs` is allowed.
 
         Any other option raises OptionError: state machines would diverge if nodes disagreed on it.

@@ -11,7 +11,7 @@ from enum import Enum
 from typing import Any
 
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.bugs import Mistakes
+from raftviz.protocols.bugs import BugTable
 from raftviz.protocols.fields import Field
 from raftviz.protocols.rules import Rules
 
@@ -22,8 +22,8 @@ LEADER = "leader"
 class RoleKind(Enum):
     """Protocol-independent category of a role."""
 
-    LISTENING = "listening"
-    ASKING = "asking"
+    PASSIVE = "listening"
+    CAMPAIGNING = "asking"
     """The node is seeking the support it needs to become leader or to get its value chosen."""
     LEADING = "leading"
 
@@ -32,29 +32,29 @@ class RoleKind(Enum):
 class Role:
     """A node role, identified by its wire name.
 
-    `only_with` is the option that enables the role. A `tentative` role only tests whether a real
-    request would succeed. `counts` is the node field that lists who has granted the node's request.
+    `required_option` is the option that enables the role. A `tentative` role only tests whether a real
+    request would succeed. `tally_field` is the node field that lists who has granted the node's request.
     """
 
     name: str
     kind: RoleKind
-    only_with: str | None = None
+    required_option: str | None = None
     tentative: bool = False
-    counts: str | None = None
+    tally_field: str | None = None
 
 
 class Purpose(Enum):
     """Protocol-independent category of a message type."""
 
-    ASKS = "asks"
+    CAMPAIGN = "asks"
     """Requests the support the sender needs to become leader or to get its value chosen."""
-    SOUNDS_OUT = "sounds out"
+    PROBE = "sounds out"
     """Tests whether such a request would succeed."""
-    TELLS = "tells"
+    REPLICATE = "tells"
     """Carries entries, or serves as a heartbeat."""
-    REPAIRS = "repairs"
+    CATCH_UP = "repairs"
     """Transfers everything the receiver is missing in one message."""
-    HANDS_OVER = "hands over"
+    TRANSFER = "hands over"
     """Transfers leadership."""
 
 
@@ -85,7 +85,7 @@ COMMON_MOMENTS = (Moment.COMMIT, Moment.CLIENT, Moment.COMMAND, Moment.VIOLATION
 """The kinds of event that every protocol has."""
 
 
-MakeRules = Callable[
+RulesFactory = Callable[
     [tuple[NodeId, ...], Mapping[NodeId, int | str], Mapping[str, Any], Timing], Rules
 ]
 """Factory for a cluster's rules.
@@ -104,11 +104,11 @@ class Description:
     roles: Sequence[Role]
     messages: Mapping[str, Purpose]
     """Request message types and their purposes (see `protocols.message_types`)."""
-    answers: Sequence[str]
+    replies: Sequence[str]
     """Request types that have a reply, which uses the same type name."""
     timers: Sequence[str]
     """Timers that a user can fire manually. Passive timers are excluded."""
-    orders: Sequence[str]
+    admin_commands: Sequence[str]
     """Names of the admin commands that a node accepts (see `Node.order`)."""
     read_modes: Sequence[str]
     """Read modes available to clients. The first is the default unless an option overrides it."""
@@ -118,17 +118,17 @@ class Description:
     """Visible node fields, in display order."""
     disk: Sequence[Field]
     """Visible fields of a node's disk."""
-    mistakes: Mistakes
+    bugs: BugTable
     """Injectable bugs by name, each with the property it violates and a description."""
-    corrected: Sequence[str]
+    fixed_bugs: Sequence[str]
     """Bugs that earlier versions of the rules had unintentionally."""
-    explains: bool
+    explains_waits: bool
     """Whether the rules can explain why something is blocked (see `Rules.waits`)."""
     moments: Sequence[Moment]
     """Kinds of event that a user can jump to in this protocol's runs."""
-    judged_by: str
+    check_suite: str
     """Key of the check suite for this protocol's runs (see `raftviz.checks.RULE_BOOKS`)."""
-    rules: MakeRules
+    rules: RulesFactory
     owned_terms: bool = False
     """Whether each term belongs to one node, whose position in the ring is the term's last digit.
     """
@@ -140,11 +140,11 @@ class Description:
     heartbeat: str = ""
     """Message type that serves as a heartbeat when it carries no entries, or "" if there is none.
     """
-    one_decision: bool = False
+    single_decree: bool = False
     """Whether the log has a single slot, so that the cluster decides only once."""
-    phrases: str = ""
+    phrase_prefix: str = ""
     """Catalog key prefix for this protocol's versions of the phrases common to all protocols."""
-    offered: Sequence[str] = ()
+    offered_options: Sequence[str] = ()
     """Options offered as switches for a new cluster. Each has a label in the UI catalog."""
 
     def __call__(

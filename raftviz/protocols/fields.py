@@ -44,7 +44,7 @@ class Holds(Enum):
     TIMERS = "timers"
 
 
-BY_KEY = (Holds.INDEXES, Holds.HOLDERS, Holds.VALUES, Holds.SERIALS)
+MAPPING_TYPES = (Holds.INDEXES, Holds.HOLDERS, Holds.VALUES, Holds.SERIALS)
 """Mapping types, whose keys can change individually."""
 
 

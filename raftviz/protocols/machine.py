@@ -54,7 +54,7 @@ class Noop:
         return {"noop": True}
 
 
-def command_of(operation: Mapping[str, Any]) -> Set | Delete | Cas:
+def to_command(operation: Mapping[str, Any]) -> Set | Delete | Cas:
     """Convert a client's write operation to a state machine command."""
     match operation["op"]:
         case "set":
@@ -71,7 +71,7 @@ class ClientSession:
     """The result of a client's latest command, stored with the state machine (dissertation §6.3)."""
 
     serial: int
-    done: bool
+    succeeded: bool
     value: Value | None
 
 

@@ -7,8 +7,8 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from raftviz.errors import OptionError, meant, named, shown
-from raftviz.protocols import bugs as mistakes
-from raftviz.protocols.bugs import Mistakes
+from raftviz.protocols import bugs as bugs_option
+from raftviz.protocols.bugs import BugTable
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,8 +23,8 @@ class Options:
     client_sessions: bool = False
     bugs: tuple[str, ...] = ()
 
-    def changed(
-        self, options: Mapping[str, Any], known: Sequence[str], bugs: Mistakes, protocol: str
+    def updated(
+        self, options: Mapping[str, Any], known: Sequence[str], bugs: BugTable, protocol: str
     ) -> Options:
         """Return a copy with `options` applied.
 
@@ -40,8 +40,8 @@ class Options:
                     protocol=named("protocol", protocol),
                     **meant(name, known),
                 )
-            if name == mistakes.OPTION:
-                changes[name] = mistakes.parse(value, bugs, protocol)
+            if name == bugs_option.OPTION:
+                changes[name] = bugs_option.parse(value, bugs, protocol)
             elif type(value) is not bool:
                 raise OptionError(
                     kind="value.flag", where=f"options.{name}", name=name, value=shown(value)

@@ -13,7 +13,7 @@ from raftviz.protocols.description import Timing
 from raftviz.protocols.fields import Holds
 from raftviz.protocols.machine import ClientSession, execute, same_value
 from raftviz.protocols.options import Options
-from raftviz.protocols.server import Server
+from raftviz.protocols.server import BaseNode
 from raftviz.protocols.table import Path, Row
 from raftviz.utils.immutable import immutable
 
@@ -24,7 +24,7 @@ MAJORITY_MINUS_ONE: Final = "majority-minus-one"
 
 
 @immutable
-class Applied:
+class AppliedState:
     """Volatile commit and state machine state. It is lost in a crash and rebuilt afterward."""
 
     commit_index: Index = 0
@@ -36,14 +36,14 @@ class Applied:
 
 def _changed_values(path: Path, old: Any, new: Any) -> list[Change]:
     """Return a change for each state machine key whose value differs between two node states."""
-    was, now = old.volatile.state_machine, new.volatile.state_machine
-    if was is now:
+    before, after = old.volatile.state_machine, new.volatile.state_machine
+    if before is after:
         return []
-    keys = (*was, *(key for key in now if key not in was))
+    keys = (*before, *(key for key in after if key not in before))
     return [
-        ((*path, key), was.get(key), now.get(key))
+        ((*path, key), before.get(key), after.get(key))
         for key in keys
-        if not same_value(was.get(key), now.get(key))
+        if not same_value(before.get(key), after.get(key))
     ]
 
 
@@ -72,7 +72,7 @@ ROWS = (
     ),
     Row("leader", Holds.NODE, "volatile", lambda state: state.volatile.leader_id),
 )
-"""The visible fields of `Applied`."""
+"""The visible fields of `AppliedState`."""
 
 
 class Entry(Protocol):
@@ -114,7 +114,7 @@ class State(Protocol):
         ...
 
     @property
-    def volatile(self) -> Applied:
+    def volatile(self) -> AppliedState:
         """The commit index, state machine and client sessions."""
         ...
 
@@ -127,7 +127,7 @@ class State(Protocol):
 S = TypeVar("S", bound=State)
 
 
-class Replica(Server[S], ABC):
+class Replica(BaseNode[S], ABC):
     """A node that applies a replicated log, in a fixed set of `members` with majority quorums."""
 
     __slots__ = ("members", "options")
@@ -151,8 +151,8 @@ class Replica(Server[S], ABC):
         """
         if self.bugs:
             # no effect in a one-node cluster
-            idle = MAJORITY_MINUS_ONE if self.needed == self.majority else ""
-            data = {**data, OPTION: [bug for bug in self.bugs if bug != idle]}
+            inactive = MAJORITY_MINUS_ONE if self.quorum_size == self.majority else ""
+            data = {**data, OPTION: [bug for bug in self.bugs if bug != inactive]}
         super().note(kind, data, state)
 
     @property
@@ -166,19 +166,19 @@ class Replica(Server[S], ABC):
         return len(self.members) // 2 + 1
 
     @property
-    def needed(self) -> int:
+    def quorum_size(self) -> int:
         """The quorum size: a majority, or one fewer under the `majority-minus-one` bug."""
         return max(1, self.majority - (MAJORITY_MINUS_ONE in self.bugs))
 
-    def is_majority(self, servers: Sized) -> bool:
+    def is_majority(self, nodes: Sized) -> bool:
         """Return whether the given nodes are enough for a quorum."""
-        return len(servers) >= self.needed
+        return len(nodes) >= self.quorum_size
 
     @abstractmethod
     def entry(self, index: Index) -> Entry | None:
         """Return the log entry at `index`, or None if there is none."""
 
-    def answer_clients(self, entry: Any, result: ClientSession) -> None:
+    def reply_to_clients(self, entry: Any, result: ClientSession) -> None:
         """Reply to the clients that are waiting for an entry that was just applied.
 
         Matching by index is enough: while a node is leader, no other node's entry can be at that
@@ -189,11 +189,11 @@ class Replica(Server[S], ABC):
                 rest = tuple(other for other in self.state.waiting if other is not each)
                 self.state = replace(self.state, waiting=rest)
                 if each.key is None:
-                    self.answer_result(each.client, each.serial, result)
+                    self.reply_with_result(each.client, each.serial, result)
                 else:
-                    self.answer_read(each.client, each.serial, each.key, "log")
+                    self.reply_to_read(each.client, each.serial, each.key, "log")
 
-    def know_leader(self, leader_id: NodeId | None) -> None:
+    def set_leader(self, leader_id: NodeId | None) -> None:
         """Record the current leader, and emit an event if it changed."""
         volatile = self.state.volatile
         if volatile.leader_id != leader_id:
@@ -216,26 +216,30 @@ class Replica(Server[S], ABC):
         assert entry is not None
         volatile = self.state.volatile
         sessions = volatile.sessions
-        known = sessions.get(entry.client) if entry.client is not None else None
-        if known is not None and self.is_repeated(entry, known):
-            result, state_machine = known, volatile.state_machine
+        session = sessions.get(entry.client) if entry.client is not None else None
+        if session is not None and self.is_duplicate(entry, session):
+            result, state_machine = session, volatile.state_machine
             outcome: dict[str, Any] = {"result": result.value, "duplicate": True}
         else:
-            state_machine, done, value = execute(entry.command, volatile.state_machine)
-            result = ClientSession(entry.serial, done, value)
+            state_machine, succeeded, value = execute(entry.command, volatile.state_machine)
+            result = ClientSession(entry.serial, succeeded, value)
             outcome = {"result": value}
             if entry.client is not None:
                 sessions = {**sessions, entry.client: result}
-        applied = Applied(volatile.commit_index, index, state_machine, sessions, volatile.leader_id)
+        applied = AppliedState(
+            volatile.commit_index, index, state_machine, sessions, volatile.leader_id
+        )
         data = {"index": index, "entry": entry.view(), **outcome}
         self.note("applied", data, replace(self.state, volatile=applied))
-        self.answer_clients(entry, result)
+        self.reply_to_clients(entry, result)
 
-    def is_repeated(self, entry: Entry, known: ClientSession) -> bool:
+    def is_duplicate(self, entry: Entry, session: ClientSession) -> bool:
         """Return whether the client's session shows that the entry's command was already executed."""
-        return known.serial >= entry.serial
+        return session.serial >= entry.serial
 
-    def install(self, source: NodeId, term: int, applied: Applied, kept: int, state: S) -> None:
+    def install_snapshot(
+        self, source: NodeId, term: int, applied: AppliedState, kept: int, state: S
+    ) -> None:
         """Install a snapshot from `source` that covers the log up to `applied.last_applied`.
 
         `term` is the term of the last entry covered, and `kept` is the number of entries retained
@@ -249,7 +253,7 @@ class Replica(Server[S], ABC):
             replace(state, volatile=replace(applied, leader_id=state.volatile.leader_id)),
         )
 
-    def answer_read(self, client: str, serial: int, key: str, why: str) -> None:
+    def reply_to_read(self, client: str, serial: int, key: str, why: str) -> None:
         """Reply to a client's read with the value in the local state machine."""
         volatile = self.state.volatile
         value = volatile.state_machine.get(key)

@@ -40,7 +40,7 @@ class State(Protocol):
 S = TypeVar("S", bound=State)
 
 
-class Server(Generic[S]):
+class BaseNode(Generic[S]):
     """A node's identity, state and pending effects. `bugs` names the bugs injected into it."""
 
     __slots__ = (
@@ -104,9 +104,9 @@ class Server(Generic[S]):
         self.persist()
         self.effects.append(Reply(client, serial, outcome, value, why, hint, index))
 
-    def answer_result(self, client: str, serial: int, result: ClientSession) -> None:
+    def reply_with_result(self, client: str, serial: int, result: ClientSession) -> None:
         """Reply to a client with the result of its executed command."""
-        if result.done:
+        if result.succeeded:
             self.reply(client, serial, "ok", result.value)
         else:
             self.reply(client, serial, "failed", result.value, why="cas_mismatch")

@@ -19,31 +19,31 @@ It is ("entry", node, first, last), ("client", name), ("node", id), ("members",)
 to), or ("cluster",) for the cluster as a whole.
 """
 
-WrittenCommand = Mapping[str, Any]
+RawCommand = Mapping[str, Any]
 """A command as a user writes it: a mapping from one command name to its argument."""
 
 
-Fact = str | int | Sequence[str]
+PhraseParam = str | int | Sequence[str]
 
-Way = tuple[WrittenCommand, ...]
+CommandSequence = tuple[RawCommand, ...]
 """A sequence of commands. Each runs after the messages sent by the previous one have arrived."""
 
 
 @dataclass(frozen=True, slots=True)
-class Said:
+class WaitPhrase:
     """An untranslated phrase: a catalog key and the values of its placeholders."""
 
     key: str
-    facts: Mapping[str, Fact] = field(default_factory=dict)
+    params: Mapping[str, PhraseParam] = field(default_factory=dict)
 
 
-def said(key: str, /, **facts: Fact) -> Said:
+def phrase(key: str, /, **params: PhraseParam) -> WaitPhrase:
     """Create a phrase from a catalog key and placeholder values."""
-    return Said(key, facts)
+    return WaitPhrase(key, params)
 
 
 @dataclass(frozen=True, slots=True)
-class Count:
+class Tally:
     """A quorum tally: the number of members needed, and the status of each member.
 
     A replica's status is "counted", "there" (stored but not yet counted) or "none". A vote's status
@@ -62,9 +62,9 @@ class Reason:
     and the leader's term, if the rule compares them.
     """
 
-    said: tuple[Said, ...]
-    ways: tuple[Way, ...] = ()
-    counts: tuple[Count, ...] = ()
+    said: tuple[WaitPhrase, ...]
+    ways: tuple[CommandSequence, ...] = ()
+    counts: tuple[Tally, ...] = ()
     terms: tuple[int, int] | None = None
 
 
@@ -82,7 +82,7 @@ class Wait:
     main: bool = False
 
 
-class Travelling(Protocol):
+class InFlight(Protocol):
     """An in-flight message."""
 
     @property
@@ -107,11 +107,11 @@ class Travelling(Protocol):
 
 
 @dataclass(frozen=True, slots=True)
-class Asking:
+class LastRequest:
     """A client's most recent request.
 
     `outcome` is "waiting" until a reply arrives, or "gave_up" if the client stopped waiting.
-    `place` locates a pending request: "there" (received by the node), "door" (queued at a stalled
+    `location` locates a pending request: "there" (received by the node), "door" (queued at a stalled
     node) or "away" (due to be resent).
     """
 
@@ -120,11 +120,11 @@ class Asking:
     to: NodeId
     operation: Mapping[str, Any]
     outcome: str
-    place: str
+    location: str
 
 
 @dataclass(frozen=True, slots=True)
-class Confirmed:
+class CommittedEntry:
     """A permanently committed entry: its term, and the node and term that first committed it.
 
     In Paxos an entry is committed once a majority has accepted it, even if no node knows that.
@@ -132,7 +132,7 @@ class Confirmed:
 
     term: int
     node: NodeId
-    found_in: int
+    commit_term: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -152,10 +152,10 @@ class Situation:
     own: Mapping[NodeId, Any]
     still: Mapping[NodeId, Sequence[str]]
     cuts: Collection[tuple[NodeId, NodeId]]
-    travelling: Sequence[Travelling]
+    travelling: Sequence[InFlight]
     now_us: int
     due_us: Mapping[tuple[NodeId, str], int | None]
     by_hand: bool
-    clients: Mapping[str, Asking]
-    confirmed: Callable[[int], Confirmed | None]
+    clients: Mapping[str, LastRequest]
+    confirmed: Callable[[int], CommittedEntry | None]
     last_confirmed: int

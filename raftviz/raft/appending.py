@@ -14,15 +14,15 @@ from raftviz.raft.types import Configure, Index, LogCommand, LogEntry
 
 
 def append_as_leader(
-    node: Core, command: LogCommand, why: str, author: str | None = None, serial: int = 0
+    node: Core, command: LogCommand, why: str, client: str | None = None, serial: int = 0
 ) -> LogEntry:
     """Append a command to the leader's log and return the new entry (Fig. 2, Leaders 2).
 
-    `author` is the client that sent the command, if client sessions are enabled.
+    `client` is the client that sent the command, if client sessions are enabled.
     """
     persistent = node.state.persistent
     index = persistent.log.last_index + 1
-    entry = LogEntry(persistent.current_term, index, command, author, serial)
+    entry = LogEntry(persistent.current_term, index, command, client, serial)
     append(node, entry, why)
     return entry
 
@@ -69,12 +69,12 @@ def configuration_changed(node: Core, why: str) -> None:
     configuration = node.configuration
     state = node.state
     if state.leader is not None:
-        state = state.with_leader(following(node, state.leader))
+        state = state.with_leader(with_current_followers(node, state.leader))
     data = {"index": state.persistent.log.configuration_index, **configuration.view(), "why": why}
     node.note("configuration_changed", data, state)
 
 
-def following(node: Core, leader: LeaderState) -> LeaderState:
+def with_current_followers(node: Core, leader: LeaderState) -> LeaderState:
     """Return the leader state updated to track exactly the current peers and learners.
 
     New followers get initial values.
@@ -82,15 +82,17 @@ def following(node: Core, leader: LeaderState) -> LeaderState:
     followers = [*node.peers, *(peer for peer in leader.learners if peer not in node.peers)]
     last_index = node.state.persistent.log.last_index
 
-    def kept(values: Mapping[NodeId, Any], default: Any) -> dict[NodeId, Any]:
+    def per_follower(values: Mapping[NodeId, Any], default: Any) -> dict[NodeId, Any]:
         return {peer: values.get(peer, default) for peer in followers if peer != node.id}
 
     return replace(
         leader,
-        next_index=kept(leader.next_index, last_index + 1),
-        match_index=kept(leader.match_index, 0),
-        acked_round=kept(leader.acked_round, 0),
+        next_index=per_follower(leader.next_index, last_index + 1),
+        match_index=per_follower(leader.match_index, 0),
+        acked_round=per_follower(leader.acked_round, 0),
         active=tuple(peer for peer in leader.active if peer in followers),
-        progress={peer: how for peer, how in leader.progress.items() if peer in followers},
-        doubts={peer: doubt for peer, doubt in leader.doubts.items() if peer in followers},
+        progress={
+            peer: progress for peer, progress in leader.progress.items() if peer in followers
+        },
+        suspicions={peer: doubt for peer, doubt in leader.suspicions.items() if peer in followers},
     )

@@ -15,45 +15,45 @@ from raftviz.protocols.base import NodeId
 from raftviz.raft import bugs, sending
 from raftviz.raft.core import Core
 from raftviz.raft.messages import AppendEntriesReply
-from raftviz.raft.state import Doubt, LeaderState
+from raftviz.raft.state import LeaderState, LogLossSuspicion
 from raftviz.raft.types import Index
 
 
-def receive_refusal(
+def receive_rejection(
     node: Core, leader: LeaderState, peer: NodeId, reply: AppendEntriesReply
 ) -> None:
     """Move nextIndex back and resend after a rejected AppendEntries, unless the reply is stale."""
-    refused, next_index = reply.prev_log_index, leader.next_index[peer]
-    doubt = leader.doubts.get(peer)
-    if refused >= next_index or (doubt is not None and reply.round < doubt.since):
+    rejected, next_index = reply.prev_log_index, leader.next_index[peer]
+    suspicion = leader.suspicions.get(peer)
+    if rejected >= next_index or (suspicion is not None and reply.round < suspicion.since_round):
         return
-    agreed = leader.match_index[peer]
-    if doubt is not None and doubt.agreed is not None:
-        agreed = doubt.agreed
-    if refused > agreed:
-        _back_up(node, leader, peer, reply, agreed + 1)
-    elif refused == next_index - 1 and bugs.NEVER_REFILL not in node.bugs:
-        if doubt is None or doubt.agreed is not None:
-            _ask_again(node, leader, peer)
+    matched = leader.match_index[peer]
+    if suspicion is not None and suspicion.matched is not None:
+        matched = suspicion.matched
+    if rejected > matched:
+        _back_up(node, leader, peer, reply, matched + 1)
+    elif rejected == next_index - 1 and bugs.NEVER_REFILL not in node.bugs:
+        if suspicion is None or suspicion.matched is not None:
+            _probe_again(node, leader, peer)
         else:
-            lost = {**leader.doubts, peer: Doubt(doubt.since, agreed=0)}
-            _back_up(node, replace(leader, doubts=lost), peer, reply, 1)
+            lost = {**leader.suspicions, peer: LogLossSuspicion(suspicion.since_round, matched=0)}
+            _back_up(node, replace(leader, suspicions=lost), peer, reply, 1)
 
 
-def _ask_again(node: Core, leader: LeaderState, peer: NodeId) -> None:
+def _probe_again(node: Core, leader: LeaderState, peer: NodeId) -> None:
     """Probe a follower in a new round, to learn whether it really lost acknowledged entries."""
     round_ = leader.round + 1
-    doubts = {**leader.doubts, peer: Doubt(round_)}
-    node.state = node.state.with_leader(replace(leader, round=round_, doubts=doubts))
+    suspicions = {**leader.suspicions, peer: LogLossSuspicion(round_)}
+    node.state = node.state.with_leader(replace(leader, round=round_, suspicions=suspicions))
     sending.send_append(node, peer, empty=True)
 
 
 def _back_up(
-    node: Core, leader: LeaderState, peer: NodeId, reply: AppendEntriesReply, least: Index
+    node: Core, leader: LeaderState, peer: NodeId, reply: AppendEntriesReply, min_index: Index
 ) -> None:
     """Move nextIndex back to the rejected index or to the follower's conflict hint, and resend.
 
-    nextIndex never drops below `least`.
+    nextIndex never drops below `min_index`.
     """
     new = reply.prev_log_index
     if reply.conflict_index is not None:
@@ -63,7 +63,7 @@ def _back_up(
             if last is not None:
                 new = last + 1
         new = min(new, reply.prev_log_index)
-    new = max(new, least)
+    new = max(new, min_index)
     old = leader.next_index[peer]
     node.note(
         "index_changed",
@@ -72,22 +72,27 @@ def _back_up(
             leader.with_indexes({**leader.next_index, peer: new}, leader.match_index)
         ),
     )
-    sending.probe(node, peer)
+    sending.reset_to_probing(node, peer)
     sending.replicate(node, peer)
 
 
-def agrees_again(node: Core, leader: LeaderState, peer: NodeId, index: Index, round_: int) -> bool:
+def receive_suspect_ack(
+    node: Core, leader: LeaderState, peer: NodeId, index: Index, round_: int
+) -> bool:
     """Handle an acknowledgment from a follower that is suspected of having lost its log.
 
     `index` is at most the follower's matchIndex. Return whether nextIndex advanced.
     """
-    doubt = leader.doubts.get(peer)
-    if doubt is None or round_ < doubt.since:
+    suspicion = leader.suspicions.get(peer)
+    if suspicion is None or round_ < suspicion.since_round:
         return False
     if index >= leader.match_index[peer]:
-        leader = trusted(leader, peer)
-    elif doubt.agreed is not None and index > doubt.agreed:
-        leader = replace(leader, doubts={**leader.doubts, peer: Doubt(doubt.since, index)})
+        leader = clear_suspicion(leader, peer)
+    elif suspicion.matched is not None and index > suspicion.matched:
+        leader = replace(
+            leader,
+            suspicions={**leader.suspicions, peer: LogLossSuspicion(suspicion.since_round, index)},
+        )
     node.state = node.state.with_leader(leader)
     old = leader.next_index[peer]
     if index < old:
@@ -102,7 +107,9 @@ def agrees_again(node: Core, leader: LeaderState, peer: NodeId, index: Index, ro
     return True
 
 
-def trusted(leader: LeaderState, peer: NodeId) -> LeaderState:
+def clear_suspicion(leader: LeaderState, peer: NodeId) -> LeaderState:
     """Return the leader state with `peer` no longer suspected of log loss."""
-    doubts = {other: doubt for other, doubt in leader.doubts.items() if other != peer}
-    return replace(leader, doubts=doubts)
+    suspicions = {
+        other: suspicion for other, suspicion in leader.suspicions.items() if other != peer
+    }
+    return replace(leader, suspicions=suspicions)

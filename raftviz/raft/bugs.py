@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from raftviz.protocols.bugs import Mistakes
+from raftviz.protocols.bugs import BugTable
 
 COMMIT_OLD_TERMS: Final = "commit-old-terms"
 FORGET_VOTE: Final = "forget-vote"
@@ -32,7 +32,7 @@ NEVER_REFILL: Final = "never-refill"
 REFUSAL_HIDES_VOTE: Final = "refusal-hides-vote"
 EMPTY_LOG_NEVER_JOINS: Final = "empty-log-never-joins"
 
-BUGS: Final[Mistakes] = {
+BUGS: Final[BugTable] = {
     COMMIT_OLD_TERMS: (
         "Leader Completeness",
         "A leader commits an entry of an older term by counting its copies (Raft §5.4.2, Fig. 8).",
@@ -130,7 +130,7 @@ properties later. A bug that is safe but stalls the cluster violates a property 
 `checks.liveness`.
 """
 
-CORRECTED: Final = (
+FIXED_BUGS: Final = (
     RESEND_ON_EVERY_ANSWER,
     WAIT_FOR_LOST_PROBE,
     NEVER_REFILL,

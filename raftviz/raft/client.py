@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from raftviz.protocols.base import ClientRequest
-from raftviz.protocols.machine import command_of
+from raftviz.protocols.machine import to_command
 from raftviz.raft import bugs, commitment, lease, reading
 from raftviz.raft.core import Core
 from raftviz.raft.state import LeaderState, PendingWrite
@@ -19,11 +19,11 @@ def receive_request(node: Core, request: ClientRequest) -> None:
     it knows (dissertation §6.2).
     """
     operation = request.operation
-    reads = operation["op"] == "read"
+    is_read = operation["op"] == "read"
     mode = operation.get("mode") or node.options.read_mode
-    if reads and mode == "local":
+    if is_read and mode == "local":
         # Deliberately not linearizable: returns what this node has applied so far.
-        reading.answer_read(node, request.client, request.serial, operation["key"], "local")
+        reading.reply_to_read(node, request.client, request.serial, operation["key"], "local")
         return
     leader = node.state.leader
     if node.state.role is not Role.LEADER or leader is None:
@@ -32,12 +32,12 @@ def receive_request(node: Core, request: ClientRequest) -> None:
     elif leader.transfer_to is not None:
         hint = leader.transfer_to
         node.reply(request.client, request.serial, "failed", why="transferring", hint=hint)
-    elif not reads:
+    elif not is_read:
         write(node, leader, request)
     elif bugs.STALE_LOCAL_READ in node.bugs:
-        reading.answer_read(node, request.client, request.serial, operation["key"], "read_index")
-    elif mode == "lease" and lease.is_held(leader) and reading.committed_in_own_term(node):
-        reading.answer_read(node, request.client, request.serial, operation["key"], "lease")
+        reading.reply_to_read(node, request.client, request.serial, operation["key"], "read_index")
+    elif mode == "lease" and lease.is_held(leader) and reading.has_committed_in_term(node):
+        reading.reply_to_read(node, request.client, request.serial, operation["key"], "lease")
     else:
         reading.begin_read(node, leader, request)
 
@@ -48,15 +48,19 @@ def write(node: Core, leader: LeaderState, request: ClientRequest) -> None:
     A command that the client's session shows as executed is answered immediately (dissertation
     §6.3).
     """
-    author = request.client if node.options.client_sessions else None
-    known = node.state.volatile.sessions.get(request.client) if author else None
-    if known is not None and known.serial == request.serial and bugs.RETRY_TWICE not in node.bugs:
-        node.answer_result(request.client, request.serial, known)
+    session_client = request.client if node.options.client_sessions else None
+    session = node.state.volatile.sessions.get(request.client) if session_client else None
+    if (
+        session is not None
+        and session.serial == request.serial
+        and bugs.RETRY_TWICE not in node.bugs
+    ):
+        node.reply_with_result(request.client, request.serial, session)
         return
-    command = command_of(request.operation)
+    command = to_command(request.operation)
     # Register the pending write first, because a one-node cluster commits the entry immediately.
     index = node.state.persistent.log.last_index + 1
     term = node.state.persistent.current_term
     pending = PendingWrite(index, term, request.client, request.serial)
     node.state = node.state.with_leader(replace(leader, writes=(*leader.writes, pending)))
-    commitment.propose(node, command, "client", author, request.serial)
+    commitment.propose(node, command, "client", session_client, request.serial)

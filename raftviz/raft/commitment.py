@@ -11,7 +11,7 @@ from raftviz.raft.state import LeaderState
 from raftviz.raft.types import Configuration, Configure, Index, LogCommand
 
 
-def agreed_index(node: Core, leader: LeaderState) -> Index:
+def quorum_index(node: Core, leader: LeaderState) -> Index:
     """Return the highest index that the leader knows a quorum has replicated.
 
     Joint consensus requires a majority of both configurations.
@@ -20,7 +20,7 @@ def agreed_index(node: Core, leader: LeaderState) -> Index:
     return node.configuration.agreed_index(held, node.missing)
 
 
-def is_of_own_term(node: Core, index: Index) -> bool:
+def is_from_current_term(node: Core, index: Index) -> bool:
     """Return whether the entry at `index` is from the current term.
 
     Only such entries may be committed by counting replicas (Raft §5.4.2, Fig. 8).
@@ -32,16 +32,16 @@ def is_of_own_term(node: Core, index: Index) -> bool:
     )
 
 
-def committing(node: Core, index: Index) -> Index | None:
+def commit_target(node: Core, index: Index) -> Index | None:
     """Return the index that a quorum must replicate to commit the leader's entry at `index`.
 
     That is `index` itself if the entry is from the leader's term, otherwise the first entry from
     that term (Raft §5.4.2). Return None if the leader has no such entry yet.
     """
-    return index if is_of_own_term(node, index) else first_of_own_term(node)
+    return index if is_from_current_term(node, index) else first_index_in_current_term(node)
 
 
-def first_of_own_term(node: Core) -> Index | None:
+def first_index_in_current_term(node: Core) -> Index | None:
     """Return the index of the first uncompacted entry from the leader's term, or None.
 
     If the snapshot covers all entries from that term, return the snapshot's last index.
@@ -61,24 +61,24 @@ def advance_commit_index(node: Core) -> None:
     leader = node.state.leader
     if leader is None:
         return
-    index = agreed_index(node, leader)
-    if index > node.state.volatile.commit_index and is_of_own_term(node, index):
+    index = quorum_index(node, leader)
+    if index > node.state.volatile.commit_index and is_from_current_term(node, index):
         node.set_commit_index(index, "majority")
         reading.begin_waiting_reads(node)
-        reading.answer_reads(node)  # a new configuration may have a smaller quorum
-        go_on(node)
+        reading.reply_to_ready_reads(node)  # a new configuration may have a smaller quorum
+        advance_membership_change(node)
 
 
 def propose(
-    node: Core, command: LogCommand, why: str, author: str | None = None, serial: int = 0
+    node: Core, command: LogCommand, why: str, client: str | None = None, serial: int = 0
 ) -> None:
     """Append a command to the leader's log and replicate it. A lone node commits it at once."""
-    appending.append_as_leader(node, command, why, author, serial)
+    appending.append_as_leader(node, command, why, client, serial)
     sending.replicate_to_all(node)
     advance_commit_index(node)
 
 
-def go_on(node: Core) -> None:
+def advance_membership_change(node: Core) -> None:
     """Take the next step of a membership change once the latest configuration is committed.
 
     The leader moves from a joint configuration to the new one (§4.3), or steps down if it was

@@ -10,11 +10,11 @@ from raftviz.raft.state import NodeState
 from raftviz.raft.types import LogEntry, Role
 
 
-def check_together(states: Mapping[NodeId, NodeState], mistakes: bool = False) -> None:
+def check_consistent(states: Mapping[NodeId, NodeState], has_bugs: bool = False) -> None:
     """Raise ClusterError if no run could produce these node states together.
 
     This rejects two leaders in one term, different entries with the same index and term, and Log
-    Matching violations. The last are allowed if `mistakes` is true, because injected bugs can cause
+    Matching violations. The last are allowed if `has_bugs` is true, because injected bugs can cause
     them. Other impossible states, such as two committed entries at one index, are left to the
     safety checks.
     """
@@ -42,7 +42,7 @@ def check_together(states: Mapping[NodeId, NodeState], mistakes: bool = False) -
                     term=str(entry.term),
                     node=other,
                 )
-    if not mistakes:
+    if not has_bugs:
         _check_matching(states)
 
 

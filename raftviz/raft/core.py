@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from raftviz.protocols.base import CancelTimer, NodeId, Send, SetTimer, Value
-from raftviz.protocols.server import HEARTBEAT, Server
+from raftviz.protocols.server import HEARTBEAT, BaseNode
 from raftviz.raft import bugs
 from raftviz.raft.options import Options, Timing
 from raftviz.raft.quorum import Configuration
@@ -17,9 +17,9 @@ LEADER_CONTACT = "leader_contact"
 CHECK_QUORUM = "check_quorum"
 TRANSFER = "transfer"
 CATCH_UP = "catch_up"
-LEASES = ("lease_a", "lease_b")
+LEASE_TIMERS = ("lease_a", "lease_b")
 """Names of the two lease timers: one for the lease being held, one for the round being acquired."""
-LEADERS_TIMERS = (HEARTBEAT, CHECK_QUORUM, TRANSFER, CATCH_UP, *LEASES)
+LEADER_TIMERS = (HEARTBEAT, CHECK_QUORUM, TRANSFER, CATCH_UP, *LEASE_TIMERS)
 
 CLOCK_DRIFT_BOUND = 0.9
 """Lease duration as a fraction of the election timeout.
@@ -29,7 +29,7 @@ The lease expires in time even if the leader's clock is up to 10% slower than an
 """
 
 
-class Core(Server[NodeState]):
+class Core(BaseNode[NodeState]):
     """A Raft node's state and basic operations. The handlers are functions that take a `Core`."""
 
     __slots__ = (
@@ -120,19 +120,19 @@ class Core(Server[NodeState]):
         if volatile.leader_id != leader_id:
             volatile = replace(volatile, leader_id=leader_id)
             self.note("leader_known", {"leader": leader_id}, self.state.with_volatile(volatile))
-        if self.options.heeds_leader:
+        if self.options.tracks_leader_contact:
             self.keep_from_voting()
 
     def keep_from_voting(self) -> None:
         """Mark a leader as recently heard, which blocks voting for the minimum election timeout."""
         volatile = self.state.volatile
         if not volatile.leader_heard:
-            self.state = self.state.with_volatile(volatile.heard(True))
+            self.state = self.state.with_volatile(volatile.with_leader_heard(True))
         self.effects.append(self._leader_contact_timer)
 
     def leader_contact_lapsed(self) -> None:
         """Clear the recent-leader flag after a minimum election timeout without contact."""
-        self.state = self.state.with_volatile(self.state.volatile.heard(False))
+        self.state = self.state.with_volatile(self.state.volatile.with_leader_heard(False))
 
     # Term and role changes.
 
@@ -152,7 +152,7 @@ class Core(Server[NodeState]):
         )
         if state.role is not Role.FOLLOWER:
             self.become_follower("higher_term")
-        self.forget_leader(keeps_word=self.options.keeps_lease)
+        self.forget_leader(keeps_word=self.options.uses_lease)
 
     def forget_leader(self, keeps_word: bool = False) -> None:
         """Clear the node's record of the current leader.
@@ -190,7 +190,7 @@ class Core(Server[NodeState]):
             replace(state, role=Role.FOLLOWER, candidate=None, leader=None),
         )
         if leader is not None:
-            for name in LEADERS_TIMERS:
+            for name in LEADER_TIMERS:
                 self.cancel_timer(name)
             for write in leader.writes:
                 self.reply(write.client, write.serial, "unknown", why="stepped_down")
@@ -222,7 +222,7 @@ class Core(Server[NodeState]):
                 "to": index,
                 "why": why,
             },
-            state.with_volatile(volatile.committed(index)),
+            state.with_volatile(volatile.with_commit_index(index)),
         )
         self.apply_up_to(index)
 
@@ -234,15 +234,17 @@ class Core(Server[NodeState]):
         while self.state.volatile.last_applied < last:
             volatile = self.state.volatile
             entry = self.state.persistent.log.entry(volatile.last_applied + 1)
-            state_machine, sessions, result, repeated = self._execute(entry, volatile)
+            state_machine, sessions, result, duplicate = self._execute(entry, volatile)
             data = {"index": entry.index, "entry": entry.view(), "result": result.value}
             self.note(
                 "applied",
-                {**data, "duplicate": True} if repeated else data,
-                self.state.with_volatile(volatile.applied(entry.index, state_machine, sessions)),
+                {**data, "duplicate": True} if duplicate else data,
+                self.state.with_volatile(
+                    volatile.with_applied(entry.index, state_machine, sessions)
+                ),
             )
             if self.state.leader is not None and self.state.leader.writes:
-                self._answer_write(self.state.leader, entry, result)
+                self._reply_to_write(self.state.leader, entry, result)
 
     def _execute(
         self, entry: LogEntry, volatile: VolatileState
@@ -253,16 +255,20 @@ class Core(Server[NodeState]):
         never expire, because a simulation has a bounded number of clients.
         """
         sessions = volatile.sessions
-        known = sessions.get(entry.client) if entry.client is not None else None
-        if known is not None and known.serial >= entry.serial and bugs.RETRY_TWICE not in self.bugs:
-            return volatile.state_machine, sessions, known, True
-        state_machine, done, value = execute(entry.command, volatile.state_machine)
-        result = ClientSession(entry.serial, done, value)
+        session = sessions.get(entry.client) if entry.client is not None else None
+        if (
+            session is not None
+            and session.serial >= entry.serial
+            and bugs.RETRY_TWICE not in self.bugs
+        ):
+            return volatile.state_machine, sessions, session, True
+        state_machine, succeeded, value = execute(entry.command, volatile.state_machine)
+        result = ClientSession(entry.serial, succeeded, value)
         if entry.client is not None:
             sessions = {**sessions, entry.client: result}
         return state_machine, sessions, result, False
 
-    def _answer_write(self, leader: LeaderState, entry: LogEntry, result: ClientSession) -> None:
+    def _reply_to_write(self, leader: LeaderState, entry: LogEntry, result: ClientSession) -> None:
         """Reply to the client waiting on an applied entry ("unknown" if it was overwritten)."""
         for write in leader.writes:
             if write.index == entry.index:
@@ -271,4 +277,4 @@ class Core(Server[NodeState]):
                 if write.term != entry.term:
                     self.reply(write.client, write.serial, "unknown", why="overwritten")
                 else:
-                    self.answer_result(write.client, write.serial, result)
+                    self.reply_with_result(write.client, write.serial, result)

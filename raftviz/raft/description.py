@@ -16,7 +16,7 @@ from raftviz.protocols.description import (
     RoleKind,
 )
 from raftviz.raft import bugs, types, wire
-from raftviz.raft.node import ORDERS
+from raftviz.raft.node import ADMIN_COMMANDS
 from raftviz.raft.options import READ_MODES, Options, Timing
 from raftviz.raft.protocol import RaftRules
 from raftviz.raft.view import DISK
@@ -35,32 +35,32 @@ def _rules(
 RAFT = Description(
     name="raft",
     roles=(
-        Role(types.Role.FOLLOWER.value, RoleKind.LISTENING),
+        Role(types.Role.FOLLOWER.value, RoleKind.PASSIVE),
         Role(
             types.Role.PRECANDIDATE.value,
-            RoleKind.ASKING,
-            only_with="pre_vote",
+            RoleKind.CAMPAIGNING,
+            required_option="pre_vote",
             tentative=True,
-            counts="votesGranted",
+            tally_field="votesGranted",
         ),
-        Role(types.Role.CANDIDATE.value, RoleKind.ASKING, counts="votesGranted"),
+        Role(types.Role.CANDIDATE.value, RoleKind.CAMPAIGNING, tally_field="votesGranted"),
         Role(types.Role.LEADER.value, RoleKind.LEADING),
     ),
     messages={
-        "RequestVote": Purpose.ASKS,
-        "AppendEntries": Purpose.TELLS,
-        "PreVote": Purpose.SOUNDS_OUT,
-        "TimeoutNow": Purpose.HANDS_OVER,
-        "InstallSnapshot": Purpose.REPAIRS,
+        "RequestVote": Purpose.CAMPAIGN,
+        "AppendEntries": Purpose.REPLICATE,
+        "PreVote": Purpose.PROBE,
+        "TimeoutNow": Purpose.TRANSFER,
+        "InstallSnapshot": Purpose.CATCH_UP,
     },
-    answers=wire.ANSWERED,
+    replies=wire.TYPES_WITH_REPLY,
     timers=RaftRules.actor_timers,
-    orders=tuple(ORDERS),
+    admin_commands=tuple(ADMIN_COMMANDS),
     read_modes=READ_MODES,
     log_matching=True,
     heartbeat="AppendEntries",
     options=tuple(option.name for option in fields(Options)),
-    offered=(
+    offered_options=(
         "pre_vote",
         "check_quorum",
         "leader_stickiness",
@@ -70,10 +70,10 @@ RAFT = Description(
     ),
     fields=RaftRules.fields,
     disk=DISK,
-    mistakes=bugs.BUGS,
-    corrected=bugs.CORRECTED,
-    explains=True,
+    bugs=bugs.BUGS,
+    fixed_bugs=bugs.FIXED_BUGS,
+    explains_waits=True,
     moments=(Moment.ROLE, Moment.VOTE, Moment.TERM, *COMMON_MOMENTS),
-    judged_by="raft",
+    check_suite="raft",
     rules=_rules,
 )

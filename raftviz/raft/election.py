@@ -19,7 +19,7 @@ def campaign(node: Core, why: str, transfer: bool = False) -> None:
     Increment currentTerm, vote for self, reset the election timer and send RequestVote to all
     peers.
     """
-    stand(node, why)
+    become_candidate(node, why)
     log = node.state.persistent.log
     term = node.state.persistent.current_term
     request = RequestVote(term, node.id, log.last_index, log.last_term, transfer)
@@ -28,7 +28,7 @@ def campaign(node: Core, why: str, transfer: bool = False) -> None:
     become_leader_with_majority(node)
 
 
-def stand(node: Core, why: str) -> None:
+def become_candidate(node: Core, why: str) -> None:
     """Become a candidate in the next term and vote for self, without sending any requests."""
     role = node.state.role
     if role is not Role.CANDIDATE:
@@ -66,7 +66,7 @@ def stand(node: Core, why: str) -> None:
     node.restart_election_timer()
 
 
-def refuses_for_stickiness(node: Core, request: RequestVote) -> bool:
+def rejects_for_stickiness(node: Core, request: RequestVote) -> bool:
     """Return whether the node disregards a RequestVote because it believes a current leader exists.
 
     Such a node neither updates its term nor grants its vote (dissertation §4.2.3). A leader counts
@@ -88,7 +88,7 @@ def receive_request_vote(node: Core, source: NodeId, request: RequestVote) -> No
     persistent = node.state.persistent
     if request.term < persistent.current_term:
         why = "refused_stale_term"
-    elif refuses_for_stickiness(node, request):
+    elif rejects_for_stickiness(node, request):
         why = "refused_leader_stickiness"
     elif (
         persistent.voted_for not in (None, request.candidate_id)
@@ -218,4 +218,4 @@ def become_leader_with_majority(node: Core) -> None:
     lease.begin_round(node)
     sending.send_to_all(node)
     commitment.advance_commit_index(node)
-    commitment.go_on(node)
+    commitment.advance_membership_change(node)

@@ -13,7 +13,7 @@ from typing import Any
 
 from raftviz.errors import ClusterError, CommandError, Part, meant, shown
 from raftviz.protocols.base import NodeId
-from raftviz.raft.log import NOTHING, Log, Snapshot
+from raftviz.raft.log import EMPTY_SNAPSHOT, Log, Snapshot
 from raftviz.raft.state import (
     CandidateState,
     LeaderState,
@@ -23,33 +23,35 @@ from raftviz.raft.state import (
 )
 from raftviz.raft.types import Configuration, LogEntry, Noop, Role, Set, Value, execute
 from raftviz.raft.wire import NAME, STATE_MACHINE, parse_entry
-from raftviz.validation import check, choice, fields, list_of, map_of, of_type, whole
+from raftviz.validation import check, choice, fields, integer, list_of, map_of, of_type
 
-_INDEXES = map_of(whole(0), "{node: index}")
-_LOG = of_type("array", words=Part("given.log"))
-GIVEN = fields(
+_INDEXES = map_of(integer(0), "{node: index}")
+_LOG = of_type("array", expected=Part("given.log"))
+GIVEN_SCHEMA = fields(
     {},
     {
         "state": choice(*(role.value for role in Role)),
-        "term": whole(0),
+        "term": integer(0),
         "votedFor": {},
         "log": _LOG,
-        "commitIndex": whole(0),
-        "lastApplied": whole(0),
+        "commitIndex": integer(0),
+        "lastApplied": integer(0),
         "nextIndex": _INDEXES,
         "matchIndex": _INDEXES,
         "leader": {},
         "members": list_of(NAME, 1, 100),
-        "snapshot": fields({"index": whole(1), "term": whole(1)}, {"stateMachine": STATE_MACHINE}),
+        "snapshot": fields(
+            {"index": integer(1), "term": integer(1)}, {"stateMachine": STATE_MACHINE}
+        ),
     },
-    words=Part("given.state"),
+    expected=Part("given.state"),
 )
 """Schema for a node's initial state. Node names and log bounds are validated separately."""
 
 SET_TEXT = re.compile(r"^\(set, ([^=]+)=(.*)\)$")
 
 
-def parse_log(value: Sequence[Any], where: str, snapshot: Snapshot = NOTHING) -> Log:
+def parse_log(value: Sequence[Any], where: str, snapshot: Snapshot = EMPTY_SNAPSHOT) -> Log:
     """Parse the log of a lesson's initial state, or raise ClusterError.
 
     The entries follow `snapshot`. The accepted forms are `[{term, set: {k: v}}, …]`, `["(set,
@@ -57,12 +59,12 @@ def parse_log(value: Sequence[Any], where: str, snapshot: Snapshot = NOTHING) ->
     """
     log = Log(snapshot=snapshot)
     for position, item in enumerate(value):
-        place = f"{where}[{position}]"
-        entry = _entry(item, log, place)
+        path = f"{where}[{position}]"
+        entry = _parse_log_item(item, log, path)
         if entry.term < max(log.last_term, 1):
             raise ClusterError(
                 kind="given.falls",
-                where=place,
+                where=path,
                 term=str(entry.term),
                 last=str(log.last_term),
             )
@@ -70,7 +72,7 @@ def parse_log(value: Sequence[Any], where: str, snapshot: Snapshot = NOTHING) ->
     return log
 
 
-def _entry(item: Any, log: Log, where: str) -> LogEntry:
+def _parse_log_item(item: Any, log: Log, where: str) -> LogEntry:
     """Parse the next entry of `log` from a mapping, a "(set, k=v)" string or a bare term."""
     index = log.last_index + 1
     if isinstance(item, str):
@@ -91,7 +93,7 @@ def _entry(item: Any, log: Log, where: str) -> LogEntry:
     return LogEntry(check(item, _TERM, where, ClusterError), index, Noop())
 
 
-_TERM = whole(0, words=Part("given.entry"))
+_TERM = integer(0, expected=Part("given.entry"))
 
 
 def _with_command(item: Mapping[str, Any]) -> dict[str, Any]:
@@ -107,15 +109,15 @@ class _Reader:
         self, node_id: NodeId, given: Mapping[str, Any], members: Sequence[NodeId]
     ) -> None:
         self.where = f"given.{node_id}"
-        self.given: Mapping[str, Any] = check(given, GIVEN, self.where, ClusterError)
+        self.given: Mapping[str, Any] = check(given, GIVEN_SCHEMA, self.where, ClusterError)
         self.members = members
 
-    def between(self, name: str, usual: int, low: int, high: int) -> int:
-        """Return the integer field `name` (default `usual`), checked against `low`..`high`."""
-        return self._within(self.given.get(name, usual), name, low, high)
+    def bounded_int(self, name: str, default: int, low: int, high: int) -> int:
+        """Return the integer field `name` (default `default`), checked against `low`..`high`."""
+        return self._check_range(self.given.get(name, default), name, low, high)
 
-    def _within(self, value: int, place: str, low: int, high: int) -> int:
-        found: int = check(value, whole(low, high), f"{self.where}.{place}", ClusterError)
+    def _check_range(self, value: int, path: str, low: int, high: int) -> int:
+        found: int = check(value, integer(low, high), f"{self.where}.{path}", ClusterError)
         return found
 
     def node(self, name: str) -> NodeId | None:
@@ -153,12 +155,12 @@ class _Reader:
         if value is not None:
             pairs = dict(value.get("stateMachine", {}))
             return Snapshot(value["index"], value["term"], configuration, pairs)
-        return Snapshot(configuration=configuration) if configuration else NOTHING
+        return Snapshot(configuration=configuration) if configuration else EMPTY_SNAPSHOT
 
     def indexes(
-        self, name: str, peers: Sequence[NodeId], usual: int, low: int, high: int
+        self, name: str, peers: Sequence[NodeId], default: int, low: int, high: int
     ) -> dict[NodeId, int]:
-        """Return the field `name` as a bounds-checked index for each peer, defaulting to `usual`."""
+        """Return the field `name` as a bounds-checked index for each peer, defaulting to `default`."""
         value = self.given.get(name, {})
         for peer, index in value.items():
             if peer not in peers:
@@ -168,47 +170,53 @@ class _Reader:
                     node=shown(peer),
                     **meant(peer, peers),
                 )
-            self._within(index, f"{name}.{peer}", low, high)
-        return {peer: value.get(peer, usual) for peer in peers}
+            self._check_range(index, f"{name}.{peer}", low, high)
+        return {peer: value.get(peer, default) for peer in peers}
 
 
-def given_state(node_id: NodeId, given: Mapping[str, Any], members: Sequence[NodeId]) -> NodeState:
+def parse_given_state(
+    node_id: NodeId, given: Mapping[str, Any], members: Sequence[NodeId]
+) -> NodeState:
     """Build a node's state from a lesson's `given` section, with initial values for omitted fields.
 
     Raises ClusterError if the fields are inconsistent.
     """
-    read = _Reader(node_id, given, members)
-    snapshot = read.snapshot()
-    log = parse_log(given.get("log", []), f"{read.where}.log", snapshot)
+    reader = _Reader(node_id, given, members)
+    snapshot = reader.snapshot()
+    log = parse_log(given.get("log", []), f"{reader.where}.log", snapshot)
     configuration = log.configuration or Configuration(tuple(members))
     peers = [voter for voter in configuration.voters if voter != node_id]
-    least = snapshot.last_included_index
+    snapshot_index = snapshot.last_included_index
     role = Role(given.get("state", "follower"))
-    campaigns = role in (Role.CANDIDATE, Role.LEADER)
-    term = given.get("term", max(log.last_term, 1 if campaigns else 0))
-    if term < log.last_term or (campaigns and term < 1):
+    has_campaigned = role in (Role.CANDIDATE, Role.LEADER)
+    term = given.get("term", max(log.last_term, 1 if has_campaigned else 0))
+    if term < log.last_term or (has_campaigned and term < 1):
         raise ClusterError(
             kind="given.term.log" if term < log.last_term else "given.term.role",
-            where=f"{read.where}.term",
+            where=f"{reader.where}.term",
             term=str(term),
             last=str(log.last_term),
             least=str(max(log.last_term, 1)),
             role=Part(f"role.{role.value}"),
         )
-    voted_for = read.node("votedFor") if "votedFor" in given else node_id if campaigns else None
-    if campaigns and voted_for != node_id:
+    voted_for = (
+        reader.node("votedFor") if "votedFor" in given else node_id if has_campaigned else None
+    )
+    if has_campaigned and voted_for != node_id:
         raise ClusterError(
             kind="given.vote",
-            where=f"{read.where}.votedFor",
+            where=f"{reader.where}.votedFor",
             node=node_id,
             role=Part(f"role.{role.value}"),
         )
-    commit_index = read.between("commitIndex", least, least, log.last_index)
-    applied = read.between("lastApplied", commit_index, least, commit_index)
+    commit_index = reader.bounded_int("commitIndex", snapshot_index, snapshot_index, log.last_index)
+    applied = reader.bounded_int("lastApplied", commit_index, snapshot_index, commit_index)
     state_machine: Mapping[str, Value] = snapshot.state_machine
-    for entry in log.since(least + 1, applied - least) if applied > least else ():
+    for entry in (
+        log.since(snapshot_index + 1, applied - snapshot_index) if applied > snapshot_index else ()
+    ):
         state_machine, _, _ = execute(entry.command, state_machine)
-    leader = read.node("leader")
+    leader = reader.node("leader")
     state = NodeState(
         role=role,
         persistent=PersistentState(term, voted_for, log),
@@ -217,13 +225,13 @@ def given_state(node_id: NodeId, given: Mapping[str, Any], members: Sequence[Nod
     if role in (Role.PRECANDIDATE, Role.CANDIDATE):
         state = replace(state, candidate=CandidateState(votes_granted=(node_id,)))
     if role is Role.LEADER:
-        match_index = read.indexes("matchIndex", peers, 0, 0, log.last_index)
-        next_index = read.indexes("nextIndex", peers, log.last_index + 1, 1, log.last_index + 1)
+        match_index = reader.indexes("matchIndex", peers, 0, 0, log.last_index)
+        next_index = reader.indexes("nextIndex", peers, log.last_index + 1, 1, log.last_index + 1)
         for peer in peers:
             if next_index[peer] <= match_index[peer]:
                 raise ClusterError(
                     kind="given.next",
-                    where=f"{read.where}.nextIndex.{peer}",
+                    where=f"{reader.where}.nextIndex.{peer}",
                     next=str(next_index[peer]),
                     match=str(match_index[peer]),
                     least=str(match_index[peer] + 1),
@@ -236,7 +244,7 @@ def given_state(node_id: NodeId, given: Mapping[str, Any], members: Sequence[Nod
     elif "nextIndex" in given or "matchIndex" in given:
         raise ClusterError(
             kind="given.progress",
-            where=read.where,
+            where=reader.where,
             role=Part(f"role.{role.value}"),
         )
     return state

@@ -30,7 +30,7 @@ def check_quorum(node: Core) -> None:
     node.restart_check_quorum_timer()
 
 
-def note_answer(node: Core, source: NodeId) -> None:
+def mark_active(node: Core, source: NodeId) -> None:
     """Record that `source` has replied to the leader since the last CheckQuorum test."""
     leader = node.state.leader
     if leader is not None and source not in leader.active:
@@ -60,15 +60,15 @@ def begin_transfer(node: Core, target: NodeId) -> None:
             node=node.id,
             peers=list(node.peers),
         )
-    change_transfer(node, leader, target, "asked")
+    set_transfer_target(node, leader, target, "asked")
     node.start_transfer_timer()
     if leader.match_index[target] == node.state.persistent.log.last_index:
-        hand_over_if_ready(node, target)
+        send_timeout_now_if_ready(node, target)
     else:
         sending.send_append(node, target)
 
 
-def change_transfer(node: Core, leader: LeaderState, target: NodeId | None, why: str) -> None:
+def set_transfer_target(node: Core, leader: LeaderState, target: NodeId | None, why: str) -> None:
     """Set the target of a leadership transfer, or clear it with None, and emit an event."""
     node.note(
         "transfer_changed",
@@ -77,7 +77,7 @@ def change_transfer(node: Core, leader: LeaderState, target: NodeId | None, why:
     )
 
 
-def hand_over_if_ready(node: Core, source: NodeId) -> None:
+def send_timeout_now_if_ready(node: Core, source: NodeId) -> None:
     """Send TimeoutNow to `source` if it is the transfer target and its log matches the leader's."""
     leader = node.state.leader
     if (
@@ -86,7 +86,7 @@ def hand_over_if_ready(node: Core, source: NodeId) -> None:
         and leader.match_index[source] == node.state.persistent.log.last_index
     ):
         # The election that follows ignores the lease (dissertation §6.4.1).
-        lease.give_up(node, "handed_over")
+        lease.relinquish(node, "handed_over")
         node.send(source, TimeoutNow(node.state.persistent.current_term, node.id))
 
 
@@ -94,7 +94,7 @@ def transfer_timeout(node: Core) -> None:
     """Abort a leadership transfer that did not finish within an election timeout."""
     leader = node.state.leader
     if leader is not None and leader.transfer_to is not None:
-        change_transfer(node, leader, None, "timed_out")
+        set_transfer_target(node, leader, None, "timed_out")
 
 
 def receive_timeout_now(node: Core, source: NodeId, request: TimeoutNow) -> None:

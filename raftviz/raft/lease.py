@@ -10,31 +10,31 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from raftviz.raft.core import LEASES, Core
+from raftviz.raft.core import LEASE_TIMERS, Core
 from raftviz.raft.state import LeaderState
 
 
 def begin_round(node: Core) -> None:
     """Start a lease round and its timer for outgoing heartbeats, unless a round is already pending."""
     leader = node.state.leader
-    if leader is None or not node.options.keeps_lease or leader.handed_over:
+    if leader is None or not node.options.uses_lease or leader.timeout_now_sent:
         return
     lease = leader.lease
-    if lease.trying is not None:
+    if lease.pending is not None:
         return
-    slot = LEASES[1] if lease.held == LEASES[0] else LEASES[0]
+    slot = LEASE_TIMERS[1] if lease.held == LEASE_TIMERS[0] else LEASE_TIMERS[0]
     round_ = leader.round + 1
     node.state = node.state.with_leader(
-        replace(leader, round=round_, lease=replace(lease, round=round_, trying=slot))
+        replace(leader, round=round_, lease=replace(lease, round=round_, pending=slot))
     )
     node.start_lease_timer(slot)
-    win_round(node)
+    acquire_if_acknowledged(node)
 
 
-def win_round(node: Core) -> None:
+def acquire_if_acknowledged(node: Core) -> None:
     """Acquire the lease for the pending round if a majority has acknowledged that round."""
     leader = node.state.leader
-    if leader is None or leader.lease.trying is None:
+    if leader is None or leader.lease.pending is None:
         return
     lease = leader.lease
     acked = [peer for peer, round_ in leader.acked_round.items() if round_ >= lease.round]
@@ -42,35 +42,35 @@ def win_round(node: Core) -> None:
         return
     if lease.held is not None:
         node.cancel_timer(lease.held)
-    won = replace(leader, lease=replace(lease, trying=None))
-    node.set_lease_held(won, lease.trying, "acknowledged")
+    won = replace(leader, lease=replace(lease, pending=None))
+    node.set_lease_held(won, lease.pending, "acknowledged")
 
 
-def lapse(node: Core, slot: str) -> None:
+def expire(node: Core, slot: str) -> None:
     """Handle an expired lease timer: drop the lease or the pending round that it was timing."""
     leader = node.state.leader
     if leader is None:
         return
     if leader.lease.held == slot:
         node.set_lease_held(leader, None, "expired")
-    elif leader.lease.trying == slot:
+    elif leader.lease.pending == slot:
         node.state = node.state.with_leader(
-            replace(leader, lease=replace(leader.lease, trying=None))
+            replace(leader, lease=replace(leader.lease, pending=None))
         )
 
 
-def give_up(node: Core, why: str) -> None:
+def relinquish(node: Core, why: str) -> None:
     """Drop the leader's lease, and acquire no other for the rest of the term."""
     leader = node.state.leader
-    if leader is None or leader.handed_over:
+    if leader is None or leader.timeout_now_sent:
         return
-    for slot in (leader.lease.held, leader.lease.trying):
+    for slot in (leader.lease.held, leader.lease.pending):
         if slot is not None:
             node.cancel_timer(slot)
-    without = replace(leader, handed_over=True, lease=replace(leader.lease, trying=None))
+    without = replace(leader, timeout_now_sent=True, lease=replace(leader.lease, pending=None))
     node.set_lease_held(without, None, why)
 
 
 def is_held(leader: LeaderState) -> bool:
     """Return whether the leader holds a lease, and so may serve reads without contacting followers."""
-    return leader.lease.held is not None and not leader.handed_over
+    return leader.lease.held is not None and not leader.timeout_now_sent

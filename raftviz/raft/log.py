@@ -33,7 +33,7 @@ class Snapshot:
     sessions: Mapping[str, ClientSession] = field(default_factory=dict)
 
 
-NOTHING: Final = Snapshot()
+EMPTY_SNAPSHOT: Final = Snapshot()
 
 Configurations = tuple[tuple[Index, Configuration], ...]
 
@@ -59,7 +59,9 @@ class Log:
         "snapshot",
     )
 
-    def __init__(self, entries: Iterable[LogEntry] = (), snapshot: Snapshot = NOTHING) -> None:
+    def __init__(
+        self, entries: Iterable[LogEntry] = (), snapshot: Snapshot = EMPTY_SNAPSHOT
+    ) -> None:
         self._entries: list[LogEntry] = list(entries)
         self.snapshot: Final = snapshot
         self._first: Final[Index] = snapshot.last_included_index + 1
@@ -120,8 +122,8 @@ class Log:
     def configuration_at(self, index: Index) -> Configuration | None:
         """Return the latest configuration at or before `index`, or None if there is none."""
         latest = self.snapshot.configuration
-        for place, configuration in self.configurations:
-            if place <= index:
+        for position, configuration in self.configurations:
+            if position <= index:
                 latest = configuration
         return latest
 
@@ -142,11 +144,11 @@ class Log:
         """Return up to `limit` entries from `index` on. Raise IndexError if it was compacted."""
         if index > self.last_index:
             return ()
-        begin = index - self._first
-        if begin < 0:
+        start = index - self._first
+        if start < 0:
             raise IndexError(index)
         end = self.last_index + 1 - self._first
-        return tuple(self._entries[begin : end if limit is None else min(end, begin + limit)])
+        return tuple(self._entries[start : end if limit is None else min(end, start + limit)])
 
     def append(self, entry: LogEntry) -> Log:
         """Return a new log with `entry` appended. The entry must have the next index."""

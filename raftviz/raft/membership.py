@@ -17,7 +17,7 @@ from raftviz.raft.core import CATCH_UP, Core
 from raftviz.raft.state import LeaderState, MembershipChange, NodeState
 from raftviz.raft.types import Configuration, Configure, Index
 
-ROUNDS_MAX = 10
+MAX_CATCH_UP_ROUNDS = 10
 """Number of catch-up rounds after which a node is too slow to join (dissertation §4.2.1)."""
 
 
@@ -43,41 +43,41 @@ def is_settled(state: NodeState) -> bool:
 # Admin commands. Each raises CommandError, without side effects, if the change is not allowed.
 
 
-def add_node(node: Core, server: NodeId) -> None:
+def add_node(node: Core, node_id: NodeId) -> None:
     """Start a membership change that adds one node."""
     members = node.configuration.members
-    if server in members:
+    if node_id in members:
         raise CommandError(
             kind="member.already",
             where="add_node",
-            node=server,
+            node=node_id,
         )
-    _begin(node, (*members, server), "add_node")
+    _begin_change(node, (*members, node_id), "add_node")
 
 
-def remove_node(node: Core, server: NodeId) -> None:
+def remove_node(node: Core, node_id: NodeId) -> None:
     """Start a membership change that removes one node, possibly the leader (dissertation §4.2.2)."""
     members = node.configuration.members
-    if server not in members:
+    if node_id not in members:
         raise CommandError(
             kind="member",
             where="remove_node",
-            node=shown(server),
-            **meant(server, members),
+            node=shown(node_id),
+            **meant(node_id, members),
         )
     if len(members) == 1:
         raise CommandError(
             kind="member.only",
             where="remove_node",
-            node=server,
+            node=node_id,
         )
-    _begin(node, tuple(member for member in members if member != server), "remove_node")
+    _begin_change(node, tuple(member for member in members if member != node_id), "remove_node")
 
 
 def reconfigure(node: Core, members: Sequence[NodeId]) -> None:
     """Start a membership change to exactly the given members."""
-    now = node.configuration.members
-    differing = [each for each in (*now, *members) if (each in now) != (each in members)]
+    current = node.configuration.members
+    differing = [each for each in (*current, *members) if (each in current) != (each in members)]
     if not differing:
         raise CommandError(
             kind="members.same",
@@ -90,10 +90,10 @@ def reconfigure(node: Core, members: Sequence[NodeId]) -> None:
             of=len(differing),
             differing=differing,
         )
-    _begin(node, tuple(members), "reconfigure")
+    _begin_change(node, tuple(members), "reconfigure")
 
 
-def _begin(node: Core, members: tuple[NodeId, ...], where: str) -> None:
+def _begin_change(node: Core, members: tuple[NodeId, ...], where: str) -> None:
     """Start a membership change, with a catch-up phase if it adds nodes.
 
     Raises CommandError if the node is not the leader, if another change is in progress, or if a
@@ -111,29 +111,31 @@ def _begin(node: Core, members: tuple[NodeId, ...], where: str) -> None:
                 learners=list(leader.learners),
             )
         if not is_settled(node.state):
-            raise _uncommitted(node, log.configuration_index, where)
-        if node.options.membership == "single" and not reading.committed_in_own_term(node):
-            raise _nothing_of_term(node, where)
+            raise _uncommitted_change_error(node, log.configuration_index, where)
+        if node.options.membership == "single" and not reading.has_committed_in_term(node):
+            raise _no_commit_in_term_error(node, where)
     known = (*node.configuration.voters, node.id)  # the leader never needs to catch up
     joining = tuple(member for member in members if member not in known)
     if not joining:
-        _enter(node, members)
+        _propose_configuration(node, members)
         return
     change = MembershipChange(members, joining, log.last_index)
-    node.state = node.state.with_leader(appending.following(node, replace(leader, change=change)))
-    _tell(node, change, "joined")
+    node.state = node.state.with_leader(
+        appending.with_current_followers(node, replace(leader, change=change))
+    )
+    _note_learners(node, change, "joined")
     node.start_catch_up_timer()
-    for server in joining:
-        sending.replicate(node, server)
+    for node_id in joining:
+        sending.replicate(node, node_id)
 
 
-def _uncommitted(node: Core, index: Index, where: str) -> CommandError:
+def _uncommitted_change_error(node: Core, index: Index, where: str) -> CommandError:
     """Return the error for a membership change requested while the previous one is uncommitted.
 
     A change inherited from an earlier leader commits only with an entry from the current term, so
     waiting may not help. That case gets its own message.
     """
-    if commitment.committing(node, index) is not None:
+    if commitment.commit_target(node, index) is not None:
         return CommandError(
             kind="members.uncommitted",
             where=where,
@@ -148,23 +150,23 @@ def _uncommitted(node: Core, index: Index, where: str) -> CommandError:
     )
 
 
-def under_way(node: Core) -> OptionError:
+def change_in_progress_error(node: Core) -> OptionError:
     """Return the error for changing the `membership` option during a membership change."""
     leader, index = node.state.leader, node.state.persistent.log.configuration_index
-    waits = (leader is not None and leader.change) or commitment.committing(node, index)
+    waits = (leader is not None and leader.change) or commitment.commit_target(node, index)
     return OptionError(
         kind="members.changing" if waits else "members.changing.inherited",
         where="options.membership",
     )
 
 
-def _nothing_of_term(node: Core, where: str) -> CommandError:
+def _no_commit_in_term_error(node: Core, where: str) -> CommandError:
     """Return the error for a membership change requested before the term's first commit.
 
     Until then the leader does not know what is committed (dissertation §4.1, corrected in 2015).
     """
     persistent = node.state.persistent
-    first = commitment.first_of_own_term(node)
+    first = commitment.first_index_in_current_term(node)
     if first is None:
         return CommandError(
             kind="members.term",
@@ -179,12 +181,12 @@ def _nothing_of_term(node: Core, where: str) -> CommandError:
     )
 
 
-def _tell(node: Core, change: MembershipChange, why: str) -> None:
+def _note_learners(node: Core, change: MembershipChange, why: str) -> None:
     data = {"round": change.round, "target": change.target, "why": why}
     node.note("learner_changed", {"learner": ", ".join(change.joining), **data}, node.state)
 
 
-def _enter(node: Core, members: tuple[NodeId, ...]) -> None:
+def _propose_configuration(node: Core, members: tuple[NodeId, ...]) -> None:
     """Propose the new configuration or, under joint consensus, the joint configuration (§4.3)."""
     leader = node.state.leader
     if leader is None:
@@ -199,7 +201,7 @@ def _enter(node: Core, members: tuple[NodeId, ...]) -> None:
 # Catching up new nodes (dissertation §4.2.1).
 
 
-def caught_up(node: Core) -> None:
+def check_catch_up(node: Core) -> None:
     """Check whether all learners have finished the current catch-up round, and act on the result.
 
     The leader then proposes the new configuration, starts another round or aborts the change.
@@ -208,19 +210,19 @@ def caught_up(node: Core) -> None:
     if leader is None or leader.change is None:
         return
     change = leader.change
-    least = min(leader.match_index[server] for server in change.joining)
+    min_match = min(leader.match_index[node_id] for node_id in change.joining)
     last_index = node.state.persistent.log.last_index
-    if least < change.target:
+    if min_match < change.target:
         return
-    if not change.slow or least == last_index:
-        _tell(node, change, "caught_up")
-        _enter(node, change.members)
-    elif change.round >= ROUNDS_MAX:
-        _abandon(node, leader)
+    if not change.slow or min_match == last_index:
+        _note_learners(node, change, "caught_up")
+        _propose_configuration(node, change.members)
+    elif change.round >= MAX_CATCH_UP_ROUNDS:
+        _abort_change(node, leader)
     else:
         change = replace(change, round=change.round + 1, target=last_index, slow=False)
         node.state = node.state.with_leader(replace(leader, change=change))
-        _tell(node, change, "round")
+        _note_learners(node, change, "round")
         node.start_catch_up_timer()
 
 
@@ -230,22 +232,24 @@ def catch_up_timeout(node: Core) -> None:
     if leader is None or leader.change is None:
         return
     if leader.change.slow:
-        _abandon(node, leader)
+        _abort_change(node, leader)
         return
     slow = replace(leader.change, slow=True)
     node.state = node.state.with_leader(replace(leader, change=slow))
     node.start_catch_up_timer()
 
 
-def _abandon(node: Core, leader: LeaderState) -> None:
+def _abort_change(node: Core, leader: LeaderState) -> None:
     change = leader.change
     assert change is not None
     node.cancel_timer(CATCH_UP)
-    node.state = node.state.with_leader(appending.following(node, replace(leader, change=None)))
-    _tell(node, change, "gave_up")
+    node.state = node.state.with_leader(
+        appending.with_current_followers(node, replace(leader, change=None))
+    )
+    _note_learners(node, change, "gave_up")
 
 
-ORDERS: Mapping[str, Callable[[Core, Any], None]] = {
+ADMIN_COMMANDS: Mapping[str, Callable[[Core, Any], None]] = {
     "add_node": add_node,
     "remove_node": remove_node,
     "reconfigure": reconfigure,

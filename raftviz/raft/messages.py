@@ -227,7 +227,7 @@ class InstallSnapshotReply:
 def sessions_view(sessions: Mapping[str, ClientSession]) -> dict[str, Any]:
     """Return client sessions in wire format: {client: {"serial", "done", "value"}}."""
     return {
-        client: {"serial": session.serial, "done": session.done, "value": session.value}
+        client: {"serial": session.serial, "done": session.succeeded, "value": session.value}
         for client, session in sessions.items()
     }
 

@@ -19,7 +19,7 @@ from raftviz.raft import (
     replication,
     snapshot,
 )
-from raftviz.raft.core import CATCH_UP, CHECK_QUORUM, LEADER_CONTACT, LEASES, TRANSFER, Core
+from raftviz.raft.core import CATCH_UP, CHECK_QUORUM, LEADER_CONTACT, LEASE_TIMERS, TRANSFER, Core
 from raftviz.raft.messages import (
     AppendEntries,
     AppendEntriesReply,
@@ -34,7 +34,7 @@ from raftviz.raft.messages import (
 )
 from raftviz.raft.types import Role
 
-RECEIVE: dict[type, Callable[[Core, NodeId, Any], None]] = {
+MESSAGE_HANDLERS: dict[type, Callable[[Core, NodeId, Any], None]] = {
     RequestVote: election.receive_request_vote,
     RequestVoteReply: election.receive_vote,
     AppendEntries: replication.receive_append_entries,
@@ -46,25 +46,25 @@ RECEIVE: dict[type, Callable[[Core, NodeId, Any], None]] = {
     InstallSnapshotReply: snapshot.receive_reply,
 }
 
-TIMEOUT: dict[str, Callable[[Core], None]] = {
+TIMER_HANDLERS: dict[str, Callable[[Core], None]] = {
     ELECTION: prevote.election_timeout,
     HEARTBEAT: replication.heartbeat_timeout,
     LEADER_CONTACT: Core.leader_contact_lapsed,
     CHECK_QUORUM: leadership.check_quorum,
     TRANSFER: leadership.transfer_timeout,
     CATCH_UP: membership.catch_up_timeout,
-    **{slot: partial(lease.lapse, slot=slot) for slot in LEASES},
+    **{slot: partial(lease.expire, slot=slot) for slot in LEASE_TIMERS},
 }
 
-ORDERS: dict[str, Callable[[Core, Any], None]] = {
+ADMIN_COMMANDS: dict[str, Callable[[Core, Any], None]] = {
     "transfer": leadership.begin_transfer,
-    "snapshot": snapshot.order,
+    "snapshot": snapshot.take_on_request,
     "force_new_cluster": recovery.force_new_cluster,
-    **membership.ORDERS,
+    **membership.ADMIN_COMMANDS,
 }
 
 
-def leaves_term_alone(node: Core, message: RaftMessage) -> bool:
+def ignores_term(node: Core, message: RaftMessage) -> bool:
     """Return whether the receiver must not adopt the message's term.
 
     This holds for a PreVote request or grant (dissertation §9.6), and for a RequestVote disregarded
@@ -74,7 +74,7 @@ def leaves_term_alone(node: Core, message: RaftMessage) -> bool:
         return True
     if isinstance(message, PreVoteReply):
         return message.vote_granted
-    return isinstance(message, RequestVote) and election.refuses_for_stickiness(node, message)
+    return isinstance(message, RequestVote) and election.rejects_for_stickiness(node, message)
 
 
 class RaftNode(Core):
@@ -95,7 +95,7 @@ class RaftNode(Core):
                 self.restart_check_quorum_timer()
         elif self.configuration.members:
             self.restart_election_timer()
-        if self.options.keeps_lease and self.state.persistent.current_term:
+        if self.options.uses_lease and self.state.persistent.current_term:
             self.keep_from_voting()
         return self.take_effects()
 
@@ -104,30 +104,28 @@ class RaftNode(Core):
 
         A higher term is adopted first (Fig. 2, All Servers 2; Raft §5.1).
         """
-        if message.term > self.state.persistent.current_term and not leaves_term_alone(
-            self, message
-        ):
+        if message.term > self.state.persistent.current_term and not ignores_term(self, message):
             self.adopt_term(message.term, source)
-        RECEIVE[type(message)](self, source, message)
-        return self._compacted()
+        MESSAGE_HANDLERS[type(message)](self, source, message)
+        return self._compact_and_take_effects()
 
     def timer(self, name: str) -> list[Effect]:
         """Handle the expiry of the timer `name` and return the resulting effects."""
-        TIMEOUT[name](self)
+        TIMER_HANDLERS[name](self)
         return self.take_effects()
 
     def request(self, request: ClientRequest) -> list[Effect]:
         """Handle a client request and return the resulting effects."""
         client.receive_request(self, request)
-        return self._compacted()
+        return self._compact_and_take_effects()
 
-    def _compacted(self) -> list[Effect]:
+    def _compact_and_take_effects(self) -> list[Effect]:
         """Take a snapshot if one is due, then return the effects of the current input."""
         if self.options.snapshot_threshold is not None:
             snapshot.take_if_due(self)
         return self.take_effects()
 
     def order(self, name: str, argument: Any) -> list[Effect]:
-        """Run an admin command from `ORDERS`. Raises CommandError, changing nothing, if rejected."""
-        ORDERS[name](self, argument)
+        """Run an admin command from `ADMIN_COMMANDS`. Raises CommandError, changing nothing, if rejected."""
+        ADMIN_COMMANDS[name](self, argument)
         return self.take_effects()

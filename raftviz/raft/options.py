@@ -7,7 +7,7 @@ from dataclasses import dataclass, fields, replace
 from typing import Any
 
 from raftviz.errors import OptionError, Part, meant, shown
-from raftviz.protocols import bugs as mistakes
+from raftviz.protocols import bugs as bugs_option
 from raftviz.protocols.description import Timing
 from raftviz.raft.bugs import BUGS
 
@@ -68,11 +68,11 @@ class Options:
     @classmethod
     def parse(cls, options: Mapping[str, Any]) -> Options:
         """Parse options from wire format. Raise OptionError for an invalid name or value."""
-        return cls().changed(options)
+        return cls().updated(options)
 
-    def changed(self, options: Mapping[str, Any]) -> Options:
+    def updated(self, options: Mapping[str, Any]) -> Options:
         """Return a copy with `options` applied. Raise OptionError if they are invalid or conflict."""
-        changes = {name: _checked(name, value) for name, value in options.items()}
+        changes = {name: _validate_option(name, value) for name, value in options.items()}
         changed = replace(self, **changes)
         if changed.read_mode == "lease":
             for name in ("check_quorum", "leader_stickiness"):
@@ -84,7 +84,7 @@ class Options:
                     )
         return changed
 
-    def changed_for_one(self, options: Mapping[str, Any]) -> Options:
+    def updated_for_node(self, options: Mapping[str, Any]) -> Options:
         """Return a copy with per-node `options` applied.
 
         Raises OptionError if an option is invalid or must be the same on all nodes.
@@ -98,15 +98,15 @@ class Options:
                     name=name,
                     reason=reason,
                 )
-        return self.changed(options)
+        return self.updated(options)
 
     @property
-    def heeds_leader(self) -> bool:
+    def tracks_leader_contact(self) -> bool:
         """Whether nodes track recent contact with a leader, as stickiness and PreVote require."""
         return self.leader_stickiness or self.pre_vote
 
     @property
-    def keeps_lease(self) -> bool:
+    def uses_lease(self) -> bool:
         """Whether leaders maintain a lease."""
         return self.read_mode == "lease"
 
@@ -116,7 +116,7 @@ class Options:
         return {**view, "bugs": list(self.bugs)}
 
 
-def _checked(name: str, value: Any) -> Any:
+def _validate_option(name: str, value: Any) -> Any:
     """Return one option's value as `Options` stores it. Raise OptionError if it is invalid."""
     known = [field.name for field in fields(Options)]
     if name not in known:
@@ -128,16 +128,16 @@ def _checked(name: str, value: Any) -> Any:
         )
     where = f"options.{name}"
     if name in _NUMBERS:
-        unit, most = _NUMBERS[name]
-        if value is not None and (type(value) is not int or not 1 <= value <= most):
+        unit, maximum = _NUMBERS[name]
+        if value is not None and (type(value) is not int or not 1 <= value <= maximum):
             raise OptionError(
                 kind="value.count",
                 where=where,
                 name=name,
                 value=shown(value),
                 unit=Part(f"unit.{unit}"),
-                most=most,
-                upto=str(most),
+                most=maximum,
+                upto=str(maximum),
             )
     elif name in _CHOICES:
         if value not in _CHOICES[name]:
@@ -148,8 +148,8 @@ def _checked(name: str, value: Any) -> Any:
                 value=shown(value),
                 known=list(_CHOICES[name]),
             )
-    elif name == mistakes.OPTION:
-        return mistakes.parse(value, BUGS)
+    elif name == bugs_option.OPTION:
+        return bugs_option.parse(value, BUGS)
     elif type(value) is not bool:
         raise OptionError(
             kind="value.flag",

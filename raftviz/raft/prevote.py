@@ -15,7 +15,7 @@ from raftviz.raft.state import CandidateState
 from raftviz.raft.types import Role
 
 
-def ask(node: Core) -> None:
+def start_pre_vote(node: Core) -> None:
     """Become a pre-candidate and send PreVote to all peers, without changing the term or vote."""
     role = node.state.role
     term = node.state.persistent.current_term + 1
@@ -51,7 +51,7 @@ def receive_pre_vote(node: Core, source: NodeId, request: PreVote) -> None:
     """
     state = node.state
     persistent = state.persistent
-    voted_otherwise = (
+    voted_for_other = (
         request.term == persistent.current_term
         and persistent.voted_for not in (None, request.candidate_id)
         and bugs.VOTE_TWICE not in node.bugs
@@ -60,7 +60,7 @@ def receive_pre_vote(node: Core, source: NodeId, request: PreVote) -> None:
         why = "refused_stale_term"
     elif state.role is Role.LEADER or state.volatile.leader_heard:
         why = "refused_leader_alive"
-    elif voted_otherwise:
+    elif voted_for_other:
         why = "refused_already_voted"
     elif not election.is_up_to_date(node, request):
         why = "refused_log_behind"
@@ -68,7 +68,7 @@ def receive_pre_vote(node: Core, source: NodeId, request: PreVote) -> None:
         why = "granted"
     granted = why == "granted"
     data = {"for": request.candidate_id, "granted": granted, "term": request.term, "why": why}
-    if granted and not node.options.heeds_leader:
+    if granted and not node.options.tracks_leader_contact:
         data["heeds_leader"] = False  # PreVote is off on this node, so it does not track contact
     node.note("pre_voted", data, state)
     term = request.term if granted else persistent.current_term
@@ -80,8 +80,8 @@ def receive_pre_vote_reply(node: Core, source: NodeId, reply: PreVoteReply) -> N
     state = node.state
     if state.role is not Role.PRECANDIDATE or state.candidate is None:
         return
-    asked = state.persistent.current_term + 1
-    if reply.term != (asked if reply.vote_granted else asked - 1):
+    proposed_term = state.persistent.current_term + 1
+    if reply.term != (proposed_term if reply.vote_granted else proposed_term - 1):
         return
     if election.count_vote(node, state.candidate, source, reply.vote_granted):
         campaign_with_majority(node)
@@ -102,6 +102,6 @@ def election_timeout(node: Core) -> None:
     if node.state.role is Role.LEADER or not membership.may_campaign(node):
         return
     if node.options.pre_vote:
-        ask(node)
+        start_pre_vote(node)
     else:
         election.campaign(node, "election_timeout")

@@ -13,11 +13,11 @@ from raftviz.protocols.waits import Situation, Wait
 from raftviz.raft import consistent_states, membership, reading, waiting, wire
 from raftviz.raft import given as givens
 from raftviz.raft.core import CATCH_UP, CHECK_QUORUM, TRANSFER
-from raftviz.raft.log import NOTHING, Log, Snapshot
+from raftviz.raft.log import EMPTY_SNAPSHOT, Log, Snapshot
 from raftviz.raft.messages import RaftMessage
 from raftviz.raft.node import RaftNode
 from raftviz.raft.options import Options, Timing
-from raftviz.raft.state import NodeState, PersistentState, VolatileState, restarted
+from raftviz.raft.state import NodeState, PersistentState, VolatileState, state_after_restart
 from raftviz.raft.types import Configuration, Configure, Role
 from raftviz.raft.view import FIELDS, Viewer
 
@@ -43,7 +43,7 @@ class RaftRules:
 
     def node(self, node_id: NodeId, durable: PersistentState | None = None) -> RaftNode:
         """Create a fresh node, or a node that restarts from the disk contents `durable`."""
-        return self.resume(node_id, restarted(durable or PersistentState()))
+        return self.resume(node_id, state_after_restart(durable or PersistentState()))
 
     def newcomer(self) -> PersistentState:
         """Return the initial durable state of a joining node: no entries and no members."""
@@ -69,17 +69,17 @@ class RaftRules:
         )
         if members is not None:
             # Members given for one node are the default for all nodes.
-            said = {node_id: given.get(node_id, {}) for node_id in self._members}
+            per_node = {node_id: given.get(node_id, {}) for node_id in self._members}
             given = {
                 node_id: {"members": members, **fields} if isinstance(fields, Mapping) else fields
-                for node_id, fields in said.items()
+                for node_id, fields in per_node.items()
             }
         states = {
-            node_id: givens.given_state(node_id, fields, self._members)
+            node_id: givens.parse_given_state(node_id, fields, self._members)
             for node_id, fields in given.items()
         }
-        consistent_states.check_together(states, mistakes=bool(self._options.bugs))
-        return {node_id: _effects(state) for node_id, state in states.items()}
+        consistent_states.check_consistent(states, has_bugs=bool(self._options.bugs))
+        return {node_id: _effects_to_reach(state) for node_id, state in states.items()}
 
     def disk_view(self, durable: PersistentState | None) -> dict[str, Any]:
         """Return a summary of a node's disk contents, with the vote as a node name."""
@@ -144,22 +144,22 @@ class RaftRules:
         Raises OptionError for invalid options, or if `membership` is changed during a membership
         change.
         """
-        changed = self._options.changed(options)
+        changed = self._options.updated(options)
         if changed.membership != self._options.membership:
             for state in states:
                 if state.leader is None:
                     continue
                 if state.leader.change is not None or not membership.is_settled(state):
-                    raise membership.under_way(self.resume("", state))
+                    raise membership.change_in_progress_error(self.resume("", state))
         return RaftRules(self._members, self._ordinals, changed, self._timing)
 
     def with_own(self, options: Mapping[str, Any]) -> RaftRules:
         """Return a copy of these rules with per-node options, or raise OptionError."""
-        changed = self._options.changed_for_one(options)
+        changed = self._options.updated_for_node(options)
         return RaftRules(self._members, self._ordinals, changed, self._timing)
 
 
-def _effects(target: NodeState) -> list[Effect]:
+def _effects_to_reach(target: NodeState) -> list[Effect]:
     """Return the effects that take a fresh node to the state `target`, with one event per change."""
     effects: list[Effect] = []
     persistent = target.persistent
@@ -184,8 +184,8 @@ def _effects(target: NodeState) -> list[Effect]:
             NodeState(persistent=durable),
         )
     base = VolatileState()
-    if snapshot is not NOTHING:
-        base = restarted(PersistentState(log=log)).volatile
+    if snapshot is not EMPTY_SNAPSHOT:
+        base = state_after_restart(PersistentState(log=log)).volatile
         state = NodeState(persistent=replace(state.persistent, log=log), volatile=base)
     if snapshot.last_included_index:
         note(

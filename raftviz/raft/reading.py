@@ -10,7 +10,7 @@ from raftviz.raft.core import Core
 from raftviz.raft.state import LeaderState, NodeState, PendingRead
 
 
-def answer_read(node: Core, name: str, serial: int, key: str, why: str) -> None:
+def reply_to_read(node: Core, name: str, serial: int, key: str, why: str) -> None:
     """Reply to a client's read with the value in the local state machine."""
     volatile = node.state.volatile
     value = volatile.state_machine.get(key)
@@ -24,7 +24,7 @@ def begin_read(node: Core, leader: LeaderState, request: ClientRequest) -> None:
     leader exists.
     """
     volatile = node.state.volatile
-    ready = committed_in_own_term(node)
+    ready = has_committed_in_term(node)
     round_ = leader.round + 1
     read = PendingRead(
         request.client,
@@ -37,10 +37,10 @@ def begin_read(node: Core, leader: LeaderState, request: ClientRequest) -> None:
         node.state, leader=replace(leader, round=round_, reads=(*leader.reads, read))
     )
     sending.send_to_all(node)
-    answer_reads(node)
+    reply_to_ready_reads(node)
 
 
-def committed_in_own_term(node: Core) -> bool:
+def has_committed_in_term(node: Core) -> bool:
     """Return whether the leader has committed an entry from its current term.
 
     Until then it does not know which entries are committed (dissertation §6.4, step 1). This
@@ -53,8 +53,10 @@ def committed_in_own_term(node: Core) -> bool:
 def waits_for_term(state: NodeState, request: ClientRequest) -> bool:
     """Return whether a read awaits the first commit of the term (dissertation §6.4, step 1)."""
     reads = state.leader.reads if state.leader else ()
-    asked = (request.client, request.serial)
-    return any((read.client, read.serial) == asked and read.read_index is None for read in reads)
+    request_id = (request.client, request.serial)
+    return any(
+        (read.client, read.serial) == request_id and read.read_index is None for read in reads
+    )
 
 
 def begin_waiting_reads(node: Core) -> None:
@@ -70,16 +72,16 @@ def begin_waiting_reads(node: Core) -> None:
     )
     node.state = replace(node.state, leader=replace(leader, round=round_, reads=reads))
     sending.send_to_all(node)
-    answer_reads(node)
+    reply_to_ready_reads(node)
 
 
-def confirming(node: Core, leader: LeaderState, read: PendingRead) -> tuple[NodeId, ...]:
+def confirming_nodes(node: Core, leader: LeaderState, read: PendingRead) -> tuple[NodeId, ...]:
     """Return the leader and the followers that have acknowledged it since the read began."""
     acked = (peer for peer, latest in leader.acked_round.items() if latest >= read.round)
     return (node.id, *acked)
 
 
-def answer_reads(node: Core) -> None:
+def reply_to_ready_reads(node: Core) -> None:
     """Reply to each pending read that a majority has confirmed and whose index is applied.
 
     See dissertation §6.4, steps 3 to 5.
@@ -93,9 +95,9 @@ def answer_reads(node: Core) -> None:
         if (
             read.read_index is not None
             and volatile.last_applied >= read.read_index
-            and node.is_quorum(confirming(node, leader, read))
+            and node.is_quorum(confirming_nodes(node, leader, read))
         ):
-            answer_read(node, read.client, read.serial, read.key, "read_index")
+            reply_to_read(node, read.client, read.serial, read.key, "read_index")
         else:
             waiting.append(read)
     if len(waiting) != len(leader.reads):

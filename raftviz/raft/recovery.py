@@ -33,6 +33,6 @@ def force_new_cluster(node: Core, _: None) -> None:
         )
     if node.state.role is Role.LEADER:
         node.become_follower("forced")
-    election.stand(node, "forced")
+    election.become_candidate(node, "forced")
     appending.append_as_leader(node, Configure(alone), "forced")
     election.become_leader_with_majority(node)

@@ -42,12 +42,12 @@ def receive_append_entries(node: Core, source: NodeId, request: AppendEntries) -
     term = state.persistent.current_term
     stale = request.term < term
     if stale and bugs.ACCEPT_STALE_TERM not in node.bugs:  # receiver 1
-        refuse(node, source, request, "stale_term")
+        reject_append(node, source, request, "stale_term")
         return
     if state.role is Role.LEADER and not stale:
         # Election Safety (Raft §5.2) rules out two leaders in one term, so only a forged message
         # gets here. A leader never overwrites its log (Leader Append-Only, §5.3).
-        refuse(node, source, request, "is_leader")
+        reject_append(node, source, request, "is_leader")
         return
     if not stale:
         if state.role is not Role.FOLLOWER:  # Candidates 3
@@ -61,19 +61,19 @@ def receive_append_entries(node: Core, source: NodeId, request: AppendEntries) -
     # Entries covered by the snapshot are committed, so the logs match there.
     covered = previous < log.snapshot.last_included_index
     if previous_term is None and not covered:  # receiver 2; also prevents gaps in the log
-        refuse(node, source, request, "prev_missing")
+        reject_append(node, source, request, "prev_missing")
         return
     if (
         previous_term != request.prev_log_term
         and not covered
         and bugs.SKIP_PREV_LOG_CHECK not in node.bugs
     ):  # receiver 2
-        refuse(node, source, request, "prev_conflict")
+        reject_append(node, source, request, "prev_conflict")
         return
     if bugs.TRUNCATE_ALWAYS in node.bugs and not covered and previous < log.last_index:
         appending.truncate(node, previous + 1, "always")
     if request.entries:
-        store(node, request.entries)
+        store_entries(node, request.entries)
     last_new = previous + len(request.entries)
     commit_index = min(request.leader_commit, last_new)
     if bugs.LEADER_COMMIT_WITHOUT_MIN in node.bugs:
@@ -93,7 +93,7 @@ def receive_append_entries(node: Core, source: NodeId, request: AppendEntries) -
     )
 
 
-def store(node: Core, entries: tuple[LogEntry, ...]) -> None:
+def store_entries(node: Core, entries: tuple[LogEntry, ...]) -> None:
     """Append the entries that the follower lacks, truncating its log at the first conflict.
 
     Matching entries never cause a truncation (receiver 3 and 4).
@@ -108,7 +108,7 @@ def store(node: Core, entries: tuple[LogEntry, ...]) -> None:
         appending.append(node, entry, "append_entries")
 
 
-def refuse(node: Core, source: NodeId, request: AppendEntries, why: str) -> None:
+def reject_append(node: Core, source: NodeId, request: AppendEntries, why: str) -> None:
     """Reject an AppendEntries request (receiver 1 and 2).
 
     With `conflict_hints`, the reply includes the term of the conflicting entry and the follower's
@@ -146,20 +146,20 @@ def receive_append_reply(node: Core, source: NodeId, reply: AppendEntriesReply) 
     nextIndex and retry. Replies to requests from another term are ignored, so a rejection for a
     stale term never moves nextIndex.
     """
-    leader = contact(node, source, reply)
+    leader = record_reply(node, source, reply)
     if leader is None:
         return
     if reply.success:
-        news = receive_agreement(node, leader, source, reply.match_index, reply.round)
+        advanced = receive_ack(node, leader, source, reply.match_index, reply.round)
         limit = node.options.max_entries_per_append
-        whole = limit is None or reply.match_index - reply.prev_log_index < limit
-        go_on_with(node, source, rest_is_under_way=whole or not news)
+        complete = limit is None or reply.match_index - reply.prev_log_index < limit
+        continue_replication(node, source, rest_in_flight=complete or not advanced)
     elif reply.reason != "is_leader":
-        backtracking.receive_refusal(node, leader, source, reply)
-    conclude_round(node)
+        backtracking.receive_rejection(node, leader, source, reply)
+    finish_round(node)
 
 
-def contact(
+def record_reply(
     node: Core, source: NodeId, reply: AppendEntriesReply | InstallSnapshotReply
 ) -> LeaderState | None:
     """Record that a follower replied, and to which round, then return the leader state.
@@ -173,7 +173,7 @@ def contact(
     if source not in leader.next_index:
         return None
     if node.options.check_quorum:
-        leadership.note_answer(node, source)
+        leadership.mark_active(node, source)
         leader = node.state.leader or leader
     if reply.round > leader.acked_round[source]:
         leader = replace(leader, acked_round={**leader.acked_round, source: reply.round})
@@ -181,28 +181,26 @@ def contact(
     return leader
 
 
-def conclude_round(node: Core) -> None:
+def finish_round(node: Core) -> None:
     """Acquire the lease and serve pending reads if a majority has acknowledged their round."""
-    lease.win_round(node)
+    lease.acquire_if_acknowledged(node)
     if node.state.leader is not None and node.state.leader.reads:
-        reading.answer_reads(node)
+        reading.reply_to_ready_reads(node)
 
 
-def receive_agreement(
-    node: Core, leader: LeaderState, peer: NodeId, index: Index, round_: int
-) -> bool:
+def receive_ack(node: Core, leader: LeaderState, peer: NodeId, index: Index, round_: int) -> bool:
     """Record that a follower's log matches up to `index`, and return whether its indexes advanced."""
     if index > leader.match_index[peer]:
         advance_match_index(node, leader, peer, index)
         return True
-    moved = backtracking.agrees_again(node, leader, peer, index, round_)
+    moved = backtracking.receive_suspect_ack(node, leader, peer, index, round_)
     sending.acknowledge(node, peer, index)
     if peer in leader.learners and bugs.EMPTY_LOG_NEVER_JOINS not in node.bugs:
-        membership.caught_up(node)  # with an empty log, a learner is caught up at index 0
+        membership.check_catch_up(node)  # with an empty log, a learner is caught up at index 0
     return moved
 
 
-def go_on_with(node: Core, peer: NodeId, rest_is_under_way: bool) -> None:
+def continue_replication(node: Core, peer: NodeId, rest_in_flight: bool) -> None:
     """After an acknowledgment, send the remaining entries, or TimeoutNow to a transfer target.
 
     Without pipelining, each new entry triggers a request with everything the follower lacks. The
@@ -213,12 +211,12 @@ def go_on_with(node: Core, peer: NodeId, rest_is_under_way: bool) -> None:
     if leader is None or peer not in leader.next_index:
         return
     if leader.next_index[peer] <= node.state.persistent.log.last_index:
-        due = not rest_is_under_way or bugs.RESEND_ON_EVERY_ANSWER in node.bugs
+        due = not rest_in_flight or bugs.RESEND_ON_EVERY_ANSWER in node.bugs
         # A commit or membership change caused by this reply may already have sent the entries.
         if node.options.max_inflight is not None or (due and not node.has_sent(peer)):
             sending.replicate(node, peer)
     elif leader.transfer_to == peer:
-        leadership.hand_over_if_ready(node, peer)
+        leadership.send_timeout_now_if_ready(node, peer)
 
 
 def advance_match_index(node: Core, leader: LeaderState, peer: NodeId, index: Index) -> None:
@@ -226,8 +224,8 @@ def advance_match_index(node: Core, leader: LeaderState, peer: NodeId, index: In
 
     matchIndex never decreases, because replies can arrive out of order.
     """
-    if peer in leader.doubts:
-        leader = backtracking.trusted(leader, peer)
+    if peer in leader.suspicions:
+        leader = backtracking.clear_suspicion(leader, peer)
     node.note(
         "index_changed",
         {
@@ -246,4 +244,4 @@ def advance_match_index(node: Core, leader: LeaderState, peer: NodeId, index: In
     )
     sending.acknowledge(node, peer, index)
     commitment.advance_commit_index(node)
-    membership.caught_up(node)
+    membership.check_catch_up(node)

@@ -31,7 +31,7 @@ def send_to_all(node: Core, empty: bool = False) -> None:
         send_appends(node, leader, leader.next_index, empty)
     else:
         for peer in leader.next_index:
-            beat(node, peer)
+            send_pipelined_heartbeat(node, peer)
 
 
 def replicate_to_all(node: Core) -> None:
@@ -43,7 +43,7 @@ def replicate_to_all(node: Core) -> None:
         send_appends(node, leader, leader.next_index)
     else:
         for peer in leader.next_index:
-            fill(node, peer)
+            fill_window(node, peer)
 
 
 def replicate(node: Core, peer: NodeId) -> None:
@@ -51,7 +51,7 @@ def replicate(node: Core, peer: NodeId) -> None:
     if node.options.max_inflight is None:
         send_append(node, peer)
     else:
-        fill(node, peer)
+        fill_window(node, peer)
 
 
 def send_append(node: Core, peer: NodeId, empty: bool = False) -> None:
@@ -103,7 +103,7 @@ def _append_entries(
 PROBING = PeerProgress()
 
 
-def _set(node: Core, peer: NodeId, progress: PeerProgress) -> None:
+def _set_progress(node: Core, peer: NodeId, progress: PeerProgress) -> None:
     leader = node.state.leader
     assert leader is not None
     if leader.progress.get(peer) != progress:
@@ -111,7 +111,7 @@ def _set(node: Core, peer: NodeId, progress: PeerProgress) -> None:
         node.state = node.state.with_leader(replace(leader, progress=all_progress))
 
 
-def beat(node: Core, peer: NodeId) -> None:
+def send_pipelined_heartbeat(node: Core, peer: NodeId) -> None:
     """Send a heartbeat to a follower under pipelining.
 
     Repeat an outstanding probe in case it was lost. Otherwise send the entries that fit in the
@@ -122,36 +122,36 @@ def beat(node: Core, peer: NodeId) -> None:
         return
     progress = leader.progress.get(peer, PROBING)
     if progress.probing:
-        _set(node, peer, PROBING)
-    if not fill(node, peer):
+        _set_progress(node, peer, PROBING)
+    if not fill_window(node, peer):
         send_append(node, peer, empty=True)
 
 
-def fill(node: Core, peer: NodeId) -> bool:
+def fill_window(node: Core, peer: NodeId) -> bool:
     """Send entries to a follower until its window is full, and return whether any request was sent."""
-    went_out = False
+    sent_any = False
     while True:
         leader, limit = node.state.leader, node.options.max_inflight
         if leader is None or limit is None:
-            return went_out
+            return sent_any
         progress = leader.progress.get(peer, PROBING)
         log = node.state.persistent.log
         next_index = leader.next_index[peer]
         if next_index > log.last_index or len(progress.sent) >= (1 if progress.probing else limit):
-            return went_out
+            return sent_any
         send_append(node, peer)
-        went_out = True
+        sent_any = True
         if next_index <= log.snapshot.last_included_index:
             last = log.snapshot.last_included_index
         else:
             batch = node.options.max_entries_per_append or log.last_index
             last = min(log.last_index, next_index + batch - 1)
-        _set(node, peer, PeerProgress(progress.probing, (*progress.sent, last)))
+        _set_progress(node, peer, PeerProgress(progress.probing, (*progress.sent, last)))
         if not progress.probing:
-            _run_ahead(node, peer, last + 1)
+            _advance_next_index(node, peer, last + 1)
 
 
-def _run_ahead(node: Core, peer: NodeId, next_index: Index) -> None:
+def _advance_next_index(node: Core, peer: NodeId, next_index: Index) -> None:
     """Advance a follower's nextIndex optimistically, past entries that are not yet acknowledged."""
     leader = node.state.leader
     assert leader is not None
@@ -176,15 +176,15 @@ def acknowledge(node: Core, peer: NodeId, index: Index) -> None:
         return
     progress = leader.progress.get(peer, PROBING)
     sent = tuple(last for last in progress.sent if last > index)
-    _set(node, peer, PeerProgress(False, sent))
+    _set_progress(node, peer, PeerProgress(False, sent))
     if progress.probing and sent and bugs.WAIT_FOR_LOST_PROBE not in node.bugs:
-        _run_ahead(node, peer, sent[-1] + 1)
+        _advance_next_index(node, peer, sent[-1] + 1)
 
 
-def probe(node: Core, peer: NodeId) -> None:
+def reset_to_probing(node: Core, peer: NodeId) -> None:
     """Return a follower to probing after a rejection, since it will also reject the later requests."""
     if node.options.max_inflight is not None and node.state.leader is not None:
-        _set(node, peer, PROBING)
+        _set_progress(node, peer, PROBING)
 
 
 def send_snapshot(node: Core, peer: NodeId) -> None:

@@ -14,10 +14,10 @@ from raftviz.raft.state import PersistentState
 from raftviz.raft.types import Index, Role
 
 
-def order(node: Core, _: Any) -> None:
+def take_on_request(node: Core, _: Any) -> None:
     """Take a snapshot on request. Raise CommandError if there is nothing to compact."""
     log = node.state.persistent.log
-    if _compactable(node) <= log.snapshot.last_included_index:
+    if _compactable_index(node) <= log.snapshot.last_included_index:
         raise CommandError(
             kind="snapshot.since" if log.snapshot.last_included_index else "snapshot.yet",
             where="snapshot",
@@ -32,11 +32,11 @@ def take_if_due(node: Core) -> None:
     if threshold is None:
         return
     log = node.state.persistent.log
-    if _compactable(node) - log.snapshot.last_included_index >= threshold:
+    if _compactable_index(node) - log.snapshot.last_included_index >= threshold:
         take(node, "threshold")
 
 
-def _compactable(node: Core) -> Index:
+def _compactable_index(node: Core) -> Index:
     """Return the highest index that a snapshot can cover: the last applied entry still in the log."""
     state = node.state
     return min(state.volatile.last_applied, state.persistent.log.last_index)
@@ -46,7 +46,7 @@ def take(node: Core, why: str) -> None:
     """Snapshot the state machine and discard the log entries that the snapshot covers."""
     persistent, volatile = node.state.persistent, node.state.volatile
     log = persistent.log
-    index = _compactable(node)
+    index = _compactable_index(node)
     term = log.term_at(index)
     assert term is not None
     snapshot = Snapshot(
@@ -106,7 +106,9 @@ def install(node: Core, source: NodeId, snapshot: Snapshot) -> None:
         node.state.with_persistent(
             PersistentState(persistent.current_term, persistent.voted_for, log)
         ).with_volatile(
-            volatile.committed(index).applied(index, snapshot.state_machine, snapshot.sessions)
+            volatile.with_commit_index(index).with_applied(
+                index, snapshot.state_machine, snapshot.sessions
+            )
         ),
     )
     if node.configuration != before:
@@ -115,14 +117,14 @@ def install(node: Core, source: NodeId, snapshot: Snapshot) -> None:
 
 def receive_reply(node: Core, source: NodeId, reply: InstallSnapshotReply) -> None:
     """Record a follower's InstallSnapshot reply and send it the entries after the snapshot."""
-    leader = replication.contact(node, source, reply)
+    leader = replication.record_reply(node, source, reply)
     if leader is None:
         return
     index = reply.last_included_index
     if index > leader.match_index[source]:
-        news = True
+        advanced = True
         replication.advance_match_index(node, leader, source, index)
     else:
-        news = backtracking.agrees_again(node, leader, source, index, reply.round)
-    replication.go_on_with(node, source, rest_is_under_way=not news)
-    replication.conclude_round(node)
+        advanced = backtracking.receive_suspect_ack(node, leader, source, index, reply.round)
+    replication.continue_replication(node, source, rest_in_flight=not advanced)
+    replication.finish_round(node)

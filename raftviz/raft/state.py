@@ -46,7 +46,7 @@ class VolatileState:
 
     # These copy methods list every field because `dataclasses.replace` is three times slower.
 
-    def committed(self, commit_index: Index) -> VolatileState:
+    def with_commit_index(self, commit_index: Index) -> VolatileState:
         """Return a copy with a new commit index."""
         return VolatileState(
             commit_index,
@@ -57,7 +57,7 @@ class VolatileState:
             self.sessions,
         )
 
-    def applied(
+    def with_applied(
         self,
         last_applied: Index,
         state_machine: Mapping[str, Value],
@@ -73,7 +73,7 @@ class VolatileState:
             sessions,
         )
 
-    def heard(self, leader_heard: bool) -> VolatileState:
+    def with_leader_heard(self, leader_heard: bool) -> VolatileState:
         """Return a copy with a new `leader_heard` flag."""
         return VolatileState(
             self.commit_index,
@@ -132,16 +132,16 @@ class PeerProgress:
 
 
 @immutable
-class Doubt:
+class LogLossSuspicion:
     """The leader's suspicion that a follower lost its log, after it rejected an acknowledged entry.
 
-    The rejection may just be stale, so only replies from round `since` onward count. `agreed` is
+    The rejection may just be stale, so only replies from round `since_round` onward count. `matched` is
     None until the loss is confirmed, and then the index up to which the logs are known to match
     again.
     """
 
-    since: int
-    agreed: Index | None = None
+    since_round: int
+    matched: Index | None = None
 
 
 @immutable
@@ -150,11 +150,11 @@ class Lease:
 
     A heartbeat round acknowledged by a majority proves that no other leader can be elected for an
     election timeout *from the start of the round*. Each round therefore starts one of two timers.
-    `trying` names the timer of the pending `round`, and `held` the timer of the current lease.
+    `pending` names the timer of the pending `round`, and `held` the timer of the current lease.
     """
 
     round: int = 0
-    trying: str | None = None
+    pending: str | None = None
     held: str | None = None
 
 
@@ -194,11 +194,11 @@ class LeaderState:
     progress: Mapping[NodeId, PeerProgress] = field(default_factory=dict)
     """Pipelining state by follower. A follower without an entry is being probed."""
     lease: Lease = Lease()
-    handed_over: bool = False
+    timeout_now_sent: bool = False
     """Whether TimeoutNow was sent, after which an election can start regardless of the lease."""
     change: MembershipChange | None = None
     """The membership change that is waiting for its new nodes to catch up."""
-    doubts: Mapping[NodeId, Doubt] = field(default_factory=dict)
+    suspicions: Mapping[NodeId, LogLossSuspicion] = field(default_factory=dict)
     """Followers that may have lost entries they acknowledged."""
 
     def with_indexes(
@@ -216,9 +216,9 @@ class LeaderState:
             self.transfer_to,
             self.progress,
             self.lease,
-            self.handed_over,
+            self.timeout_now_sent,
             self.change,
-            self.doubts,
+            self.suspicions,
         )
 
     @property
@@ -250,7 +250,7 @@ class NodeState:
         return NodeState(self.role, self.persistent, self.volatile, self.candidate, leader)
 
 
-def restarted(persistent: PersistentState) -> NodeState:
+def state_after_restart(persistent: PersistentState) -> NodeState:
     """Return the state of a node that restarts from its persistent state (raft.tla, Restart).
 
     Entries covered by the snapshot count as committed and applied (dissertation §5.1).

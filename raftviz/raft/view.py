@@ -12,7 +12,7 @@ from operator import attrgetter
 from typing import Any
 
 from raftviz.protocols.base import Change, NodeId
-from raftviz.protocols.fields import BY_KEY, Field, Holds
+from raftviz.protocols.fields import MAPPING_TYPES, Field, Holds
 from raftviz.raft.log import Log, Snapshot
 from raftviz.raft.state import CandidateState, LeaderState, NodeState
 from raftviz.raft.types import ClientSession, Configuration, same_value
@@ -36,39 +36,41 @@ class Viewer:
 
     def view(self, state: NodeState) -> dict[str, Any]:
         """Return all visible fields of a node's state in wire format."""
-        shown: dict[str, Any] = {}
-        for row, held in zip(FIELDS, _HELD):
-            value = held(getattr(state, row.part) or _ABSENT[row.part])
-            shown[row.name] = value if row.wire is None else row.wire(value, self)
-        return shown
+        result: dict[str, Any] = {}
+        for row, getter in zip(FIELDS, _GETTERS):
+            value = getter(getattr(state, row.part) or _DEFAULT_PARTS[row.part])
+            result[row.name] = value if row.to_wire is None else row.to_wire(value, self)
+        return result
 
     def changes(self, node_id: NodeId, old: NodeState, new: NodeState) -> tuple[Change, ...]:
         """Return the changes that turn the view of `old` into the view of `new`."""
         found: list[Change] = []
-        paths = self._paths.get(node_id) or self._paths_of(node_id)
-        for part, was, now in (
+        paths = self._paths.get(node_id) or self._cache_paths(node_id)
+        for part, previous, current in (
             (_ROLE, old.role, new.role),
             (_PERSISTENT, old.persistent, new.persistent),
             (_VOLATILE, old.volatile, new.volatile),
             (_CANDIDATE, old.candidate, new.candidate),
             (_LEADER, old.leader, new.leader),
         ):
-            if was is now:
+            if previous is current:
                 continue
-            absent, held, rows = part
-            for row, before, after in zip(rows, held(was or absent), held(now or absent)):
+            default, getter, rows = part
+            for row, before, after in zip(
+                rows, getter(previous or default), getter(current or default)
+            ):
                 if before is after:
                     continue
                 if row.compare is not None:
                     found += row.compare(paths[row.name], old, new)
                     continue
-                if row.wire is not None:
-                    before, after = row.wire(before, self), row.wire(after, self)
+                if row.to_wire is not None:
+                    before, after = row.to_wire(before, self), row.to_wire(after, self)
                 if before != after:
                     found.append((paths[row.name], before, after))
         return tuple(found)
 
-    def _paths_of(self, node_id: NodeId) -> dict[str, Path]:
+    def _cache_paths(self, node_id: NodeId) -> dict[str, Path]:
         """Build, cache and return the change path of each of a node's fields."""
         self._paths[node_id] = {row.name: ("nodes", node_id, row.name) for row in FIELDS}
         return self._paths[node_id]
@@ -77,11 +79,11 @@ class Viewer:
 # Converters to wire format.
 
 
-def _listed(nodes: Sequence[NodeId], viewer: Viewer) -> list[NodeId]:
+def _as_list(nodes: Sequence[NodeId], viewer: Viewer) -> list[NodeId]:
     return list(nodes)
 
 
-def _by_key(values: Mapping[str, Any], viewer: Viewer) -> dict[str, Any]:
+def _as_dict(values: Mapping[str, Any], viewer: Viewer) -> dict[str, Any]:
     return dict(values)
 
 
@@ -147,38 +149,45 @@ def _log_changes(path: Path, old_state: NodeState, new_state: NodeState) -> list
 
 def _changed_values(path: Path, old: NodeState, new: NodeState) -> list[Change]:
     """Return the changed state machine keys. If exactly one entry was applied, check only its key."""
-    was, now = old.volatile, new.volatile
-    one = now.last_applied == was.last_applied + 1
+    previous, current = old.volatile, new.volatile
+    one = current.last_applied == previous.last_applied + 1
     if one and old.persistent.log is new.persistent.log:
-        key = getattr(new.persistent.log.entry(now.last_applied).command, "key", None)
+        key = getattr(new.persistent.log.entry(current.last_applied).command, "key", None)
         keys = [] if key is None else [key]
     else:
-        keys = [*was.state_machine, *(k for k in now.state_machine if k not in was.state_machine)]
+        keys = [
+            *previous.state_machine,
+            *(k for k in current.state_machine if k not in previous.state_machine),
+        ]
     found: list[Change] = []
     for key in keys:
-        before, after = was.state_machine.get(key), now.state_machine.get(key)
+        before, after = previous.state_machine.get(key), current.state_machine.get(key)
         if not same_value(before, after):
             found.append(((*path, key), before, after))
     return found
 
 
 def _changed_next(path: Path, old: NodeState, new: NodeState) -> list[Change]:
-    was, now = old.leader, new.leader
-    return _changed_indexes(path, was.next_index if was else {}, now.next_index if now else {})
+    previous, current = old.leader, new.leader
+    return _changed_indexes(
+        path, previous.next_index if previous else {}, current.next_index if current else {}
+    )
 
 
 def _changed_match(path: Path, old: NodeState, new: NodeState) -> list[Change]:
-    was, now = old.leader, new.leader
-    return _changed_indexes(path, was.match_index if was else {}, now.match_index if now else {})
+    previous, current = old.leader, new.leader
+    return _changed_indexes(
+        path, previous.match_index if previous else {}, current.match_index if current else {}
+    )
 
 
 def _changed_indexes(
     path: Path, old: Mapping[NodeId, int], new: Mapping[NodeId, int]
 ) -> list[Change]:
-    gone: list[Change] = [
+    removed: list[Change] = [
         ((*path, peer), index, None) for peer, index in old.items() if peer not in new
     ]
-    return gone + [
+    return removed + [
         ((*path, peer), old.get(peer), index)
         for peer, index in new.items()
         if old.get(peer) != index
@@ -194,8 +203,8 @@ class Row(Field):
 
     part: str
     """The `NodeState` attribute that contains the field, and is replaced when the field changes."""
-    name_there: str
-    wire: Callable[[Any, Viewer], Any] | None = None
+    attribute: str
+    to_wire: Callable[[Any, Viewer], Any] | None = None
     """Function that converts the stored value to wire format, if it needs converting."""
     compare: Callable[[Path, NodeState, NodeState], list[Change]] | None = None
     """Function that finds changes within the field. If None, the field is compared as a whole."""
@@ -216,18 +225,18 @@ FIELDS = (
         Holds.VALUES,
         "volatile",
         "state_machine",
-        _by_key,
+        _as_dict,
         _changed_values,
         line="committed",
     ),
     Row("sessions", Holds.SERIALS, "volatile", "sessions", _serials),
     Row("leader", Holds.NODE, "volatile", "leader_id", given=True),
-    Row("votesGranted", Holds.NODES, "candidate", "votes_granted", _listed),
-    Row("votesRefused", Holds.NODES, "candidate", "votes_refused", _listed, expected=False),
-    Row("nextIndex", Holds.INDEXES, "leader", "next_index", _by_key, _changed_next, given=True),
-    Row("matchIndex", Holds.INDEXES, "leader", "match_index", _by_key, _changed_match, given=True),
+    Row("votesGranted", Holds.NODES, "candidate", "votes_granted", _as_list),
+    Row("votesRefused", Holds.NODES, "candidate", "votes_refused", _as_list, expected=False),
+    Row("nextIndex", Holds.INDEXES, "leader", "next_index", _as_dict, _changed_next, given=True),
+    Row("matchIndex", Holds.INDEXES, "leader", "match_index", _as_dict, _changed_match, given=True),
     Row("transferTo", Holds.NODE, "leader", "transfer_to"),
-    Row("learners", Holds.NODES, "leader", "learners", _listed),
+    Row("learners", Holds.NODES, "leader", "learners", _as_list),
     Row("lease", Holds.FLAG, "leader", "lease.held", _is_held),
 )
 """The visible fields of a Raft node, in display order."""
@@ -241,26 +250,28 @@ DISK = (
 )
 """The visible fields of a Raft node's disk."""
 
-_ABSENT = {"candidate": CandidateState(), "leader": LeaderState({}, {})}
+_DEFAULT_PARTS = {"candidate": CandidateState(), "leader": LeaderState({}, {})}
 """Empty defaults for the candidate and leader state of nodes in other roles."""
 
 
-_HELD = tuple(attrgetter(row.name_there) for row in FIELDS)
+_GETTERS = tuple(attrgetter(row.attribute) for row in FIELDS)
 
 
-def _rows_of(part: str) -> tuple[Any, Callable[[Any], tuple[Any, ...]], Sequence[Row]]:
+def _part_table(part: str) -> tuple[Any, Callable[[Any], tuple[Any, ...]], Sequence[Row]]:
     """Return (default value, getter for all fields, rows) for one part of `NodeState`.
 
     Mapping fields are sorted last, which is their order in an event's changes.
     """
-    rows = sorted((row for row in FIELDS if row.part == part), key=lambda row: row.holds in BY_KEY)
-    read = attrgetter(*(row.name_there for row in rows))
-    at_once = read if len(rows) > 1 else lambda part: (read(part),)
-    return _ABSENT.get(part), at_once, rows
+    rows = sorted(
+        (row for row in FIELDS if row.part == part), key=lambda row: row.holds in MAPPING_TYPES
+    )
+    read = attrgetter(*(row.attribute for row in rows))
+    read_all = read if len(rows) > 1 else lambda part: (read(part),)
+    return _DEFAULT_PARTS.get(part), read_all, rows
 
 
-_ROLE = _rows_of("role")
-_PERSISTENT = _rows_of("persistent")
-_VOLATILE = _rows_of("volatile")
-_CANDIDATE = _rows_of("candidate")
-_LEADER = _rows_of("leader")
+_ROLE = _part_table("role")
+_PERSISTENT = _part_table("persistent")
+_VOLATILE = _part_table("volatile")
+_CANDIDATE = _part_table("candidate")
+_LEADER = _part_table("leader")

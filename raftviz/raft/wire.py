@@ -38,22 +38,22 @@ from raftviz.validation import (
     check,
     fields,
     flag,
+    integer,
     list_of,
     map_of,
     of_type,
-    whole,
 )
 
 TYPES = ("RequestVote", "AppendEntries", "PreVote", "TimeoutNow", "InstallSnapshot")
 
-COUNT = whole(0)
+COUNT = integer(0)
 NAME = of_type("string")
 VALUE = of_type("string", "number", "boolean")
 STATE_MACHINE = map_of(VALUE, Part("wire.store"))
 _NAMES = list_of(NAME, 0, 100)
 _CONFIGURATION = fields({}, {"members": _NAMES, "old": _NAMES})
-_DOES: dict[str, Schema] = {
-    "set": any_fields("{key: value}", most=1),
+_COMMAND_SCHEMAS: dict[str, Schema] = {
+    "set": any_fields("{key: value}", max_fields=1),
     "delete": NAME,
     "cas": fields({"key": NAME, "value": VALUE}, {"expected": VALUE}),
     "configuration": _CONFIGURATION,
@@ -61,8 +61,8 @@ _DOES: dict[str, Schema] = {
 }
 ENTRY = fields(
     {"index": COUNT, "term": COUNT},
-    {**_DOES, "client": NAME, "serial": COUNT},
-    words=Part("wire.entry"),
+    {**_COMMAND_SCHEMAS, "client": NAME, "serial": COUNT},
+    expected=Part("wire.entry"),
 )
 _SESSION = fields({"serial": COUNT}, {"done": flag(), "value": VALUE})
 
@@ -75,37 +75,37 @@ def parse_entry(value: Any, where: str) -> LogEntry:
     An entry has "index", "term" and one of "set", "delete", "cas", "configuration" or "noop". With
     client sessions it also has "client" and "serial".
     """
-    entry = check(_known(value), ENTRY, where)
-    does = next((name for name in _DOES if name in entry), None)
-    if does is None:
+    entry = check(_without_nulls(value), ENTRY, where)
+    operation = next((name for name in _COMMAND_SCHEMAS if name in entry), None)
+    if operation is None:
         raise CommandError(kind="wire.does", where=where)
     return LogEntry(
         entry["term"],
         entry["index"],
-        _command(does, entry[does], where),
+        _command(operation, entry[operation], where),
         entry.get("client"),
         entry.get("serial", 0),
     )
 
 
-def _command(does: str, told: Any, where: str) -> LogCommand:
-    match does:
+def _command(operation: str, data: Any, where: str) -> LogCommand:
+    match operation:
         case "set":
-            ((key, value),) = told.items()
+            ((key, value),) = data.items()
             return Set(str(key), value)
         case "delete":
-            return Delete(told)
+            return Delete(data)
         case "cas":
-            return Cas(told["key"], told.get("expected"), told["value"])
+            return Cas(data["key"], data.get("expected"), data["value"])
         case "configuration":
-            return Configure(parse_configuration(told, f"{where}.configuration"))
+            return Configure(parse_configuration(data, f"{where}.configuration"))
     return Noop()
 
 
 def parse_configuration(value: Any, where: str) -> Configuration:
     """Parse a configuration from {"members": […], "old": […]}, where "old" is for joint consensus."""
-    told = check(_known(value), _CONFIGURATION, where)
-    halves = tuple(told.get("members", ())), tuple(told.get("old", ()))
+    data = check(_without_nulls(value), _CONFIGURATION, where)
+    halves = tuple(data.get("members", ())), tuple(data.get("old", ()))
     for half in halves:
         for position, member in enumerate(half):
             if member in half[:position]:
@@ -118,12 +118,12 @@ def parse_state_machine(value: Any, where: str) -> dict[str, Value]:
     return {str(key): item for key, item in check(value, STATE_MACHINE, where).items()}
 
 
-def _known(value: Any) -> Any:
+def _without_nulls(value: Any) -> Any:
     """Return a mapping without its null fields, also within "cas". Other values pass through."""
     if not isinstance(value, dict):
         return value
     return {
-        name: _known(item) if name == "cas" else item
+        name: _without_nulls(item) if name == "cas" else item
         for name, item in value.items()
         if item is not None
     }
@@ -133,11 +133,11 @@ def _known(value: Any) -> Any:
 # cluster.
 
 
-def _append_entries(told: _Fields, source: str) -> RaftMessage:
-    previous = told.get("prevLogIndex", 0)
+def _append_entries(data: _Fields, source: str) -> RaftMessage:
+    previous = data.get("prevLogIndex", 0)
     entries = tuple(
         parse_entry(value, f"inject.entries[{position}]")
-        for position, value in enumerate(told.get("entries", ()))
+        for position, value in enumerate(data.get("entries", ()))
     )
     for position, entry in enumerate(entries):
         if entry.index != previous + 1 + position:
@@ -149,54 +149,54 @@ def _append_entries(told: _Fields, source: str) -> RaftMessage:
                 first=str(previous + 1),
             )
     return AppendEntries(
-        told["term"],
-        told.get("leaderId", source),
+        data["term"],
+        data.get("leaderId", source),
         previous,
-        told.get("prevLogTerm", 0),
+        data.get("prevLogTerm", 0),
         entries,
-        told.get("leaderCommit", 0),
-        told.get("round", 0),
+        data.get("leaderCommit", 0),
+        data.get("round", 0),
     )
 
 
-def _append_reply(told: _Fields, _: str) -> RaftMessage:
+def _append_reply(data: _Fields, _: str) -> RaftMessage:
     return AppendEntriesReply(
-        told["term"],
-        told["success"],
-        told.get("matchIndex", 0),
-        told.get("requestTerm", told["term"]),
-        told.get("prevLogIndex", 0),
-        told.get("round", 0),
-        told.get("conflictIndex"),
-        told.get("conflictTerm"),
-        told.get("reason", ""),
+        data["term"],
+        data["success"],
+        data.get("matchIndex", 0),
+        data.get("requestTerm", data["term"]),
+        data.get("prevLogIndex", 0),
+        data.get("round", 0),
+        data.get("conflictIndex"),
+        data.get("conflictTerm"),
+        data.get("reason", ""),
     )
 
 
-def _install_snapshot(told: _Fields, source: str) -> RaftMessage:
-    configuration = told.get("configuration")
+def _install_snapshot(data: _Fields, source: str) -> RaftMessage:
+    configuration = data.get("configuration")
     snapshot = Snapshot(
-        told["lastIncludedIndex"],
-        told["lastIncludedTerm"],
+        data["lastIncludedIndex"],
+        data["lastIncludedTerm"],
         parse_configuration(configuration, "inject.configuration") if configuration else None,
-        parse_state_machine(told.get("stateMachine", {}), "inject.stateMachine"),
+        parse_state_machine(data.get("stateMachine", {}), "inject.stateMachine"),
         {
             str(client): _session(session, f"inject.sessions.{client}")
-            for client, session in told.get("sessions", {}).items()
+            for client, session in data.get("sessions", {}).items()
         },
     )
     return InstallSnapshot(
-        told["term"], told.get("leaderId", source), snapshot, told.get("round", 0)
+        data["term"], data.get("leaderId", source), snapshot, data.get("round", 0)
     )
 
 
 def _session(value: Any, where: str) -> ClientSession:
-    told = check(_known(value), _SESSION, where)
-    return ClientSession(told["serial"], told.get("done", True), told.get("value"))
+    data = check(_without_nulls(value), _SESSION, where)
+    return ClientSession(data["serial"], data.get("done", True), data.get("value"))
 
 
 @dataclass(frozen=True, slots=True)
-class _Form:
+class _MessageSpec:
     """The required and optional fields of one message type, and the function that builds it."""
 
     required: dict[str, Schema]
@@ -205,30 +205,30 @@ class _Form:
 
 
 _ANY = of_type("object")
-_ASKS = {"candidateId": NAME, "lastLogIndex": COUNT, "lastLogTerm": COUNT}
+_VOTE_FIELDS = {"candidateId": NAME, "lastLogIndex": COUNT, "lastLogTerm": COUNT}
 
-_FORMS = {
-    ("RequestVote", False): _Form(
+_SPECS = {
+    ("RequestVote", False): _MessageSpec(
         {},
-        {**_ASKS, "leadershipTransfer": flag()},
-        lambda told, source: RequestVote(
-            *_asked(told, source), told.get("leadershipTransfer", False)
+        {**_VOTE_FIELDS, "leadershipTransfer": flag()},
+        lambda data, source: RequestVote(
+            *_vote_args(data, source), data.get("leadershipTransfer", False)
         ),
     ),
-    ("RequestVote", True): _Form(
+    ("RequestVote", True): _MessageSpec(
         {"voteGranted": flag()},
         {"reason": NAME},
-        lambda told, _: RequestVoteReply(
-            told["term"], told["voteGranted"], told.get("reason", "")
+        lambda data, _: RequestVoteReply(
+            data["term"], data["voteGranted"], data.get("reason", "")
         ),
     ),
-    ("PreVote", False): _Form({}, _ASKS, lambda told, source: PreVote(*_asked(told, source))),
-    ("PreVote", True): _Form(
+    ("PreVote", False): _MessageSpec({}, _VOTE_FIELDS, lambda data, source: PreVote(*_vote_args(data, source))),
+    ("PreVote", True): _MessageSpec(
         {"voteGranted": flag()},
         {"reason": NAME},
-        lambda told, _: PreVoteReply(told["term"], told["voteGranted"], told.get("reason", "")),
+        lambda data, _: PreVoteReply(data["term"], data["voteGranted"], data.get("reason", "")),
     ),
-    ("AppendEntries", False): _Form(
+    ("AppendEntries", False): _MessageSpec(
         {},
         {
             "leaderId": NAME, "prevLogIndex": COUNT, "prevLogTerm": COUNT, "entries": of_type("array"),
@@ -236,7 +236,7 @@ _FORMS = {
         },
         _append_entries,
     ),
-    ("AppendEntries", True): _Form(
+    ("AppendEntries", True): _MessageSpec(
         {"success": flag()},
         {
             "matchIndex": COUNT, "requestTerm": COUNT, "prevLogIndex": COUNT, "round": COUNT,
@@ -244,41 +244,41 @@ _FORMS = {
         },
         _append_reply,
     ),
-    ("TimeoutNow", False): _Form(
+    ("TimeoutNow", False): _MessageSpec(
         {},
         {"leaderId": NAME},
-        lambda told, source: TimeoutNow(told["term"], told.get("leaderId", source)),
+        lambda data, source: TimeoutNow(data["term"], data.get("leaderId", source)),
     ),
-    ("InstallSnapshot", False): _Form(
+    ("InstallSnapshot", False): _MessageSpec(
         {"lastIncludedIndex": COUNT, "lastIncludedTerm": COUNT},
         {
             "leaderId": NAME, "round": COUNT, "configuration": _ANY, "stateMachine": _ANY, "sessions": _ANY,
         },
         _install_snapshot,
     ),
-    ("InstallSnapshot", True): _Form(
+    ("InstallSnapshot", True): _MessageSpec(
         {"lastIncludedIndex": COUNT},
         {"requestTerm": COUNT, "round": COUNT},
-        lambda told, _: InstallSnapshotReply(
-            told["term"],
-            told["lastIncludedIndex"],
-            told.get("requestTerm", told["term"]),
-            told.get("round", 0),
+        lambda data, _: InstallSnapshotReply(
+            data["term"],
+            data["lastIncludedIndex"],
+            data.get("requestTerm", data["term"]),
+            data.get("round", 0),
         ),
     ),
 }  # fmt: skip
 
-ANSWERED = tuple(kind for kind in TYPES if (kind, True) in _FORMS)
+TYPES_WITH_REPLY = tuple(kind for kind in TYPES if (kind, True) in _SPECS)
 """The message types that have a reply."""
 
 
-def _asked(told: _Fields, source: str) -> tuple[int, str, int, int]:
+def _vote_args(data: _Fields, source: str) -> tuple[int, str, int, int]:
     """Return the (term, candidate, last log index, last log term) of a RequestVote or PreVote."""
     return (
-        told["term"],
-        told.get("candidateId", source),
-        told.get("lastLogIndex", 0),
-        told.get("lastLogTerm", 0),
+        data["term"],
+        data.get("candidateId", source),
+        data.get("lastLogIndex", 0),
+        data.get("lastLogTerm", 0),
     )
 
 
@@ -288,8 +288,8 @@ _ENVELOPE: dict[str, Schema] = {
 }  # fmt: skip
 
 MESSAGES: dict[tuple[str, bool], Schema] = {
-    kind: fields({"term": COUNT, **form.required}, {**form.optional, **_ENVELOPE})
-    for kind, form in _FORMS.items()
+    kind: fields({"term": COUNT, **spec.required}, {**spec.optional, **_ENVELOPE})
+    for kind, spec in _SPECS.items()
 }
 """The schema of each message, keyed by (type, whether it is a reply)."""
 
@@ -298,13 +298,13 @@ _KIND = any_fields("{type, …}", {"type": NAME, "reply": flag()}) | {"required"
 
 def parse_message(message: Mapping[str, Any]) -> RaftMessage:
     """Parse a Raft message from wire format, or raise a CommandError that names the bad field."""
-    told = check(_known(dict(message)), _KIND, "inject")
-    kind, reply = told["type"], told.get("reply", False)
+    data = check(_without_nulls(dict(message)), _KIND, "inject")
+    kind, reply = data["type"], data.get("reply", False)
     if kind not in TYPES:
         raise CommandError(
             kind="wire.type", where="inject.type", type=shown(kind), **meant(kind, TYPES)
         )
-    if (kind, reply) not in _FORMS:
+    if (kind, reply) not in _SPECS:
         raise CommandError(kind="wire.reply", where="inject.reply", type=kind)
-    told = check(told, MESSAGES[kind, reply], "inject")
-    return _FORMS[kind, reply].build(told, message["from"])
+    data = check(data, MESSAGES[kind, reply], "inject")
+    return _SPECS[kind, reply].build(data, message["from"])

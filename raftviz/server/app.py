@@ -9,17 +9,17 @@ import flask
 from flask_socketio import SocketIO
 
 from raftviz.server.content.drafts import DraftRunner
-from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.reload import LessonFiles
 from raftviz.server.core import logs
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.paths import WEB
-from raftviz.server.core.proxy import Deployment, IpNetwork, is_local, is_own_page
+from raftviz.server.core.proxy import Deployment, IpNetwork, is_local, is_same_origin
 from raftviz.server.http import assets, locale, visitors
-from raftviz.server.http.middleware import OutermostLayer
+from raftviz.server.http.middleware import SecurityMiddleware
 from raftviz.server.manager.metrics import Metrics
 from raftviz.server.manager.readiness import Readiness
-from raftviz.server.manager.registry import Rooms
+from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.patches import (
     SharedFrames,
     WirePacket,
@@ -28,15 +28,15 @@ from raftviz.server.patches import (
     guard_websockets,
 )
 from raftviz.server.routes import api, errors, health, join, pages
-from raftviz.server.sockets.dispatch import Sockets
-from raftviz.server.storage import RoomsOnDisk
+from raftviz.server.sockets.dispatch import Dispatcher
+from raftviz.server.storage import RoomStore
 from raftviz.server.wire.frames import FramePacker
 
 PING_SECONDS = 3
 """Socket.IO ping interval. Pings let a proxy detect a frozen process: deploy/nginx.conf times out a
 little later.
 """
-PING_PATIENCE_SECONDS = 8
+PING_TIMEOUT_SECONDS = 8
 """Socket.IO ping timeout. It is short so that a class learns quickly when the presenter's laptop
 goes to sleep.
 """
@@ -46,7 +46,7 @@ def create_app(
     limits: Limits | None = None,
     lesson_files: Sequence[str] = (),
     deployment: Deployment | None = None,
-    disk: RoomsOnDisk | None = None,
+    disk: RoomStore | None = None,
     metrics_readers: Sequence[IpNetwork] = (),
     manager: SharedFrames | None = None,
 ) -> flask.Flask:
@@ -61,11 +61,11 @@ def create_app(
     be loaded.
     """
     limits = limits or Limits()
-    served = ServedLessons(files=LessonFiles(lesson_files))
-    rooms = Rooms(limits, time.perf_counter, disk)
+    lesson_library = LessonLibrary(files=LessonFiles(lesson_files))
+    rooms = RoomRegistry(limits, time.perf_counter, disk)
     deployment = deployment or Deployment()
     metrics = Metrics(rooms)
-    app = pages_alone(served, rooms, limits, deployment, metrics)
+    app = create_http_app(lesson_library, rooms, limits, deployment, metrics)
     readiness = app.extensions["readiness"] = Readiness(rooms)
     app.register_blueprint(health.blueprint(rooms, readiness, metrics, metrics_readers))
     socketio = SocketIO(
@@ -74,31 +74,37 @@ def create_app(
         serializer=WirePacket,
         async_handlers=False,
         manage_session=False,
-        cors_allowed_origins=is_own_page,
+        cors_allowed_origins=is_same_origin,
         max_http_buffer_size=limits.message_bytes,
         ping_interval=PING_SECONDS,
-        ping_timeout=PING_PATIENCE_SECONDS,
-        logger=logs.quiet("raftviz.socketio"),
-        engineio_logger=logs.quiet("raftviz.engineio"),
+        ping_timeout=PING_TIMEOUT_SECONDS,
+        logger=logs.library_logger("raftviz.socketio"),
+        engineio_logger=logs.library_logger("raftviz.engineio"),
     )
     guard_websockets(socketio.server, limits)
     guard_packets(socketio.server)
     guard_closed_sessions(socketio.server)
     app.extensions["rooms"] = rooms
-    sockets = Sockets(
-        socketio, rooms, served, limits, time.monotonic, app.extensions["frame_packer"], metrics
+    sockets = Dispatcher(
+        socketio,
+        rooms,
+        lesson_library,
+        limits,
+        time.monotonic,
+        app.extensions["frame_packer"],
+        metrics,
     )
     if lesson_files:
-        app.before_request(sockets.upkeep.refresh)
-    app.wsgi_app = OutermostLayer(  # type: ignore[method-assign]
+        app.before_request(sockets.cleanup.refresh)
+    app.wsgi_app = SecurityMiddleware(  # type: ignore[method-assign]
         app.wsgi_app, limits.message_bytes, deployment
     )
     return app
 
 
-def pages_alone(
-    served: ServedLessons,
-    rooms: Rooms,
+def create_http_app(
+    lesson_library: LessonLibrary,
+    rooms: RoomRegistry,
     limits: Limits,
     deployment: Deployment | None = None,
     metrics: Metrics | None = None,
@@ -116,11 +122,11 @@ def pages_alone(
     app.jinja_env.trim_blocks = True
     app.jinja_env.lstrip_blocks = True
     frame_packer = app.extensions["frame_packer"] = FramePacker()
-    app.register_blueprint(pages.blueprint(served, rooms, limits))
+    app.register_blueprint(pages.blueprint(lesson_library, rooms, limits))
     app.register_blueprint(
-        api.blueprint(served, DraftRunner(limits, time.monotonic, time.sleep), frame_packer)
+        api.blueprint(lesson_library, DraftRunner(limits, time.monotonic, time.sleep), frame_packer)
     )
-    app.register_blueprint(join.blueprint(served, rooms, limits, deployment))
+    app.register_blueprint(join.blueprint(lesson_library, rooms, limits, deployment))
     shared = deployment.shared if deployment else ""
     app.context_processor(
         lambda: {

@@ -18,15 +18,15 @@ import flask
 
 from raftviz import session
 from raftviz.lessons import Lesson
-from raftviz.server.app import pages_alone
-from raftviz.server.content.library import ServedLessons, lesson_title
+from raftviz.server.app import create_http_app
+from raftviz.server.content.library import LessonLibrary, lesson_title
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.limits import Limits, ServerQuota
 from raftviz.server.http import locale
 from raftviz.server.http.assets import read_manifest
-from raftviz.server.manager.registry import Rooms
-from raftviz.server.room.diagnosis import baked
+from raftviz.server.manager.registry import RoomRegistry
+from raftviz.server.room.diagnosis import precompute_waits
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import RoomStart
 from raftviz.server.routes.api import PHRASES
@@ -34,7 +34,7 @@ from raftviz.server.wire.serialize import Json
 from raftviz.utils.generators import finish
 
 #: Generous limits: the export runs on the user's own machine, and the page gets all events at once.
-_LIMITS = Limits(events_saved=2_000_000, events_sent_whole=2_000_000, branches=1_000)
+_LIMITS = Limits(session_events=2_000_000, events_sent_whole=2_000_000, branches=1_000)
 
 _MEDIA_TYPES = {".js": "text/javascript", ".svg": "image/svg+xml", ".woff2": "font/woff2"}
 
@@ -51,7 +51,7 @@ def lesson_page(lesson: Lesson, language: str, step: int | None = None) -> str:
 
     Raises LessonError if the lesson cannot be run.
     """
-    served = ServedLessons([lesson])
+    served = LessonLibrary([lesson])
     texts = served.texts(lesson.id, language) if language in lesson.texts else None
     title = lesson_title(lesson, language)
     page_data = {"kind": "lesson", "lesson": lesson.id, "step": step, "title": title}
@@ -64,7 +64,7 @@ def session_page(text: str, language: str, library: list[Lesson]) -> str:
     `library` holds the lessons that the session may refer to. Raises SessionError if `text` is
     invalid, or another raftviz.Error if replaying the session fails.
     """
-    served = ServedLessons(library)
+    served = LessonLibrary(library)
     value = session.parse(text)
     start = _replay(value, served)
     lesson = start.session.get("lesson")
@@ -87,11 +87,11 @@ def _saved_event(value: dict[str, Any], start: RoomStart) -> int | None:
     return min(int(value["moment"]["event"]), active.last)
 
 
-def _replay(value: dict[str, Any], served: ServedLessons) -> RoomStart:
+def _replay(value: dict[str, Any], served: LessonLibrary) -> RoomStart:
     return finish(start_saved(value, served, _LIMITS, _LIMITS.events_in_all))
 
 
-def _outcomes(served: ServedLessons, lesson: dict[str, Any] | None) -> dict[str, str]:
+def _outcomes(served: LessonLibrary, lesson: dict[str, Any] | None) -> dict[str, str]:
     """Return the outcome of each prediction step, keyed by the URL that the page would fetch."""
     if lesson is None:
         return {}
@@ -109,10 +109,10 @@ def _render_page(
     page_data: dict[str, Any],
     language: str,
     texts: dict[str, Any] | None,
-    served: ServedLessons,
+    served: LessonLibrary,
 ) -> str:
     outcomes = _outcomes(served, start.session.get("lesson"))
-    app = pages_alone(ServedLessons([]), Rooms(_LIMITS, time.perf_counter), _LIMITS)
+    app = create_http_app(LessonLibrary([]), RoomRegistry(_LIMITS, time.perf_counter), _LIMITS)
     static = Path(app.static_folder or "static")
     defaults = {"lesson": None, "step": None, "room": "recording", "config": None, "event": None}
     context = {**defaults, "branch": "", "texts": "texts" if texts else "", **page_data}
@@ -145,7 +145,7 @@ def _room_responses(start: RoomStart) -> dict[str, Any]:
         "open": room.welcome(ClientRole.VIEWER, None),
         "branches": {branch.id: room.resync(branch.id, 0) for branch in room.branches},
         "save": room.save(None),
-        "why": {branch.id: baked(branch) for branch in room.branches},
+        "why": {branch.id: precompute_waits(branch) for branch in room.branches},
     }
 
 

@@ -15,28 +15,28 @@ from typing import NoReturn
 
 from raftviz.engine.core import gc
 from raftviz.errors import Error
-from raftviz.i18n.console import printed
+from raftviz.i18n.console import console_text
 from raftviz.i18n.locale import system_language
 from raftviz.server.app import create_app
 from raftviz.server.core.limits import Limits
-from raftviz.server.core.logs import Silence, one_line, show
+from raftviz.server.core.logs import NullLogger, configure_logging, one_line
 from raftviz.server.core.paths import WEB
 from raftviz.server.core.proxy import is_local
 from raftviz.server.core.settings import Settings
-from raftviz.server.http.locale import catalogues, word
+from raftviz.server.http.locale import translate, ui_catalogs
 from raftviz.server.listener import (
-    CLIENTS,
-    CONNECTIONS,
-    EVERYWHERE,
+    CLIENT_SHARE,
+    CONNECTION_SHARE,
+    WILDCARD_HOSTS,
     BoundedListener,
     addresses,
-    handles,
     listen,
+    raise_file_limit,
     url,
 )
 from raftviz.server.patches import SharedFrames
-from raftviz.server.shutdown import end_when_asked
-from raftviz.server.storage import Database, RoomsOnDisk
+from raftviz.server.shutdown import shut_down_on_signal
+from raftviz.server.storage import Database, RoomStore
 
 IDLE_SECONDS = 30
 """Keep-alive timeout between two requests on a connection."""
@@ -78,22 +78,22 @@ def run(server: Callable[..., object]) -> None:
     `Settings`).
     """
     # First, so that invalid settings are logged too.
-    show(os.environ.get("RAFTVIZ_LOG") == "json")
+    configure_logging(os.environ.get("RAFTVIZ_LOG") == "json")
     try:
-        settings = Settings.of(os.environ)
+        settings = Settings.from_environment(os.environ)
         deployment = settings.deployment
         listener = listen(settings.host, settings.port)
         port = int(listener.getsockname()[1])
         reachable = [url(address, port) for address in addresses(settings.host)]
-        if settings.host in EVERYWHERE and not is_local(reachable[0].removeprefix("http://")):
+        if settings.host in WILDCARD_HOSTS and not is_local(reachable[0].removeprefix("http://")):
             deployment = replace(deployment, shared=reachable[0])
-        connections = int(handles() * CONNECTIONS)
-        limits = Limits(days_kept=settings.days)
-        limits = replace(limits, clients=min(limits.clients, int(connections * CLIENTS)))
+        connections = int(raise_file_limit() * CONNECTION_SHARE)
+        limits = Limits(retention_days=settings.days)
+        limits = replace(limits, clients=min(limits.clients, int(connections * CLIENT_SHARE)))
         disk, manager = (
-            _shared_rooms(settings, limits)
+            _open_redis_store(settings, limits)
             if settings.redis
-            else (_rooms_of(port, settings, limits), None)
+            else (_open_sqlite_store(port, settings, limits), None)
         )
         app = create_app(
             limits,
@@ -107,29 +107,31 @@ def run(server: Callable[..., object]) -> None:
         sys.exit(f"raftviz: {error.said(system_language())}")
     socketio = app.extensions["socketio"]
     readiness = app.extensions["readiness"]
-    readiness.to_be_kept = settings.data is not None
-    socketio.start_background_task(end_when_asked, socketio, app.extensions["rooms"], readiness)
+    readiness.requires_storage = settings.data is not None
+    socketio.start_background_task(
+        shut_down_on_signal, socketio, app.extensions["rooms"], readiness
+    )
     socketio.start_background_task(_announce, reachable, port, settings)
     socketio.start_background_task(readiness.begin)
     # A full garbage collection would block the server while it scans every event of every room.
     # Freeze the existing objects, and collect the rest only after rooms close (manager/cleanup.py).
-    gc.seldom()
-    full = "\n".join(word("connections.full", language) for language in catalogues())
+    gc.reduce_gc_frequency()
+    full = "\n".join(translate("connections.full", language) for language in ui_catalogs())
     bounded = BoundedListener(
         listener, connections, full, time.monotonic, socketio.sleep, socketio.start_background_task
     )
     server(
         bounded,
-        bounded.watched(app),
+        bounded.wrap_app(app),
         max_size=2 * connections,  # `bounded` enforces the limit; finished tasks linger briefly.
         log_output=False,
-        log=Silence(),
+        log=NullLogger(),
         keepalive=IDLE_SECONDS,
         socket_timeout=STALLED_SECONDS,
     )
 
 
-def _rooms_of(port: int, settings: Settings, limits: Limits) -> RoomsOnDisk | None:
+def _open_sqlite_store(port: int, settings: Settings, limits: Limits) -> RoomStore | None:
     """Open the room database for `port`. Return None if persistence is off or, with a warning, if
     opening fails.
     """
@@ -137,23 +139,23 @@ def _rooms_of(port: int, settings: Settings, limits: Limits) -> RoomsOnDisk | No
         return None
     try:
         file = settings.data / f"rooms-{port}.sqlite3"
-        return RoomsOnDisk(Database(file, settings.data_bytes), limits)
+        return RoomStore(Database(file, settings.data_bytes), limits)
     except Error as error:
         _log.warning("%s", one_line(error.said(system_language()), 500))
         return None
 
 
-def _shared_rooms(settings: Settings, limits: Limits) -> tuple[RoomsOnDisk, SharedFrames]:
+def _open_redis_store(settings: Settings, limits: Limits) -> tuple[RoomStore, SharedFrames]:
     """Return the Redis room store and the Socket.IO manager that relays between processes. Raises
     Error.
     """
     try:
-        from raftviz.server.storage.redis import Store, lasting_connection
-        from raftviz.server.storage.redis_rooms import RoomsInRedis
+        from raftviz.server.storage.redis import RedisClient, subscriber_options
+        from raftviz.server.storage.redis_rooms import RedisRoomStore
     except ImportError:
         raise Error(kind="redis.missing", where="RAFTVIZ_REDIS_URL") from None
-    disk = RoomsInRedis(Store(settings.redis, settings.lease), limits)
-    options = lasting_connection()
+    disk = RedisRoomStore(RedisClient(settings.redis, settings.lease), limits)
+    options = subscriber_options()
     return disk, SharedFrames(settings.redis, channel="raftviz", redis_options=options)
 
 
@@ -162,14 +164,14 @@ def _announce(reachable: list[str], port: int, settings: Settings) -> None:
     address, *others = reachable
     lang = system_language()
     if settings.port not in (0, port):
-        taken = printed("serve.taken", lang, wanted=str(settings.port), port=str(port))
+        taken = console_text("serve.taken", lang, wanted=str(settings.port), port=str(port))
         print(f"raftviz: {taken}", flush=True)
-    print(printed("serve.at", lang, address=address), flush=True)
+    print(console_text("serve.at", lang, address=address), flush=True)
     if others:
-        places = printed("serve.or", lang).join(others)
-        print(f"raftviz: {printed('serve.others', lang, addresses=places)}", flush=True)
-    if settings.opens:
+        urls = console_text("serve.or", lang).join(others)
+        print(f"raftviz: {console_text('serve.others', lang, addresses=urls)}", flush=True)
+    if settings.open_browser:
         try:
             webbrowser.open(address)
         except webbrowser.Error:
-            print(f"raftviz: {printed('serve.browser', lang, address=address)}", flush=True)
+            print(f"raftviz: {console_text('serve.browser', lang, address=address)}", flush=True)

@@ -13,20 +13,20 @@ from types import FrameType
 from typing import Any
 
 from raftviz.errors import Error
-from raftviz.server.core.errors import told
+from raftviz.server.core.errors import serialize_error
 from raftviz.server.manager.readiness import Readiness
-from raftviz.server.manager.registry import Rooms
+from raftviz.server.manager.registry import RoomRegistry
 
-LONGEST_SECONDS = 5.0
-TELL_SECONDS = 0.1
+DRAIN_SECONDS = 5.0
+NOTICE_SECONDS = 0.1
 """Time allowed for the shutdown notice to be sent."""
 
 _log = logging.getLogger("raftviz.rooms")
 
 
-def end_when_asked(socketio: Any, rooms: Rooms, readiness: Readiness) -> None:
+def shut_down_on_signal(socketio: Any, rooms: RoomRegistry, readiness: Readiness) -> None:
     """Wait for SIGINT or SIGTERM, then shut down gracefully. A second signal exits immediately."""
-    asked, ask = socket.socketpair()
+    wake_reader, wake_writer = socket.socketpair()
     signals: list[int] = []
 
     def on_signal(number: int, _frame: FrameType | None) -> None:
@@ -36,19 +36,21 @@ def end_when_asked(socketio: Any, rooms: Rooms, readiness: Readiness) -> None:
         if signals:
             os._exit(1)
         signals.append(number)
-        ask.send(b".")
+        wake_writer.send(b".")
 
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, on_signal)
-    asked.recv(1)
+    wake_reader.recv(1)
     readiness.end()
-    until = time.monotonic() + LONGEST_SECONDS
-    while rooms.busy and time.monotonic() < until:
+    deadline = time.monotonic() + DRAIN_SECONDS
+    while rooms.busy and time.monotonic() < deadline:
         socketio.sleep(0.01)
     if len(rooms):
         kind = "ending.kept" if rooms.disk else "ending"
-        socketio.emit("notice", {"level": "info", **told(Error(kind=kind))}, ignore_queue=True)
-        socketio.sleep(TELL_SECONDS)
+        socketio.emit(
+            "notice", {"level": "info", **serialize_error(Error(kind=kind))}, ignore_queue=True
+        )
+        socketio.sleep(NOTICE_SECONDS)
     if rooms.disk:
         if len(rooms):
             where = (

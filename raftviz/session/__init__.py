@@ -17,8 +17,15 @@ from raftviz.engine.core.commands import validate
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error, SessionError, shown
 from raftviz.session import parsing
-from raftviz.session.migrations import left_at, not_yet_corrected, with_mistakes
-from raftviz.session.schema import COMMANDS_MOST, DONE, FORMAT, READABLE, SHAPE, VERSION
+from raftviz.session.migrations import fork_point, unfixed_bugs, with_bugs
+from raftviz.session.schema import (
+    FORMAT,
+    LOG_ENTRY_SCHEMA,
+    MAX_COMMANDS,
+    READABLE,
+    SESSION_SCHEMA,
+    VERSION,
+)
 from raftviz.simulation import CORRECTED, Simulation
 from raftviz.utils.generators import finish
 from raftviz.validation import check
@@ -110,8 +117,8 @@ def digest(simulation: Simulation, unsaid: Sequence[str] = ()) -> str:
     """
     view = simulation.view()
     if unsaid:
-        said = [name for name in view["options"]["bugs"] if name not in unsaid]
-        view = {**view, "options": {**view["options"], "bugs": said}}
+        bugs = [name for name in view["options"]["bugs"] if name not in unsaid]
+        view = {**view, "options": {**view["options"], "bugs": bugs}}
     text = json.dumps(view, sort_keys=True, separators=(",", ":"), allow_nan=False)
     return hashlib.sha256(text.encode()).hexdigest()[:32]
 
@@ -127,7 +134,7 @@ def save(session: Session) -> dict[str, Any]:
     if session.lesson is not None:
         saved["lesson"] = session.lesson
     saved["cluster"] = cluster(session.lines[0].simulation)
-    saved["branches"] = [_saved_line(line) for line in session.lines]
+    saved["branches"] = [_serialize_branch(line) for line in session.lines]
     if session.moment is not None:
         saved["moment"] = {"branch": session.moment.branch, "event": session.moment.event}
     return saved
@@ -141,7 +148,7 @@ def cluster(simulation: Simulation) -> dict[str, Any]:
     return {**plain, "corrected": list(CORRECTED[plain["protocol"]])}
 
 
-def _saved_line(line: Line) -> dict[str, Any]:
+def _serialize_branch(line: Line) -> dict[str, Any]:
     saved: dict[str, Any] = {"id": line.id, "name": line.name}
     if line.parent is not None:
         saved |= {"parent": line.parent, "at": line.at}
@@ -201,7 +208,7 @@ def replay(
 
     Raise SessionError with the path in the file if the session is invalid.
     """
-    saved = yield from _checked_in_turns(value)
+    saved = yield from _validate_incrementally(value)
     return (yield from redo(saved, check, max_events, on_event, follow))
 
 
@@ -217,27 +224,29 @@ def redo(
 
     `known` holds branches that are already loaded. The branches in `saved` are added after them.
     """
-    unsaid = not_yet_corrected(saved["cluster"])
-    saved = with_mistakes(saved, unsaid)
+    legacy_bugs = unfixed_bugs(saved["cluster"])
+    saved = with_bugs(saved, legacy_bugs)
     lines = {line.id: line for line in known}
     differs: list[str] = []
-    for place, branch in enumerate(saved["branches"]):
-        where = f"session.branches[{place}]"
-        line = _begin(saved["cluster"], branch, lines, where, max_events)
+    for position, branch in enumerate(saved["branches"]):
+        where = f"session.branches[{position}]"
+        line = _start_branch(saved["cluster"], branch, lines, where, max_events)
         if follow is not None:
             follow(line)
         yield len(line.simulation.events) - (line.at or 0)
         line.simulation.on_event = on_event
-        for number, done in enumerate(branch["log"]):
-            for written in _redo(line.simulation, done, f"{where}.log[{number}]", check):
+        for number, entry in enumerate(branch["log"]):
+            for written in _replay_entry(line.simulation, entry, f"{where}.log[{number}]", check):
                 if follow is not None:
                     follow(line)
                 yield written
         line.simulation.on_event = None
         lines[line.id] = line
-        said = branch.get("digest")
+        saved_digest = branch.get("digest")
         same = len(line.simulation.events) == branch["events"]
-        if not same or (said is not None and said != digest(line.simulation, unsaid)):
+        if not same or (
+            saved_digest is not None and saved_digest != digest(line.simulation, legacy_bugs)
+        ):
             differs.append(line.id)
     moment = _moment(saved, lines, differs)
     return Session(
@@ -249,7 +258,7 @@ def redo(
     )
 
 
-def _checked_in_turns(value: Any) -> Generator[int, None, dict[str, Any]]:
+def _validate_incrementally(value: Any) -> Generator[int, None, dict[str, Any]]:
     """Validate a parsed session file, yielding between batches of log entries.
 
     Raise SessionError if it is invalid.
@@ -260,24 +269,26 @@ def _checked_in_turns(value: Any) -> Generator[int, None, dict[str, Any]]:
         for branch in (branches if isinstance(branches, list) else ())
     ]
     if not any(
-        isinstance(log, list) and ENTRIES_AT_ONCE < len(log) <= COMMANDS_MOST for log in logs
+        isinstance(log, list) and ENTRIES_AT_ONCE < len(log) <= MAX_COMMANDS for log in logs
     ):
-        return _checked(value)
-    saved = _checked(
+        return _validate(value)
+    saved = _validate(
         {**value, "branches": [{**branch, "log": []} for branch in value["branches"]]}
         if all(isinstance(log, list) for log in logs)
         else value
     )
-    for place, log in enumerate(logs):
+    for position, log in enumerate(logs):
         for at in range(0, len(log or ()), ENTRIES_AT_ONCE):
-            for number, done in enumerate((log or [])[at : at + ENTRIES_AT_ONCE], at):
-                where = f"session.branches[{place}].log[{number}]"
-                saved["branches"][place]["log"].append(check(done, DONE, where, SessionError))
+            for number, entry in enumerate((log or [])[at : at + ENTRIES_AT_ONCE], at):
+                where = f"session.branches[{position}].log[{number}]"
+                saved["branches"][position]["log"].append(
+                    check(entry, LOG_ENTRY_SCHEMA, where, SessionError)
+                )
             yield 0
     return saved
 
 
-def _checked(value: Any) -> dict[str, Any]:
+def _validate(value: Any) -> dict[str, Any]:
     """Return `value` if it matches the session schema. Raise SessionError otherwise."""
     if not isinstance(value, Mapping) or value.get("format") != FORMAT:
         raise SessionError(
@@ -293,11 +304,11 @@ def _checked(value: Any) -> dict[str, Any]:
             version=shown(value.get("version")),
             ours=str(VERSION),
         )
-    saved: dict[str, Any] = check(value, SHAPE, "session", SessionError)
+    saved: dict[str, Any] = check(value, SESSION_SCHEMA, "session", SessionError)
     return saved
 
 
-def _begin(
+def _start_branch(
     cluster: dict[str, Any],
     branch: dict[str, Any],
     lines: dict[str, Line],
@@ -322,10 +333,10 @@ def _begin(
         )
     try:
         if parent is None:
-            made = {name: value for name, value in cluster.items() if name != "corrected"}
-            simulation = Simulation(**made, max_events=max_events)
+            config = {name: value for name, value in cluster.items() if name != "corrected"}
+            simulation = Simulation(**config, max_events=max_events)
         elif parent in lines:
-            at = left_at(cluster, lines[parent].simulation, at)
+            at = fork_point(cluster, lines[parent].simulation, at)
             simulation = lines[parent].simulation.fork(at=at)
         else:
             raise SessionError(
@@ -337,53 +348,55 @@ def _begin(
     except SessionError:
         raise
     except Error as error:
-        raise _at(error, "session.cluster" if parent is None else f"{where}.at") from None
+        raise _to_session_error(
+            error, "session.cluster" if parent is None else f"{where}.at"
+        ) from None
     simulation.max_events = max_events
     inherited = simulation.command_log if parent is not None else ()
     return Line(branch["id"], branch["name"], simulation, parent, at, inherited)
 
 
-def _redo(
-    simulation: Simulation, done: dict[str, Any], where: str, check: Check | None
+def _replay_entry(
+    simulation: Simulation, entry: dict[str, Any], where: str, check: Check | None
 ) -> Generator[int, None, None]:
     """Replay one command log entry, yielding event counts and advancing time in slices.
 
     Raise SessionError if the entry fails.
     """
-    if ("command" in done) == ("run_to" in done):
+    if ("command" in entry) == ("run_to" in entry):
         raise SessionError(
             kind="session.done",
             where=where,
         )
-    stop = done.get("stop")
+    stop = entry.get("stop")
     try:
-        if "command" in done:
-            command = validate(done["command"]).to_json()
+        if "command" in entry:
+            command = validate(entry["command"]).to_json()
             if check is not None:
                 check(command, f"{where}.command")
             yield len(simulation.redo(command, stop))
             return
         slice_us = SLICE_US
-        until = done["run_to"]
+        until = entry["run_to"]
         while True:
             next_us = until
             if not simulation.nothing_pending:
                 next_us = min(until, simulation.now_us + slice_us)
             events = simulation.run_to(next_us, stop=stop)
             yield len(events)
-            if simulation.now_us >= until or _stopped(simulation, events, stop):
+            if simulation.now_us >= until or _has_stopped(simulation, events, stop):
                 return
             slice_us = slice_us * 2 if len(events) < SLICE_EVENTS else max(1_000, slice_us // 2)
     except SessionError:
         raise
     except Error as error:
-        raise _at(error, where) from None
+        raise _to_session_error(error, where) from None
 
 
-def _stopped(simulation: Simulation, events: Sequence[Event], stop: int | None) -> bool:
+def _has_stopped(simulation: Simulation, events: Sequence[Event], stop: int | None) -> bool:
     """Return whether the run reached event `stop` or was halted by a property violation."""
-    fell = any(event.kind == "invariant_violated" for event in events)
-    return fell or (stop is not None and len(simulation.events) >= stop)
+    violated = any(event.kind == "invariant_violated" for event in events)
+    return violated or (stop is not None and len(simulation.events) >= stop)
 
 
 def _moment(
@@ -413,7 +426,7 @@ def _moment(
     return Moment(line.id, min(moment["event"], last))
 
 
-def _at(error: Error, where: str | None = None) -> SessionError:
+def _to_session_error(error: Error, where: str | None = None) -> SessionError:
     """Convert `error` to a SessionError, prefixing its location with the path `where`."""
-    place = error.where if where is None else f"{where}: {error.where}" if error.where else where
-    return SessionError.of(error, place)
+    path = error.where if where is None else f"{where}: {error.where}" if error.where else where
+    return SessionError.of(error, path)

@@ -15,13 +15,13 @@ from typing import Any
 from raftviz.simulation import CORRECTED, Simulation
 
 
-def not_yet_corrected(cluster: Mapping[str, Any]) -> tuple[str, ...]:
+def unfixed_bugs(cluster: Mapping[str, Any]) -> tuple[str, ...]:
     """Return the bugs that were not yet fixed in the version that saved this cluster."""
     known = cluster.get("corrected", ())
     return tuple(name for name in CORRECTED[cluster["protocol"]] if name not in known)
 
 
-def left_at(cluster: Mapping[str, Any], parent: Simulation, at: Any) -> Any:
+def fork_point(cluster: Mapping[str, Any], parent: Simulation, at: Any) -> Any:
     """Return the event at which a saved branch actually forked from its parent.
 
     In format 1, a branch that was meant to fork within the startup events of a long run forked from
@@ -32,29 +32,29 @@ def left_at(cluster: Mapping[str, Any], parent: Simulation, at: Any) -> Any:
     return later[-1] if misled else at
 
 
-def with_mistakes(saved: dict[str, Any], mistakes: Sequence[str]) -> dict[str, Any]:
+def with_bugs(saved: dict[str, Any], bugs: Sequence[str]) -> dict[str, Any]:
     """Return a saved session with the given bugs enabled throughout. The input is not modified."""
-    if not mistakes:
+    if not bugs:
         return saved
     saved = copy.deepcopy(saved)
-    log = [done for branch in saved["branches"] for done in branch["log"]]
-    make(mistakes, saved["cluster"]["options"], [done.get("command", {}) for done in log])
+    log = [entry for branch in saved["branches"] for entry in branch["log"]]
+    enable_bugs(bugs, saved["cluster"]["options"], [entry.get("command", {}) for entry in log])
     return saved
 
 
-def make(
-    mistakes: Sequence[str], options: dict[str, Any], commands: Iterable[Mapping[str, Any]]
+def enable_bugs(
+    bugs: Sequence[str], options: dict[str, Any], commands: Iterable[Mapping[str, Any]]
 ) -> None:
     """Add bugs, in place, to a run's initial options and to every command that sets `bugs`."""
-    _add(options, mistakes, always=True)
+    _add(options, bugs, always=True)
     for command in commands:
         changed = command.get("option")
         if isinstance(changed, dict):
-            _add(changed, mistakes, always=False)
+            _add(changed, bugs, always=False)
 
 
-def _add(options: dict[str, Any], mistakes: Sequence[str], always: bool) -> None:
+def _add(options: dict[str, Any], bugs: Sequence[str], always: bool) -> None:
     """Append bugs to `options["bugs"]`. A malformed value is left for validation to reject."""
-    bugs = options.get("bugs", [] if always else None)
-    if isinstance(bugs, list):
-        options["bugs"] = [*bugs, *(name for name in mistakes if name not in bugs)]
+    enabled = options.get("bugs", [] if always else None)
+    if isinstance(enabled, list):
+        options["bugs"] = [*enabled, *(name for name in bugs if name not in enabled)]

@@ -7,7 +7,7 @@ import re
 from typing import Any
 
 from raftviz.errors import SessionError
-from raftviz.utils.files import unfenced
+from raftviz.utils.files import strip_fences
 from raftviz.utils.program_name import program_name
 
 #: Matches lines that occur in lesson files but never in session files.
@@ -16,15 +16,15 @@ _LESSON = re.compile(r"^(?:id|title|steps):", re.MULTILINE)
 
 def parse(text: str) -> Any:
     """Parse the text of a session file. Raise SessionError if it is not valid JSON."""
-    text = unfenced(text.removeprefix("\ufeff"))
+    text = strip_fences(text.removeprefix("\ufeff"))
     try:
-        return _whole(json.loads(text, parse_constant=_refuse))
+        return _floats_to_ints(json.loads(text, parse_constant=_reject_constant))
     except (ValueError, RecursionError) as error:
         if _LESSON.search(text):
             raise SessionError(
                 kind="session.lesson", where="session", program=program_name()
             ) from None
-        why = _why(text, error)
+        why = _explain_error(text, error)
         raise SessionError(
             kind="session.json",
             where="session",
@@ -32,17 +32,19 @@ def parse(text: str) -> Any:
         ) from None
 
 
-def _whole(value: Any) -> Any:
+def _floats_to_ints(value: Any) -> Any:
     """Convert whole floats such as 12.0 to ints, recursively, except in user-supplied values."""
     if isinstance(value, dict):
         given = ("command", "given", "timing")
-        return {name: item if name in given else _whole(item) for name, item in value.items()}
+        return {
+            name: item if name in given else _floats_to_ints(item) for name, item in value.items()
+        }
     if isinstance(value, list):
-        return [_whole(item) for item in value]
+        return [_floats_to_ints(item) for item in value]
     return int(value) if isinstance(value, float) and value.is_integer() else value
 
 
-def _why(text: str, error: Exception) -> str:
+def _explain_error(text: str, error: Exception) -> str:
     """Explain a JSON parse error, recognizing empty files, trailing commas and comments."""
     if not text.strip():
         return "it is empty"
@@ -54,5 +56,5 @@ def _why(text: str, error: Exception) -> str:
     return str(error)
 
 
-def _refuse(name: str) -> Any:
+def _reject_constant(name: str) -> Any:
     raise ValueError(f"{name} is no number of JSON")

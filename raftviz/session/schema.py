@@ -14,39 +14,39 @@ from raftviz.validation import (
     either,
     exactly,
     fields,
+    integer,
     list_of,
     number,
     text,
-    whole,
 )
 
 FORMAT, VERSION = "raftviz-session", 2
 READABLE = (1, 2)
 """Format versions that can be loaded (see `raftviz.session.migrations`)."""
 
-BRANCHES_MOST = 64
-COMMANDS_MOST = 250_000
-LONGEST_US = 10**12
+MAX_BRANCHES = 64
+MAX_COMMANDS = 250_000
+MAX_TIME_US = 10**12
 """Maximum virtual time in a file, in µs (over eleven days)."""
 
-_EVENT = whole(0, 2**53)
-_TIME = whole(0, LONGEST_US)
+_EVENT = integer(0, 2**53)
+_TIME = integer(0, MAX_TIME_US)
 _NAME = text(Part("shape.name"), 120)
-DONE = fields(
+LOG_ENTRY_SCHEMA = fields(
     {},
     {"command": any_fields(Part("shape.command")), "run_to": _TIME, "stop": _EVENT},
-    least=1,
+    min_fields=1,
 )
 _ANYTHING = any_fields("{name: value}")
 _SPAN = either(number(0, 60_000, "shape.milliseconds"), list_of(number(0, 60_000), 2, 2))
 _CLUSTER = fields(
     {
         "nodes": list_of(text(Part("shape.name-node"), 20), 1, 9),
-        "seed": whole(0, 2**53),
+        "seed": integer(0, 2**53),
         "protocol": choice(*PROTOCOLS),
         "timers": choice("manual", "auto"),
         "timing": fields({}, {"election_timeout": _SPAN, "heartbeat": _SPAN, "latency": _SPAN}),
-        "options": any_fields("{name: value}", least=0),
+        "options": any_fields("{name: value}", min_fields=0),
     },
     {
         "given": _ANYTHING,
@@ -54,19 +54,24 @@ _CLUSTER = fields(
     },
 )
 _BRANCH = fields(
-    {"id": _NAME, "name": _NAME, "log": list_of(DONE, 0, COMMANDS_MOST), "events": _EVENT},
+    {
+        "id": _NAME,
+        "name": _NAME,
+        "log": list_of(LOG_ENTRY_SCHEMA, 0, MAX_COMMANDS),
+        "events": _EVENT,
+    },
     {
         "parent": _NAME,
-        "at": whole(1, 2**53),
+        "at": integer(1, 2**53),
         "digest": text(Part("shape.digest"), 64),
     },
 )
-SHAPE = fields(
+SESSION_SCHEMA = fields(
     {
         "format": exactly(FORMAT),
-        "version": whole(READABLE[0], READABLE[-1]),
+        "version": integer(READABLE[0], READABLE[-1]),
         "cluster": _CLUSTER,
-        "branches": list_of(_BRANCH, 1, BRANCHES_MOST),
+        "branches": list_of(_BRANCH, 1, MAX_BRANCHES),
     },
     {
         "title": text(Part("shape.title"), 200),
@@ -79,13 +84,13 @@ SHAPE = fields(
 
 def session_schema() -> Schema:
     """Return the complete, publishable JSON Schema for session files, including commands."""
-    shape = copy.deepcopy(SHAPE)
-    entry = shape["properties"]["branches"]["items"]["properties"]["log"]["items"]
+    schema = copy.deepcopy(SESSION_SCHEMA)
+    entry = schema["properties"]["branches"]["items"]["properties"]["log"]["items"]
     entry["properties"]["command"] = {"$ref": "#/$defs/command"}
     entry["oneOf"] = [{"required": ["command"]}, {"required": ["run_to"]}]
     return {
         "$schema": "https://json-schema.org/draft/2020-12/schema",
         "title": "A session that raftviz has saved",
-        **shape,
+        **schema,
         "$defs": {"command": json_schema()},
     }

@@ -6,16 +6,16 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from raftviz.checks import LINEARIZABILITY, RULE_BOOKS, Monitor, Violation
-from raftviz.engine.actions.leader import by_name
+from raftviz.engine.actions.leader import resolve_aliases
 from raftviz.engine.core import gc, node_fields, rng, settings
 from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.cluster import NEVER, Cluster
 from raftviz.engine.core.commands import validate
-from raftviz.engine.core.events import Event, Judged
+from raftviz.engine.core.events import CheckResult, Event
 from raftviz.engine.core.network import Network
-from raftviz.engine.core.start import begin
+from raftviz.engine.core.start import start_cluster
 from raftviz.engine.event_log import EventLog
-from raftviz.engine.journal import Journal, Order
+from raftviz.engine.journal import CommandLogEntry, Journal
 from raftviz.errors import ClusterError, CommandError, meant, named, shown
 from raftviz.paxos import MULTIPAXOS, PAXOS
 from raftviz.protocols.base import NodeId
@@ -24,33 +24,33 @@ from raftviz.protocols.fields import Field
 from raftviz.protocols.rules import Rules
 from raftviz.raft import RAFT
 from raftviz.simulation.queries import SimulationQueries
-from raftviz.utils.coerce import plain
+from raftviz.utils.coerce import to_builtin
 from raftviz.zab import ZAB
 
 PROTOCOLS: Mapping[str, Description] = {
     protocol.name: protocol for protocol in (RAFT, MULTIPAXOS, PAXOS, ZAB)
 }
 """Supported protocols by name."""
-USUAL = RAFT.name
+DEFAULT_PROTOCOL = RAFT.name
 """The default protocol."""
 VISIBLE: Mapping[str, Sequence[Field]] = {
     name: (*protocol.fields, *node_fields.FIELDS) for name, protocol in PROTOCOLS.items()
 }
 """The visible node fields of each protocol."""
 CORRECTED: Mapping[str, Sequence[str]] = {
-    name: protocol.corrected for name, protocol in PROTOCOLS.items()
+    name: protocol.fixed_bugs for name, protocol in PROTOCOLS.items()
 }
 """Each protocol's fixed bugs, which older saved sessions need in order to replay."""
 
 
-def known_protocol(protocol: str, where: str) -> None:
+def require_known_protocol(protocol: str, where: str) -> None:
     """Raise ClusterError if `protocol` is not the name of a supported protocol."""
     if protocol not in PROTOCOLS:
         known = meant(protocol, PROTOCOLS)
         raise ClusterError(kind="protocol", where=where, name=shown(protocol), **known)
 
 
-def of_raft_alone(protocol: str, where: str) -> None:
+def require_raft(protocol: str, where: str) -> None:
     """Raise ClusterError unless `protocol` is Raft. Guards features that support only Raft."""
     if protocol in PROTOCOLS and protocol != RAFT.name:
         raise ClusterError(kind="protocol.other", where=where, protocol=named("protocol", protocol))
@@ -97,17 +97,17 @@ class Simulation(SimulationQueries):
         given: Mapping[str, Mapping[str, Any]] | None = None,
         max_events: int = 1_000_000,
     ) -> None:
-        nodes, options, timing, given = map(plain, (nodes, options, timing, given))
+        nodes, options, timing, given = map(to_builtin, (nodes, options, timing, given))
         node_ids = settings.node_ids(nodes)
         self._founders = node_ids
-        self.seed = settings.seed(plain(seed))
-        known_protocol(protocol, "protocol")
+        self.seed = settings.seed(to_builtin(seed))
+        require_known_protocol(protocol, "protocol")
         self.protocol = protocol
         self.timers = settings.timers(timers)
         self.timing = settings.timing({} if timing is None else timing)
         self.max_events = max_events
         self.on_event: Callable[[Event], object] | None = None
-        self._halts = False
+        self._halt_on_violation = False
         self._journal = Journal()
         rules = self._rules(node_ids, options or {})
         cluster = Cluster(
@@ -123,10 +123,10 @@ class Simulation(SimulationQueries):
             rng.stream(self.seed, "timeouts"),
             timers == "manual",
         )
-        self._stand(cluster)
-        self._watch(Monitor(self._founders, RULE_BOOKS[PROTOCOLS[protocol].judged_by]))
+        self._attach_cluster(cluster)
+        self._attach_monitor(Monitor(self._founders, RULE_BOOKS[PROTOCOLS[protocol].check_suite]))
         self._start(given or {})
-        self._journal.keep(self._cluster, under_way=False)
+        self._journal.save_keyframe(self._cluster, in_progress=False)
 
     def _rules(self, node_ids: tuple[NodeId, ...], options: Mapping[str, Any]) -> Rules:
         if not isinstance(options, Mapping):
@@ -155,16 +155,16 @@ class Simulation(SimulationQueries):
                     id=shown(node_id),
                     **meant(node_id, self.node_ids),
                 )
-        begin(cluster, start, given)
+        start_cluster(cluster, start, given)
         if self.violations and not self.options.get("bugs"):
-            fallen = self.violations[0]
+            violation = self.violations[0]
             raise ClusterError(
                 kind="given.broken",
-                where=f"given.{fallen.node}" if fallen.node else "given",
-                property=fallen.data["property"],
+                where=f"given.{violation.node}" if violation.node else "given",
+                property=violation.data["property"],
             )
 
-    def _watch(self, monitor: Monitor) -> None:
+    def _attach_monitor(self, monitor: Monitor) -> None:
         cluster = self._cluster
         self._monitor = monitor
 
@@ -174,13 +174,13 @@ class Simulation(SimulationQueries):
             broken = monitor.observe(event)
             if broken:
                 for violation in broken:
-                    self._tell(violation, event.seq)
+                    self._report_violation(violation, event.seq)
 
         cluster.observe = observe
-        cluster.judge = self._judge
-        self._journal.beside = monitor.mark
+        cluster.run_check = self._run_check
+        self._journal.capture_extra = monitor.mark
 
-    def _tell(self, violation: Violation, cause: int) -> None:
+    def _report_violation(self, violation: Violation, cause: int) -> None:
         """Emit an `invariant_violated` event, and halt the run if it is inside `run_to`."""
         cluster = self._cluster
         data = {
@@ -188,19 +188,19 @@ class Simulation(SimulationQueries):
             "message": violation.said or violation.message,
             "facts": list(violation.facts),
         }
-        seq = cluster.emit("invariant_violated", violation.node, cause, Judged(data))
+        seq = cluster.emit("invariant_violated", violation.node, cause, CheckResult(data))
         self._journal.verdicts[seq] = cluster.events[-1]
-        if self._halts:
+        if self._halt_on_violation:
             cluster.stop_at = seq
 
-    def _judge(self, name: str, cause: int) -> None:
+    def _run_check(self, name: str, cause: int) -> None:
         """Execute the `check` command: check linearizability and emit the verdict as events."""
         verdict = self.linearizability()
         data = {"property": LINEARIZABILITY.name, "ok": verdict.ok, "message": verdict.said}
-        seq = self._cluster.emit("checked", None, cause, Judged(data))
+        seq = self._cluster.emit("checked", None, cause, CheckResult(data))
         self._journal.verdicts[seq] = self._cluster.events[-1]
         if verdict.violation is not None:
-            self._tell(verdict.violation, seq)
+            self._report_violation(verdict.violation, seq)
 
     # Running commands.
 
@@ -213,12 +213,12 @@ class Simulation(SimulationQueries):
 
         Raise `raftviz.Error` if the command fails. The simulation is then unchanged.
         """
-        order = Order(by_name(self._cluster, validate(command)), stop=stop)
-        return self._carry_out(order, self.max_events)
+        entry = CommandLogEntry(resolve_aliases(self._cluster, validate(command)), stop=stop)
+        return self._execute(entry, self.max_events)
 
     def redo(self, command: Mapping[str, Any], stop: int | None = None) -> list[Event]:
         """Replay a command from a command log. Like `do`, but "leader" is not treated as an alias."""
-        return self._carry_out(Order(validate(command), stop=stop), self.max_events)
+        return self._execute(CommandLogEntry(validate(command), stop=stop), self.max_events)
 
     def inject(self, message: Mapping[str, Any]) -> list[Event]:
         """Deliver a handcrafted message to its recipient. Shorthand for `do({"inject": message})`."""
@@ -235,7 +235,7 @@ class Simulation(SimulationQueries):
         Raise LimitError if this would cause more than `max_events` events. The simulation is then
         unchanged.
         """
-        time_us = plain(time_us)
+        time_us = to_builtin(time_us)
         if type(time_us) is not int or time_us < self.now_us:
             raise CommandError(
                 kind="time",
@@ -243,22 +243,24 @@ class Simulation(SimulationQueries):
                 value=shown(time_us),
                 now=str(self.now_us),
             )
-        return self._carry_out(Order(None, time_us, stop=stop), max_events or self.max_events)
+        return self._execute(
+            CommandLogEntry(None, time_us, stop=stop), max_events or self.max_events
+        )
 
-    def _carry_out(self, order: Order, max_events: int) -> list[Event]:
+    def _execute(self, entry: CommandLogEntry, max_events: int) -> list[Event]:
         cluster, journal = self._cluster, self._journal
-        self._halts = order.command is None
+        self._halt_on_violation = entry.command is None
         withheld, self._events.withheld = self._events.withheld, 0
-        before, occurrences = cluster.last_seq, cluster.occurrences
+        before, occurrences = cluster.last_seq, cluster.steps
         cluster.limit_at = before + max_events
-        continued = journal.continues(order)
+        continued = journal.pop_extended(entry)
         try:
-            with gc.later():
-                done = journal.carry_out(cluster, order, keeping=True)
+            with gc.pause_gc():
+                done = journal.execute(cluster, entry, save_keyframes=True)
         except BaseException:
             if continued is not None:
-                journal.orders.append(continued)
-            self._go_back(before, acted=cluster.occurrences != occurrences)
+                journal.entries.append(continued)
+            self._roll_back(before, acted=cluster.steps != occurrences)
             self._events.withheld = withheld
             raise
         finally:
@@ -266,7 +268,7 @@ class Simulation(SimulationQueries):
         journal.add(done, cluster)
         return self._events[before:]
 
-    def _go_back(self, seq: int, acted: bool) -> None:
+    def _roll_back(self, seq: int, acted: bool) -> None:
         """Roll back a failed command, restoring the state after event `seq`.
 
         Actions validate before they modify anything. If no scheduled item ran and only the
@@ -281,7 +283,7 @@ class Simulation(SimulationQueries):
         journal.verdicts = _up_to(seq, journal.verdicts)
         restored = self._restore(seq, NEVER)
         self._cluster = self._events.cluster = restored._cluster
-        self._watch(restored._monitor)
+        self._attach_monitor(restored._monitor)
 
     def fork(self, at: int | None = None) -> Simulation:
         """Return an independent copy of the simulation after event `at` (default: the latest).
@@ -291,9 +293,9 @@ class Simulation(SimulationQueries):
 
         Raise CommandError if there is no such event.
         """
-        last, at = len(self.events), plain(at)
+        last, at = len(self.events), to_builtin(at)
         if at is None:
-            return self._here()
+            return self._copy()
         if type(at) is not int or not 1 <= at <= last:
             raise CommandError(
                 kind="event",
@@ -302,7 +304,7 @@ class Simulation(SimulationQueries):
                 first="1",
                 last=str(last),
             )
-        with gc.later():
+        with gc.pause_gc():
             other = self._restore(at, at)
         other._events.withheld = other._cluster.last_seq - at
         return other
@@ -316,7 +318,7 @@ class Simulation(SimulationQueries):
     def __reduce__(self) -> tuple[Callable[..., Simulation], tuple[Any, ...]]:
         """Pickle the configuration and command log. Unpickling replays them."""
         start = self.events[0].data["command"]["start"]
-        return _again, (start, self.max_events, self._journal.orders, len(self.events))
+        return _unpickle, (start, self.max_events, self._journal.entries, len(self.events))
 
     def forget(self, keeping: int = 0) -> None:
         """Free the memory used by all but roughly the last `keeping` events.
@@ -324,15 +326,15 @@ class Simulation(SimulationQueries):
         `events` still provides every event: evicted ones are recomputed on demand, a few hundred at
         a time.
         """
-        self._journal.forget(keeping)
+        self._journal.evict(keeping)
 
     def release(self) -> None:
         """Break reference cycles so that memory is freed without waiting for the garbage collector.
 
         The simulation must not be used afterward.
         """
-        self._cluster.observe = self._cluster.judge = None
-        self._journal.beside = lambda: None
+        self._cluster.observe = self._cluster.run_check = None
+        self._journal.capture_extra = lambda: None
 
     @property
     def keyframes_at(self) -> list[int]:
@@ -342,47 +344,47 @@ class Simulation(SimulationQueries):
         """
         return [kept.seq for kept in self._journal.keyframes if kept.regular == kept.seq]
 
-    def _like(self) -> Simulation:
+    def _empty_copy(self) -> Simulation:
         """Return a simulation with the same configuration but no cluster or history."""
         other = Simulation.__new__(Simulation)
         for name in ("_founders", "seed", "protocol", "timers", "timing", "max_events"):
             setattr(other, name, getattr(self, name))
         other._journal = Journal()
         other.on_event = None
-        other._halts = False
+        other._halt_on_violation = False
         return other
 
-    def _here(self) -> Simulation:
+    def _copy(self) -> Simulation:
         """Return a copy of the simulation in its current state."""
-        other = self._like()
-        other._stand(self._cluster.copy())
+        other = self._empty_copy()
+        other._attach_cluster(self._cluster.copy())
         other._cluster.events = self._cluster.events.copy()
-        other._journal.orders = self._journal.orders.copy()
+        other._journal.entries = self._journal.entries.copy()
         other._journal.keyframes = self._journal.keyframes.copy()
         other._journal.verdicts = self._journal.verdicts.copy()
-        other._watch(self._monitor.copy())
+        other._attach_monitor(self._monitor.copy())
         other._events.withheld = self._events.withheld
         return other
 
     def _restore(self, seq: int, at: int) -> Simulation:
         """Return a copy replayed from the keyframe before event `seq` through the step with event `at`."""
         journal = self._journal
-        other = self._like()
+        other = self._empty_copy()
         keyframes = journal.until(seq)
         keyframe = keyframes[-1]
-        cluster, beside = journal.stand(len(keyframes) - 1)
-        other._stand(cluster)
-        other._journal.orders = journal.replay(keyframe, cluster, at)
+        cluster, snapshot = journal.restore(len(keyframes) - 1)
+        other._attach_cluster(cluster)
+        other._journal.entries = journal.replay(keyframe, cluster, at)
         other._journal.keyframes = keyframes
         other._journal.verdicts = _up_to(other._cluster.last_seq, journal.verdicts)
-        monitor = beside.monitor()
+        monitor = snapshot.monitor()
         for event in cluster.events:  # Any violations are already recorded.
             monitor.observe(event)
         del cluster.events[: len(cluster.events) - (cluster.last_seq - keyframe.seq)]
-        other._watch(monitor)
+        other._attach_monitor(monitor)
         return other
 
-    def _stand(self, cluster: Cluster) -> None:
+    def _attach_cluster(self, cluster: Cluster) -> None:
         self._cluster = cluster
         self._events = EventLog(self._journal, cluster)
 
@@ -391,12 +393,12 @@ def _up_to(seq: int, verdicts: Mapping[int, Event]) -> dict[int, Event]:
     return {at: event for at, event in verdicts.items() if at <= seq}
 
 
-def _again(
-    start: Mapping[str, Any], max_events: int, orders: Sequence[Order], last: int
+def _unpickle(
+    start: Mapping[str, Any], max_events: int, entries: Sequence[CommandLogEntry], last: int
 ) -> Simulation:
-    """Rebuild a pickled simulation by replaying `orders`, exposing events up to `last`."""
+    """Rebuild a pickled simulation by replaying `entries`, exposing events up to `last`."""
     simulation = Simulation(**start, max_events=max_events)
-    for order in orders:
-        simulation._carry_out(order, NEVER)
+    for entry in entries:
+        simulation._execute(entry, NEVER)
     simulation._events.withheld = simulation._cluster.last_seq - last
     return simulation

@@ -13,10 +13,10 @@ from raftviz.engine.changes import View, advance, copy_view, empty_view
 from raftviz.engine.core import view as visible
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.events import KINDS, Event
-from raftviz.engine.diagnosis import Course, WaitAnswer, answers
+from raftviz.engine.diagnosis import IncrementalDiagnosis, WaitAnswer, diagnose
 from raftviz.engine.event_log import EventLog
 from raftviz.engine.journal import Journal
-from raftviz.engine.past import stand_at, walk
+from raftviz.engine.past import cluster_at, walk
 from raftviz.engine.state_lines import document_lines
 from raftviz.engine.stats import Counts, count
 from raftviz.errors import CommandError, meant, named, shown
@@ -24,7 +24,7 @@ from raftviz.protocols.base import NodeId
 from raftviz.protocols.description import LEADER as LEADING
 from raftviz.protocols.description import Description
 from raftviz.utils import files
-from raftviz.utils.coerce import plain
+from raftviz.utils.coerce import to_builtin
 
 
 class SimulationQueries:
@@ -116,7 +116,7 @@ class SimulationQueries:
     @property
     def nothing_pending(self) -> bool:
         """Whether the simulation is idle, with nothing scheduled to happen without a command."""
-        return not self._events.withheld and len(self._cluster.agenda) == 0
+        return not self._events.withheld and len(self._cluster.scheduler) == 0
 
     @property
     def command_log(self) -> list[dict[str, Any]]:
@@ -126,7 +126,7 @@ class SimulationQueries:
     def log_after(self, count: int, most: int | None = None) -> list[dict[str, Any]]:
         """Return up to `most` command log entries, skipping the first `count`."""
         end = None if most is None else count + most
-        return [order.to_json() for order in self._journal.orders[count:end]]
+        return [order.to_json() for order in self._journal.entries[count:end]]
 
     def state(self, node: NodeId) -> dict[str, Any]:
         """Return a node's visible state as a dict. Pass "leader" for the current leader.
@@ -158,7 +158,7 @@ class SimulationQueries:
 
         Raise CommandError if there is no such event.
         """
-        seq = plain(seq)
+        seq = to_builtin(seq)
         if type(seq) is not int or not 0 <= seq <= len(self.events):
             raise CommandError(
                 kind="event",
@@ -168,14 +168,14 @@ class SimulationQueries:
                 last=str(len(self.events)),
             )
         keyframes = self._journal.until(seq)
-        stands = keyframes[-1].seq <= seq
+        has_keyframe = keyframes[-1].seq <= seq
         view = empty_view()
-        if stands:
-            cluster, _ = self._journal.stand(len(keyframes) - 1)
-            cluster.observe = cluster.judge = None  # Break the reference cycle.
+        if has_keyframe:
+            cluster, _ = self._journal.restore(len(keyframes) - 1)
+            cluster.observe = cluster.run_check = None  # Break the reference cycle.
             view = visible.view(cluster)
         for event in self._events[view["seq"] : seq]:
-            advance(view, _unshared(event))
+            advance(view, _copy_changes(event))
         return view
 
     def waiting(self, at: int | None = None) -> tuple[WaitAnswer, ...]:
@@ -188,7 +188,7 @@ class SimulationQueries:
 
     def waiting_by_turns(self, at: int | None = None) -> Iterator[WaitAnswer]:
         """Yield the answers of `waiting` one at a time, because each can take a few milliseconds."""
-        last, at = len(self.events), plain(at)
+        last, at = len(self.events), to_builtin(at)
         if at is not None and (type(at) is not int or not 1 <= at <= last):
             raise CommandError(
                 kind="event",
@@ -200,13 +200,13 @@ class SimulationQueries:
         seq = last if at is None else at
         cluster, then = self._cluster, None
         if self._events.withheld or seq < last:
-            cluster, then = stand_at(self._journal, seq)
-        self._check_explains()
-        yield from answers(cluster, self._monitor.committed(seq), then)
+            cluster, then = cluster_at(self._journal, seq)
+        self._require_diagnosis()
+        yield from diagnose(cluster, self._monitor.committed(seq), then)
 
-    def _check_explains(self) -> None:
+    def _require_diagnosis(self) -> None:
         protocol = self._cluster.protocol
-        if not protocol.explains:
+        if not protocol.explains_waits:
             known_as = named("protocol", protocol.name)
             raise CommandError(kind="protocol.waits", where="waiting", protocol=known_as)
 
@@ -215,8 +215,8 @@ class SimulationQueries:
 
         Each item is `(seq, answers)`, and applies from event `seq` until the next item.
         """
-        self._check_explains()
-        course, found = Course(), list[tuple[int, tuple[WaitAnswer, ...]]]()
+        self._require_diagnosis()
+        course, found = IncrementalDiagnosis(), list[tuple[int, tuple[WaitAnswer, ...]]]()
 
         def visit(seq: int, cluster: Cluster, then: Cluster | None) -> None:
             now = course.at(cluster, self._monitor.committed(seq), then)
@@ -247,15 +247,15 @@ class SimulationQueries:
         An existing file is overwritten. Raise `raftviz.Error` if there is no such event or the file
         cannot be written.
         """
-        picture = svg(self.view() if at is None else self.view_at(at), self.description)
-        files.write(str(file), picture, force=True)
+        image = svg(self.view() if at is None else self.view_at(at), self.description)
+        files.write(str(file), image, force=True)
 
     def document_lines_of(self, view: View, comments: Mapping[str, str] | None = None) -> list[str]:
         """Format a view as text, one line per node. `comments` maps node names to trailing comments."""
         return document_lines(view, self.description.fields, comments)
 
 
-def _unshared(event: Event) -> Event:
+def _copy_changes(event: Event) -> Event:
     """Copy an event's changes, so that later updates to a view cannot modify the original event."""
     changes = tuple((path, old, copy_view(new)) for path, old, new in event.changes)
     return Event(event.seq, event.time, "copy", event.node, event.cause, {}, changes)

@@ -62,60 +62,60 @@ APPEND = "HandleAppendEntriesRequest"
 RESPONSES = ("RequestVoteResponse", "AppendEntriesResponse", "InstallSnapshotResponse")
 
 
-class Reading:
+class ActionBuilder:
     """Builder of one step's raft.tla actions from its events and the state before each."""
 
     def __init__(self, step: AtomicStep, view: View) -> None:
         self.step = step
         self.view = view
         self.actions: list[TlaRecord] = []
-        self.taken: TlaRecord | None = None
+        self.received: TlaRecord | None = None
         """The received message whose handling action has not been emitted yet."""
         self.reason = ""
         """The reason for the reply to that message."""
 
     # Emitting actions.
 
-    def tell(self, name: str, i: str | None, **more: Any) -> None:
+    def emit(self, name: str, i: str | None, **more: Any) -> None:
         """Emit an action of node `i`, after first finishing the handling of any pending message."""
-        self.handled()
+        self.finish_message()
         self.add(name, i, **more)
 
     def add(self, name: str, i: str | None, **more: Any) -> None:
         """Append an action to `actions`."""
         self.actions.append({"name": name, **({} if i is None else {"i": i}), **more})
 
-    def part(self, name: str, **more: Any) -> None:
+    def emit_partial(self, name: str, **more: Any) -> None:
         """Emit one action for the pending message, if there is one, and leave the message pending."""
-        if self.taken is not None:
-            taken = self.taken
-            self.add(name, taken["mdest"], j=taken["msource"], m=taken, **more)
+        if self.received is not None:
+            received = self.received
+            self.add(name, received["mdest"], j=received["msource"], m=received, **more)
 
-    def handled(self, **more: Any) -> None:
+    def finish_message(self, **more: Any) -> None:
         """Emit the final action for the pending message, if there is one, and clear it."""
-        taken = self.taken
-        if taken is None:
+        received = self.received
+        if received is None:
             return
-        name, more = self._handling(taken, more)
+        name, more = self._handling(received, more)
         if name == "DropMessage":
-            self.add(name, None, m=taken)
+            self.add(name, None, m=received)
         else:
-            self.part(name, **more)
-        self.taken = None
+            self.emit_partial(name, **more)
+        self.received = None
 
-    def _handling(self, taken: TlaRecord, more: dict[str, Any]) -> tuple[str, dict[str, Any]]:
-        """Return the name and extra fields of the action that handles the received message `taken`."""
-        kind = taken["mtype"]
-        receiver = server(self.view["nodes"][taken["mdest"]])
+    def _handling(self, received: TlaRecord, more: dict[str, Any]) -> tuple[str, dict[str, Any]]:
+        """Return the name and extra fields of the action that handles the received message `received`."""
+        kind = received["mtype"]
+        receiver = server(self.view["nodes"][received["mdest"]])
         if kind == "RequestVoteRequest" and self.reason == "refused_leader_stickiness":
             return "DisregardRequestVote", more
         if kind == APPEND_REQUEST:
             if self.reason == "is_leader":
                 return "RefuseAppendEntries", more
             return f"Handle{kind}", {**more, "branch": "reject" if self.reason else "done"}
-        if kind in RESPONSES and taken["mterm"] < receiver["currentTerm"]:
+        if kind in RESPONSES and received["mterm"] < receiver["currentTerm"]:
             return "DropStaleResponse", more
-        if kind == "AppendEntriesResponse" and not more and _would_move(receiver, taken):
+        if kind == "AppendEntriesResponse" and not more and _would_move(receiver, received):
             return "DropMessage", more
         return f"Handle{kind}", more
 
@@ -134,157 +134,157 @@ class Reading:
         return role
 
 
-def _would_move(receiver: TlaRecord, answer: TlaRecord) -> bool:
+def _would_move(receiver: TlaRecord, reply: TlaRecord) -> bool:
     """Return whether raft.tla would change the receiver's nextIndex or matchIndex on this reply."""
     if receiver["state"] != "Leader":
         return False
-    peer = answer["msource"]
+    peer = reply["msource"]
     if peer not in receiver["nextIndex"]:
         return False
-    if not answer["msuccess"]:
+    if not reply["msuccess"]:
         return bool(receiver["nextIndex"][peer] > 1)
-    outcome = (answer["mmatchIndex"], answer["mmatchIndex"] + 1)
+    outcome = (reply["mmatchIndex"], reply["mmatchIndex"] + 1)
     return (receiver["matchIndex"][peer], receiver["nextIndex"][peer]) != outcome
 
 
-def _delivered(reading: Reading, event: Event, data: EventData) -> None:
-    reading.taken = message(data)
+def _delivered(builder: ActionBuilder, event: Event, data: EventData) -> None:
+    builder.received = message(data)
 
 
-def _term_changed(reading: Reading, event: Event, data: EventData) -> None:
+def _term_changed(builder: ActionBuilder, event: Event, data: EventData) -> None:
     if data["why"] == "election":
-        reading.tell("Timeout", event.node)
+        builder.emit("Timeout", event.node)
     elif data["why"] == "higher_term":
-        reading.part("UpdateTerm")
+        builder.emit_partial("UpdateTerm")
 
 
-def _voted(reading: Reading, event: Event, data: EventData) -> None:
+def _voted(builder: ActionBuilder, event: Event, data: EventData) -> None:
     if data["why"] == "self":
         for name in ("RequestVote", "HandleRequestVoteRequest", "HandleRequestVoteResponse"):
-            reading.tell(name, event.node, j=event.node)
+            builder.emit(name, event.node, j=event.node)
     else:
-        reading.reason = data["why"]
+        builder.reason = data["why"]
 
 
-def _pre_voted(reading: Reading, event: Event, data: EventData) -> None:
+def _pre_voted(builder: ActionBuilder, event: Event, data: EventData) -> None:
     if data["why"] == "self":
-        reading.tell("AskPreVote", event.node)
+        builder.emit("AskPreVote", event.node)
 
 
-def _role_changed(reading: Reading, event: Event, data: EventData) -> None:
+def _role_changed(builder: ActionBuilder, event: Event, data: EventData) -> None:
     to, why = data["to"], data["why"]
     if why in ("given", "higher_term"):
         return
     if to == "leader":
-        reading.tell("BecomeLeader", event.node)
-    elif why == "leader_heard" and data["from"] == "candidate" and _takes_append(reading):
-        reading.part(APPEND, branch="become follower")
+        builder.emit("BecomeLeader", event.node)
+    elif why == "leader_heard" and data["from"] == "candidate" and _is_handling_append(builder):
+        builder.emit_partial(APPEND, branch="become follower")
     elif data["from"] == "leader":
-        reading.tell("StepDown", event.node)
+        builder.emit("StepDown", event.node)
 
 
-def _takes_append(reading: Reading) -> bool:
-    return reading.taken is not None and reading.taken["mtype"] == APPEND_REQUEST
+def _is_handling_append(builder: ActionBuilder) -> bool:
+    return builder.received is not None and builder.received["mtype"] == APPEND_REQUEST
 
 
-def _log_appended(reading: Reading, event: Event, data: EventData) -> None:
+def _log_appended(builder: ActionBuilder, event: Event, data: EventData) -> None:
     if data["why"] == "given":
         return
-    if _takes_append(reading):
-        reading.part(APPEND, branch="append")
+    if _is_handling_append(builder):
+        builder.emit_partial(APPEND, branch="append")
     elif data["why"] == "forced":
-        reading.tell("ForceNewCluster", event.node, v=entry(data["entry"])["value"])
-    elif reading.role(event.node) == "leader":
-        reading.tell("ClientRequest", event.node, v=entry(data["entry"])["value"])
+        builder.emit("ForceNewCluster", event.node, v=entry(data["entry"])["value"])
+    elif builder.role(event.node) == "leader":
+        builder.emit("ClientRequest", event.node, v=entry(data["entry"])["value"])
 
 
-def _log_truncated(reading: Reading, event: Event, data: EventData) -> None:
-    if _takes_append(reading):
+def _log_truncated(builder: ActionBuilder, event: Event, data: EventData) -> None:
+    if _is_handling_append(builder):
         for _ in range(data["from"], data["to"] + 1):
-            reading.part(APPEND, branch="remove")
+            builder.emit_partial(APPEND, branch="remove")
 
 
-def _index_changed(reading: Reading, event: Event, data: EventData) -> None:
+def _index_changed(builder: ActionBuilder, event: Event, data: EventData) -> None:
     if data["why"] == "given":
         return
     if data["what"] == "commitIndex":
-        if reading.role(event.node) == "leader":
-            reading.tell("AdvanceCommitIndex", event.node)
+        if builder.role(event.node) == "leader":
+            builder.emit("AdvanceCommitIndex", event.node)
     elif data["what"] == "nextIndex" and data["why"] in ("refused", "agrees"):
-        reading.handled(nextIndex=data["to"])
+        builder.finish_message(nextIndex=data["to"])
     elif data["what"] == "matchIndex":
-        moved = reading.view["nodes"][event.node]["nextIndex"][data["peer"]]
-        reading.handled(nextIndex=max(moved, data["to"] + 1))
+        moved = builder.view["nodes"][event.node]["nextIndex"][data["peer"]]
+        builder.finish_message(nextIndex=max(moved, data["to"] + 1))
     elif data["why"] == "sent":
-        sent = [action for action in reading.actions if action.get("j") == data["peer"]]
+        sent = [action for action in builder.actions if action.get("j") == data["peer"]]
         if sent:
             sent[-1]["nextIndex"] = data["to"]
         else:  # A reply ended probing while the probe was still in flight.
-            reading.handled(nextIndex=data["to"])
+            builder.finish_message(nextIndex=data["to"])
 
 
-def _vote_counted(reading: Reading, event: Event, data: EventData) -> None:
-    reading.handled()
+def _vote_counted(builder: ActionBuilder, event: Event, data: EventData) -> None:
+    builder.finish_message()
 
 
-def _sent(reading: Reading, event: Event, data: EventData) -> None:
+def _sent(builder: ActionBuilder, event: Event, data: EventData) -> None:
     record = message(data)
-    if reading.step.is_by_hand:
-        reading.tell("Inject", None, m=record)
+    if builder.step.is_injected:
+        builder.emit("Inject", None, m=record)
     elif data["reply"]:
         if data["type"] == "AppendEntries" and not data["success"]:
-            reading.reason = data["reason"]
-        reading.handled()
+            builder.reason = data["reason"]
+        builder.finish_message()
     else:
-        lacks = _lacks_entries(reading.view["nodes"][data["from"]], record)
+        lacks = _lacks_entries(builder.view["nodes"][data["from"]], record)
         name = "Heartbeat" if lacks else data["type"]
-        reading.tell(name, data["from"], j=data["to"], m=record)
+        builder.emit(name, data["from"], j=data["to"], m=record)
 
 
-def _lacks_entries(shown: Mapping[str, Any], record: TlaRecord) -> bool:
+def _lacks_entries(node: Mapping[str, Any], record: TlaRecord) -> bool:
     """Return whether `record` is an empty AppendEntries from a leader that has entries to send."""
     if record["mtype"] != APPEND_REQUEST or record["mentries"]:
         return False
-    last_index = shown["log"][-1]["index"] if shown["log"] else 0
+    last_index = node["log"][-1]["index"] if node["log"] else 0
     return bool(record["mprevLogIndex"] < last_index)
 
 
-def _duplicated(reading: Reading, event: Event, data: EventData) -> None:
-    reading.tell("DuplicateMessage", None, m=message(data))
+def _duplicated(builder: ActionBuilder, event: Event, data: EventData) -> None:
+    builder.emit("DuplicateMessage", None, m=message(data))
 
 
-def _dropped(reading: Reading, event: Event, data: EventData) -> None:
-    reading.tell("DropMessage", None, m=message(data))
+def _dropped(builder: ActionBuilder, event: Event, data: EventData) -> None:
+    builder.emit("DropMessage", None, m=message(data))
 
 
-def _crashed(reading: Reading, event: Event, data: EventData) -> None:
-    reading.tell("Wipe" if data.get("wiped") else "Restart", event.node)
+def _crashed(builder: ActionBuilder, event: Event, data: EventData) -> None:
+    builder.emit("Wipe" if data.get("wiped") else "Restart", event.node)
 
 
-def _disk_copied(reading: Reading, event: Event, data: EventData) -> None:
-    reading.tell("Backup", event.node)
+def _disk_copied(builder: ActionBuilder, event: Event, data: EventData) -> None:
+    builder.emit("Backup", event.node)
 
 
-def _disk_restored(reading: Reading, event: Event, data: EventData) -> None:
-    reading.tell("Restore", event.node)
+def _disk_restored(builder: ActionBuilder, event: Event, data: EventData) -> None:
+    builder.emit("Restore", event.node)
 
 
-def _snapshot_taken(reading: Reading, event: Event, data: EventData) -> None:
+def _snapshot_taken(builder: ActionBuilder, event: Event, data: EventData) -> None:
     if data.get("why") != "given":
-        reading.tell("TakeSnapshot", event.node, index=data["index"])
+        builder.emit("TakeSnapshot", event.node, index=data["index"])
 
 
-def _learner_changed(reading: Reading, event: Event, data: EventData) -> None:
+def _learner_changed(builder: ActionBuilder, event: Event, data: EventData) -> None:
     if data["why"] in ("joined", "gave_up"):
         learners = [new for path, _, new in event.changes if path[2:] == ("learners",)]
-        reading.tell("ChangeLearners", event.node, learners=learners[-1] if learners else [])
+        builder.emit("ChangeLearners", event.node, learners=learners[-1] if learners else [])
 
 
-def _node_added(reading: Reading, event: Event, data: EventData) -> None:
-    reading.tell("AddServer", event.node)
+def _node_added(builder: ActionBuilder, event: Event, data: EventData) -> None:
+    builder.emit("AddServer", event.node)
 
 
-READERS: Mapping[str, Callable[[Reading, Event, EventData], None]] = {
+READERS: Mapping[str, Callable[[ActionBuilder, Event, EventData], None]] = {
     "message_delivered": _delivered,
     "term_changed": _term_changed,
     "voted": _voted,

@@ -7,11 +7,11 @@ from typing import Any
 
 from raftviz.engine.changes import View, copy_view, empty_view, put
 from raftviz.engine.core.events import Event
-from raftviz.trace.actions import Reading
+from raftviz.trace.actions import ActionBuilder
 from raftviz.trace.state import TlaRecord, message, server
 from raftviz.trace.steps import AtomicStep, steps
 
-TO_BE_DURABLE = (
+NEEDS_PERSISTING = (
     "term_changed",
     "voted",
     "log_appended",
@@ -21,7 +21,7 @@ TO_BE_DURABLE = (
 )
 """Event kinds after which a node writes to its disk."""
 
-LEFT = ("persisted", "message_sent", "message_duplicated")
+IMPLIES_PERSISTED = ("persisted", "message_sent", "message_duplicated")
 """Event kinds that imply that all earlier changes have been persisted."""
 
 
@@ -30,9 +30,9 @@ def trace(events: Iterable[Event]) -> Iterator[dict[str, Any]]:
 
     Consecutive records share the objects that did not change, so copy a record before modifying it.
     """
-    teller = TraceWriter()
+    writer = TraceWriter()
     for number, step in enumerate(steps(events), start=1):
-        actions = teller.tell(step)
+        actions = writer.process(step)
         yield {
             "step": number,
             "first": step.first,
@@ -41,8 +41,8 @@ def trace(events: Iterable[Event]) -> Iterator[dict[str, Any]]:
             "input": "start" if step.is_start else step.opening.kind,
             "nodes": _nodes(step, actions),
             "actions": actions,
-            "state": teller.servers(),
-            "messages": teller.messages(),
+            "state": writer.servers(),
+            "messages": writer.messages(),
         }
 
 
@@ -56,47 +56,47 @@ class TraceWriter:
 
     def __init__(self) -> None:
         self.view: View = empty_view()
-        self._waiting: dict[str, tuple[Reading, tuple[Event, ...]]] = {}
+        self._waiting: dict[str, tuple[ActionBuilder, tuple[Event, ...]]] = {}
         """Each node's partly built actions and its events that have not been persisted yet."""
         self._servers: dict[str, TlaRecord] = {}
         self._messages: dict[str, TlaRecord] = {}
 
-    def tell(self, step: AtomicStep) -> list[TlaRecord]:
+    def process(self, step: AtomicStep) -> list[TlaRecord]:
         """Apply the events of `step` to the tracked state, and return the step's raft.tla actions."""
         node = step.node or ""
-        reading, events = Reading(step, self.view), step.events
+        builder, events = ActionBuilder(step, self.view), step.events
         if step.is_start:
-            reading.tell("Init", None)
-        elif node in self._waiting and step.goes_on:
-            reading, waited = self._waiting.pop(node)
-            reading.actions = []
+            builder.emit("Init", None)
+        elif node in self._waiting and step.is_continuation:
+            builder, waited = self._waiting.pop(node)
+            builder.actions = []
             events = (*waited, *events)
         elif node in self._waiting and step.opening.kind == "crashed":
-            self._forget(node, reading)
-        done = _finished(events)
+            self._drop_unpersisted(node, builder)
+        done = _reportable_count(events)
         for event in events[:done]:
-            reading.read(event)
+            builder.read(event)
             self._apply(event)
         if done < len(events):
-            self._waiting[node] = (reading, events[done:])
+            self._waiting[node] = (builder, events[done:])
         else:
-            reading.handled()
-        return reading.actions
+            builder.finish_message()
+        return builder.actions
 
-    def _forget(self, node: str, reading: Reading) -> None:
+    def _drop_unpersisted(self, node: str, builder: ActionBuilder) -> None:
         """Report a crashed node's unpersisted message deliveries as dropped."""
         _, waited = self._waiting.pop(node)
         for event in waited:
             if event.kind == "message_delivered":
-                reading.tell("DropMessage", None, m=message(event.data))
+                builder.emit("DropMessage", None, m=message(event.data))
             self._apply(event)
 
     def _apply(self, event: Event) -> None:
         for path, _, new in event.changes:
             put(self.view, path, copy_view(new))
-            kept = self._servers if path[0] == "nodes" else self._messages
+            cache = self._servers if path[0] == "nodes" else self._messages
             if path[0] in ("nodes", "messages"):
-                kept.pop(str(path[1]), None)
+                cache.pop(str(path[1]), None)
 
     def servers(self) -> dict[str, TlaRecord]:
         """Return the raft.tla variables of every node, keyed by name."""
@@ -113,18 +113,18 @@ class TraceWriter:
         return [self._messages[number] for number in self.view["messages"]]
 
 
-def _finished(events: Sequence[Event]) -> int:
+def _reportable_count(events: Sequence[Event]) -> int:
     """Return how many of a step's leading events can be reported, deferring unpersisted changes."""
     written = 0
-    for place, event in enumerate(events, start=1):
-        if event.kind in LEFT:
-            written = place
-    if any(event.kind in TO_BE_DURABLE and _changes(event) for event in events[written:]):
+    for count, event in enumerate(events, start=1):
+        if event.kind in IMPLIES_PERSISTED:
+            written = count
+    if any(event.kind in NEEDS_PERSISTING and _changes_state(event) for event in events[written:]):
         return written
     return len(events)
 
 
-def _changes(event: Event) -> bool:
+def _changes_state(event: Event) -> bool:
     """Return whether `event` changed the visible state. A denied vote, for example, does not."""
     return bool(event.changes)
 

@@ -7,8 +7,8 @@ from typing import Any
 
 TlaRecord = dict[str, Any]
 
-APART = ("type", "reply", "term", "reason")
-ON_THE_WAY = ("id", "message", "copy", "from", "to", "sent", "arrives", "lost", "why", "by")
+HEADER_FIELDS = ("type", "reply", "term", "reason")
+TRANSPORT_FIELDS = ("id", "message", "copy", "from", "to", "sent", "arrives", "lost", "why", "by")
 """Transport fields of a message, in the visible state and in events."""
 
 
@@ -17,35 +17,35 @@ def node_name(ordinal: int | str | None) -> str | None:
     return f"node{ordinal}" if isinstance(ordinal, int) else ordinal
 
 
-def entry(shown: Mapping[str, Any]) -> TlaRecord:
+def entry(visible: Mapping[str, Any]) -> TlaRecord:
     """Convert a log entry to a raft.tla record with its term and value."""
-    value = {name: part for name, part in shown.items() if name not in ("index", "term")}
-    return {"term": shown["term"], "value": value}
+    value = {name: part for name, part in visible.items() if name not in ("index", "term")}
+    return {"term": visible["term"], "value": value}
 
 
-def message(shown: Mapping[str, Any]) -> TlaRecord:
+def message(visible: Mapping[str, Any]) -> TlaRecord:
     """Convert a message, from the visible state or an event's data, to a raft.tla record."""
-    kind, reply = shown["type"], shown["reply"]
+    kind, reply = visible["type"], visible["reply"]
     name = message_type(kind, reply)
-    record: TlaRecord = {"mtype": name, "mterm": shown["term"]}
+    record: TlaRecord = {"mtype": name, "mterm": visible["term"]}
     if name == "RequestVoteRequest":
-        record["mlastLogTerm"] = shown["lastLogTerm"]
-        record["mlastLogIndex"] = shown["lastLogIndex"]
+        record["mlastLogTerm"] = visible["lastLogTerm"]
+        record["mlastLogIndex"] = visible["lastLogIndex"]
     elif name == "RequestVoteResponse":
-        record["mvoteGranted"] = shown["voteGranted"]
+        record["mvoteGranted"] = visible["voteGranted"]
     elif name == "AppendEntriesRequest":
-        last_sent = shown["prevLogIndex"] + len(shown["entries"])
-        record["mprevLogIndex"] = shown["prevLogIndex"]
-        record["mprevLogTerm"] = shown["prevLogTerm"]
-        record["mentries"] = [entry(one) for one in shown["entries"]]
-        record["mcommitIndex"] = min(shown["leaderCommit"], last_sent)
+        last_sent = visible["prevLogIndex"] + len(visible["entries"])
+        record["mprevLogIndex"] = visible["prevLogIndex"]
+        record["mprevLogTerm"] = visible["prevLogTerm"]
+        record["mentries"] = [entry(one) for one in visible["entries"]]
+        record["mcommitIndex"] = min(visible["leaderCommit"], last_sent)
     elif name == "AppendEntriesResponse":
-        record["msuccess"] = shown["success"]
-        record["mmatchIndex"] = shown["matchIndex"]
+        record["msuccess"] = visible["success"]
+        record["mmatchIndex"] = visible["matchIndex"]
     else:
-        apart = (*APART, *ON_THE_WAY)
-        record |= {f"m{field}": value for field, value in shown.items() if field not in apart}
-    return {**record, "msource": shown["from"], "mdest": shown["to"]}
+        excluded = (*HEADER_FIELDS, *TRANSPORT_FIELDS)
+        record |= {f"m{field}": value for field, value in visible.items() if field not in excluded}
+    return {**record, "msource": visible["from"], "mdest": visible["to"]}
 
 
 def message_type(kind: str, reply: bool) -> str:
@@ -53,28 +53,28 @@ def message_type(kind: str, reply: bool) -> str:
     return kind + ("Response" if reply else "Request")
 
 
-def server(shown: Mapping[str, Any]) -> TlaRecord:
+def server(visible: Mapping[str, Any]) -> TlaRecord:
     """Convert one node's visible state to its raft.tla variables."""
-    role = shown["state"]
-    campaigns, leads = role == "candidate", role == "leader"
-    granted = list(shown["votesGranted"]) if campaigns else []
-    refused = list(shown["votesRefused"]) if campaigns else []
-    snapshot = shown.get("snapshot") or {"index": 0, "term": 0}
+    role = visible["state"]
+    is_candidate, is_leader = role == "candidate", role == "leader"
+    granted = list(visible["votesGranted"]) if is_candidate else []
+    refused = list(visible["votesRefused"]) if is_candidate else []
+    snapshot = visible.get("snapshot") or {"index": 0, "term": 0}
     record: TlaRecord = {
-        "currentTerm": shown["term"],
+        "currentTerm": visible["term"],
         "state": role.capitalize(),
-        "votedFor": node_name(shown["votedFor"]),
-        "log": [entry(one) for one in shown["log"]],
-        "commitIndex": shown["commitIndex"],
+        "votedFor": node_name(visible["votedFor"]),
+        "log": [entry(one) for one in visible["log"]],
+        "commitIndex": visible["commitIndex"],
         "votesResponded": granted + refused,
         "votesGranted": granted,
-        "nextIndex": dict(shown["nextIndex"]) if leads else {},
-        "matchIndex": dict(shown["matchIndex"]) if leads else {},
+        "nextIndex": dict(visible["nextIndex"]) if is_leader else {},
+        "matchIndex": dict(visible["matchIndex"]) if is_leader else {},
         "snapshotIndex": snapshot["index"],
         "snapshotTerm": snapshot["term"],
     }
-    if "members" in shown:
-        record["members"] = list(shown["members"])
-        record["oldMembers"] = list(shown.get("oldMembers", ()))
-        record["learners"] = list(shown.get("learners", ()))
+    if "members" in visible:
+        record["members"] = list(visible["members"])
+        record["oldMembers"] = list(visible.get("oldMembers", ()))
+        record["learners"] = list(visible.get("learners", ()))
     return record

@@ -31,7 +31,7 @@ OPENING = (
 )
 """Event kinds that start a step: inputs to a node and actions of the environment."""
 
-LEADS_TO_NOTHING = (
+LEAF_KINDS = (
     "message_sent",
     "message_duplicated",
     "timer_set",
@@ -67,7 +67,7 @@ class AtomicStep:
         return _is_command(self.events[0], "start")
 
     @property
-    def is_by_hand(self) -> bool:
+    def is_injected(self) -> bool:
         """Whether this step is a user injecting a message."""
         return _is_command(self.events[0], "inject")
 
@@ -77,7 +77,7 @@ class AtomicStep:
         return _opening(self.events)
 
     @property
-    def goes_on(self) -> bool:
+    def is_continuation(self) -> bool:
         """Whether this step finishes work that a node began before its disk stalled."""
         return self.events[0].kind == CONTINUES
 
@@ -99,7 +99,7 @@ def steps(events: Iterable[Event]) -> Iterator[AtomicStep]:
     """Group `events` into consecutive atomic steps."""
     open_: list[Event] = []
     for event in events:
-        if open_ and _begins(event, open_):
+        if open_ and _starts_step(event, open_):
             yield AtomicStep(tuple(open_))
             open_ = []
         open_.append(event)
@@ -107,7 +107,7 @@ def steps(events: Iterable[Event]) -> Iterator[AtomicStep]:
         yield AtomicStep(tuple(open_))
 
 
-def _begins(event: Event, open_: list[Event]) -> bool:
+def _starts_step(event: Event, open_: list[Event]) -> bool:
     """Return whether `event` starts a new step, given the events `open_` of the current one."""
     first = open_[0]
     if event.kind == "invariant_violated":
@@ -120,10 +120,10 @@ def _begins(event: Event, open_: list[Event]) -> bool:
         return event.cause != first.seq  # A command and its first effect form one step.
     if event.kind in OPENING:
         return True
-    return event.node != _opening(open_).node or _is_of_another_input(event, open_)
+    return event.node != _opening(open_).node or _has_other_input(event, open_)
 
 
-def _is_of_another_input(event: Event, open_: list[Event]) -> bool:
+def _has_other_input(event: Event, open_: list[Event]) -> bool:
     """Return whether `event` results from an input other than the one that began the step.
 
     Two inputs have no event of their own: a queued request reaching a resumed node, and work
@@ -138,4 +138,4 @@ def _is_of_another_input(event: Event, open_: list[Event]) -> bool:
     cause = open_[event.cause - opening.seq].kind
     if event.kind == "message_duplicated":
         return cause != "message_sent"  # Each duplicate that a user requests is a step.
-    return cause in LEADS_TO_NOTHING
+    return cause in LEAF_KINDS

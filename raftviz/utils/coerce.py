@@ -6,23 +6,23 @@ from collections.abc import Mapping
 from numbers import Integral, Real
 from typing import Any
 
-DEEPEST = 12
+MAX_DEPTH = 12
 """Maximum nesting depth to convert. Deeper values are left unchanged."""
 
-_OWN = (bool, int, float, str, type(None))
+_BUILTIN_TYPES = (bool, int, float, str, type(None))
 
 
-def plain(value: Any, deepest: int = DEEPEST) -> Any:
+def to_builtin(value: Any, max_depth: int = MAX_DEPTH) -> Any:
     """Convert NumPy-style scalars and arrays to built-in types, recursing into lists and mappings.
 
     Other values are returned unchanged, to be validated later.
     """
-    if type(value) in _OWN or deepest == 0:
+    if type(value) in _BUILTIN_TYPES or max_depth == 0:
         return value
     if isinstance(value, Mapping):
-        return {key: plain(item, deepest - 1) for key, item in value.items()}
+        return {key: to_builtin(item, max_depth - 1) for key, item in value.items()}
     if isinstance(value, list | tuple):
-        return [plain(item, deepest - 1) for item in value]
+        return [to_builtin(item, max_depth - 1) for item in value]
     to_list = getattr(value, "tolist", None)  # NumPy scalars have it too.
     if callable(to_list):
         return to_list()

@@ -18,9 +18,9 @@ from typing import Any, TextIO
 
 from raftviz.errors import Error
 
-STANDARD = "-"
+STDIO = "-"
 
-_MARKS = (
+_BOMS = (
     (codecs.BOM_UTF8, "UTF-8"),
     (codecs.BOM_UTF32_LE, "UTF-32"),  # Starts with the UTF-16 mark, so check it first.
     (codecs.BOM_UTF32_BE, "UTF-32"),
@@ -32,28 +32,28 @@ _MARKS = (
 class FileError(Error):
     """A file cannot be read or written. `line` is the 1-based line number, if known."""
 
-    def __init__(self, *, kind: str, line: int | None = None, **facts: Any) -> None:
+    def __init__(self, *, kind: str, line: int | None = None, **params: Any) -> None:
         self.line = line
-        super().__init__(kind=kind, **facts)
+        super().__init__(kind=kind, **params)
 
 
-def called(name: str) -> str:
+def display_name(name: str) -> str:
     """Return the name to show for an input file in messages: `-` becomes "standard input"."""
-    return "standard input" if name == STANDARD else name
+    return "standard input" if name == STDIO else name
 
 
-def read(name: str, most: int) -> str:
-    """Read and decode a text file of at most `most` bytes.
+def read(name: str, max_bytes: int) -> str:
+    """Read and decode a text file of at most `max_bytes` bytes.
 
     Raise FileError if it is too large or not text, and OSError if it cannot be opened.
     """
-    if name == STANDARD:
-        raw = sys.stdin.buffer.read(most + 1)
+    if name == STDIO:
+        raw = sys.stdin.buffer.read(max_bytes + 1)
     else:
         with open(name, "rb") as stream:
-            raw = stream.read(most + 1)
-    if len(raw) > most:
-        raise FileError(kind="file.large", most=most)
+            raw = stream.read(max_bytes + 1)
+    if len(raw) > max_bytes:
+        raise FileError(kind="file.large", most=max_bytes)
     return decode(raw)
 
 
@@ -61,9 +61,9 @@ def decode(raw: bytes) -> str:
     """Decode a file's bytes and normalize its newlines. Raise FileError if decoding fails."""
     encoding = _encoding(raw)
     try:
-        return _plain(raw.decode(encoding))
+        return _normalize(raw.decode(encoding))
     except UnicodeDecodeError as error:
-        before = _plain(raw[: error.start].decode(encoding, "replace"))
+        before = _normalize(raw[: error.start].decode(encoding, "replace"))
         last = " ".join(before.rpartition("\n")[2].split())[-20:]
         raise FileError(
             kind="file.letter" if last else "file.encoding",
@@ -73,15 +73,15 @@ def decode(raw: bytes) -> str:
         ) from None
 
 
-def _plain(text: str) -> str:
+def _normalize(text: str) -> str:
     """Strip the byte order mark and normalize newlines."""
     return text.removeprefix("\ufeff").replace("\r\n", "\n").replace("\r", "\n")
 
 
-def unfenced(text: str) -> str:
+def strip_fences(text: str) -> str:
     """Blank out the Markdown code fences around pasted text, preserving line numbers."""
     lines = text.split("\n")
-    written = [place for place, line in enumerate(lines) if line.strip()]
+    written = [index for index, line in enumerate(lines) if line.strip()]
     if len(written) > 1 and _FENCE.fullmatch(lines[written[0]]):
         lines[written[0]] = ""
         if _FENCE.fullmatch(lines[written[-1]]):
@@ -94,7 +94,7 @@ _FENCE = re.compile(r"\s*(```+|~~~+)[^`]*")
 
 def _encoding(raw: bytes) -> str:
     """Detect the encoding from the byte order mark, or from a leading UTF-16 character."""
-    for mark, encoding in _MARKS:
+    for mark, encoding in _BOMS:
         if raw.startswith(mark):
             return encoding
     if len(raw) > 1 and (raw[0] == 0) != (raw[1] == 0):
@@ -105,29 +105,29 @@ def _encoding(raw: bytes) -> str:
 # Writing.
 
 
-def aside(name: str) -> TextIO:
+def status_stream(name: str) -> TextIO:
     """Return the stream for status messages: stderr if the output file is stdout, else stdout."""
-    return sys.stderr if name == STANDARD else sys.stdout
+    return sys.stderr if name == STDIO else sys.stdout
 
 
-def as_data() -> None:
+def use_utf8_stdout() -> None:
     """Switch standard output to UTF-8 and LF newlines, for machine-readable output."""
     if isinstance(sys.stdout, io.TextIOWrapper):
         sys.stdout.reconfigure(encoding="utf-8", newline="\n")
 
 
-def check_free(name: str, force: bool, own: Callable[[str], bool] = lambda _: False) -> None:
+def check_overwrite(name: str, force: bool, own: Callable[[str], bool] = lambda _: False) -> None:
     """Raise Error if writing to `name` would overwrite an existing file.
 
     Overwriting is allowed if `force` is set or if `own`, called with the file's text, returns true.
     """
     path = Path(name)
-    if name == STANDARD or force or not path.is_file() or _is_own(path, own):
+    if name == STDIO or force or not path.is_file() or _is_own(path, own):
         return
-    raise _taken(name)
+    raise _exists_error(name)
 
 
-def _taken(name: str) -> Error:
+def _exists_error(name: str) -> Error:
     return Error(kind="file.taken", where=name)
 
 
@@ -143,13 +143,13 @@ def write(
 ) -> None:
     """Write a text file, leaving no partial file on failure.
 
-    Raise Error if the write fails or if `check_free` forbids overwriting an existing file.
+    Raise Error if the write fails or if `check_overwrite` forbids overwriting an existing file.
     """
-    if name == STANDARD:
-        as_data()
+    if name == STDIO:
+        use_utf8_stdout()
         sys.stdout.write(text)
         return
-    check_free(name, force, own)
+    check_overwrite(name, force, own)
     path, raw = Path(name), text.encode()
     try:
         if path.is_file():
@@ -157,14 +157,14 @@ def write(
         elif path.exists():
             path.write_bytes(raw)  # A pipe or device.
         else:
-            _make(path, raw)
+            _create(path, raw)
     except FileExistsError:
-        raise _taken(name) from None
+        raise _exists_error(name) from None
     except OSError as error:
         raise Error(kind="file.unwritten", where=name, why=error.strerror) from None
 
 
-def _make(path: Path, raw: bytes) -> None:
+def _create(path: Path, raw: bytes) -> None:
     with path.open("xb") as stream:
         try:
             stream.write(raw)
@@ -175,30 +175,30 @@ def _make(path: Path, raw: bytes) -> None:
 
 
 def _replace(path: Path, raw: bytes) -> None:
-    beside = path.with_name(f".{path.name}.{os.getpid()}")
+    temporary = path.with_name(f".{path.name}.{os.getpid()}")
     try:
-        _make(beside, raw)
-        beside.chmod(path.stat().st_mode)
-        beside.replace(path)
+        _create(temporary, raw)
+        temporary.chmod(path.stat().st_mode)
+        temporary.replace(path)
     finally:
-        beside.unlink(missing_ok=True)
+        temporary.unlink(missing_ok=True)
 
 
 # A checksum on the last line lets a command recognize its own unmodified output.
 
-_SEAL = re.compile(r"\n[^\n]*\braftviz (\w+) ([0-9a-f]{16})\b[^\n]*\n?\Z")
+_CHECKSUM = re.compile(r"\n[^\n]*\braftviz (\w+) ([0-9a-f]{16})\b[^\n]*\n?\Z")
 
 
-def sealed(text: str, command: str, comment: str) -> str:
+def add_checksum(text: str, command: str, comment: str) -> str:
     """Append a checksum line that names `command`, using a `comment` template such as "# {}"."""
     body = text.rstrip("\n")
     return f"{body}\n{comment.format(f'raftviz {command} {_digest(body)}')}\n"
 
 
-def is_sealed(text: str, command: str) -> bool:
+def has_valid_checksum(text: str, command: str) -> bool:
     """Return whether `text` ends with a valid checksum from `command`, and so is unmodified."""
-    seal = _SEAL.search(text)
-    return bool(seal and seal[1] == command and seal[2] == _digest(text[: seal.start()]))
+    match = _CHECKSUM.search(text)
+    return bool(match and match[1] == command and match[2] == _digest(text[: match.start()]))
 
 
 def _digest(text: str) -> str:

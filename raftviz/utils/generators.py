@@ -10,14 +10,14 @@ Result = TypeVar("Result")
 
 
 def finish(
-    work: Generator[Piece, Any, Result], each: Callable[[Piece], object] | None = None
+    work: Generator[Piece, Any, Result], on_yield: Callable[[Piece], object] | None = None
 ) -> Result:
-    """Run a generator to completion and return its result, calling `each` with every yielded value."""
+    """Run a generator to completion and return its result, calling `on_yield` with every yielded value."""
     while True:
         try:
             piece = next(work)
         except StopIteration as done:
             result: Result = done.value
             return result
-        if each is not None:
-            each(piece)
+        if on_yield is not None:
+            on_yield(piece)

@@ -12,8 +12,10 @@ from raftviz.validation.builders import (
     choice,
     either,
     exactly,
+    expected_text,
     fields,
     flag,
+    integer,
     list_of,
     long_text,
     map_of,
@@ -21,10 +23,15 @@ from raftviz.validation.builders import (
     of_type,
     scalar,
     text,
-    wanted,
-    whole,
 )
-from raftviz.validation.validator import Path, Problem, check, find_problem, fitting, hint
+from raftviz.validation.validator import (
+    Path,
+    Problem,
+    check,
+    find_problem,
+    hint_with_suggestion,
+    matching_alternative,
+)
 
 __all__ = [
     "Path",
@@ -35,18 +42,18 @@ __all__ = [
     "choice",
     "either",
     "exactly",
+    "expected_text",
     "fields",
     "find_problem",
-    "fitting",
     "flag",
-    "hint",
+    "hint_with_suggestion",
+    "integer",
     "list_of",
     "long_text",
     "map_of",
+    "matching_alternative",
     "number",
     "of_type",
     "scalar",
     "text",
-    "wanted",
-    "whole",
 ]

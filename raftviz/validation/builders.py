@@ -12,127 +12,130 @@ Schema = dict[str, Any]
 ONE_LINE = "^[^\\u0000-\\u001f\\ud800-\\udfff]*$"
 """Pattern for text without control characters or lone surrogates."""
 
-MOST = 2**53
+MAX_INTEGER = 2**53
 """Largest integer that all JSON implementations represent exactly."""
 
 
-def wanted(schema: Schema) -> str:
+def expected_text(schema: Schema) -> str:
     """Return the phrase that describes the valid values of a schema built by this module."""
     description: Part = schema["description"]
     found: str = description.facts["wanted"]
     return found
 
 
-def _asking(words: str, **schema: Any) -> Schema:
-    return {**schema, "description": Part("give", wanted=words)}
+def _schema(expected: str, **schema: Any) -> Schema:
+    return {**schema, "description": Part("give", wanted=expected)}
 
 
-def text(words: str, longest: int = 200) -> Schema:
+def text(expected: str, max_length: int = 200) -> Schema:
     """Return a schema for a non-empty, single-line string."""
-    return _asking(words, type="string", minLength=1, maxLength=longest, pattern=ONE_LINE)
+    return _schema(expected, type="string", minLength=1, maxLength=max_length, pattern=ONE_LINE)
 
 
-def long_text(words: str, longest: int) -> Schema:
+def long_text(expected: str, max_length: int) -> Schema:
     """Return a schema for a non-empty string that may span several lines."""
-    return _asking(words, type="string", minLength=1, maxLength=longest)
+    return _schema(expected, type="string", minLength=1, maxLength=max_length)
 
 
-def whole(low: int, high: int = MOST, words: str = "") -> Schema:
+def integer(low: int, high: int = MAX_INTEGER, expected: str = "") -> Schema:
     """Return a schema for an integer from `low` to `high`."""
-    if not words:
-        kind = "shape.whole" if high < MOST else "shape.whole.from"
-        words = Part(kind, low=str(low), high=high)
-    return _asking(words, type="integer", minimum=low, maximum=high)
+    if not expected:
+        kind = "shape.whole" if high < MAX_INTEGER else "shape.whole.from"
+        expected = Part(kind, low=str(low), high=high)
+    return _schema(expected, type="integer", minimum=low, maximum=high)
 
 
 def number(low: float, high: float, kind: str = "shape.number") -> Schema:
     """Return a schema for a number from `low` to `high`. `kind` is the catalog key of its hint."""
-    words = Part(kind, low=f"{low:g}", high=f"{high:,.0f}")
-    return _asking(words, type="number", minimum=low, maximum=high)
+    expected = Part(kind, low=f"{low:g}", high=f"{high:,.0f}")
+    return _schema(expected, type="number", minimum=low, maximum=high)
 
 
-def scalar(longest: int = 1000) -> Schema:
+def scalar(max_length: int = 1000) -> Schema:
     """Return a schema for a value in the key-value store: a string, number or boolean."""
-    return _asking(
+    return _schema(
         Part("shape.scalar"),
         type=["string", "number", "boolean"],
-        maxLength=longest,
+        maxLength=max_length,
         pattern=ONE_LINE,
-        minimum=-MOST,
-        maximum=MOST,
+        minimum=-MAX_INTEGER,
+        maximum=MAX_INTEGER,
     )
 
 
 def choice(*names: str) -> Schema:
     """Return a schema that accepts one of the given strings."""
-    return _asking(Part("shape.choice", names=list(names)), enum=list(names))
+    return _schema(Part("shape.choice", names=list(names)), enum=list(names))
 
 
 def exactly(value: Any) -> Schema:
     """Return a schema that accepts only `value`."""
-    return _asking("true" if value is True else repr(value), const=value)
+    return _schema("true" if value is True else repr(value), const=value)
 
 
 def flag() -> Schema:
     """Return a schema for a boolean."""
-    return _asking(Part("shape.flag"), type="boolean")
+    return _schema(Part("shape.flag"), type="boolean")
 
 
 def list_of(item: Schema, low: int, high: int) -> Schema:
     """Return a schema for a list of `low` to `high` items that each match `item`."""
     kind = "shape.list" if low == high else "shape.lists"
-    words = Part(kind, low=str(low), high=str(high), each=wanted(item))
-    return _asking(words, type="array", items=item, minItems=low, maxItems=high)
+    expected = Part(kind, low=str(low), high=str(high), each=expected_text(item))
+    return _schema(expected, type="array", items=item, minItems=low, maxItems=high)
 
 
-def of_type(*kinds: str, words: str = "") -> Schema:
+def of_type(*kinds: str, expected: str = "") -> Schema:
     """Return a schema that accepts any value of the given JSON types."""
-    return _asking(words or one_of_kinds(kinds), type=list(kinds))
+    return _schema(expected or describe_types(kinds), type=list(kinds))
 
 
-def one_of_kinds(kinds: Sequence[str]) -> str:
+def describe_types(kinds: Sequence[str]) -> str:
     """Return a translatable phrase that lists JSON types as alternatives."""
-    words, *others = (Part(f"kind.{kind}") for kind in kinds)
+    expected, *others = (Part(f"kind.{kind}") for kind in kinds)
     for other in others:
-        words = Part("kind.or", first=words, other=other)
-    return words
+        expected = Part("kind.or", first=expected, other=other)
+    return expected
 
 
-def map_of(item: Schema, words: str) -> Schema:
+def map_of(item: Schema, expected: str) -> Schema:
     """Return a schema for an object with arbitrary keys whose values match `item`."""
-    return _asking(words, type="object", additionalProperties=item)
+    return _schema(expected, type="object", additionalProperties=item)
 
 
 def fields(
     required: Mapping[str, Schema],
     optional: Mapping[str, Schema] | None = None,
-    least: int = 0,
-    words: str = "",
+    min_fields: int = 0,
+    expected: str = "",
 ) -> Schema:
-    """Return a schema for an object with only the given fields, at least `least` of them present."""
+    """Return a schema for an object with only the given fields, at least `min_fields` of them present."""
     optional = optional or {}
     names = ", ".join([*required, *(f"{name}?" for name in optional)])
-    return _asking(
-        words or f"{{{names}}}",
+    return _schema(
+        expected or f"{{{names}}}",
         type="object",
         properties={**required, **optional},
         required=list(required),
         additionalProperties=False,
-        minProperties=least,
+        minProperties=min_fields,
     )
 
 
 def any_fields(
-    words: str, known: Mapping[str, Schema] | None = None, least: int = 1, most: int = 40
+    expected: str,
+    known: Mapping[str, Schema] | None = None,
+    min_fields: int = 1,
+    max_fields: int = 40,
 ) -> Schema:
     """Return a schema for an object with arbitrary fields. Only those in `known` are validated."""
-    size = {"minProperties": least, "maxProperties": most}
-    return _asking(words, type="object", **size, **({"properties": {**known}} if known else {}))
+    size = {"minProperties": min_fields, "maxProperties": max_fields}
+    return _schema(expected, type="object", **size, **({"properties": {**known}} if known else {}))
 
 
-def either(*shapes: Schema) -> Schema:
+def either(*schemas: Schema) -> Schema:
     """Return a schema that accepts any of several schemas, which must differ in JSON type."""
-    words, *others = (wanted(shape) for shape in shapes)
+    expected, *others = (expected_text(schema) for schema in schemas)
     for other in others:
-        words = Part("shape.either", first=words, other=other)
-    return _asking(words, anyOf=list(shapes))
+        expected = Part("shape.either", first=expected, other=other)
+    return _schema(expected, anyOf=list(schemas))

@@ -17,7 +17,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from raftviz.errors import CommandError, Error, Part, meant, nearest, shown
-from raftviz.validation.builders import ONE_LINE, Schema, one_of_kinds
+from raftviz.validation.builders import ONE_LINE, Schema, describe_types
 
 Path = tuple[str | int, ...]
 
@@ -40,26 +40,30 @@ class Problem:
     path: Path
     value: Any
     schema: Schema
-    facts: dict[str, Any] = field(default_factory=dict)
+    params: dict[str, Any] = field(default_factory=dict)
 
     @property
-    def right(self) -> str:
+    def hint(self) -> str:
         """The hint from the schema's `description`, or "" if there is none."""
         found: str = self.schema.get("description", "")
         return found
 
     def in_call(self) -> dict[str, Any]:
         """Return keyword arguments for an `Error` that reports this failure in a function argument."""
-        facts = self.facts
+        params = self.params
         match self.kind:
             case "unknown":
                 return {
                     "kind": "shape.field",
-                    "name": shown(facts["key"]),
-                    **meant(facts["key"], facts["known"]),
+                    "name": shown(params["key"]),
+                    **meant(params["key"], params["known"]),
                 }
             case "missing":
-                return {"kind": "missing", "name": facts["key"], "wanted": _wanted(facts["schema"])}
+                return {
+                    "kind": "missing",
+                    "name": params["key"],
+                    "wanted": _expected_text(params["schema"]),
+                }
             case "empty" if "properties" in self.schema:
                 return {"kind": "shape.least", "names": list(self.schema["properties"])}
             case "long" | "short" if "minLength" in self.schema:
@@ -82,28 +86,37 @@ class Problem:
                     "value": shown(self.value),
                     **meant(self.value, self.schema["enum"]),
                 }
-        return {"kind": "shape", "value": shown(self.value), "wanted": _wanted(self.schema)}
+        return {"kind": "shape", "value": shown(self.value), "wanted": _expected_text(self.schema)}
 
     def in_file(self, root: Schema) -> dict[str, Any]:
         """Return keyword arguments for an `Error` that reports this failure in a file.
 
         `root` is the schema of the whole file.
         """
-        name = _named(self.path, root if self.kind == "type" else None)
-        facts = {"name": name, "value": pictured(self.value), "right": self.right, **self.facts}
+        name = _describe_path(self.path, root if self.kind == "type" else None)
+        params = {
+            "name": name,
+            "value": summarize_value(self.value),
+            "right": self.hint,
+            **self.params,
+        }
         if self.value is None and self.kind in ("type", "none", "constant"):
-            return {**facts, "kind": "file.empty"}
+            return {**params, "kind": "file.empty"}
         match self.kind:
             case "unknown":
-                known = facts.pop("known")
+                known = params.pop("known")
                 right = Part(
-                    "file.may_have", what=facts["what"], names=[str(each) for each in known]
+                    "file.may_have", what=params["what"], names=[str(each) for each in known]
                 )
-                return {**facts, "kind": "file.unknown", "right": hint(facts["key"], known, right)}
-            case "missing":
-                needed = _resolved(facts["schema"], root).get("description")
                 return {
-                    **facts,
+                    **params,
+                    "kind": "file.unknown",
+                    "right": hint_with_suggestion(params["key"], known, right),
+                }
+            case "missing":
+                needed = _resolve_ref(params["schema"], root).get("description")
+                return {
+                    **params,
                     "kind": "file.missing" if needed else "file.missing.any",
                     "right": needed,
                 }
@@ -111,19 +124,23 @@ class Problem:
                 names = self.schema["enum"]
                 right = Part("known", known=[str(each) for each in names])
                 if self.value is None:
-                    return {**facts, "kind": "file.empty", "right": right}
-                return {**facts, "kind": "file.value", "right": hint(self.value, names, right)}
+                    return {**params, "kind": "file.empty", "right": right}
+                return {
+                    **params,
+                    "kind": "file.value",
+                    "right": hint_with_suggestion(self.value, names, right),
+                }
             case "type":
                 kinds = self.schema["type"]
                 kinds = kinds if isinstance(kinds, list) else [kinds]
                 if "string" in kinds and isinstance(self.value, int | float | dict):
-                    facts["right"] = (
-                        Part("file.quotes", right=self.right)
-                        if self.right
+                    params["right"] = (
+                        Part("file.quotes", right=self.hint)
+                        if self.hint
                         else Part("file.quotes.only")
                     )
-                return {**facts, "kind": "file.type", "wanted": one_of_kinds(kinds)}
-        return {**facts, "kind": _IN_FILES[self.kind]}
+                return {**params, "kind": "file.type", "wanted": describe_types(kinds)}
+        return {**params, "kind": _IN_FILES[self.kind]}
 
 
 _IN_FILES = {
@@ -147,7 +164,7 @@ def check(value: Any, schema: Schema, where: str, error: type[Error] = CommandEr
     if problem is None:
         return value
     path = problem.path[:-1] if problem.kind == "unknown" else problem.path
-    raise error(where=_place(where, path), **problem.in_call())
+    raise error(where=_format_path(where, path), **problem.in_call())
 
 
 def find_problem(
@@ -156,14 +173,16 @@ def find_problem(
     """Return the first validation failure in `value`, or None. `root` holds the `$defs`."""
     root = schema if root is None else root
     if "$ref" in schema:
-        schema = _resolved(schema, root)
+        schema = _resolve_ref(schema, root)
     if "anyOf" in schema:
         return _any_of(value, schema, root, path)
     if "const" in schema and not _same(value, schema["const"]):
-        return Problem("constant", path, value, schema, {"constant": pictured(schema["const"])})
+        return Problem(
+            "constant", path, value, schema, {"constant": summarize_value(schema["const"])}
+        )
     if "enum" in schema and not any(_same(value, one) for one in schema["enum"]):
         return Problem("choice", path, value, schema)
-    if "type" in schema and not _is_of(value, schema["type"]):
+    if "type" in schema and not _has_type(value, schema["type"]):
         return Problem("type", path, value, schema)
     if isinstance(value, dict):
         return _object(value, schema, root, path)
@@ -176,19 +195,19 @@ def find_problem(
     return None
 
 
-def fitting(value: Any, schema: Schema) -> Schema:
+def matching_alternative(value: Any, schema: Schema) -> Schema:
     """Return the `anyOf` alternative that matches the type of `value`, or else `schema` itself."""
-    shapes = schema.get("anyOf", (schema,))
-    return next((each for each in shapes if _is_alike(value, each)), schema)
+    alternatives = schema.get("anyOf", (schema,))
+    return next((each for each in alternatives if _has_similar_type(value, each)), schema)
 
 
-def hint(word: Any, known: Iterable[Any], right: str) -> str:
+def hint_with_suggestion(word: Any, known: Iterable[Any], right: str) -> str:
     """Return the hint `right`, preceded by a spelling suggestion if `word` resembles a known name."""
     near = nearest(word, [str(one) for one in known])
     return Part("file.near", near=near, right=right) if near else right
 
 
-def pictured(value: Any) -> str:
+def summarize_value(value: Any) -> str:
     """Summarize a value from a file for use in an error message."""
     if isinstance(value, dict | list):
         kind = "mapping" if isinstance(value, dict) else "list"
@@ -205,17 +224,17 @@ def pictured(value: Any) -> str:
     return str(value)
 
 
-def _wanted(schema: Schema) -> str:
-    facts = getattr(schema.get("description"), "facts", {})
-    found: str = facts.get("wanted") or schema.get("description", "")
+def _expected_text(schema: Schema) -> str:
+    params = getattr(schema.get("description"), "facts", {})
+    found: str = params.get("wanted") or schema.get("description", "")
     return found
 
 
-def _place(where: str, path: Path) -> str:
+def _format_path(where: str, path: Path) -> str:
     return where + "".join(f"[{part}]" if isinstance(part, int) else f".{part}" for part in path)
 
 
-def _named(path: Path, root: Schema | None) -> str:
+def _describe_path(path: Path, root: Schema | None) -> str:
     """Name the value at `path` for an error message, as in "`title`" or "item 3 of do"."""
     if not path:
         return str(root.get("title", "")) or Part("file.this") if root else Part("thing.lesson")
@@ -227,7 +246,7 @@ def _named(path: Path, root: Schema | None) -> str:
     return Part("file.item.only", place=str(last + 1))
 
 
-def _resolved(schema: Schema, root: Schema) -> Schema:
+def _resolve_ref(schema: Schema, root: Schema) -> Schema:
     while "$ref" in schema:
         found: Any = root
         for part in schema["$ref"].removeprefix("#/").split("/"):
@@ -243,7 +262,7 @@ def _same(value: Any, other: Any) -> bool:
     return type(value) is type(other) and bool(value == other)
 
 
-def _is_of(value: Any, kinds: str | list[str]) -> bool:
+def _has_type(value: Any, kinds: str | list[str]) -> bool:
     kinds = [kinds] if isinstance(kinds, str) else kinds
     if isinstance(value, bool):
         return "boolean" in kinds
@@ -252,11 +271,11 @@ def _is_of(value: Any, kinds: str | list[str]) -> bool:
     return any(isinstance(value, _TYPES[kind]) for kind in kinds)
 
 
-def _is_alike(value: Any, schema: Schema) -> bool:
+def _has_similar_type(value: Any, schema: Schema) -> bool:
     """Return whether `value` has the type that `schema` expects, making its error the relevant one."""
     if "type" in schema:
         kinds = schema["type"]
-        return _is_of(value, kinds) or ("integer" in kinds and _is_of(value, "number"))
+        return _has_type(value, kinds) or ("integer" in kinds and _has_type(value, "number"))
     constants = [schema["const"]] if "const" in schema else schema.get("enum", ())
     return any(type(value) is type(each) for each in constants)
 
@@ -268,11 +287,13 @@ def _any_of(value: Any, schema: Schema, root: Schema, path: Path) -> Problem | N
         problem = find_problem(value, branch, root, path)
         if problem is None:
             return None
-        if near is None and (problem.path != path or _is_alike(value, _resolved(branch, root))):
+        if near is None and (
+            problem.path != path or _has_similar_type(value, _resolve_ref(branch, root))
+        ):
             near = problem
     if near is None:
         return Problem("none", path, value, schema)
-    if near.path == path and not near.right and near.kind not in ("unknown", "missing"):
+    if near.path == path and not near.hint and near.kind not in ("unknown", "missing"):
         return Problem("none", path, value, schema)
     return near
 
@@ -286,8 +307,8 @@ def _object(value: dict[Any, Any], schema: Schema, root: Schema, path: Path) -> 
         if key in known:
             continue
         if others is False:
-            facts = {"key": key, "known": list(known), "what": what}
-            return Problem("unknown", (*path, key), key, schema, facts)
+            params = {"key": key, "known": list(known), "what": what}
+            return Problem("unknown", (*path, key), key, schema, params)
         if not isinstance(key, str):
             return Problem("type", path, value, schema)
         if names and not _pattern(names).search(key):
@@ -296,8 +317,8 @@ def _object(value: dict[Any, Any], schema: Schema, root: Schema, path: Path) -> 
             )
     for key in schema.get("required", ()):
         if key not in value:
-            facts = {"key": key, "schema": known.get(key, {}), "what": what}
-            return Problem("missing", path, None, schema, facts)
+            params = {"key": key, "schema": known.get(key, {}), "what": what}
+            return Problem("missing", path, None, schema, params)
     for key, item in value.items():
         inner = known.get(key, others)
         if isinstance(inner, dict) and (problem := find_problem(item, inner, root, (*path, key))):
@@ -312,11 +333,11 @@ def _object(value: dict[Any, Any], schema: Schema, root: Schema, path: Path) -> 
 
 
 def _array(value: list[Any], schema: Schema, root: Schema, path: Path) -> Problem | None:
-    least, most = schema.get("minItems", 0), schema.get("maxItems", len(value))
-    if not least <= len(value) <= most:
-        kind = "few" if len(value) < least else "many"
+    min_items, max_items = schema.get("minItems", 0), schema.get("maxItems", len(value))
+    if not min_items <= len(value) <= max_items:
+        kind = "few" if len(value) < min_items else "many"
         return Problem(
-            kind, path, value, schema, {"count": len(value), "least": least, "most": most}
+            kind, path, value, schema, {"count": len(value), "least": min_items, "most": max_items}
         )
     for index, item in enumerate(value):
         if problem := find_problem(item, schema.get("items", {}), root, (*path, index)):

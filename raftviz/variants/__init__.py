@@ -26,11 +26,11 @@ from raftviz.errors import (
     shown,
 )
 from raftviz.protocols.base import NodeId
-from raftviz.simulation import PROTOCOLS, Simulation, known_protocol
+from raftviz.simulation import PROTOCOLS, Simulation, require_known_protocol
 from raftviz.utils.generators import finish
-from raftviz.variants.clients import ClientsElsewhere, Timed
-from raftviz.variants.node_mapping import StandIns
-from raftviz.variants.selectors import Translator
+from raftviz.variants.clients import ClientTranslator, Timed
+from raftviz.variants.node_mapping import NodeMapping
+from raftviz.variants.selectors import SelectorTranslator
 
 SLICE_US = 5_000
 SLICE_EVENTS = 1_000
@@ -177,9 +177,9 @@ def carry_out(
     max_events: int = EVENTS_MOST,
 ) -> Generator[int, None, Variant]:
     """Replay a run incrementally, like `under`, yielding the number of new events after each step."""
-    again = Rerun(simulation, options, protocol=protocol, hold=hold)
-    yield from again.go_on(max_events)
-    return Variant(again.simulation, tuple(again.skipped), tuple(again.parts))
+    rerun = Rerun(simulation, options, protocol=protocol, hold=hold)
+    yield from rerun.go_on(max_events)
+    return Variant(rerun.simulation, tuple(rerun.skipped), tuple(rerun.parts))
 
 
 class Rerun:
@@ -198,29 +198,31 @@ class Rerun:
         hold: bool = False,
     ) -> None:
         start = original.events[0].data["command"]["start"]
-        made = {name: value for name, value in copy.deepcopy(start).items() if value is not None}
-        was = made["options"]
+        config = {name: value for name, value in copy.deepcopy(start).items() if value is not None}
+        was = config["options"]
         if not isinstance(options, Mapping):
             raise OptionError(kind="options.shape", where="options", value=shown(options))
         changes_protocol = protocol not in (None, original.protocol)
         if protocol is not None and changes_protocol:
-            was = _begin_under(made, protocol)
-        made["options"] = {**was, **options}
-        self.simulation = Simulation(**made)
+            was = _switch_protocol(config, protocol)
+        config["options"] = {**was, **options}
+        self.simulation = Simulation(**config)
         self.skipped: list[Skipped] = []
         self.parts: list[Parts] = []
         self._original: Simulation = weakref.proxy(original)
         self._held = frozenset(options) if hold else frozenset()
         self._same = self.simulation.options == was and not changes_protocol
         """Whether the variant is still identical to the original."""
-        self._elsewhere = _Elsewhere(self._original, self.simulation) if changes_protocol else None
+        self._translator = (
+            _CommandTranslator(self._original, self.simulation) if changes_protocol else None
+        )
         self.added: list[int] = []
         """Event numbers of the extra commands, where one original command became several."""
-        self._in_vain = False
+        self._wait_failed = False
         """Whether the last command waited for a condition that was never met. Time must still
         advance.
         """
-        self._done = 0
+        self._replayed = 0
         """Number of command log entries replayed. Excludes a final `run_to`, which may still be
         extended.
         """
@@ -234,27 +236,27 @@ class Rerun:
         if the variant would exceed `max_events` events; it cannot be resumed after that.
         """
         original, other = self._original, self.simulation
-        log = original.log_after(self._done)
+        log = original.log_after(self._replayed)
         last, now_us = len(original.events), original.now_us
         commands = [e.seq for e in original.events[self._seen : last] if e.kind == "command"]
         self._seen = last
-        ends = [_end_us(done, original.events) for done in log]
-        yield len(other.events) if self._done == 0 else 0
-        for done, end_us in zip(log, ends, strict=True):
-            order = _held(done, self._held)
-            self._same = self._same and order == done
-            if "command" in done:
+        ends = [_end_us(entry, original.events) for entry in log]
+        yield len(other.events) if self._replayed == 0 else 0
+        for entry, end_us in zip(log, ends, strict=True):
+            order = _without_held_options(entry, self._held)
+            self._same = self._same and order == entry
+            if "command" in entry:
                 before = len(other.events)
-                self._do(done["command"], order, commands.pop(0), end_us, max_events)
+                self._do(entry["command"], order, commands.pop(0), end_us, max_events)
                 yield len(other.events) - before
-                if self._in_vain:
-                    self._in_vain = False
+                if self._wait_failed:
+                    self._wait_failed = False
                     until = original.events[commands[0] - 1].time if commands else now_us
                     yield from _pass_time(other, {"run_to": until}, None, False, max_events)
             else:
                 yield from _pass_time(other, order, end_us, self._same, max_events)
-        may_go_on = bool(log) and log[-1].keys() == {"run_to"}
-        self._done += len(log) - may_go_on
+        may_extend = bool(log) and log[-1].keys() == {"run_to"}
+        self._replayed += len(log) - may_extend
 
     def _do(
         self,
@@ -270,24 +272,26 @@ class Rerun:
             chosen = Error(kind="variant.chosen")
             self.skipped.append(Skipped(seq, asked, chosen, other.now_us))
             return
-        usual = other.max_events
+        saved_limit = other.max_events
         try:
-            other.max_events = _left(other, max_events)
-            if self._elsewhere is None:
+            other.max_events = _remaining_events(other, max_events)
+            if self._translator is None:
                 _do(other, order, end_us, self._same)
             else:
-                self._do_elsewhere(order, self._elsewhere.translate(order["command"], seq), end_us)
-                parts = self._elsewhere.parts
+                self._do_translated(
+                    order, self._translator.translate(order["command"], seq), end_us
+                )
+                parts = self._translator.parts
                 if parts != (self.parts[-1].nodes if self.parts else {}):
                     self.parts.append(Parts(seq, parts))
         except LimitError:
-            raise _too_long(max_events) from None
+            raise _limit_error(max_events) from None
         except Error as error:
             self.skipped.append(Skipped(seq, asked, error, other.now_us))
         finally:
-            other.max_events = usual
+            other.max_events = saved_limit
 
-    def _do_elsewhere(
+    def _do_translated(
         self, order: dict[str, Any], commands: Sequence[Timed], end_us: int | None
     ) -> None:
         """Run the commands that one original command translates to under a different protocol."""
@@ -302,7 +306,7 @@ class Rerun:
                         _do(other, {**order, "command": command}, end_us, same=False)
                     except ScriptError:
                         other.do({"advance": 0})
-                        self._in_vain = True
+                        self._wait_failed = True
                     done.append(seq)
         except Error:
             self.added += done
@@ -310,60 +314,60 @@ class Rerun:
         self.added += done[1:]
 
 
-class _Elsewhere:
+class _CommandTranslator:
     """Translator of commands from the original run to a variant with a different protocol."""
 
     def __init__(self, ours: Simulation, theirs: Simulation) -> None:
-        self._messages = Translator(ours, theirs)
-        self._stand_ins = StandIns(ours, theirs)
-        self._clients = ClientsElsewhere(ours, theirs, self._stand_ins)
+        self._messages = SelectorTranslator(ours, theirs)
+        self._nodes = NodeMapping(ours, theirs)
+        self._clients = ClientTranslator(ours, theirs, self._nodes)
 
     @property
     def parts(self) -> Mapping[NodeId, NodeId]:
         """The nodes that map to a different node in the variant."""
-        return self._stand_ins.parts
+        return self._nodes.parts
 
     def translate(self, command: Mapping[str, Any], seq: int) -> list[Timed]:
         """Translate the command at event `seq` for the variant. Raise Error if it has no equivalent."""
 
         def like(node: NodeId) -> NodeId:
-            return self._stand_ins.like(node, seq)
+            return self._nodes.counterpart(node, seq)
 
         return [
             (
                 wait_us,
-                each and self._messages.translate(self._stand_ins.translate(each, seq), like),
+                each and self._messages.translate(self._nodes.translate(each, seq), like),
             )
             for wait_us, each in self._clients.translate(command, seq)
         ]
 
 
-def _begin_under(made: dict[str, Any], protocol: str) -> dict[str, Any]:
+def _switch_protocol(config: dict[str, Any], protocol: str) -> dict[str, Any]:
     """Switch a configuration to `protocol` in place, and return the options that carry over.
 
     Raise ClusterError if the protocol is unknown or the run has a custom initial state.
     """
-    known_protocol(protocol, "protocol")
-    if made.get("given"):
-        ours, theirs = (named("protocol", name) for name in (made["protocol"], protocol))
+    require_known_protocol(protocol, "protocol")
+    if config.get("given"):
+        ours, theirs = (named("protocol", name) for name in (config["protocol"], protocol))
         raise ClusterError(kind="variant.given", where="protocol", protocol=ours, other=theirs)
-    made["protocol"] = protocol
+    config["protocol"] = protocol
     both = set(PROTOCOLS[protocol].options) - {MISTAKES}
-    return {name: value for name, value in made["options"].items() if name in both}
+    return {name: value for name, value in config["options"].items() if name in both}
 
 
-def _held(done: dict[str, Any], held: frozenset[str]) -> dict[str, Any] | None:
+def _without_held_options(entry: dict[str, Any], held: frozenset[str]) -> dict[str, Any] | None:
     """Return a log entry without its changes to the `held` options, or None if nothing remains."""
-    changes = done.get("command", {}).get("option")
+    changes = entry.get("command", {}).get("option")
     if changes is None or held.isdisjoint(changes):
-        return done
+        return entry
     rest = {name: value for name, value in changes.items() if name not in held}
-    return {**done, "command": {"option": rest}} if rest.keys() - {"node"} else None
+    return {**entry, "command": {"option": rest}} if rest.keys() - {"node"} else None
 
 
-def _end_us(done: Mapping[str, Any], events: Sequence[Event]) -> int | None:
+def _end_us(entry: Mapping[str, Any], events: Sequence[Event]) -> int | None:
     """Return the virtual time at which a log entry was stopped early, or None if it was not."""
-    stop = done.get("stop")
+    stop = entry.get("stop")
     return None if stop is None else events[stop - 1].time
 
 
@@ -402,26 +406,26 @@ def _pass_time(
         if not other.nothing_pending:
             next_us = min(until, other.now_us + slice_us)
         try:
-            events = other.run_to(next_us, _left(other, max_events), stop=stop)
+            events = other.run_to(next_us, _remaining_events(other, max_events), stop=stop)
         except LimitError:
-            raise _too_long(max_events) from None
+            raise _limit_error(max_events) from None
         yield len(events)
-        fell = any(event.kind == "invariant_violated" for event in events)
-        ended = fell or (stop is not None and len(other.events) >= stop)
+        violated = any(event.kind == "invariant_violated" for event in events)
+        ended = violated or (stop is not None and len(other.events) >= stop)
         if other.now_us >= until or (same and ended):
             return
         slice_us = slice_us * 2 if len(events) < SLICE_EVENTS else max(1_000, slice_us // 2)
 
 
-def _left(other: Simulation, max_events: int) -> int:
+def _remaining_events(other: Simulation, max_events: int) -> int:
     """Return how many more events the variant may record. Raise LimitError if none are left."""
     left = max_events - len(other.events)
     if left <= 0:
-        raise _too_long(max_events)
+        raise _limit_error(max_events)
     return left
 
 
-def _too_long(max_events: int) -> LimitError:
+def _limit_error(max_events: int) -> LimitError:
     return LimitError(
         kind="variant.events",
         where="variant",

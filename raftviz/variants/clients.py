@@ -10,11 +10,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from raftviz.engine.actions.clients import OF_CLIENTS
+from raftviz.engine.actions.clients import CLIENT_COMMANDS
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error, named
 from raftviz.simulation import Simulation
-from raftviz.variants.node_mapping import StandIns
+from raftviz.variants.node_mapping import NodeMapping
 
 TRIES = 100
 """Maximum attempts per request, enough to outlast an election."""
@@ -23,13 +23,13 @@ Timed = tuple[int, Mapping[str, Any] | None]
 """A delay in µs and the command, if any, to run after it."""
 
 
-class ClientsElsewhere:
+class ClientTranslator:
     """Translator of client commands from the original run to the variant."""
 
-    def __init__(self, ours: Simulation, theirs: Simulation, stand_ins: StandIns) -> None:
-        self._ours = ours
-        self._theirs = theirs
-        self._stand_ins = stand_ins
+    def __init__(self, ours: Simulation, theirs: Simulation, nodes: NodeMapping) -> None:
+        self._original = ours
+        self._variant = theirs
+        self._nodes = nodes
         self._actors: dict[str, bool] = {}
         """Clients that are autonomous in the variant, mapped to whether they also are in the
         original.
@@ -41,68 +41,74 @@ class ClientsElsewhere:
         Most commands are unchanged. Raise Error if the command has no equivalent.
         """
         ((name, argument),) = command.items()
-        led = self._theirs.description.has_leader
+        led = self._variant.description.has_leader
         if name == "client":
             self._actors.pop(argument["client"], None)
             if argument.get("patience") != 0:
                 self._actors[argument["client"]] = True
-        if name == "duel" and led and not self._ours.description.has_leader:
+        if name == "duel" and led and not self._original.description.has_leader:
             return self._writes(seq)
-        if name not in OF_CLIENTS or not led:
+        if name not in CLIENT_COMMANDS or not led:
             return [(0, command)]
-        request = next(self._asked(seq, "client_request"))
-        if "to" in argument or self._theirs.leader is None:
-            command = {name: {**argument, "to": self._stand_ins.like(request.data["to"], seq)}}
+        request = next(self._caused_events(seq, "client_request"))
+        if "to" in argument or self._variant.leader is None:
+            command = {name: {**argument, "to": self._nodes.counterpart(request.data["to"], seq)}}
         return [
-            (0, each) for each in (*self._electing(request), *self._asking(command, request, seq))
+            (0, each)
+            for each in (
+                *self._election_commands(request),
+                *self._request_commands(command, request, seq),
+            )
         ]
 
-    def _electing(self, request: Event) -> list[Mapping[str, Any]]:
+    def _election_commands(self, request: Event) -> list[Mapping[str, Any]]:
         """Return commands that elect the request's target, if manual timers leave the variant leaderless."""
-        needed = self._theirs.leader is None and not self._ours.description.has_leader
-        if not needed or self._theirs.timers != "manual":
+        needed = self._variant.leader is None and not self._original.description.has_leader
+        if not needed or self._variant.timers != "manual":
             return []
         return [{"timeout": request.data["to"]}, {"run_until": {"leader": True}}]
 
     def _writes(self, seq: int) -> list[Timed]:
         """Convert the client requests of a duel to writes, preserving their timing and its duration."""
         found: list[Timed] = []
-        time = self._ours.events[seq - 1].time
-        for request in self._asked(seq, "client_request"):
+        time = self._original.events[seq - 1].time
+        for request in self._caused_events(seq, "client_request"):
             asked = request.data["request"]
-            wish = {name: asked[name] for name in ("key", "value")}
-            write = {"write": {**wish, "to": request.data["to"], "client": request.data["client"]}}
-            electing = [] if found else self._electing(request)
-            first, *others = [*electing, *self._asking(write, request, seq)]
+            key_value = {name: asked[name] for name in ("key", "value")}
+            write = {
+                "write": {**key_value, "to": request.data["to"], "client": request.data["client"]}
+            }
+            electing = [] if found else self._election_commands(request)
+            first, *others = [*electing, *self._request_commands(write, request, seq)]
             found += [(request.time - time, first), *((0, each) for each in others)]
             time = request.time
         if not found:
-            raise Error(kind="variant.duel", protocol=named("protocol", self._theirs.protocol))
-        *_, last = self._asked(seq)
+            raise Error(kind="variant.duel", protocol=named("protocol", self._variant.protocol))
+        *_, last = self._caused_events(seq)
         return [*found, (last.time - time, None)]
 
-    def _asking(
+    def _request_commands(
         self, command: Mapping[str, Any], request: Event, seq: int
     ) -> list[Mapping[str, Any]]:
         """Return a client command, preceded if necessary by one that turns automatic retries on or off."""
         ((_, argument),) = command.items()
         client, asked = request.data["client"], request.data["to"]
-        taken = not self._ours.description.has_leader or self._stand_ins.leads(asked, seq)
-        goes_on = taken and argument.get("to", self._theirs.leader) != self._theirs.leader
+        taken = not self._original.description.has_leader or self._nodes.was_leader(asked, seq)
+        needs_retry = taken and argument.get("to", self._variant.leader) != self._variant.leader
         acts = self._actors.get(client)
-        if acts or goes_on == (acts is not None):
+        if acts or needs_retry == (acts is not None):
             return [command]
-        if goes_on:
+        if needs_retry:
             self._actors[client] = False
             return [{"client": {"client": client, "tries": TRIES}}, command]
         del self._actors[client]
         return [{"client": {"client": client, "patience": 0}}, command]
 
-    def _asked(self, seq: int, kind: str | None = None) -> Iterator[Event]:
+    def _caused_events(self, seq: int, kind: str | None = None) -> Iterator[Event]:
         """Yield the events directly caused by the original command at `seq`, optionally of one `kind`."""
-        events = self._ours.events
-        for place in range(seq, len(events)):
-            event = events[place]
+        events = self._original.events
+        for position in range(seq, len(events)):
+            event = events[position]
             if event.kind == "command":
                 return
             if event.cause == seq and kind in (None, event.kind):

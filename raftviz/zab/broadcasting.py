@@ -37,12 +37,12 @@ def propose(
     leadership = node.state.leadership
     assert leadership is not None
     for peer, follower in leadership.followers.items():
-        if follower.told:
+        if follower.new_leader_sent:
             node.send(peer, Proposal(epoch, last, entry))
-    advance(node)
+    advance_commit_index(node)
 
 
-def hear(node: Core, source: NodeId, reply: Stored) -> Leadership | None:
+def record_ack(node: Core, source: NodeId, reply: Stored) -> Leadership | None:
     """Record how much of the history a follower has stored, and return the new leader state.
 
     Return None if the reply does not belong to this leader's current epoch.
@@ -55,11 +55,11 @@ def hear(node: Core, source: NodeId, reply: Stored) -> Leadership | None:
     ):
         return None
     if source not in leadership.followers:  # it rejoined before its FollowerInfo arrived
-        follower = Follower(state.search.round, reply.term, told=True)
+        follower = Follower(state.search.round, reply.term, new_leader_sent=True)
         followers = {**leadership.followers, source: follower}
         leadership = replace(leadership, followers=followers)
-    if source not in leadership.heard:
-        leadership = replace(leadership, heard=(*leadership.heard, source))
+    if source not in leadership.active:
+        leadership = replace(leadership, active=(*leadership.active, source))
     known, stored = leadership.match_index[source], reply.match_index
     if stored <= known:
         node.state = replace(state, leadership=leadership)
@@ -67,26 +67,26 @@ def hear(node: Core, source: NodeId, reply: Stored) -> Leadership | None:
     match_index = {**leadership.match_index, source: stored}
     leadership = replace(leadership, match_index=match_index)
     data = {"what": "matchIndex", "peer": source, "from": known, "to": stored, "why": "answer"}
-    if reply.lacks:
-        data["lacks"] = reply.lacks
+    if reply.bug:
+        data["lacks"] = reply.bug
     node.note("index_changed", data, replace(state, leadership=leadership))
     return leadership
 
 
-def advance(node: Core) -> None:
+def advance_commit_index(node: Core) -> None:
     """Commit the transactions that a majority has stored, and notify synchronized followers."""
     leadership = node.state.leadership
     if leadership is None or node.state.role is not Role.LEADER:
         return
     stored = sorted((node.history.last_index, *leadership.match_index.values()), reverse=True)
-    index = min(stored[node.needed - 1], node.history.last_index)
+    index = min(stored[node.quorum_size - 1], node.history.last_index)
     if index > node.state.volatile.commit_index:
         node.set_commit_index(index, "majority")
-        for peer in leadership.synchronised:
+        for peer in leadership.synchronized:
             node.send(peer, Commit(node.state.persistent.current_epoch, index))
 
 
-def is_refused(node: Core, reply: Pong) -> bool:
+def is_rejection(node: Core, reply: Pong) -> bool:
     """Return whether a Pong rejects this leader because its sender is in a later epoch."""
     return node.state.role is Role.LEADER and reply.term > node.state.persistent.current_epoch
 
@@ -107,11 +107,11 @@ def ping(node: Core) -> None:
     epoch, committed = node.state.persistent.current_epoch, node.state.volatile.commit_index
     for peer in node.peers:
         first = leadership.match_index[peer] + 1
-        is_known = peer in leadership.synchronised
+        is_synced = peer in leadership.synchronized
         is_compacted = first <= history.snapshot.last_index
-        entries = history.since(first) if is_known and not is_compacted else ()
+        entries = history.since(first) if is_synced and not is_compacted else ()
         node.send(peer, Ping(epoch, committed, entries))
-        if is_known and is_compacted:
+        if is_synced and is_compacted:
             send_snapshot(node, peer)
     node.restart_heartbeat_timer()
 
@@ -120,19 +120,19 @@ def check_quorum(node: Core) -> None:
     """Step down if a majority has not replied since the last check, as a new leader may exist."""
     leadership = node.state.leadership
     assert leadership is not None
-    if node.is_majority((node.id, *leadership.heard)):
-        node.state = replace(node.state, leadership=replace(leadership, heard=()))
+    if node.is_majority((node.id, *leadership.active)):
+        node.state = replace(node.state, leadership=replace(leadership, active=()))
         node.restart_check_quorum_timer()
     else:
-        node.look("no_quorum")
+        node.start_election("no_quorum")
 
 
 # Followers.
 
 
-def _hears(node: Core, leader: NodeId, epoch: Epoch) -> bool:
+def _is_synced_with(node: Core, leader: NodeId, epoch: Epoch) -> bool:
     """Return whether the node follows `leader` and is synchronized with its `epoch`."""
-    return node.follows(leader) and node.is_in(epoch)
+    return node.is_following(leader) and node.is_in_epoch(epoch)
 
 
 def _store(node: Core, entries: Iterable[Transaction]) -> None:
@@ -142,7 +142,7 @@ def _store(node: Core, entries: Iterable[Transaction]) -> None:
             node.append(entry, "proposal")
 
 
-def comes_next(node: Core, message: Proposal) -> bool:
+def is_next_transaction(node: Core, message: Proposal) -> bool:
     """Return whether a proposed transaction directly follows the node's last one."""
     return message.after == node.history.last_zxid or bugs.STORE_AFTER_GAP in node.bugs
 
@@ -152,31 +152,31 @@ def receive_proposal(node: Core, source: NodeId, message: Proposal) -> None:
 
     Gaps are not allowed because an acknowledgment covers all earlier transactions.
     """
-    if not _hears(node, source, message.term):
+    if not _is_synced_with(node, source, message.term):
         return
     if message.entry.index > node.history.last_index:
-        if not comes_next(node, message):
+        if not is_next_transaction(node, message):
             return
         gap = {} if message.after == node.history.last_zxid else {"gap": True}
         node.append(message.entry, "proposal", gap)
-    node.send(source, node.stored(ProposalStored, message.term))
+    node.send(source, node.build_ack(ProposalStored, message.term))
     node.restart_election_timer()
 
 
 def receive_commit(node: Core, source: NodeId, message: Commit | UpToDate) -> None:
     """Handle Commit or UpToDate from the node's leader by advancing the commit index."""
-    if _hears(node, source, message.term):
-        _hear_committed(node, source, message.commit_index)
+    if _is_synced_with(node, source, message.term):
+        _follow_leader_commit(node, source, message.commit_index)
 
 
-def _hear_committed(node: Core, leader: NodeId, committed: Index) -> None:
+def _follow_leader_commit(node: Core, leader: NodeId, committed: Index) -> None:
     """Enter the broadcast phase as a follower, and commit up to the leader's commit index.
 
     The commit index never passes the end of the node's own history.
     """
     node.become(Role.FOLLOWER, "synchronised", None)
-    node.enter(Phase.BROADCAST, "up_to_date")
-    node.know_leader(leader)
+    node.enter_phase(Phase.BROADCAST, "up_to_date")
+    node.set_leader(leader)
     index = min(committed, node.history.last_index)
     if index > node.state.volatile.commit_index:
         node.set_commit_index(index, "leader_commit")
@@ -192,13 +192,13 @@ def receive_ping(node: Core, source: NodeId, message: Ping) -> None:
     persistent, history = node.state.persistent, node.history
     epoch = message.term
     if epoch < persistent.current_epoch:
-        node.send(source, node.stored(Pong, persistent.current_epoch))
-    elif _hears(node, source, epoch):
+        node.send(source, node.build_ack(Pong, persistent.current_epoch))
+    elif _is_synced_with(node, source, epoch):
         _store(node, message.entries)
-        _hear_committed(node, source, message.commit_index)
-        node.send(source, node.stored(Pong, epoch))
+        _follow_leader_commit(node, source, message.commit_index)
+        node.send(source, node.build_ack(Pong, epoch))
     elif epoch >= persistent.accepted_epoch:
-        if node.phase is not Phase.ELECTION and not node.follows(source):
-            node.leave("newer_epoch")
+        if node.phase is not Phase.ELECTION and not node.is_following(source):
+            node.return_to_election("newer_epoch")
         vote = Vote(source, persistent.current_epoch, history.last_zxid, history.last_index)
         node.follow(source, vote, node.state.search.round)

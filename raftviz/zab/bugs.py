@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from raftviz.protocols.bugs import Mistakes
+from raftviz.protocols.bugs import BugTable
 from raftviz.protocols.replica import MAJORITY_MINUS_ONE
 
 SHARE_EPOCH: Final = "share-epoch"
@@ -18,7 +18,7 @@ STORE_TOO_EARLY: Final = "store-too-early"
 FORGET_LOG_TAIL: Final = "forget-log-tail"
 STALE_LOCAL_READ: Final = "stale-local-read"
 
-BUGS: Final[Mistakes] = {
+BUGS: Final[BugTable] = {
     SHARE_EPOCH: (
         "Leadership",
         "A server that has accepted an epoch from one leader counts for another one that opens the same epoch.",

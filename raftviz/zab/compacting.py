@@ -7,7 +7,7 @@ from raftviz.zab.core import Core
 from raftviz.zab.history import Snapshot
 
 
-def take(node: Core) -> None:
+def take_snapshot(node: Core) -> None:
     """Snapshot the state machine and discard the transactions that the snapshot covers.
 
     Raises CommandError if there is nothing to compact.
@@ -22,5 +22,5 @@ def take(node: Core) -> None:
     node.note(
         "snapshot_taken",
         {"index": index, "term": last.zxid.epoch, "why": "asked"},
-        node.with_persistent(history=history.resting_on(snapshot)),
+        node.with_persistent(history=history.with_snapshot(snapshot)),
     )

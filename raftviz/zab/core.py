@@ -15,9 +15,9 @@ from raftviz.protocols.server import HEARTBEAT
 from raftviz.zab import bugs
 from raftviz.zab.history import Epoch, History, Index, Transaction, Zxid
 from raftviz.zab.messages import Stored, Vote
-from raftviz.zab.state import Leadership, NodeState, PersistentState, Phase, Role, Search
+from raftviz.zab.state import ElectionState, Leadership, NodeState, PersistentState, Phase, Role
 
-Answer = TypeVar("Answer", bound=Stored)
+Ack = TypeVar("Ack", bound=Stored)
 CHECK_QUORUM = "check_quorum"
 MORE_VOTES = "more_votes"
 
@@ -36,12 +36,14 @@ class Core(Replica[NodeState]):
         state: NodeState,
     ) -> None:
         super().__init__(node_id, members, options, timing, state)
-        least, beat = timing.election_timeout_us_min, timing.heartbeat_us
-        self._check_quorum_timer = SetTimer(CHECK_QUORUM, least, least)
-        self._more_votes_timer = SetTimer(MORE_VOTES, beat, beat, passive=True, awaited=True)
+        min_timeout, heartbeat = timing.election_timeout_us_min, timing.heartbeat_us
+        self._check_quorum_timer = SetTimer(CHECK_QUORUM, min_timeout, min_timeout)
+        self._more_votes_timer = SetTimer(
+            MORE_VOTES, heartbeat, heartbeat, passive=True, awaited=True
+        )
 
     @abstractmethod
-    def look(self, why: str, round_: int = 0) -> None:
+    def start_election(self, why: str, round_: int = 0) -> None:
         """Start a leader election in a new round, numbered at least `round_`."""
 
     @abstractmethod
@@ -60,17 +62,17 @@ class Core(Replica[NodeState]):
         """The node's current protocol phase."""
         return self.state.search.phase
 
-    def follows(self, server: NodeId) -> bool:
+    def is_following(self, node_id: NodeId) -> bool:
         """Return whether the node is past the election and has chosen the given node as its leader."""
         search = self.state.search
         return (
             search.phase is not Phase.ELECTION
             and self.state.leadership is None
             and search.vote is not None
-            and search.vote.node == server
+            and search.vote.node == node_id
         )
 
-    def is_in(self, epoch: Epoch) -> bool:
+    def is_in_epoch(self, epoch: Epoch) -> bool:
         """Return whether the node has the history of `epoch`'s leader and accepted no later epoch."""
         persistent = self.state.persistent
         if bugs.STORE_TOO_EARLY in self.bugs:
@@ -88,14 +90,14 @@ class Core(Replica[NodeState]):
         """Return the transaction at `index`, or None if there is none."""
         return self.history.entry(index)
 
-    def stored(self, answer: Callable[[Epoch, Zxid, Index, str], Answer], epoch: Epoch) -> Answer:
-        """Build an acknowledgment of type `answer` that reports the end of the node's history."""
+    def build_ack(self, ack_type: Callable[[Epoch, Zxid, Index, str], Ack], epoch: Epoch) -> Ack:
+        """Build an acknowledgment of type `ack_type` that reports the end of the node's history."""
         history = self.history
-        return answer(
-            epoch, history.last_zxid, history.last_index, self._lacks() if self.bugs else ""
+        return ack_type(
+            epoch, history.last_zxid, history.last_index, self._false_ack_bug() if self.bugs else ""
         )
 
-    def _lacks(self) -> str:
+    def _false_ack_bug(self) -> str:
         """Return the name of the injected bug that makes the node's acknowledgment false, or ""."""
         persistent, history = self.state.persistent, self.history
         if bugs.FORGET_LOG_TAIL in self.bugs and history.last_index > history.snapshot.last_index:
@@ -112,8 +114,8 @@ class Core(Replica[NodeState]):
         """Return the state to write to disk, minus the last transaction if a bug drops it."""
         history = persistent.history
         if bugs.FORGET_LOG_TAIL in self.bugs and history.last_index > history.snapshot.last_index:
-            kept = history.kept(history.last_index - 1)
-            return replace(persistent, history=kept, left_out=bugs.FORGET_LOG_TAIL)
+            kept = history.truncated_after(history.last_index - 1)
+            return replace(persistent, history=kept, omitted_by_bug=bugs.FORGET_LOG_TAIL)
         return persistent
 
     def become(self, role: Role, why: str, leadership: Leadership | None) -> None:
@@ -131,17 +133,17 @@ class Core(Replica[NodeState]):
         }
         self.note("role_changed", data, state)
 
-    def leave(self, why: str, phase_why: str = "looks") -> None:
+    def return_to_election(self, why: str, phase_why: str = "looks") -> None:
         """Stop leading or following, return to the election phase and release waiting clients."""
         if self.state.leadership is not None:
             self.cancel_timer(HEARTBEAT)
             self.cancel_timer(CHECK_QUORUM)
         self.become(Role.LOOKING, why, None)
-        self.know_leader(None)
-        self.enter(Phase.ELECTION, phase_why, agreed=(self.id,))
-        self._turn_clients_away()
+        self.set_leader(None)
+        self.enter_phase(Phase.ELECTION, phase_why, agreed=(self.id,))
+        self._fail_pending_requests()
 
-    def enter(
+    def enter_phase(
         self,
         phase: Phase,
         why: str,
@@ -159,14 +161,14 @@ class Core(Replica[NodeState]):
         data = {"from": search.phase.value, "to": phase.value, "why": why, "leader": leader}
         self.note("phase_changed", data, state)
 
-    def vote(self, vote: Vote, why: str, search: Search) -> None:
+    def set_vote(self, vote: Vote, why: str, search: ElectionState) -> None:
         """Set the node's vote for the election round in `search`, and recount the matching votes."""
         known = {name: part for name, part in vote.view().items() if name != "node"}
         before = search.vote
         if before is not None:
             tie = (before.epoch, before.zxid) == (vote.epoch, vote.zxid)
             known |= {"before": before.node, "tie": tie}
-        voters = (peer for peer, other in search.seen.items() if other.node == vote.node)
+        voters = (peer for peer, other in search.received_votes.items() if other.node == vote.node)
         search = replace(search, vote=vote, agreed=(self.id, *voters))
         state = replace(self.state, search=search)
         self.note(
@@ -186,7 +188,7 @@ class Core(Replica[NodeState]):
         data = {"from": persistent.accepted_epoch, "to": epoch, "by": by}
         self.note("epoch_accepted", data, state)
 
-    def take_epoch(self, epoch: Epoch, by: NodeId) -> None:
+    def set_current_epoch(self, epoch: Epoch, by: NodeId) -> None:
         """Set currentEpoch, once the node's history matches that of the epoch's leader.
 
         The history is persisted first, so that a node that crashes in between does not appear to be
@@ -202,7 +204,9 @@ class Core(Replica[NodeState]):
         persistent: PersistentState = replace(self.state.persistent, **changes)
         return replace(self.state, persistent=persistent)
 
-    def agree(self, kind: str, source: NodeId, state: NodeState, data: Mapping[str, Any]) -> None:
+    def add_to_tally(
+        self, kind: str, source: NodeId, state: NodeState, data: Mapping[str, Any]
+    ) -> None:
         """Add `source` to the current phase's tally, and emit an event of `kind` with `data`."""
         agreed = (*state.search.agreed, source)
         count = "votes" if kind == "vote_seen" else "answers"
@@ -230,7 +234,7 @@ class Core(Replica[NodeState]):
 
     # Clients.
 
-    def _turn_clients_away(self) -> None:
+    def _fail_pending_requests(self) -> None:
         """Fail pending reads, and report an unknown outcome for pending writes, on stepping down.
 
         A later leader may still commit those writes.

@@ -13,42 +13,42 @@ from raftviz.protocols.description import (
 from raftviz.protocols.server import ELECTION, HEARTBEAT
 from raftviz.zab import view
 from raftviz.zab.core import CHECK_QUORUM
-from raftviz.zab.node import ORDERS
+from raftviz.zab.node import ADMIN_COMMANDS
 from raftviz.zab.protocol import ZabRules
 from raftviz.zab.state import Role as ZabRole
 
 ZAB = Description(
     name=ZabRules.NAME,
     roles=(
-        Role(ZabRole.LOOKING.value, RoleKind.ASKING, counts="votes"),
-        Role(ZabRole.FOLLOWER.value, RoleKind.LISTENING),
+        Role(ZabRole.LOOKING.value, RoleKind.CAMPAIGNING, tally_field="votes"),
+        Role(ZabRole.FOLLOWER.value, RoleKind.PASSIVE),
         Role(ZabRole.LEADER.value, RoleKind.LEADING),
     ),
     messages={
-        "Notification": Purpose.ASKS,
-        "FollowerInfo": Purpose.ASKS,
-        "LeaderInfo": Purpose.ASKS,
-        "NewLeader": Purpose.REPAIRS,
-        "UpToDate": Purpose.TELLS,
-        "Proposal": Purpose.TELLS,
-        "Commit": Purpose.TELLS,
-        "Ping": Purpose.TELLS,
+        "Notification": Purpose.CAMPAIGN,
+        "FollowerInfo": Purpose.CAMPAIGN,
+        "LeaderInfo": Purpose.CAMPAIGN,
+        "NewLeader": Purpose.CATCH_UP,
+        "UpToDate": Purpose.REPLICATE,
+        "Proposal": Purpose.REPLICATE,
+        "Commit": Purpose.REPLICATE,
+        "Ping": Purpose.REPLICATE,
     },
-    answers=("LeaderInfo", "NewLeader", "Proposal", "Ping"),
+    replies=("LeaderInfo", "NewLeader", "Proposal", "Ping"),
     timers=(ELECTION, HEARTBEAT, CHECK_QUORUM),
-    orders=tuple(ORDERS),
+    admin_commands=tuple(ADMIN_COMMANDS),
     read_modes=("linearizable", "local"),
     options=ZabRules.OPTIONS,
     fields=view.FIELDS,
     disk=view.DISK,
-    mistakes=ZabRules.MISTAKES,
-    corrected=(),
-    explains=True,
+    bugs=ZabRules.BUGS,
+    fixed_bugs=(),
+    explains_waits=True,
     moments=(Moment.ROLE, *COMMON_MOMENTS),
     shared_rounds=True,
     heartbeat="Ping",
-    phrases="zab.",
-    judged_by="zab",
-    rules=ZabRules.of,
+    phrase_prefix="zab.",
+    check_suite="zab",
+    rules=ZabRules.create,
 )
 """ZooKeeper Atomic Broadcast."""

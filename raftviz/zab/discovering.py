@@ -21,10 +21,10 @@ def follow(node: Core, leader: NodeId, vote: Vote, round_: int) -> None:
     search = node.state.search
     search = replace(search, round=max(search.round, round_))
     if search.vote is None or search.vote.node != leader:
-        node.vote(vote, "follows", search)
+        node.set_vote(vote, "follows", search)
     else:
         node.state = replace(node.state, search=search)
-    node.enter(Phase.DISCOVERY, "follows", agreed=node.state.search.agreed)
+    node.enter_phase(Phase.DISCOVERY, "follows", agreed=node.state.search.agreed)
     persistent = node.state.persistent
     info = FollowerInfo(
         persistent.current_epoch, node.state.search.round, persistent.accepted_epoch
@@ -33,45 +33,45 @@ def follow(node: Core, leader: NodeId, vote: Vote, round_: int) -> None:
     node.restart_election_timer()
 
 
-def begin(node: Core) -> None:
+def begin_discovery(node: Core) -> None:
     """Enter discovery as the prospective leader, after a majority has voted for this node."""
-    asked = node.state.search.asked
-    node.enter(Phase.DISCOVERY, "majority", Leadership(followers=asked))
+    asked = node.state.search.early_followers
+    node.enter_phase(Phase.DISCOVERY, "majority", Leadership(followers=asked))
     node.restart_election_timer()
-    _open_epoch(node)
+    _propose_epoch(node)
 
 
-def admit(node: Core, source: NodeId, message: FollowerInfo) -> None:
+def admit_follower(node: Core, source: NodeId, message: FollowerInfo) -> None:
     """Register a new or returning follower. A late one is sent the epoch already chosen."""
     follower = Follower(message.round, message.accepted_epoch)
-    _remember(node, source, follower)
+    _set_follower(node, source, follower)
     if node.state.search.agreed or node.phase is not Phase.DISCOVERY:
         node.send(source, LeaderInfo(node.state.persistent.accepted_epoch))
     else:
-        _open_epoch(node)
+        _propose_epoch(node)
 
 
-def lose(node: Core, source: NodeId, round_: int) -> None:
+def drop_follower(node: Core, source: NodeId, round_: int) -> None:
     """Drop a follower that has started an election in a later round than the one it joined in."""
     leadership = node.state.leadership
     follower = leadership and leadership.followers.get(source)
     if follower and round_ > follower.round:
-        _remember(node, source, None)
+        _set_follower(node, source, None)
 
 
-def _remember(node: Core, source: NodeId, follower: Follower | None) -> None:
+def _set_follower(node: Core, source: NodeId, follower: Follower | None) -> None:
     """Store a follower's record, or remove it if None, and mark the follower as unsynchronized."""
     leadership = node.state.leadership
     assert leadership is not None
     followers = {peer: each for peer, each in leadership.followers.items() if peer != source}
     if follower is not None:
         followers[source] = follower
-    synchronised = tuple(peer for peer in leadership.synchronised if peer != source)
-    leadership = replace(leadership, followers=followers, synchronised=synchronised)
+    synchronized = tuple(peer for peer in leadership.synchronized if peer != source)
+    leadership = replace(leadership, followers=followers, synchronized=synchronized)
     node.state = replace(node.state, leadership=leadership)
 
 
-def _open_epoch(node: Core) -> None:
+def _propose_epoch(node: Core) -> None:
     """Choose and announce a new epoch, once a majority wants to follow this node.
 
     The epoch is later than any that a member of that majority has accepted.
@@ -86,10 +86,10 @@ def _open_epoch(node: Core) -> None:
     node.accept_epoch(epoch, node.id)
     for peer in followers:
         node.send(peer, LeaderInfo(epoch))
-    _go_on(node)
+    _synchronize_if_majority(node)
 
 
-def counts(node: Core, source: NodeId, epoch: Epoch) -> bool:
+def counts_toward_quorum(node: Core, source: NodeId, epoch: Epoch) -> bool:
     """Return whether the node's acknowledgment of `epoch` may count toward the quorum of `source`.
 
     It may only if the node has not accepted that epoch from another leader.
@@ -107,17 +107,17 @@ def receive_leader_info(node: Core, source: NodeId, message: LeaderInfo) -> None
     marked as not counting toward the quorum.
     """
     epoch, accepted = message.term, node.state.persistent.accepted_epoch
-    if not node.follows(source):
+    if not node.is_following(source):
         return
     if epoch < accepted:
         if node.phase is Phase.DISCOVERY:  # in a later phase, this is just a stale message
-            node.look("older_epoch")
+            node.start_election("older_epoch")
         return
-    answer_counts = counts(node, source, epoch)
+    answer_counts = counts_toward_quorum(node, source, epoch)
     if epoch > accepted:
         node.accept_epoch(epoch, source)
     if node.phase is Phase.DISCOVERY:
-        node.enter(Phase.SYNCHRONIZATION, "new_leader", agreed=node.state.search.agreed)
+        node.enter_phase(Phase.SYNCHRONIZATION, "new_leader", agreed=node.state.search.agreed)
     current = node.state.persistent.current_epoch
     node.send(source, EpochAccepted(epoch, current, node.history.last_zxid, answer_counts))
     node.restart_election_timer()
@@ -144,12 +144,12 @@ def receive_epoch_accepted(node: Core, source: NodeId, reply: EpochAccepted) -> 
         synchronizing.send_history(node, source)
     elif reply.counts and source not in state.search.agreed:
         if last > (state.persistent.current_epoch, node.history.last_zxid):
-            node.look("behind")
+            node.start_election("behind")
             return
-        synchronizing.count_answer(node, source)
-        _go_on(node)
+        synchronizing.count_reply(node, source)
+        _synchronize_if_majority(node)
 
 
-def _go_on(node: Core) -> None:
+def _synchronize_if_majority(node: Core) -> None:
     if node.is_majority(node.state.search.agreed):
-        synchronizing.begin(node)
+        synchronizing.begin_synchronization(node)

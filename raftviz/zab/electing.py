@@ -11,10 +11,10 @@ from raftviz.protocols.base import NodeId
 from raftviz.zab import discovering
 from raftviz.zab.core import MORE_VOTES, Core
 from raftviz.zab.messages import FollowerInfo, Notification, Vote
-from raftviz.zab.state import Follower, Phase, Search
+from raftviz.zab.state import ElectionState, Follower, Phase
 
 
-def look(node: Core, why: str, round_: int = 0) -> None:
+def start_election(node: Core, why: str, round_: int = 0) -> None:
     """Start an election: vote for self and notify all peers.
 
     The new round is at least `round_`, and later than the rounds of the node and its former
@@ -22,23 +22,23 @@ def look(node: Core, why: str, round_: int = 0) -> None:
     """
     leadership = node.state.leadership
     followers = leadership.followers.values() if leadership else ()
-    node.leave(why)
+    node.return_to_election(why)
     last = max(node.state.search.round, *(each.round for each in followers), 0)
     later = max(last + 1, round_)
-    _vote(node, node.own_vote, "own", Search(round=later))
-    count(node)
+    _broadcast_vote(node, node.own_vote, "own", ElectionState(round=later))
+    check_votes(node)
 
 
-def _vote(node: Core, vote: Vote, why: str, search: Search) -> None:
+def _broadcast_vote(node: Core, vote: Vote, why: str, search: ElectionState) -> None:
     accepted_from = node.state.search.accepted_from
-    node.vote(vote, why, replace(search, accepted_from=accepted_from))
+    node.set_vote(vote, why, replace(search, accepted_from=accepted_from))
     node.cancel_timer(MORE_VOTES)
     for peer in node.peers:
-        node.send(peer, notification(node))
+        node.send(peer, build_notification(node))
     node.restart_election_timer()
 
 
-def notification(node: Core) -> Notification:
+def build_notification(node: Core) -> Notification:
     """Return a Notification with the node's vote, which after phase 0 names its leader."""
     persistent, search = node.state.persistent, node.state.search
     vote = search.vote or node.own_vote
@@ -64,16 +64,16 @@ def receive_notification(node: Core, source: NodeId, message: Notification) -> N
     """Handle another node's vote: weigh it, follow its sender, or reply with this node's vote."""
     looking = message.state == "looking"
     if node.phase is not Phase.ELECTION:
-        if _starts_over(node, source, message):
+        if _restart_if_leader_lost(node, source, message):
             if message.round == node.state.search.round:
-                _weigh(node, source, message)
+                _compare_vote(node, source, message)
         elif looking:
-            node.send(source, notification(node))
+            node.send(source, build_notification(node))
     elif message.state == "leader":
         if not _is_outdated(node, message):
             discovering.follow(node, source, message.vote, message.round)
     elif looking or message.round == node.state.search.round:
-        _weigh(node, source, message)
+        _compare_vote(node, source, message)
 
 
 def _is_outdated(node: Core, message: Notification) -> bool:
@@ -82,7 +82,7 @@ def _is_outdated(node: Core, message: Notification) -> bool:
     return has_epoch and message.term < node.state.persistent.accepted_epoch
 
 
-def _starts_over(node: Core, source: NodeId, message: Notification) -> bool:
+def _restart_if_leader_lost(node: Core, source: NodeId, message: Notification) -> bool:
     """Process a notification received after phase 0, and return whether the election restarts.
 
     The node abandons its leader if that leader is looking in a later round or has already led its
@@ -93,63 +93,63 @@ def _starts_over(node: Core, source: NodeId, message: Notification) -> bool:
     state, round_ = node.state, node.state.search.round
     looking = message.state == "looking"
     if state.leadership is not None and looking:
-        discovering.lose(node, source, message.round)
-    if not node.follows(source):
+        discovering.drop_follower(node, source, message.round)
+    if not node.is_following(source):
         return False
     is_waiting = node.phase is Phase.DISCOVERY
     has_led = not is_waiting and message.term >= state.persistent.accepted_epoch
     if looking and (message.round > round_ or has_led):
-        look(node, "leader_looks", message.round)
+        start_election(node, "leader_looks", message.round)
     elif is_waiting and message.vote.node != source and message.round == round_:
-        node.leave("better_leader", "better_leader")
+        node.return_to_election("better_leader", "better_leader")
     return node.phase is Phase.ELECTION
 
 
-def _weigh(node: Core, source: NodeId, message: Notification) -> None:
+def _compare_vote(node: Core, source: NodeId, message: Notification) -> None:
     """Compare a received vote with the node's own, adopt the better one and update the tally."""
     search, vote = node.state.search, message.vote
     if message.round < search.round:
-        node.send(source, notification(node))
+        node.send(source, build_notification(node))
         return
     if message.round > search.round or search.vote is None:
         own = node.own_vote
         best = vote if is_better(node, vote, own) else own
-        _vote(node, best, "joined", Search(round=message.round))
+        _broadcast_vote(node, best, "joined", ElectionState(round=message.round))
     elif is_better(node, vote, search.vote):
-        _vote(node, vote, "better", search)
+        _broadcast_vote(node, vote, "better", search)
     elif message.state == "looking" and is_better(node, search.vote, vote):
-        node.send(source, notification(node))
-    _see(node, source, vote)
-    count(node)
+        node.send(source, build_notification(node))
+    _record_vote(node, source, vote)
+    check_votes(node)
 
 
-def _see(node: Core, source: NodeId, vote: Vote) -> None:
+def _record_vote(node: Core, source: NodeId, vote: Vote) -> None:
     """Record a peer's vote unless it is stale, and count it once if it matches the node's own."""
     search = node.state.search
     assert search.vote is not None
-    known = search.seen.get(source)
+    known = search.received_votes.get(source)
     if known is not None and not is_better(node, vote, known):
         return
     agrees = vote.node == search.vote.node
     agreed = search.agreed if agrees else tuple(each for each in search.agreed if each != source)
-    search = replace(search, seen={**search.seen, source: vote}, agreed=agreed)
+    search = replace(search, received_votes={**search.received_votes, source: vote}, agreed=agreed)
     state = replace(node.state, search=search)
     if agrees and source not in agreed:
-        node.agree("vote_seen", source, state, {})
+        node.add_to_tally("vote_seen", source, state, {})
     else:
         node.state = state
 
 
-def count(node: Core) -> None:
+def check_votes(node: Core) -> None:
     """End the election if all nodes agree, or wait for a better vote if only a majority does."""
     voters = node.state.search.agreed
     if len(voters) == len(node.members):
-        conclude(node)
+        finish_election(node)
     elif node.is_majority(voters):
         node.wait_for_more_votes()
 
 
-def conclude(node: Core) -> None:
+def finish_election(node: Core) -> None:
     """End the election if a majority agrees, and enter discovery as leader or follower."""
     search = node.state.search
     if node.phase is not Phase.ELECTION or not node.is_majority(search.agreed):
@@ -157,7 +157,7 @@ def conclude(node: Core) -> None:
     assert search.vote is not None
     node.cancel_timer(MORE_VOTES)
     if search.vote.node == node.id:
-        discovering.begin(node)
+        discovering.begin_discovery(node)
     else:
         discovering.follow(node, search.vote.node, search.vote, search.round)
 
@@ -165,21 +165,24 @@ def conclude(node: Core) -> None:
 def receive_follower_info(node: Core, source: NodeId, message: FollowerInfo) -> None:
     """Handle FollowerInfo: admit the follower, or count it as a vote if the election is still open."""
     if node.state.leadership is not None:
-        discovering.admit(node, source, message)
+        discovering.admit_follower(node, source, message)
         return
     search = node.state.search
     own = search.vote is not None and search.vote.node == node.id
     if node.phase is not Phase.ELECTION or message.round < search.round:
-        node.send(source, notification(node))
+        node.send(source, build_notification(node))
         return
     if message.round > search.round:
-        _vote(node, node.own_vote, "joined", Search(round=message.round))
+        _broadcast_vote(node, node.own_vote, "joined", ElectionState(round=message.round))
     elif not own:
-        node.send(source, notification(node))
+        node.send(source, build_notification(node))
         return
     search = node.state.search
     assert search.vote is not None
-    asked = {**search.asked, source: Follower(message.round, message.accepted_epoch)}
-    node.state = replace(node.state, search=replace(search, asked=asked))
-    _see(node, source, search.vote)
-    count(node)
+    early_followers = {
+        **search.early_followers,
+        source: Follower(message.round, message.accepted_epoch),
+    }
+    node.state = replace(node.state, search=replace(search, early_followers=early_followers))
+    _record_vote(node, source, search.vote)
+    check_votes(node)

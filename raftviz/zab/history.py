@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 
 from raftviz.protocols.base import Value
 from raftviz.protocols.machine import Cas, ClientSession, Delete, Noop, Set
-from raftviz.protocols.replica import Applied
+from raftviz.protocols.replica import AppliedState
 from raftviz.utils.immutable import immutable
 
 Epoch = int
@@ -64,9 +64,9 @@ class Snapshot:
     sessions: Mapping[str, ClientSession] = field(default_factory=dict)
 
     @property
-    def applied(self) -> Applied:
+    def applied(self) -> AppliedState:
         """The volatile state of a node that has applied exactly this snapshot."""
-        return Applied(self.last_index, self.last_index, self.state_machine, self.sessions)
+        return AppliedState(self.last_index, self.last_index, self.state_machine, self.sessions)
 
     def view(self) -> dict[str, Any]:
         """Return the snapshot's last index and epoch in wire format."""
@@ -82,9 +82,9 @@ class History:
         self, snapshot: Snapshot | None = None, transactions: Iterable[Transaction] = ()
     ) -> None:
         self._transactions = list(transactions)
-        self._end(snapshot or Snapshot(), len(self._transactions))
+        self._set_bounds(snapshot or Snapshot(), len(self._transactions))
 
-    def _end(self, snapshot: Snapshot, count: int) -> None:
+    def _set_bounds(self, snapshot: Snapshot, count: int) -> None:
         """Set the snapshot, and end this version after the first `count` transactions of the list."""
         self.snapshot = snapshot
         self.last_index = snapshot.last_index + count
@@ -93,7 +93,7 @@ class History:
     def _version(self, transactions: list[Transaction], count: int) -> History:
         other = History.__new__(History)
         other._transactions = transactions
-        other._end(self.snapshot, count)
+        other._set_bounds(self.snapshot, count)
         return other
 
     @property
@@ -109,25 +109,25 @@ class History:
 
     def entry(self, index: Index) -> Transaction | None:
         """Return the transaction at `index`, or None if it does not exist or was compacted."""
-        place = index - self.snapshot.last_index - 1
-        return self._transactions[place] if 0 <= place < self._count else None
+        offset = index - self.snapshot.last_index - 1
+        return self._transactions[offset] if 0 <= offset < self._count else None
 
     def since(self, index: Index) -> tuple[Transaction, ...]:
         """Return the uncompacted transactions from `index` onward."""
         first = max(0, index - self.snapshot.last_index - 1)
         return tuple(self._transactions[first : self._count])
 
-    def last_not_above(self, zxid: Zxid) -> Index | None:
+    def last_index_at_most(self, zxid: Zxid) -> Index | None:
         """Return the index of the last transaction with a zxid of at most `zxid`.
 
         Return None if `zxid` is older than the end of the snapshot.
         """
         if zxid < self.snapshot.last_zxid:
             return None
-        place = bisect_right(
+        offset = bisect_right(
             self._transactions, zxid, 0, self._count, key=lambda transaction: transaction.zxid
         )
-        return self.snapshot.last_index + place
+        return self.snapshot.last_index + offset
 
     def appended(self, transaction: Transaction) -> History:
         """Return a new history with `transaction` appended."""
@@ -137,11 +137,11 @@ class History:
         transactions.append(transaction)
         return self._version(transactions, count + 1)
 
-    def kept(self, index: Index) -> History:
+    def truncated_after(self, index: Index) -> History:
         """Return a new history without the transactions after `index`."""
         return self._version(self._transactions, index - self.snapshot.last_index)
 
-    def resting_on(self, snapshot: Snapshot) -> History:
+    def with_snapshot(self, snapshot: Snapshot) -> History:
         """Return a new history in which `snapshot` replaces the transactions it covers.
 
         Later transactions are retained only if the history contains the snapshot's last

@@ -12,9 +12,9 @@ from raftviz.protocols.base import NodeId
 from raftviz.utils.immutable import immutable
 from raftviz.zab.history import Epoch, Index, Snapshot, Transaction, Zxid
 
-Speaks = Literal["looking", "follower", "leader"]
+SenderState = Literal["looking", "follower", "leader"]
 """The state of a notification's sender: still electing, or past a majority vote."""
-How = Literal["diff", "trunc", "snap"]
+SyncMode = Literal["diff", "trunc", "snap"]
 
 
 def _last(zxid: Zxid) -> dict[str, int]:
@@ -55,7 +55,7 @@ class Notification:
     term: Epoch
     round: int
     vote: Vote
-    state: Speaks
+    state: SenderState
 
     def fields(self) -> dict[str, Any]:
         """Return all fields except the epoch, in wire format."""
@@ -114,7 +114,7 @@ class NewLeader:
     TYPE: ClassVar[str] = "NewLeader"
     REPLY: ClassVar[bool] = False
     term: Epoch
-    how: How
+    how: SyncMode
     keep: Index
     entries: tuple[Transaction, ...] = ()
     snapshot: Snapshot | None = None
@@ -192,12 +192,12 @@ class Stored:
     term: Epoch
     last: Zxid
     match_index: Index
-    lacks: str = ""
+    bug: str = ""
     """The name of the injected bug that makes this acknowledgment false, if any."""
 
     def fields(self) -> dict[str, Any]:
         """Return all fields except the epoch, in wire format."""
-        lacks = {"lacks": self.lacks} if self.lacks else {}
+        lacks = {"lacks": self.bug} if self.bug else {}
         return {**_last(self.last), "matchIndex": self.match_index, **lacks}
 
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from raftviz.protocols.base import ClientRequest, Effect, NodeId
-from raftviz.protocols.machine import Noop, command_of
+from raftviz.protocols.machine import Noop, to_command
 from raftviz.protocols.server import ELECTION, HEARTBEAT
 from raftviz.zab import broadcasting, bugs, compacting, discovering, electing, synchronizing
 from raftviz.zab.core import CHECK_QUORUM, MORE_VOTES, Core
@@ -26,9 +26,9 @@ from raftviz.zab.messages import (
     Vote,
     ZabMessage,
 )
-from raftviz.zab.state import Role, Waiting
+from raftviz.zab.state import PendingRequest, Role
 
-ORDERS: Mapping[str, Callable[[Core], None]] = {"snapshot": compacting.take}
+ADMIN_COMMANDS: Mapping[str, Callable[[Core], None]] = {"snapshot": compacting.take_snapshot}
 
 
 class ZabNode(Core):
@@ -36,9 +36,9 @@ class ZabNode(Core):
 
     __slots__ = ()
 
-    def look(self, why: str, round_: int = 0) -> None:
+    def start_election(self, why: str, round_: int = 0) -> None:
         """Start a leader election in a new round, numbered at least `round_`."""
-        electing.look(self, why, round_)
+        electing.start_election(self, why, round_)
 
     def follow(self, leader: NodeId, vote: Vote, round_: int) -> None:
         """Start following `leader`, which has or may have a majority of the votes."""
@@ -62,8 +62,8 @@ class ZabNode(Core):
                 discovering.receive_epoch_accepted(self, source, message)
             case NewLeader():
                 synchronizing.receive_new_leader(self, source, message)
-            case Pong() if broadcasting.is_refused(self, message):
-                self.look("newer_epoch")
+            case Pong() if broadcasting.is_rejection(self, message):
+                self.start_election("newer_epoch")
             case Stored():
                 synchronizing.receive_stored(self, source, message)
             case Proposal():
@@ -77,9 +77,9 @@ class ZabNode(Core):
     def timer(self, name: str) -> list[Effect]:
         """Handle the expiry of the timer `name` and return the resulting effects."""
         if name == ELECTION:
-            self.look("no_leader")
+            self.start_election("no_leader")
         elif name == MORE_VOTES:
-            electing.conclude(self)
+            electing.finish_election(self)
         elif name == HEARTBEAT:
             broadcasting.ping(self)
         elif name == CHECK_QUORUM:
@@ -94,40 +94,42 @@ class ZabNode(Core):
         """
         operation = request.operation
         client, serial = request.client, request.serial
-        reads = operation["op"] == "read"
-        if reads and operation.get("mode") == "local":
+        is_read = operation["op"] == "read"
+        if is_read and operation.get("mode") == "local":
             if self.state.role is Role.LOOKING:
                 self.reply(client, serial, "failed", why="looking")
             else:
-                self.answer_read(client, serial, operation["key"], "local")
+                self.reply_to_read(client, serial, operation["key"], "local")
         elif self.state.role is not Role.LEADER:
             hint = self.state.volatile.leader_id
             self.reply(client, serial, "failed", why="not_leader", hint=hint)
-        elif reads and bugs.STALE_LOCAL_READ in self.bugs:
-            self.answer_read(client, serial, operation["key"], "unconfirmed")
-        elif reads:
-            self._wait(client, serial, operation["key"])
+        elif is_read and bugs.STALE_LOCAL_READ in self.bugs:
+            self.reply_to_read(client, serial, operation["key"], "unconfirmed")
+        elif is_read:
+            self._add_pending(client, serial, operation["key"])
             broadcasting.propose(self, Noop(), "read")
         else:
             self._write(request)
         return self.take_effects()
 
     def _write(self, request: ClientRequest) -> None:
-        author = request.client if self.options.client_sessions else None
-        known = self.state.volatile.sessions.get(request.client) if author else None
-        if known is not None and known.serial == request.serial:
-            self.answer_result(request.client, request.serial, known)
+        session_client = request.client if self.options.client_sessions else None
+        session = self.state.volatile.sessions.get(request.client) if session_client else None
+        if session is not None and session.serial == request.serial:
+            self.reply_with_result(request.client, request.serial, session)
             return
-        self._wait(request.client, request.serial)
-        command = command_of(request.operation)
-        broadcasting.propose(self, command, "client", author, request.serial if author else 0)
+        self._add_pending(request.client, request.serial)
+        command = to_command(request.operation)
+        broadcasting.propose(
+            self, command, "client", session_client, request.serial if session_client else 0
+        )
 
-    def _wait(self, client: str, serial: int, key: str | None = None) -> None:
+    def _add_pending(self, client: str, serial: int, key: str | None = None) -> None:
         """Register a pending request before proposing it, since a one-node cluster commits at once."""
-        waiting = Waiting(client, serial, self.history.last_index + 1, key)
+        waiting = PendingRequest(client, serial, self.history.last_index + 1, key)
         self.state = replace(self.state, waiting=(*self.state.waiting, waiting))
 
     def order(self, name: str, argument: Any) -> list[Effect]:
-        """Run an admin command from `ORDERS`. Raises CommandError, changing nothing, if rejected."""
-        ORDERS[name](self)
+        """Run an admin command from `ADMIN_COMMANDS`. Raises CommandError, changing nothing, if rejected."""
+        ADMIN_COMMANDS[name](self)
         return self.take_effects()

@@ -6,21 +6,21 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, ClassVar
 
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.bugs import OPTION, Mistakes
-from raftviz.protocols.default_rules import UsualRules
+from raftviz.protocols.bugs import OPTION, BugTable
+from raftviz.protocols.default_rules import DefaultRules
 from raftviz.protocols.table import Row
 from raftviz.protocols.waits import Situation, Wait
 from raftviz.zab import bugs, view, waiting
 from raftviz.zab.node import ZabNode
-from raftviz.zab.state import NodeState, PersistentState, restarted
+from raftviz.zab.state import NodeState, PersistentState, state_after_restart
 
 
-class ZabRules(UsualRules):
+class ZabRules(DefaultRules):
     """ZAB configured for one cluster."""
 
     NAME: ClassVar[str] = "zab"
     OPTIONS: ClassVar[Sequence[str]] = ("client_sessions", OPTION)
-    MISTAKES: ClassVar[Mistakes] = bugs.BUGS
+    BUGS: ClassVar[BugTable] = bugs.BUGS
 
     @staticmethod
     def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row]:
@@ -29,7 +29,7 @@ class ZabRules(UsualRules):
 
     def node(self, node_id: NodeId, durable: PersistentState | None = None) -> ZabNode:
         """Create a fresh node, or a node that restarts from the disk contents `durable`."""
-        return self.resume(node_id, restarted(durable or PersistentState()))
+        return self.resume(node_id, state_after_restart(durable or PersistentState()))
 
     def newcomer(self) -> PersistentState:
         """Return the contents of an empty disk. ZAB has no command for adding a node."""

@@ -10,7 +10,7 @@ from dataclasses import field, replace
 from enum import Enum
 
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.replica import Applied
+from raftviz.protocols.replica import AppliedState
 from raftviz.utils.immutable import immutable
 from raftviz.zab.history import Epoch, History, Index, Zxid
 from raftviz.zab.messages import Vote
@@ -42,7 +42,7 @@ class PersistentState:
     current_epoch: Epoch = 0
     """The last epoch whose leader the node synchronized its history with."""
     history: History = field(default_factory=History)
-    left_out: str = ""
+    omitted_by_bug: str = ""
     """On disk only: the name of the injected bug that left this state incomplete."""
 
 
@@ -55,18 +55,18 @@ class Follower:
     accepted_epoch: Epoch
     last: tuple[Epoch, Zxid] | None = None
     """The follower's (currentEpoch, last zxid) when it accepted the new epoch."""
-    told: bool = False
+    new_leader_sent: bool = False
     """Whether the follower has been sent NewLeader."""
 
 
 @immutable
-class Search:
+class ElectionState:
     """A node's election state and phase. After phase 0, `vote` names its leader, possibly itself."""
 
     phase: Phase = Phase.ELECTION
     round: int = 0
     vote: Vote | None = None
-    seen: Mapping[NodeId, Vote] = field(default_factory=dict)
+    received_votes: Mapping[NodeId, Vote] = field(default_factory=dict)
     """The latest vote of each peer in this round."""
     agreed: tuple[NodeId, ...] = ()
     """The current phase's tally, including this node.
@@ -74,7 +74,7 @@ class Search:
     It lists the nodes that share the vote (phase 0), accepted the epoch (phase 1) or stored the
     history (phase 2).
     """
-    asked: Mapping[NodeId, Follower] = field(default_factory=dict)
+    early_followers: Mapping[NodeId, Follower] = field(default_factory=dict)
     """Nodes that asked to follow this node before it knew that it had a majority."""
     accepted_from: NodeId | None = None
     """The leader whose epoch the node accepted last."""
@@ -85,16 +85,16 @@ class Leadership:
     """State of a prospective or established leader, from the time a majority votes for it."""
 
     followers: Mapping[NodeId, Follower] = field(default_factory=dict)
-    synchronised: tuple[NodeId, ...] = ()
+    synchronized: tuple[NodeId, ...] = ()
     """The followers that have acknowledged NewLeader."""
     match_index: Mapping[NodeId, Index] = field(default_factory=dict)
     """The last index of this epoch's history that each follower has stored."""
-    heard: tuple[NodeId, ...] = ()
+    active: tuple[NodeId, ...] = ()
     """The followers that have replied since the leader's last quorum check."""
 
 
 @immutable
-class Waiting:
+class PendingRequest:
     """A client request waiting for the transaction at `index`: a write, or a read of `key`."""
 
     client: str
@@ -109,17 +109,17 @@ class NodeState:
 
     role: Role = Role.LOOKING
     persistent: PersistentState = field(default_factory=PersistentState)
-    volatile: Applied = field(default_factory=Applied)
-    search: Search = field(default_factory=Search)
+    volatile: AppliedState = field(default_factory=AppliedState)
+    search: ElectionState = field(default_factory=ElectionState)
     leadership: Leadership | None = None
-    waiting: tuple[Waiting, ...] = ()
+    waiting: tuple[PendingRequest, ...] = ()
 
 
-def restarted(persistent: PersistentState) -> NodeState:
+def state_after_restart(persistent: PersistentState) -> NodeState:
     """Return the state of a node that restarts from its persistent state.
 
     The node must learn again what is committed, except what its snapshot covers.
     """
-    if persistent.left_out:
-        persistent = replace(persistent, left_out="")
+    if persistent.omitted_by_bug:
+        persistent = replace(persistent, omitted_by_bug="")
     return NodeState(persistent=persistent, volatile=persistent.history.snapshot.applied)

@@ -9,18 +9,18 @@ from raftviz.protocols.server import ELECTION
 from raftviz.zab import broadcasting, bugs
 from raftviz.zab.core import Core
 from raftviz.zab.history import Epoch, History, Index, Snapshot
-from raftviz.zab.messages import HistoryStored, How, NewLeader, Pong, Stored, UpToDate
+from raftviz.zab.messages import HistoryStored, NewLeader, Pong, Stored, SyncMode, UpToDate
 from raftviz.zab.state import Phase, Role
 
 
-def begin(node: Core) -> None:
+def begin_synchronization(node: Core) -> None:
     """Enter synchronization and send followers the history, after a majority accepted the epoch."""
-    node.take_epoch(node.state.persistent.accepted_epoch, node.id)
+    node.set_current_epoch(node.state.persistent.accepted_epoch, node.id)
     leadership = node.state.leadership
     assert leadership is not None
     stored = dict.fromkeys(node.peers, 0)
     leadership = replace(leadership, match_index=stored)
-    node.enter(Phase.SYNCHRONIZATION, "answers", leadership, (node.id,))
+    node.enter_phase(Phase.SYNCHRONIZATION, "answers", leadership, (node.id,))
     for peer, follower in leadership.followers.items():
         if follower.last is not None:
             send_history(node, peer)
@@ -38,20 +38,20 @@ def send_history(node: Core, peer: NodeId) -> None:
     assert leadership is not None
     follower = leadership.followers[peer]
     assert follower.last is not None
-    followers = {**leadership.followers, peer: replace(follower, told=True)}
+    followers = {**leadership.followers, peer: replace(follower, new_leader_sent=True)}
     node.state = replace(node.state, leadership=replace(leadership, followers=followers))
     _, last = follower.last
-    epoch, keep = node.state.persistent.current_epoch, history.last_not_above(last)
+    epoch, keep = node.state.persistent.current_epoch, history.last_index_at_most(last)
     if keep is None:
         broadcasting.send_snapshot(node, peer)
         return
     kept = history.entry(keep)
     zxid = kept.zxid if kept else history.snapshot.last_zxid
-    how: How = "diff" if zxid == last else "trunc"
-    node.send(peer, NewLeader(epoch, how, keep, history.since(keep + 1)))
+    mode: SyncMode = "diff" if zxid == last else "trunc"
+    node.send(peer, NewLeader(epoch, mode, keep, history.since(keep + 1)))
 
 
-def has_taken_over(node: Core, epoch: Epoch) -> bool:
+def is_synchronized(node: Core, epoch: Epoch) -> bool:
     """Return whether the node has already synchronized with the leader of `epoch`."""
     return node.state.persistent.current_epoch == epoch and bugs.CUT_AGAIN not in node.bugs
 
@@ -63,31 +63,31 @@ def receive_new_leader(node: Core, source: NodeId, message: NewLeader) -> None:
     committed.
     """
     epoch = message.term
-    if not node.follows(source) or epoch != node.state.persistent.accepted_epoch:
+    if not node.is_following(source) or epoch != node.state.persistent.accepted_epoch:
         return
-    known = has_taken_over(node, epoch)
-    if not known:
-        if not _cut(node, source, message):
+    synchronized = is_synchronized(node, epoch)
+    if not synchronized:
+        if not _discard_divergent(node, source, message):
             return
     elif message.snapshot is not None and message.snapshot.last_index > node.history.last_index:
-        install(node, source, message.snapshot)
+        install_snapshot(node, source, message.snapshot)
     for entry in message.entries:
         if entry.index == node.history.last_index + 1:
             node.append(entry, "new_leader")
-    if not known:
-        node.take_epoch(epoch, source)
-    node.send(source, node.stored(HistoryStored, epoch))
+    if not synchronized:
+        node.set_current_epoch(epoch, source)
+    node.send(source, node.build_ack(HistoryStored, epoch))
     node.restart_election_timer()
 
 
-def _cut(node: Core, source: NodeId, message: NewLeader) -> bool:
+def _discard_divergent(node: Core, source: NodeId, message: NewLeader) -> bool:
     """Discard the transactions that the leader lacks, by truncating or installing its snapshot.
 
     Return False if the truncation point lies outside the node's history.
     """
     history, keep = node.history, message.keep
     if message.snapshot is not None:
-        install(node, source, message.snapshot)
+        install_snapshot(node, source, message.snapshot)
     elif not history.snapshot.last_index <= keep <= history.last_index:
         return False
     elif keep < history.last_index:
@@ -100,19 +100,19 @@ def _truncate(node: Core, keep: Index) -> None:
     node.note(
         "log_truncated",
         {"from": keep + 1, "to": history.last_index, "why": "trunc"},
-        node.with_persistent(history=history.kept(keep)),
+        node.with_persistent(history=history.truncated_after(keep)),
     )
 
 
-def install(node: Core, source: NodeId, snapshot: Snapshot) -> None:
+def install_snapshot(node: Core, source: NodeId, snapshot: Snapshot) -> None:
     """Replace the node's whole history and state machine with a snapshot."""
     state = node.with_persistent(history=History(snapshot))
-    node.install(source, snapshot.last_zxid.epoch, snapshot.applied, 0, state)
+    node.install_snapshot(source, snapshot.last_zxid.epoch, snapshot.applied, 0, state)
 
 
-def count_answer(node: Core, source: NodeId) -> None:
+def count_reply(node: Core, source: NodeId) -> None:
     """Count a follower's reply toward the prospective leader's quorum in phase 1 or 2."""
-    node.agree("answer_counted", source, node.state, {"phase": node.phase.value})
+    node.add_to_tally("answer_counted", source, node.state, {"phase": node.phase.value})
     node.restart_election_timer()  # a node that is making progress must not preempt itself
 
 
@@ -122,26 +122,26 @@ def receive_stored(node: Core, source: NodeId, reply: Stored) -> None:
     Any acknowledgment in this epoch proves synchronization, since the one for NewLeader may be
     lost.
     """
-    leadership = broadcasting.hear(node, source, reply)
+    leadership = broadcasting.record_ack(node, source, reply)
     if leadership is None:
         return
-    broadcasting.advance(node)
-    if source in leadership.synchronised:
+    broadcasting.advance_commit_index(node)
+    if source in leadership.synchronized:
         return
-    leadership = replace(leadership, synchronised=(*leadership.synchronised, source))
+    leadership = replace(leadership, synchronized=(*leadership.synchronized, source))
     node.state = replace(node.state, leadership=leadership)
     if node.phase is Phase.BROADCAST:
         if not isinstance(reply, Pong):
-            tell(node, source)
+            send_up_to_date(node, source)
         return
     if source in node.state.search.agreed:
         return  # already counted before it rejoined
-    count_answer(node, source)
+    count_reply(node, source)
     if node.is_majority(node.state.search.agreed):
         establish(node)
 
 
-def tell(node: Core, peer: NodeId) -> None:
+def send_up_to_date(node: Core, peer: NodeId) -> None:
     """Send a synchronized follower UpToDate with the current commit index."""
     state = node.state
     node.send(peer, UpToDate(state.persistent.current_epoch, state.volatile.commit_index))
@@ -156,12 +156,12 @@ def establish(node: Core) -> None:
     leadership = node.state.leadership
     assert leadership is not None
     node.become(Role.LEADER, "elected", leadership)
-    node.enter(Phase.BROADCAST, "answers")
-    node.know_leader(node.id)
+    node.enter_phase(Phase.BROADCAST, "answers")
+    node.set_leader(node.id)
     node.cancel_timer(ELECTION)
     if node.history.last_index > node.state.volatile.commit_index:
         node.set_commit_index(node.history.last_index, "new_leader")
-    for peer in leadership.synchronised:
-        tell(node, peer)
+    for peer in leadership.synchronized:
+        send_up_to_date(node, peer)
     node.restart_heartbeat_timer()
     node.restart_check_quorum_timer()

@@ -28,15 +28,20 @@ def _log_changes(path: Path, old_state: NodeState, new_state: NodeState) -> list
         before, after = [each.view() for each in old], [each.view() for each in new]
         return [(path, before, after)] if before != after else []
     first = old.snapshot.last_index + 1
-    was, now = old.since(first), new.since(first)
-    common = min(len(was), len(now))
+    previous, current = old.since(first), new.since(first)
+    common = min(len(previous), len(current))
     if not old.shares_with(new):
-        common = next((place for place in range(common) if was[place] != now[place]), common)
+        common = next(
+            (position for position in range(common) if previous[position] != current[position]),
+            common,
+        )
     removed: list[Change] = [
-        ((*path, place), was[place].view(), None) for place in range(len(was) - 1, common - 1, -1)
+        ((*path, position), previous[position].view(), None)
+        for position in range(len(previous) - 1, common - 1, -1)
     ]
     return removed + [
-        ((*path, place), None, now[place].view()) for place in range(common, len(now))
+        ((*path, position), None, current[position].view())
+        for position in range(common, len(current))
     ]
 
 
@@ -119,5 +124,5 @@ def disk_view(durable: PersistentState) -> dict[str, Any]:
         "lastTerm": history.last_zxid.epoch,
         "lastCounter": history.last_zxid.counter,
         "snapshotIndex": history.snapshot.last_index,
-        **({"leftOut": durable.left_out} if durable.left_out else {}),
+        **({"leftOut": durable.omitted_by_bug} if durable.omitted_by_bug else {}),
     }

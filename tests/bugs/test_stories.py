@@ -17,7 +17,7 @@ from raftviz import Error, Simulation
 from raftviz.engine.core.events import Event
 from raftviz.lessons import expect, loader, runner
 from raftviz.lessons.model import Lesson, Run
-from raftviz.raft.bugs import BUGS, CORRECTED
+from raftviz.raft.bugs import BUGS, FIXED_BUGS
 
 HERE = pathlib.Path(__file__).parent
 STORIES = sorted(path.stem for path in HERE.glob("*.yaml"))
@@ -100,7 +100,7 @@ def stated(run: Run, seq: int) -> bool:
             wanted = step.expect.get("event", [])
             events = [flat(each) for each in run.simulation.events[result.start_seq : seq]]
             return any(
-                [event["seq"] for event in events if expect.partial(each, event)] == [seq]
+                [event["seq"] for event in events if expect.matches_partially(each, event)] == [seq]
                 for each in (wanted if isinstance(wanted, list) else [wanted])
             )
     return False
@@ -123,7 +123,7 @@ def without_the_mistake(lesson: Lesson) -> tuple[Simulation, int]:
 
 
 def test_every_mistake_that_does_harm_has_a_story_and_every_story_a_mistake():
-    assert sorted(name for name in BUGS if name not in CORRECTED) == STORIES
+    assert sorted(name for name in BUGS if name not in FIXED_BUGS) == STORIES
     for name in STORIES:
         assert (story(name).id, story(name).cluster["options"]["bugs"]) == (name, [name])
 

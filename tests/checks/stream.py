@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from raftviz.checks import Monitor, Violation
-from raftviz.engine.core.events import Event, Flight, Payload
+from raftviz.engine.core.events import Event, InFlightMessage, Payload
 from raftviz.protocols.base import Message
 
 
@@ -178,7 +178,7 @@ class Stream:
 
     def sent(self, source: str, target: str, message: Message, cause: int = 1) -> list[Violation]:
         """A message sets out."""
-        flight = Flight(self.seq, source, target, message, 0, 10, None, self.seq + 1)
+        flight = InFlightMessage(self.seq, source, target, message, 0, 10, None, self.seq + 1)
         return self.emit("message_sent", source, flight, cause=cause)
 
     # What is known and done.

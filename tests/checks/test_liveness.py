@@ -9,7 +9,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.checks import Expectation, eventually
-from raftviz.checks.liveness import PROMISES, answered_writes
+from raftviz.checks.liveness import PROPERTIES, answered_writes
 from tests.checks.test_runs import LEASES, troubled_run
 
 LEADER = "One leader in the end"
@@ -50,8 +50,8 @@ def leader_of(view: dict[str, Any]) -> str:
 
 
 def test_the_promises_say_what_they_are() -> None:
-    assert [promise.name for promise in PROMISES] == [LEADER, STAY, ALIKE]
-    for promise in PROMISES:
+    assert [promise.name for promise in PROPERTIES] == [LEADER, STAY, ALIKE]
+    for promise in PROPERTIES:
         assert promise.expectation is Expectation.EVENTUALLY
         assert "Raft §" in promise.source
 

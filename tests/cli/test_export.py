@@ -13,7 +13,7 @@ import pytest
 
 from raftviz import lessons
 from raftviz.cli import main
-from raftviz.server.room.diagnosis import told
+from raftviz.server.room.diagnosis import serialize_wait
 from raftviz.session import Line, Moment, Session, dumps
 
 Capture = pytest.CaptureFixture[str]
@@ -75,7 +75,7 @@ def test_a_page_holds_what_waits_at_every_event(capsys: Capture) -> None:
     changes = dict(why["changes"])
     for seq in range(1, why["last"] + 1):
         waiting = changes.get(seq, waiting)
-        live = [told(answer) for answer in simulation.waiting(seq)]
+        live = [serialize_wait(answer) for answer in simulation.waiting(seq)]
         assert [why["waits"][place] for place in waiting] == live, seq
     assert why["last"] == len(simulation.events)
     assert len(why["waits"]) < len(changes) * 4, "each is there once"

@@ -23,7 +23,7 @@ def told(capsys: Capture, times: list[float]) -> str:
     progress = ProgressLine(lambda: now[0])
     for time in times:
         now[0] = time
-        progress.tell(lambda: f"at {now[0]:g}")
+        progress.update(lambda: f"at {now[0]:g}")
     progress.end()
     return capsys.readouterr().err
 

@@ -41,7 +41,7 @@ def test_every_setting_is_one_that_the_server_reads() -> None:
     for process in PROCESSES.values():
         settings = environment() | process["environment"]
         assert {name for name in settings if name.startswith("RAFTVIZ_")} <= set(read)
-        assert Settings.of(settings).host == "0.0.0.0"
+        assert Settings.from_environment(settings).host == "0.0.0.0"
 
 
 def test_the_image_has_all_that_the_server_needs_and_no_more() -> None:

@@ -18,10 +18,10 @@ from raftviz.checks.raft.suite import PROPERTIES
 from raftviz.cli import _parser
 from raftviz.engine.reference import reference
 from raftviz.lessons import library
-from raftviz.paxos.bugs import OF_A_LOG
-from raftviz.protocols.bugs import Mistakes
+from raftviz.paxos.bugs import MULTI_PAXOS_BUGS
+from raftviz.protocols.bugs import BugTable
 from raftviz.raft.bugs import BUGS
-from raftviz.server.content.sandbox import MOST_NODES
+from raftviz.server.content.sandbox import MAX_NODES
 from raftviz.server.core.limits import Limits
 from raftviz.zab import ZAB
 from tests.conventions.files import ROOT, hold, written_here
@@ -43,9 +43,9 @@ def test_every_option_is_in_its_table() -> None:
 
 @pytest.mark.parametrize(
     ("heading", "made"),
-    [("Mistakes", BUGS), ("Mistakes in Paxos", OF_A_LOG), ("Mistakes in ZAB", ZAB.mistakes)],
+    [("Mistakes", BUGS), ("Mistakes in Paxos", MULTI_PAXOS_BUGS), ("Mistakes in ZAB", ZAB.bugs)],
 )
-def test_every_mistake_is_in_its_table(heading: str, made: Mistakes) -> None:
+def test_every_mistake_is_in_its_table(heading: str, made: BugTable) -> None:
     mistakes = re.findall(r"^\| `.*\|$", section(DOCS / "python.md", heading), re.MULTILINE)
     wanted = [f"| `{name}` | {promise} | {wrong} |" for name, (promise, wrong) in made.items()]
     hold([f"docs/python.md lacks this row:\n{row}" for row in wanted if row not in mistakes])
@@ -116,12 +116,12 @@ def test_the_limits_of_a_server_are_those_of_this_version() -> None:
         f"| rooms | {limits.rooms_per_browser} | {limits.rooms_per_address} | {limits.rooms:,} |",
         f"| {limits.drafts_per_second:.0f}, and {limits.drafts_burst:.0f} at once "
         f"| {limits.address_drafts_per_second:.0f}, and {limits.address_drafts_burst:.0f} at once "
-        f"| {limits.drafts_at_once} run at a time",
+        f"| {limits.concurrent_drafts} run at a time",
         f"| clients connected | | | {limits.clients:,} |",
         f"| events kept | | | {limits.events_in_all:,} |",
         f"| people | {limits.viewers} |",
         f"| branches | {limits.branches} |",
-        f"| events of a saved session that is opened | {limits.events_saved:,} |",
+        f"| events of a saved session that is opened | {limits.session_events:,} |",
     ]
     hold([f"docs/deploying.md lacks {row}" for row in wanted if row not in told])
 
@@ -148,7 +148,7 @@ def test_what_the_readme_counts_is_there() -> None:
         f"**{len(library())} lessons**",
         f"**{len(PROPERTIES)} safety properties**",
         f"**{len(BUGS)} mistakes**",
-        f"| Servers in a cluster | {MOST_NODES} |",
+        f"| Servers in a cluster | {MAX_NODES} |",
         f"| People on one server | {Limits().clients:,} at a time",
         f"Chrome and Edge {chrome}, Safari {safari}, Firefox {firefox}, or newer",
     ]

@@ -142,7 +142,7 @@ def test_the_name_of_a_message_leads_away_from_its_sender() -> None:
 def test_a_lesson_on_a_terminal(width: int, lang: str) -> None:
     run = lessons.told_in(lessons.run(lessons.find("partition")), lang)
     console = Console(width=width, record=True, force_terminal=True, file=io.StringIO())
-    color_output.tell(run, lang, console)
+    color_output.print_run(run, lang, console)
     told = console.export_text()
     assert all(line in re.sub(r"\s+", " ", told) for step in run.steps for line in step.lines)
     assert "◉ node1 t1" in told and "╳" in told

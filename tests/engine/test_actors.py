@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation
-from raftviz.engine.core.clients import CLIENTS_MAX
+from raftviz.engine.core.clients import MAX_CLIENTS
 from raftviz.engine.core.replies import BACKOFF_US
 from raftviz.errors import CommandError, LimitError
 from tests.engine.runs import dump
@@ -380,7 +380,7 @@ class TestTheCommand:
 
     def test_there_are_not_more_clients_than_sessions_can_be_kept_for(self):
         sim = Simulation(3)
-        for number in range(CLIENTS_MAX):
+        for number in range(MAX_CLIENTS):
             sim.do({"client": {"client": f"c{number}"}})
         for command in ("client", "read"):
             with pytest.raises(LimitError) as caught:

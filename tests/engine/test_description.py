@@ -22,12 +22,12 @@ EACH = pytest.mark.parametrize("protocol", PROTOCOLS.values(), ids=PROTOCOLS)
 @EACH
 def test_its_names_are_known_to_those_who_use_them(protocol: Description) -> None:
     assert set(protocol.requests) <= set(MESSAGE_TYPES)
-    assert set(protocol.answers) <= set(protocol.requests)
-    assert set(protocol.orders) <= COMMANDS.keys()
-    assert protocol.judged_by in RULE_BOOKS
+    assert set(protocol.replies) <= set(protocol.requests)
+    assert set(protocol.admin_commands) <= COMMANDS.keys()
+    assert protocol.check_suite in RULE_BOOKS
     leading = [role.name for role in protocol.roles if role.kind is RoleKind.LEADING]
     assert leading in ([], [LEADER])
-    assert set(protocol.corrected) <= protocol.mistakes.keys()
+    assert set(protocol.fixed_bugs) <= protocol.bugs.keys()
 
 
 @EACH
@@ -39,8 +39,10 @@ def test_a_new_cluster_looks_as_described(protocol: Description) -> None:
     assert list(node["disk"]) == [field.name for field in protocol.disk]
     assert protocol.role(node["state"]).kind is not RoleKind.LEADING
     options = simulation.options
-    assert all(options[name] is False for name in protocol.offered)
-    assert all(role.only_with is None or role.only_with in options for role in protocol.roles)
+    assert all(options[name] is False for name in protocol.offered_options)
+    assert all(
+        role.required_option is None or role.required_option in options for role in protocol.roles
+    )
 
 
 def test_what_a_protocol_lacks_is_refused_by_name(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -49,8 +51,8 @@ def test_what_a_protocol_lacks_is_refused_by_name(monkeypatch: pytest.MonkeyPatc
     little = replace(
         RAFT,
         name="little",
-        messages={"RequestVote": Purpose.ASKS, "AppendEntries": Purpose.TELLS},
-        orders=("snapshot",),
+        messages={"RequestVote": Purpose.CAMPAIGN, "AppendEntries": Purpose.REPLICATE},
+        admin_commands=("snapshot",),
         read_modes=("linearizable", "local"),
         fields=fields,
     )

@@ -114,8 +114,8 @@ class TestForget:
     @pytest.mark.parametrize("run", [storm, upheaval, two_leaders_of_one_term])
     @pytest.mark.parametrize("keeping", [0, 12])
     def test_all_events_are_there_still(self, monkeypatch, run, keeping):
-        monkeypatch.setattr(journal, "BETWEEN_EVENTS", 10)
-        monkeypatch.setattr(journal, "REMADE_BLOCKS", 2)
+        monkeypatch.setattr(journal, "EXTRA_KEYFRAME_EVENTS", 10)
+        monkeypatch.setattr(journal, "MAX_CACHED_BLOCKS", 2)
         sim, other = run(), run()
         whole, fallen = dump(sim), [event.seq for event in sim.violations]
         sim.forget(keeping)
@@ -192,7 +192,7 @@ class TestFork:
     def test_a_fork_begins_at_the_time_of_its_event(self, monkeypatch):
         """Also where a keyframe that is there for speed alone stands before it in the same command."""
         monkeypatch.setattr(journal, "KEYFRAME_EVENTS", 1000)
-        monkeypatch.setattr(journal, "BETWEEN_EVENTS", 10)
+        monkeypatch.setattr(journal, "EXTRA_KEYFRAME_EVENTS", 10)
         sim = Simulation(3, seed=5, timers="auto")
         sim.do({"advance": 300})
         for event in sim.events[-10:-1]:

@@ -8,7 +8,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.protocols.fields import Field, Holds
-from raftviz.raft.given import GIVEN
+from raftviz.raft.given import GIVEN_SCHEMA
 from raftviz.simulation import VISIBLE
 from tests.conventions.files import ROOT, hold
 
@@ -49,7 +49,7 @@ def test_a_view_has_the_fields_of_the_table_in_their_order() -> None:
 
 
 def test_a_lesson_may_give_what_the_table_says() -> None:
-    assert {field.name for field in FIELDS if field.given} == set(GIVEN["properties"])
+    assert {field.name for field in FIELDS if field.given} == set(GIVEN_SCHEMA["properties"])
 
 
 @pytest.fixture(scope="module")

@@ -7,7 +7,7 @@ import yaml
 
 from raftviz import Simulation
 from raftviz.engine.actions import DEFAULT_WITHIN_MS
-from raftviz.engine.actions.clients import DEFAULT_PATIENCE_MS, DEFAULT_TRIES
+from raftviz.engine.actions.clients import DEFAULT_TIMEOUT_MS, DEFAULT_TRIES
 from raftviz.engine.core.commands import COMMANDS
 from raftviz.engine.reference import reference
 
@@ -45,6 +45,4 @@ def test_an_example_can_be_carried_out(name):
 
 def test_what_is_left_out_is_as_it_says():
     assert f"`within` ms at most ({DEFAULT_WITHIN_MS:,})" in reference("run_until")
-    assert f"({DEFAULT_PATIENCE_MS}), `tries` times at most ({DEFAULT_TRIES})" in reference(
-        "client"
-    )
+    assert f"({DEFAULT_TIMEOUT_MS}), `tries` times at most ({DEFAULT_TRIES})" in reference("client")

@@ -352,14 +352,14 @@ def entry_term(state, index):
 
 def tells_roles_right(said, nodes):
     """Whether a sentence agrees with who leads, and with whom a follower takes for its leader."""
-    node, leader = (nodes.get(said.facts.get(name)) for name in ("node", "leader"))
+    node, leader = (nodes.get(said.params.get(name)) for name in ("node", "leader"))
     if said.key == "waits.follower.idle":
-        return (node["state"], node["leader"]) == ("follower", said.facts["leader"])
+        return (node["state"], node["leader"]) == ("follower", said.params["leader"])
     if said.key in ("waits.follower.other", "waits.follower.none"):
-        return node["leader"] == said.facts.get("other") and leader["state"] == "leader"
+        return node["leader"] == said.params.get("other") and leader["state"] == "leader"
     if said.key == "waits.follower.leads":
         return node["state"] == "leader" and node["term"] < leader["term"]
-    voters = said.facts["peers"] if said.key.startswith(("peer.leads.", "peer.loyal.")) else ()
+    voters = said.params["peers"] if said.key.startswith(("peer.leads.", "peer.loyal.")) else ()
     return all((nodes[each]["state"] == "leader") is ("leads" in said.key) for each in voters)
 
 
@@ -389,7 +389,7 @@ def is_true(said, about, nodes):
     copies = sum(entry_term(nodes[member], counted) in same for member in leader["members"])
     enough = copies > len(leader["members"]) // 2
     if key == "copies":
-        return not enough and said.facts["have"] == copies
+        return not enough and said.params["have"] == copies
     return enough and (key == "answer" or not own)
 
 

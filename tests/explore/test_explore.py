@@ -21,10 +21,10 @@ from raftviz.explore import (
     tree,
 )
 from raftviz.explore.fairness import is_fair
-from raftviz.explore.recovery import PROMISED, try_out
-from raftviz.explore.schedule import TREES, explore
+from raftviz.explore.recovery import LIVENESS_PROPERTIES, check_liveness
+from raftviz.explore.schedule import TREE_INTERVAL, explore
 from raftviz.explore.shrink import shrink, size
-from raftviz.raft.bugs import CORRECTED
+from raftviz.raft.bugs import FIXED_BUGS
 from raftviz.simulation import PROTOCOLS
 from tests.explore.stories import without_the_mistake
 
@@ -52,7 +52,7 @@ def test_a_mistake_is_found_and_what_was_found_is_a_lesson_that_holds(bug: str) 
     assert finding.found.property in last["expect"]["violations"]
 
 
-@pytest.mark.parametrize("bug", CORRECTED)
+@pytest.mark.parametrize("bug", FIXED_BUGS)
 def test_a_mistake_that_stops_a_cluster_is_found_and_named(bug: str) -> None:
     finding = hunt(bug, events=100_000).finding
     assert finding is not None and finding.ending is not None
@@ -79,18 +79,18 @@ def test_every_kind_of_fault_is_mended_before_a_cluster_is_judged() -> None:
         {"crash": "node3"},
     ):
         sim.do(command)
-    assert try_out(sim)[0] is None
+    assert check_liveness(sim)[0] is None
 
 
 def test_without_mistakes_a_mended_cluster_goes_on() -> None:
-    report = search(Aim(seed=3, properties=PROMISED), events=60_000)
+    report = search(Aim(seed=3, properties=LIVENESS_PROPERTIES), events=60_000)
     assert report.finding is None and report.schedules > 20
 
 
 def test_without_mistakes_nothing_is_found_and_the_runs_come_to_something() -> None:
     report = search(Aim(seed=2), events=60_000)
     # A tree that would be too much for the rest is not begun.
-    assert report.finding is None and 60_000 - tree.EVENTS_MOST < report.events <= 60_000
+    assert report.finding is None and 60_000 - tree.MAX_EVENTS < report.events <= 60_000
     for goal in ("A leader", "A commit", "An entry is truncated", "A server restarts"):
         assert report.reached[goal] > 0, "a search that never comes to this proves nothing"
 
@@ -157,12 +157,12 @@ LEASE = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
     ],
 )
 def test_no_tree_grows_where_it_could_not_find_what_is_looked_for(aim: Aim) -> None:
-    assert explore(TREES, aim).schedule.cluster == cluster_of(TREES, aim)
+    assert explore(TREE_INTERVAL, aim).schedule.cluster == cluster_of(TREE_INTERVAL, aim)
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_without_mistakes_nothing_falls_in_a_tree(protocol: str) -> None:
-    trial = explore(4 * TREES, Aim(protocol=protocol))
+    trial = explore(4 * TREE_INTERVAL, Aim(protocol=protocol))
     assert trial.found is None and is_fair(trial.schedule)
     assert trial.events > 10 * len(play(trial.schedule).schedule.commands)
 

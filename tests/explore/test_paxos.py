@@ -85,8 +85,8 @@ STORIES = [
 
 
 def test_every_mistake_has_a_story() -> None:
-    assert list(DECISION) == list(PROTOCOLS["paxos"].mistakes)
-    assert list(LOG) == list(PROTOCOLS["multipaxos"].mistakes)
+    assert list(DECISION) == list(PROTOCOLS["paxos"].bugs)
+    assert list(LOG) == list(PROTOCOLS["multipaxos"].bugs)
 
 
 @pytest.mark.parametrize(("protocol", "bug", "commands"), STORIES)

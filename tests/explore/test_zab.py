@@ -8,7 +8,7 @@ import pytest
 
 from raftviz.cli import main
 from raftviz.explore import Aim, promises_of, search
-from raftviz.explore.schedule import TREES, explore
+from raftviz.explore.schedule import TREE_INTERVAL, explore
 from raftviz.explore.shrink import shrink
 from raftviz.simulation import PROTOCOLS
 from tests.explore.stories import (
@@ -78,7 +78,7 @@ STORIES: dict[str, list[Command]] = {
 
 
 def test_every_mistake_has_a_story() -> None:
-    assert list(STORIES) == list(PROTOCOLS["zab"].mistakes)
+    assert list(STORIES) == list(PROTOCOLS["zab"].bugs)
 
 
 @pytest.mark.parametrize("bug", STORIES)
@@ -87,7 +87,7 @@ def test_a_mistake_breaks_what_it_is_said_to_break(bug: str) -> None:
 
 
 FOUND = {
-    "share-epoch": (6 * TREES, 6), "cut-again": (2 * TREES, 1), "store-after-gap": (1, 10),
+    "share-epoch": (6 * TREE_INTERVAL, 6), "cut-again": (2 * TREE_INTERVAL, 1), "store-after-gap": (1, 10),
     "store-too-early": (1, 86), "forget-log-tail": (1, 1), "majority-minus-one": (1, 1),
     "stale-local-read": (1, 44),
 }  # fmt: skip

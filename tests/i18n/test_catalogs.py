@@ -103,7 +103,7 @@ def test_the_page_has_words_for_every_option_and_every_mistake() -> None:
     wanted = [f"rule.{name}{part}" for name in options for part in ("", ".hint", ".shown")]
     wanted += [f"rule.read_mode.{mode}" for mode in READ_MODES]
     wanted += [f"rule.membership.{way}" for way in MEMBERSHIPS]
-    wanted += [f"mistake.{name}" for protocol in PROTOCOLS.values() for name in protocol.mistakes]
+    wanted += [f"mistake.{name}" for protocol in PROTOCOLS.values() for name in protocol.bugs]
     hold([f"en.json: there is no text {key}" for key in wanted if key not in ENGLISH])
 
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from raftviz import lessons
-from raftviz.lessons.choices import in_words
+from raftviz.lessons.choices import choice_labels
 
 
 @pytest.mark.parametrize(
@@ -37,8 +37,8 @@ from raftviz.lessons.choices import in_words
 def test_choices_are_in_words(
     field: str, written: tuple[str, ...], english: tuple[str, ...], chinese: tuple[str, ...]
 ) -> None:
-    assert in_words(written, field, "raft", "en") == english
-    assert in_words(written, field, "raft", "zh") == chinese
+    assert choice_labels(written, field, "raft", "en") == english
+    assert choice_labels(written, field, "raft", "zh") == chinese
 
 
 @pytest.mark.parametrize(

@@ -7,14 +7,14 @@ from typing import Any
 import pytest
 
 from raftviz.lessons.expect import (
-    Facts,
+    StepState,
     differences,
     leader_of,
     log_matches,
-    normal,
-    partial,
+    matches_partially,
+    normalize_property,
     property_names,
-    same,
+    strictly_equal,
 )
 
 ENTRY = {"index": 1, "term": 1, "set": {"key": "value"}}
@@ -38,7 +38,7 @@ def vote(target: str, **fields: Any) -> dict[str, Any]:
     return {**plain, **fields}
 
 
-def facts(**given: Any) -> Facts:
+def facts(**given: Any) -> StepState:
     fresh: dict[str, Any] = {
         "nodes": {"node1": node(state="leader"), "node2": node(), "node3": node()},
         "messages": [],
@@ -46,10 +46,10 @@ def facts(**given: Any) -> Facts:
         "broken": [],
         "broken_now": [],
     }
-    return Facts(**{**fresh, **given})
+    return StepState(**{**fresh, **given})
 
 
-def told(expected: dict[str, Any], given: Facts | None = None) -> list[str]:
+def told(expected: dict[str, Any], given: StepState | None = None) -> list[str]:
     found = differences(expected, given or facts())
     return [f"{d.node or ''} {d.field}: {d.expected} / {d.got}".strip() for d in found]
 
@@ -316,16 +316,16 @@ def test_a_verdict_that_a_step_expects_is_no_surprise() -> None:
 
 def test_properties_have_names() -> None:
     assert {"electionsafety", "logmatching", "linearizability"} <= {
-        normal(name) for name in property_names()
+        normalize_property(name) for name in property_names()
     }
 
 
 def test_partial_and_same() -> None:
-    assert partial({"a": {"b": 1}}, {"a": {"b": 1, "c": 2}, "d": 3})
-    assert not partial({"a": [1]}, {"a": [1, 2]})
-    assert partial({"a": [{"b": 1}]}, {"a": [{"b": 1, "c": 2}]})
-    assert not partial({"a": None}, {})
-    assert same([1, {"a": None}], [1, {"a": None}])
-    assert not same(1, True)
-    assert not same({"a": 1}, {"a": 1, "b": 2})
-    assert not same([1], [1, 2])
+    assert matches_partially({"a": {"b": 1}}, {"a": {"b": 1, "c": 2}, "d": 3})
+    assert not matches_partially({"a": [1]}, {"a": [1, 2]})
+    assert matches_partially({"a": [{"b": 1}]}, {"a": [{"b": 1, "c": 2}]})
+    assert not matches_partially({"a": None}, {})
+    assert strictly_equal([1, {"a": None}], [1, {"a": None}])
+    assert not strictly_equal(1, True)
+    assert not strictly_equal({"a": 1}, {"a": 1, "b": 2})
+    assert not strictly_equal([1], [1, 2])

@@ -14,7 +14,7 @@ import yaml
 
 from raftviz import lessons
 from raftviz.lessons import lesson_schema
-from raftviz.lessons.schema_parts import node_words
+from raftviz.lessons.schema_parts import node_schema_for
 from tests.conventions.files import ROOT
 from tests.docs.pages import examples, rows, section
 
@@ -36,11 +36,11 @@ TABLES: dict[str, tuple[dict[str, Any], tuple[str, ...]]] = {
     "A step": (STEP, ("steps",)),
     "What a step can expect": (EXPECT["properties"], ("steps", "expect")),
     "Fields of a node": (
-        node_words("raft").expect["additionalProperties"]["properties"],
+        node_schema_for("raft").expect["additionalProperties"]["properties"],
         ("steps", "expect", "node1"),
     ),
     "Lessons about Paxos": (
-        dict.fromkeys({*node_words("multipaxos").fields} - {*node_words("raft").fields}),
+        dict.fromkeys({*node_schema_for("multipaxos").fields} - {*node_schema_for("raft").fields}),
         ("steps", "expect", "node1"),
     ),
 }

@@ -196,7 +196,7 @@ def test_a_lesson_is_the_same_in_every_language_that_tells_it(lesson: Lesson) ->
         for step, plain in zip(lessons.told_in(run, language).steps, run.steps, strict=True):
             assert not {"{", "**"} & set(step.title), step.title
             assert "*" not in template.plain(step.say) and "*" not in step.say_html, step.say
-            assert template.places(step.say) == []
+            assert template.placeholders(step.say) == []
             assert step.lines == plain.lines
             assert bool(step.differs) == bool(plain.differs)
             for told, asked in ((step.ask, plain.ask), (step.predict, plain.predict)):
@@ -223,4 +223,4 @@ def test_a_line_ends_between_two_chinese_characters_without_a_space() -> None:
     )
     assert template.html("一行\ntwo\n行") == "<p>一行\ntwo\n行</p>", "one there is beside a word"
     assert template.plain("一行，\n又一行 two\nlines") == "一行，又一行 two lines"
-    assert template.flowing("一行，\n  又一行 two\nlines") == "一行，又一行 two lines"
+    assert template.unwrap("一行，\n  又一行 two\nlines") == "一行，又一行 two lines"

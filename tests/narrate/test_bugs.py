@@ -101,7 +101,7 @@ SAID = {"paxos": PAXOS, "multipaxos": LOG, "zab": ZAB}
 
 
 @pytest.mark.parametrize(
-    ("protocol", "bug"), [(name, bug) for name in SAID for bug in PROTOCOLS[name].mistakes]
+    ("protocol", "bug"), [(name, bug) for name in SAID for bug in PROTOCOLS[name].bugs]
 )
 def test_a_broken_rule_is_not_given_as_the_reason(protocol: str, bug: str) -> None:
     told = "\n".join(texts(mistaken(protocol, bug)))

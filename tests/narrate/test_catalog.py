@@ -7,7 +7,7 @@ import re
 import pytest
 
 from raftviz.errors import Error
-from raftviz.i18n.narration import PLACE, TONES, places, sentence, wire
+from raftviz.i18n.narration import PLACEHOLDER, TONES, placeholders, sentence, wire
 from raftviz.narrate import Sentence, catalogue, languages, sources, spoken, text
 from raftviz.server.http import locale
 
@@ -26,7 +26,7 @@ def test_every_phrase_is_complete() -> None:
         assert set(phrase) == {"text", "sources", "tone"}, key
         assert phrase["tone"] in TONES, key
         assert isinstance(phrase["sources"], list), key
-        assert not re.search(r"[{}]", PLACE.sub("", phrase["text"])), key
+        assert not re.search(r"[{}]", PLACEHOLDER.sub("", phrase["text"])), key
 
 
 def test_what_is_a_rule_of_raft_names_its_source() -> None:
@@ -54,7 +54,7 @@ def test_translations_have_the_same_phrases_and_no_other_places() -> None:
     for lang in languages():
         assert catalogue(lang).keys() == catalogue().keys()
         for key, phrase in catalogue(lang).items():
-            assert set(PLACE.findall(phrase["text"])) == set(places(key)), key
+            assert set(PLACEHOLDER.findall(phrase["text"])) == set(placeholders(key)), key
             # The document and the dissertation are named in the language, the papers as they are in all.
             pairs = zip(phrase["sources"], sources(key), strict=True)
             assert all(
@@ -64,7 +64,7 @@ def test_translations_have_the_same_phrases_and_no_other_places() -> None:
 
 
 def test_every_language_of_the_page_has_its_sentences() -> None:
-    assert set(languages()) == set(locale.catalogues())
+    assert set(languages()) == set(locale.ui_catalogs())
 
 
 def test_chinese_is_chinese() -> None:
@@ -74,9 +74,11 @@ def test_chinese_is_chinese() -> None:
         "client", "zxid", "ZAB", "ZooKeeper", "DIFF", "TRUNC", "SNAP", "Ping",
     }  # fmt: skip
     for key, phrase in catalogue("zh").items():
-        words = set(re.findall(r"[A-Za-z]+", PLACE.sub("", phrase["text"])))
+        words = set(re.findall(r"[A-Za-z]+", PLACEHOLDER.sub("", phrase["text"])))
         assert words <= names, key
-        assert not re.search(r"[,;:?!.]", PLACE.sub("", phrase["text"])), f"{key}: Chinese stops"
+        assert not re.search(r"[,;:?!.]", PLACEHOLDER.sub("", phrase["text"])), (
+            f"{key}: Chinese stops"
+        )
 
 
 def test_a_sentence_keeps_what_its_text_has_places_for() -> None:

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from raftviz.i18n.narration import PLACE
+from raftviz.i18n.narration import PLACEHOLDER
 from raftviz.narrate import text
 from tests.narrate.test_sentences import alone, everything_told
 
@@ -100,7 +100,7 @@ def test_every_story_is_told_in_chinese() -> None:
     own = set().union(*(words_of(event.data) for event, _ in told if event.kind in FROM_CLIENTS))
     for event, said in told:
         words = text(said, "zh")
-        assert not PLACE.search(words), words
+        assert not PLACEHOLDER.search(words), words
         assert "None" not in words, words
         left = set(re.findall(r"[a-z]{2,}", known.sub("", words)))
         assert left <= NAMES | own, (event.kind, words, left - NAMES - own)

@@ -12,9 +12,9 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.engine.core.commands import COMMANDS, SELECTOR
-from raftviz.engine.core.events import KINDS, WhyDropped
+from raftviz.engine.core.events import KINDS, DropReason
 from raftviz.narrate import catalogue, say, say_command
-from raftviz.narrate.dispatch import TELL
+from raftviz.narrate.dispatch import NARRATORS
 from raftviz.raft import RaftRules, core
 from raftviz.raft import messages as rpcs
 from raftviz.raft.options import READ_MODES
@@ -49,7 +49,7 @@ def test_every_command_has_words(name: str) -> None:
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_every_kind_of_event_has_words(kind: str) -> None:
-    assert kind in TELL, f"narrate/dispatch.py does not tell {kind}"
+    assert kind in NARRATORS, f"narrate/dispatch.py does not tell {kind}"
     assert kind in ("timer_set", "timer_cancelled") or has_words(kind), kind
 
 
@@ -62,7 +62,7 @@ def test_every_role_timer_and_message_has_words() -> None:
     timers = [
         *RaftRules.actor_timers,
         core.LEADER_CONTACT,
-        *(name.partition("_")[0] for name in core.LEASES),
+        *(name.partition("_")[0] for name in core.LEASE_TIMERS),
     ]
     hold(
         lacking(
@@ -100,7 +100,7 @@ def test_every_reason_has_words() -> None:
     hold([f"{found[law.split()[-1]]}: {law}" for law in lacking(list(found))])
 
 
-@pytest.mark.parametrize("why", get_args(WhyDropped))
+@pytest.mark.parametrize("why", get_args(DropReason))
 def test_every_way_to_lose_a_message_has_words(why: str) -> None:
     assert {f"message_dropped.{why}", f"message_dropped.{why}.reply"} <= catalogue().keys()
 
@@ -121,7 +121,7 @@ def test_every_request_of_a_client_has_words(name: str) -> None:
 
 def test_the_reasons_that_runs_tell_are_all_found_in_the_source() -> None:
     known = {why for _, why in reasons()}
-    beside = {"given", "read_index", "lease", "local", *get_args(WhyDropped)}
+    beside = {"given", "read_index", "lease", "local", *get_args(DropReason)}
     told = {
         event.data["why"]
         for name, (arguments, _) in STORIES.items()

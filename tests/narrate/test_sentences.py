@@ -10,7 +10,7 @@ import pytest
 
 from raftviz import Simulation, lessons
 from raftviz.engine.core.events import KINDS, Event, Payload
-from raftviz.i18n.narration import PLACE
+from raftviz.i18n.narration import PLACEHOLDER
 from raftviz.narrate import Sentence, catalogue, say, text
 from tests.lessons.played import played
 from tests.narrate.buggy_runs import all_mistaken
@@ -232,7 +232,7 @@ def test_every_sentence_is_whole_and_plain() -> None:
         words = text(said)
         assert words[-1] in ".!?" or event.kind in ("invariant_violated", "checked"), words
         assert "None" not in words, words
-        assert not PLACE.search(words), words
+        assert not PLACEHOLDER.search(words), words
         assert "_" not in words or said.key.startswith(("command.", "option_changed")), words
         assert event.data.get("why") is None or "other" not in said.key, (event, words)
 

@@ -9,7 +9,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.engine.state_lines import entry_text, value_text
 from raftviz.narrate import text
-from raftviz.narrate.formatting import entry, shown
+from raftviz.narrate.formatting import format_entry, format_value
 from tests.narrate.stories import told
 
 VALUES: list[tuple[Any, str]] = [
@@ -28,9 +28,9 @@ VALUES: list[tuple[Any, str]] = [
 def test_a_value_is_written_alike_in_sentences_and_in_the_notation(
     value: Any, written: str
 ) -> None:
-    assert shown(value) == value_text(value) == written
+    assert format_value(value) == value_text(value) == written
     put = {"set": {"k": value}}
-    assert entry(put) == entry_text(put) == f"(set, k={written})"
+    assert format_entry(put) == entry_text(put) == f"(set, k={written})"
 
 
 def test_an_empty_value_leaves_no_hole_in_a_sentence() -> None:

@@ -11,10 +11,10 @@ import pytest
 
 from raftviz import Simulation, session
 from raftviz.checks import LINEARIZABILITY, PROPERTIES, judge
-from raftviz.engine.core.events import Judged
-from raftviz.i18n.narration import Value, places
+from raftviz.engine.core.events import CheckResult
+from raftviz.i18n.narration import Value, placeholders
 from raftviz.narrate import Sentence, catalogue, say, sentence, text
-from raftviz.narrate.formatting import promise
+from raftviz.narrate.formatting import property_name
 from raftviz.session import Session
 from tests.checks.histories import written
 from tests.checks.test_linearizability import ILLEGAL
@@ -70,7 +70,7 @@ def checked(simulation: Simulation) -> Sentence | None:
 
 @pytest.mark.parametrize("key", WHOLE)
 def test_each_verdict_is_told_in_each_language(key: str) -> None:
-    said = sentence(key, **{place: SAMPLES.get(place, "7") for place in places(key)})
+    said = sentence(key, **{place: SAMPLES.get(place, "7") for place in placeholders(key)})
     assert "{" not in text(said)
     assert re.search(r"[\u4e00-\u9fff]", text(said, "zh"))
     assert in_english(text(said, "zh")) == set()
@@ -184,14 +184,16 @@ def test_what_nobody_knows_stays_as_it_is() -> None:
 def test_names_that_users_gave_are_cut_short_in_a_verdict() -> None:
     key = "k" * 100
     said = judge(written(f"bob {key} read; bob ok 7").events).said
-    told = alone("invariant_violated", Judged({"property": "Linearizability", "message": said}))
+    told = alone(
+        "invariant_violated", CheckResult({"property": "Linearizability", "message": said})
+    )
     assert key in text(said) and told is not None
     assert f"client bob read {'k' * 59}… = 7, which nobody had written" in text(told)
 
 
 def test_every_promise_has_a_name_in_each_language() -> None:
     for each in (*PROPERTIES, LINEARIZABILITY):
-        named = promise(each.name)
+        named = property_name(each.name)
         assert isinstance(named, Sentence)
         assert text(named) == each.name
         assert re.search(r"[\u4e00-\u9fff]", text(named, "zh"))

@@ -107,7 +107,7 @@ def test_a_slot_that_holds_something_else_is_not_taken_for_chosen(three: Lab) ->
     three.deliver("Accept", target=1)
     assert (three.log(1), three.commit_index(1)) == ([(11, "X")], 0)
     assert three.outcome("X") == "unknown"
-    assert three.letters[-1].message.lacks == 1
+    assert three.letters[-1].message.first_missing == 1
     three.settle()
     assert (three.log(1), three.machine(1)) == ([(12, "Y")], {"key": "Y"})
 

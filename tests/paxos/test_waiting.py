@@ -204,7 +204,7 @@ SITUATIONS = {
 
 
 def test_a_protocol_that_does_not_explain_says_so(monkeypatch):
-    silent = replace(PROTOCOLS["paxos"], explains=False)
+    silent = replace(PROTOCOLS["paxos"], explains_waits=False)
     monkeypatch.setitem(PROTOCOLS, "paxos", silent)
     sim = Simulation(protocol="paxos")
     for ask in (sim.waiting, lambda: sim.waiting_throughout(1)):

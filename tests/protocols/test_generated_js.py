@@ -6,14 +6,16 @@ import yaml
 
 from raftviz.protocols.message_types import MESSAGE_TYPES
 from raftviz.simulation import PROTOCOLS
-from scripts.write_protocols import FILE, described
+from scripts.write_protocols import FILE, protocol_to_json
 
 
 def test_the_page_has_the_protocols_as_they_are_described():
     """Where this fails, run `python scripts/write_protocols.py`."""
     script = FILE.read_text(encoding="utf-8")
     table = script.partition("PROTOCOLS = ")[2].rstrip().removesuffix(";")
-    assert yaml.safe_load(table) == {name: described(each) for name, each in PROTOCOLS.items()}
+    assert yaml.safe_load(table) == {
+        name: protocol_to_json(each) for name, each in PROTOCOLS.items()
+    }
 
 
 def test_a_role_does_the_same_in_every_protocol_that_has_it():

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Any, TypeVar
 
 from raftviz.protocols.base import ClientRequest, Effect, Note, Persist, Reply, Send, SetTimer
-from raftviz.raft.log import NOTHING, Log, Snapshot
+from raftviz.raft.log import EMPTY_SNAPSHOT, Log, Snapshot
 from raftviz.raft.messages import (
     AppendEntries,
     AppendEntriesReply,
@@ -17,7 +17,7 @@ from raftviz.raft.messages import (
 )
 from raftviz.raft.node import RaftNode
 from raftviz.raft.options import Options, Timing
-from raftviz.raft.state import PersistentState, restarted
+from raftviz.raft.state import PersistentState, state_after_restart
 from raftviz.raft.types import Configuration, Configure, LogEntry, Role, Set
 
 TIMING = Timing(150_000, 300_000, 50_000)
@@ -32,7 +32,7 @@ def entries_of(terms: Sequence[int | LogEntry], after: int = 0) -> tuple[LogEntr
     )
 
 
-def log_of(terms: Sequence[int | LogEntry], snapshot: Snapshot = NOTHING) -> Log:
+def log_of(terms: Sequence[int | LogEntry], snapshot: Snapshot = EMPTY_SNAPSHOT) -> Log:
     """A log of such entries, perhaps after a snapshot."""
     return Log(entries_of(terms, snapshot.last_included_index), snapshot)
 
@@ -52,7 +52,7 @@ class Lab:
         term: int = 0,
         voted_for: str | None = None,
         log: Sequence[int | LogEntry] = (),
-        snapshot: Snapshot = NOTHING,
+        snapshot: Snapshot = EMPTY_SNAPSHOT,
         **options: Any,
     ) -> None:
         self.members = tuple(f"s{number}" for number in range(1, size + 1))
@@ -62,7 +62,7 @@ class Lab:
 
     def start(self) -> Lab:
         """Start with what the disk holds; so it is after a crash, too."""
-        state = restarted(self.disk)
+        state = state_after_restart(self.disk)
         self.node = RaftNode("s1", self.members, self.options, TIMING, state)
         self.effects: list[Effect] = []
         return self._keep(self.node.start())

@@ -237,7 +237,7 @@ class TestWhatALeaseNeeds:
     @pytest.mark.parametrize("missing", ["check_quorum", "leader_stickiness"])
     def test_what_it_needs_cannot_be_turned_off_under_it(self, missing):
         with pytest.raises(OptionError) as caught:
-            Options.parse(LEASES).changed({missing: False})
+            Options.parse(LEASES).updated({missing: False})
         assert str(caught.value) == (
             f"options.{missing}: a lease needs {missing}; "
             "turn check_quorum and leader_stickiness on, or choose another read_mode"

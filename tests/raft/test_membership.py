@@ -7,7 +7,7 @@ import pytest
 from raftviz.errors import CommandError
 from raftviz.protocols.base import CancelTimer, SetTimer
 from raftviz.raft.log import Snapshot
-from raftviz.raft.membership import ROUNDS_MAX
+from raftviz.raft.membership import MAX_CATCH_UP_ROUNDS
 from raftviz.raft.messages import AppendEntriesReply, RequestVote, TimeoutNow
 from raftviz.raft.types import Configuration, Role
 from tests.raft.lab import Lab, configuration
@@ -290,12 +290,17 @@ class TestCatchingUp:
 
     def test_a_server_that_is_too_slow_for_too_long_does_not_join(self):
         lab = adding()
-        for number in range(2, ROUNDS_MAX + 1):
+        for number in range(2, MAX_CATCH_UP_ROUNDS + 1):
             lab.write(serial=number).timeout("catch_up").stored("s4", number - 1)
             assert lab.notes("learner_changed")[-1]["round"] == number
-        lab.write(serial=99).timeout("catch_up").stored("s4", ROUNDS_MAX)
+        lab.write(serial=99).timeout("catch_up").stored("s4", MAX_CATCH_UP_ROUNDS)
         assert lab.notes("learner_changed") == [
-            {"learner": "s4", "round": ROUNDS_MAX, "target": ROUNDS_MAX, "why": "gave_up"}
+            {
+                "learner": "s4",
+                "round": MAX_CATCH_UP_ROUNDS,
+                "target": MAX_CATCH_UP_ROUNDS,
+                "why": "gave_up",
+            }
         ]
         assert (lab.voters, lab.node.state.leader.learners) == (THREE, ())
 

@@ -8,7 +8,7 @@ from raftviz.protocols.base import CancelTimer, Persist, Send, SetTimer
 from raftviz.raft.messages import AppendEntries, AppendEntriesReply, RequestVote, RequestVoteReply
 from raftviz.raft.node import RaftNode
 from raftviz.raft.options import Options
-from raftviz.raft.state import restarted
+from raftviz.raft.state import state_after_restart
 from raftviz.raft.types import Role
 from tests.raft.lab import TIMING, Lab
 
@@ -92,7 +92,7 @@ class TestPersistence:
             ("s1", "s2", "s3"),
             Options(),
             TIMING,
-            restarted(lab.node.state.persistent),
+            state_after_restart(lab.node.state.persistent),
         )
         assert node.state.persistent == lab.node.state.persistent
         volatile = node.state.volatile

@@ -9,7 +9,7 @@ import itertools
 import pytest
 
 from raftviz import Simulation
-from raftviz.raft.bugs import CORRECTED
+from raftviz.raft.bugs import FIXED_BUGS
 from raftviz.raft.messages import AppendEntriesReply
 from tests.raft.lab import Lab
 
@@ -46,7 +46,7 @@ class TestALostDisk:
         assert lab.match_index("s2") == 3, "matchIndex never falls (Fig. 2)"
         lab.stored("s2", 3, prev=0, round=1)
         assert lab.next_index("s2") == 4
-        assert not lab.node.state.leader.doubts
+        assert not lab.node.state.leader.suspicions
 
     def test_with_a_hint_it_goes_back_at_once(self):
         lab = self.led(conflict_hints=True)
@@ -198,4 +198,4 @@ def test_a_server_that_joins_before_the_first_entry_has_caught_up(bugs, members)
 
 
 def test_each_corrected_rule_is_a_mistake_that_can_be_made():
-    assert Simulation(3, options={"bugs": list(CORRECTED)}).options["bugs"] == list(CORRECTED)
+    assert Simulation(3, options={"bugs": list(FIXED_BUGS)}).options["bugs"] == list(FIXED_BUGS)

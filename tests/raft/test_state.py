@@ -13,13 +13,13 @@ from raftviz.raft.state import LeaderState, NodeState, VolatileState
 NEW: Any = object()
 
 COPIES: list[tuple[type, Callable[[Any], Any], set[str]]] = [
-    (VolatileState, lambda old: old.committed(NEW), {"commit_index"}),
+    (VolatileState, lambda old: old.with_commit_index(NEW), {"commit_index"}),
     (
         VolatileState,
-        lambda old: old.applied(NEW, NEW, NEW),
+        lambda old: old.with_applied(NEW, NEW, NEW),
         {"last_applied", "state_machine", "sessions"},
     ),
-    (VolatileState, lambda old: old.heard(NEW), {"leader_heard"}),
+    (VolatileState, lambda old: old.with_leader_heard(NEW), {"leader_heard"}),
     (LeaderState, lambda old: old.with_indexes(NEW, NEW), {"next_index", "match_index"}),
     (NodeState, lambda old: old.with_persistent(NEW), {"persistent"}),
     (NodeState, lambda old: old.with_volatile(NEW), {"volatile"}),

@@ -5,14 +5,14 @@ from __future__ import annotations
 from typing import Any
 
 import redis
-from own_redis import OwnRedis
+from own_redis import LocalRedis
 
 from tests.server.process import Client, Server
 
 LEASE = 0.6
 
 
-class RedisServer(OwnRedis):
+class RedisServer(LocalRedis):
     """A real Redis, and what raftviz has in it."""
 
     def start(self) -> None:
@@ -27,7 +27,7 @@ class RedisServer(OwnRedis):
 
     def let_leases_run_out(self) -> None:
         """Make it forget who was alive, as if it had been away for long. It has to be stopped."""
-        aside = OwnRedis(self._folder)
+        aside = LocalRedis(self._folder)
         client: Any = redis.Redis.from_url(aside.url)
         client.delete(*client.keys("raftviz:process:*"))
         client.close()

@@ -7,15 +7,15 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from raftviz.errors import Error
-from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.limits import Limits, ServerQuota
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.outbox import RoomMessage
 from raftviz.server.room.room import RequestResult, Room
-from raftviz.server.room.start import describe
-from raftviz.server.wire.messages import Do, HistoryPoint, Steering
+from raftviz.server.room.start import describe_session
+from raftviz.server.wire.messages import ControlRequest, Do, HistoryPoint
 from raftviz.server.wire.serialize import wire_event
 from raftviz.simulation import Simulation
 
@@ -35,7 +35,7 @@ class SteeredRoom:
         self.messages += out
         return out
 
-    def ask(self, request: Steering) -> RequestResult:
+    def ask(self, request: ControlRequest) -> RequestResult:
         """Submit a request, update the room, and return its result."""
         results: list[RequestResult] = []
         self.room.submit(request, results.append)
@@ -78,11 +78,11 @@ def sandbox(limits: Limits | None = None, spare: int = 10**9, **wish: Any) -> St
 def manual(limits: Limits | None = None) -> SteeredRoom:
     """Return a room of three nodes whose timers wait for commands."""
     simulation = Simulation(nodes=3, seed=7, timers="manual")
-    session = describe("sandbox", "By hand", simulation)
+    session = describe_session("sandbox", "By hand", simulation)
     return steered(Branch("main", "Main", simulation), session, limits or Limits())
 
 
-def lesson(served: ServedLessons, lesson_id: str, limits: Limits | None = None) -> SteeredRoom:
+def lesson(served: LessonLibrary, lesson_id: str, limits: Limits | None = None) -> SteeredRoom:
     """Return a room of a lesson."""
     start = served.start(lesson_id)
     return steered(start.branch, start.session, limits or Limits())

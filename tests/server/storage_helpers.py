@@ -9,15 +9,16 @@ from pathlib import Path
 from typing import Any
 
 from raftviz.errors import Error
-from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits
-from raftviz.server.manager.registry import Rooms
+from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.room import Room
-from raftviz.server.storage import Database, RoomsOnDisk
+from raftviz.server.storage import Database, RoomStore
 from raftviz.server.wire.messages import (
     Allow,
     Ask,
     Close,
+    ControlRequest,
     Do,
     Drop,
     Fork,
@@ -27,7 +28,6 @@ from raftviz.server.wire.messages import (
     Rename,
     Reply,
     Show,
-    Steering,
     SwitchBranch,
     Teach,
 )
@@ -41,17 +41,17 @@ class KeptRooms:
     """The rooms of a server whose time and disk are in the hands of a test."""
 
     def __init__(
-        self, folder: Path, served: ServedLessons, most_bytes: int = 50 * MEGABYTES, **limits: Any
+        self, folder: Path, served: LessonLibrary, most_bytes: int = 50 * MEGABYTES, **limits: Any
     ) -> None:
         self.folder = folder
         self.served = served
         self.limits = Limits(**limits)
         self.most_bytes = most_bytes
         self.date = 1_700_000_000.0
-        self.disk = RoomsOnDisk(
+        self.disk = RoomStore(
             Database(folder / "rooms.sqlite3", most_bytes), self.limits, lambda: self.date
         )
-        self.rooms = Rooms(self.limits, lambda: 0.0, self.disk)
+        self.rooms = RoomRegistry(self.limits, lambda: 0.0, self.disk)
         self.now = 100.0
 
     def killed(
@@ -72,9 +72,9 @@ class KeptRooms:
                 next(work)
             except StopIteration as done:
                 assert done.value is not None, "there is no such room"
-                return self.rooms.take_up(done.value, self.now)
+                return self.rooms.restore(done.value, self.now)
 
-    def ask(self, room: Room, request: Steering) -> dict[str, Any] | Error:
+    def ask(self, room: Room, request: ControlRequest) -> dict[str, Any] | Error:
         """Submit a request, update the room, and return its result."""
         results: list[dict[str, Any] | Error] = []
         room.submit(request, results.append)
@@ -127,13 +127,13 @@ def story(room: Room) -> dict[str, Any]:
                 branch.at,
                 branch.simulation.now_us,
                 list(branch.encoded),
-                [_done(each) for each in branch.done_after(0)],
-                branch.did,
+                [_done(each) for each in branch.commands_after(0)],
+                branch.first_command,
             )
             for branch in room.branches
         },
         "class": room.classroom.to_json(True, 0),
-        "place": room.classroom.place,
+        "place": room.classroom.position,
         "votes": [question.votes for question in room.classroom.questions],
     }
 

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 import requests
 
-from raftviz.server.listener import SETTLED_SECONDS, BoundedListener
+from raftviz.server.listener import MIN_IDLE_SECONDS, BoundedListener
 from tests.server.process import DEADLINE, Client, Raw, Server
 
 FEW = 64
@@ -19,7 +19,7 @@ WITH_FEW_HANDLES = f"""
 import resource
 resource.setrlimit(resource.RLIMIT_NOFILE, ({FEW}, {FEW}))
 import app, raftviz.server.listener
-raftviz.server.listener.SETTLED_SECONDS = 0.3
+raftviz.server.listener.MIN_IDLE_SECONDS = 0.3
 app.run(app.wsgi.server)
 """
 
@@ -120,7 +120,7 @@ def test_a_listener_that_is_gone_is_the_end(open_listener: Callable[..., Any]) -
 def asked(bounded: BoundedListener, name: str) -> Callable[[], None]:
     """Ask for something on a connection; return what ends the answer."""
     environ: dict[str, Any] = {"REMOTE_ADDR": name, "REMOTE_PORT": "1", "eventlet.posthooks": []}
-    bounded.watched(lambda _environ, _start: [])(environ, None)
+    bounded.wrap_app(lambda _environ, _start: [])(environ, None)
     ((hook, arguments, options),) = environ["eventlet.posthooks"]
     return lambda: hook(environ, *arguments, **options)
 
@@ -131,7 +131,7 @@ def test_what_was_idle_longest_makes_place(open_listener: Callable[..., Any]) ->
     bounded.accept()
     answered = asked(bounded, "a")
     bounded.accept()
-    assert now[0] >= SETTLED_SECONDS, "b may have been about to ask"
+    assert now[0] >= MIN_IDLE_SECONDS, "b may have been about to ask"
     assert listener.peers["b"].recv(1) == b""
     answered()
     now[0] += 1

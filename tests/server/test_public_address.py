@@ -5,12 +5,12 @@ from __future__ import annotations
 import pytest
 from ifaddr import IP, Adapter
 
-from raftviz.server.app import pages_alone
-from raftviz.server.content.library import ServedLessons
+from raftviz.server.app import create_http_app
+from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.proxy import Deployment, is_local
 from raftviz.server.listener import addresses, url
-from raftviz.server.manager.registry import Rooms
+from raftviz.server.manager.registry import RoomRegistry
 
 
 def adapter(name: str, *given: str) -> Adapter:
@@ -41,15 +41,15 @@ WIFI = adapter("wlan0", "192.168.1.20", "fe80::1", "2001:db8::5")
 def test_the_likeliest_address_comes_first(
     host: str, adapters: list[Adapter], found: list[str]
 ) -> None:
-    assert addresses(host, adapters, contained=False) == found
+    assert addresses(host, adapters, in_container=False) == found
 
 
 def test_a_container_is_found_at_the_machine_around_it() -> None:
     inside = adapter("eth0", "172.17.0.2", "fd00::2")
-    assert addresses("0.0.0.0", [LO, inside], contained=True) == ["127.0.0.1"]
-    assert addresses("::", [LO, inside], contained=True) == ["::1"]
+    assert addresses("0.0.0.0", [LO, inside], in_container=True) == ["127.0.0.1"]
+    assert addresses("::", [LO, inside], in_container=True) == ["::1"]
     shared = [LO, adapter("docker0", "172.17.0.1"), WIFI]
-    assert addresses("0.0.0.0", shared, contained=True) == ["192.168.1.20", "172.17.0.1"]
+    assert addresses("0.0.0.0", shared, in_container=True) == ["192.168.1.20", "172.17.0.1"]
 
 
 def test_an_address_as_browsers_write_it() -> None:
@@ -73,9 +73,9 @@ def test_a_page_opened_at_the_machine_itself_shares_its_address_of_the_network(
 ) -> None:
     assert is_local(host) is local
     limits = Limits()
-    server_rooms = Rooms(limits, lambda: 0.0)
-    app = pages_alone(
-        ServedLessons([]), server_rooms, limits, Deployment(shared="http://192.168.1.20:5000")
+    server_rooms = RoomRegistry(limits, lambda: 0.0)
+    app = create_http_app(
+        LessonLibrary([]), server_rooms, limits, Deployment(shared="http://192.168.1.20:5000")
     )
     page = app.test_client().get("/edit", headers={"Host": host}).text
     assert ('data-shared="http://192.168.1.20:5000"' in page) is local

@@ -11,29 +11,31 @@ from itertools import islice
 from typing import Any, ClassVar, NamedTuple
 
 
-class Past:
+class BaseHistory:
     """Base class for the history that a protocol's checks keep. `nodes` has a record per node."""
 
     __slots__ = ("nodes",)
 
-    GROWING: ClassVar[Sequence[str]]
+    APPEND_ONLY: ClassVar[Sequence[str]]
     """Names of the append-only tables."""
     SHARED: ClassVar[Sequence[str]] = ()
     """Names of the attributes that all snapshots share."""
     nodes: dict[str, Any]
 
-    def mark(self) -> Mark:
+    def mark(self) -> HistorySnapshot:
         """Return a snapshot of the history."""
-        tables = {name: (table := getattr(self, name), len(table)) for name in self.GROWING}
+        tables = {name: (table := getattr(self, name), len(table)) for name in self.APPEND_ONLY}
         shared = {name: getattr(self, name) for name in self.SHARED}
-        return Mark(type(self), _copies(self.nodes), tables, shared)
+        return HistorySnapshot(type(self), _copy_nodes(self.nodes), tables, shared)
 
 
-def _copies(nodes: Mapping[str, Any]) -> dict[str, Any]:
-    return {node_id: replace(node, told=node.told.copy()) for node_id, node in nodes.items()}
+def _copy_nodes(nodes: Mapping[str, Any]) -> dict[str, Any]:
+    return {
+        node_id: replace(node, reported=node.reported.copy()) for node_id, node in nodes.items()
+    }
 
 
-class Mark(NamedTuple):
+class HistorySnapshot(NamedTuple):
     """A snapshot of a history: its node records and the length of each table."""
 
     kind: type[Any]
@@ -44,7 +46,7 @@ class Mark(NamedTuple):
     def history(self) -> Any:
         """Rebuild an independent history from the snapshot."""
         found = self.kind(())
-        found.nodes = _copies(self.nodes)
+        found.nodes = _copy_nodes(self.nodes)
         for name, (table, length) in self.tables.items():
             setattr(found, name, dict(islice(table.items(), length)))
         for name, part in self.shared.items():

@@ -34,7 +34,7 @@ class Configuration:
     seq: int
 
     @property
-    def halves(self) -> tuple[tuple[str, ...], ...]:
+    def member_sets(self) -> tuple[tuple[str, ...], ...]:
         """The member sets that each must supply a majority: two during joint consensus, else one."""
         return (self.members, self.old) if self.old else (self.members,)
 

@@ -19,11 +19,13 @@ Rule = Callable[[H, Event, Data], Violation | None]
 """A function of (history, event, event data) that returns a violation or None."""
 
 
-def broken(promise: Property, event: Event, earlier: int, key: str, /, **facts: Value) -> Violation:
-    """Build a violation of `promise` by `event`, which conflicts with the event numbered `earlier`.
+def violation_of(
+    prop: Property, event: Event, earlier: int, key: str, /, **params: Value
+) -> Violation:
+    """Build a violation of `prop` by `event`, which conflicts with the event numbered `earlier`.
 
     `key` is the catalog key of the message. Its {node} placeholder gets the event's node, and
-    `facts` fill the rest.
+    `params` fill the rest.
     """
-    said = sentence(key, node=str(event.node), **facts)
-    return Violation.of(promise, said, event.node, (earlier, event.seq))
+    phrase = sentence(key, node=str(event.node), **params)
+    return Violation.of(prop, phrase, event.node, (earlier, event.seq))

@@ -8,12 +8,12 @@ from typing import Any
 
 from raftviz.checks.common.base import Property, Violation
 from raftviz.checks.common.rule import Data, H
-from raftviz.engine.core.events import Event, Flight
+from raftviz.engine.core.events import Event, InFlightMessage
 
-Judging = Callable[[Any, Event, Data], Violation | None]
-Recording = Callable[[Any, Event, Data], None]
+Checker = Callable[[Any, Event, Data], Violation | None]
+Recorder = Callable[[Any, Event, Data], None]
 
-Pursuit = tuple[tuple[str, Callable[[H, Event, Data], bool]], ...]
+PendingGoals = tuple[tuple[str, Callable[[H, Event, Data], bool]], ...]
 """Goals not reached yet, as (name, predicate) pairs."""
 
 
@@ -29,11 +29,11 @@ class RuleBook:
     """The safety properties."""
     goals: Sequence[Property]
     """The coverage goals."""
-    steps: Mapping[str, tuple[Sequence[Judging], Recording | None]]
+    steps: Mapping[str, tuple[Sequence[Checker], Recorder | None]]
     """For each subject, the rules that check an event and the function that records it."""
-    pursued: Mapping[str, Pursuit[Any]]
+    pursued: Mapping[str, PendingGoals[Any]]
     """For each subject, the goals that an event can reach."""
-    sent: Callable[[Any, Event, Flight], Violation | None]
+    sent: Callable[[Any, Event, InFlightMessage], Violation | None]
     """Checks and records a sent message."""
     history: Callable[[Iterable[str]], Any]
     """Creates an empty history from the names of the initial nodes."""

@@ -13,10 +13,10 @@ from raftviz.checks.common.base import Expectation, Property, Violation
 from raftviz.checks.linearizability.client_history import ClientHistory, Operation
 from raftviz.checks.linearizability.contradiction import (
     Contradiction,
-    carried_out_twice,
     contradiction,
+    find_double_execution,
 )
-from raftviz.checks.linearizability.order_search import Found, OrderSearch
+from raftviz.checks.linearizability.order_search import OrderSearch, SearchResult
 from raftviz.checks.linearizability.register import Register, registers
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, sentence, text
@@ -29,7 +29,7 @@ LINEARIZABILITY = Property(
     "Herlihy & Wing 1990; Raft §8; dissertation §6.3, §6.4",
 )
 
-MOST_PLACES = 50_000
+MAX_STATES = 50_000
 """Default limit on the number of search states: about one second and 20 MB."""
 
 
@@ -77,7 +77,7 @@ class Verdict:
 def judge(
     history: ClientHistory | Iterable[Event],
     local_reads: bool = True,
-    most_places: int = MOST_PLACES,
+    most_places: int = MAX_STATES,
 ) -> Verdict:
     """Check whether a client history, or the events of a run, are linearizable.
 
@@ -88,52 +88,54 @@ def judge(
     if not isinstance(history, ClientHistory):
         history = ClientHistory.of(history)
     parts = registers(history, local_reads)
-    judged = sum(len(part.operations) for part in parts)
-    places = 0
-    found: list[Found] = []
+    checked = sum(len(part.operations) for part in parts)
+    states = 0
+    found: list[SearchResult] = []
     for number, part in enumerate(parts):
-        share = (most_places - places) // (len(parts) - number)
+        share = (most_places - states) // (len(parts) - number)
         found.append(OrderSearch(part.steps, part.start).run(share))
-        places += found[-1].places
-    worst: tuple[Register, Found, Contradiction] | None = None
+        states += found[-1].states
+    worst: tuple[Register, SearchResult, Contradiction] | None = None
     for part, result in zip(parts, found):
-        told = _told(part, result)
-        if told is not None and (worst is None or told.facts[1] < worst[2].facts[1]):
-            worst = (part, result, told)
+        conflict = _find_contradiction(part, result)
+        if conflict is not None and (worst is None or conflict.events[1] < worst[2].events[1]):
+            worst = (part, result, conflict)
     if worst is not None:
-        part, result, told = worst
+        part, result, conflict = worst
         order = _operations(part, result)
-        said, operation, facts, node = told
-        return Verdict("violated", said, judged, places, order, part.key, operation, facts, node)
+        phrase, operation, events, node = conflict
+        return Verdict(
+            "violated", phrase, checked, states, order, part.key, operation, events, node
+        )
     for part, result in zip(parts, found):
         if not result.complete:
             order = _operations(part, result)
-            said = sentence(
+            phrase = sentence(
                 "broken.undecided",
-                places=f"{places:,}",
+                places=f"{states:,}",
                 count=len(order),
                 all=len(part.operations),
                 key=part.key,
             )
-            return Verdict("undecided", said, judged, places, order, part.key)
-    said = sentence("verdict.one_order", count=judged)
-    return Verdict("ok", said, judged, places, _merged(list(zip(parts, found))))
+            return Verdict("undecided", phrase, checked, states, order, part.key)
+    phrase = sentence("verdict.one_order", count=checked)
+    return Verdict("ok", phrase, checked, states, _merge_orders(list(zip(parts, found))))
 
 
-def _told(part: Register, result: Found) -> Contradiction | None:
+def _find_contradiction(part: Register, result: SearchResult) -> Contradiction | None:
     """Return the earliest known violation for one key, or None."""
-    twice = carried_out_twice(part)
+    twice = find_double_execution(part)
     if result.blocked is None:
         return twice
-    told = contradiction(part, result.blocked, result.order)
-    return twice if twice is not None and twice.facts[1] < told.facts[1] else told
+    conflict = contradiction(part, result.blocked, result.order)
+    return twice if twice is not None and twice.events[1] < conflict.events[1] else conflict
 
 
-def _operations(part: Register, result: Found) -> tuple[Operation, ...]:
-    return tuple(part.operations[place] for place in result.order)
+def _operations(part: Register, result: SearchResult) -> tuple[Operation, ...]:
+    return tuple(part.operations[position] for position in result.order)
 
 
-def _merged(parts: list[tuple[Register, Found]]) -> tuple[Operation, ...]:
+def _merge_orders(parts: list[tuple[Register, SearchResult]]) -> tuple[Operation, ...]:
     """Merge the per-key linearizations into one.
 
     Each operation takes effect as early as its key's order allows, which is before it returns.

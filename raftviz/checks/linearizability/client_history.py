@@ -112,12 +112,12 @@ class Operation:
 class _Sent:
     """The outstanding attempts of a client request.
 
-    `place` is the operation's position in the history. `waiting` holds (node, time) for each
+    `position` is the operation's position in the history. `waiting` holds (node, time) for each
     attempt without a definite reply. The node is None once the client has been told that the
     outcome is unknown, because that attempt can never be resolved.
     """
 
-    place: int
+    position: int
     waiting: tuple[tuple[str | None, Instant], ...]
 
     def answered_by(self, node: str | None) -> _Sent:
@@ -129,11 +129,11 @@ class _Sent:
         return self._resolved(node, (None,))
 
     def _resolved(self, node: str | None, left: tuple[None, ...]) -> _Sent:
-        for place in range(len(self.waiting) - 1, -1, -1):
-            asked, at = self.waiting[place]
+        for position in range(len(self.waiting) - 1, -1, -1):
+            asked, at = self.waiting[position]
             if asked == node:
-                doubt = tuple((nobody, at) for nobody in left)
-                waiting = (*self.waiting[:place], *doubt, *self.waiting[place + 1 :])
+                doubt = tuple((unknown, at) for unknown in left)
+                waiting = (*self.waiting[:position], *doubt, *self.waiting[position + 1 :])
                 return replace(self, waiting=waiting)
         return self
 
@@ -147,7 +147,7 @@ class ClientHistory:
         self._operations: list[Operation] = []
         self._sent: dict[tuple[str, int], _Sent] = {}
         self._current: dict[str, int] = {}
-        self._given = _Given()
+        self._given = _InitialState()
 
     @classmethod
     def of(cls, events: Iterable[Event]) -> ClientHistory:
@@ -207,7 +207,7 @@ class ClientHistory:
         if sent is None:
             self._begin(data, now, (attempt,))
             return
-        operation = self._operations[sent.place]
+        operation = self._operations[sent.position]
         waiting = (*sent.waiting, attempt)
         if operation.reads and operation.outcome == OK:
             # Reads have no side effects, so a repeated read is a new operation. Its reply may come
@@ -220,7 +220,7 @@ class ClientHistory:
             operation = replace(
                 operation, invoked=now, returned=None, outcome=OPEN, node=None, attempts=0
             )
-        self._operations[sent.place] = replace(operation, attempts=operation.attempts + 1)
+        self._operations[sent.position] = replace(operation, attempts=operation.attempts + 1)
         self._sent[client, serial] = replace(sent, waiting=waiting)
 
     def _begin(
@@ -248,27 +248,27 @@ class ClientHistory:
         if self._current[client] != serial:
             return  # The client has abandoned this request.
         now = Instant(event.seq, event.time)
-        operation = self._operations[sent.place]
+        operation = self._operations[sent.position]
         outcome = data["outcome"]
         if outcome == "failed" and data["why"] == "cas_mismatch":
             outcome = MISMATCH
         if outcome in (OK, MISMATCH):
             sent = sent.answered_by(event.node)
             answer = Answer(now, event.node, outcome, data["value"])
-            self._operations[sent.place] = _answered(operation, answer)
+            self._operations[sent.position] = _with_answer(operation, answer)
         elif outcome == "failed":
             before, sent = sent, sent.answered_by(event.node)
             if sent is not before and operation.outcome == OPEN:
                 operation = replace(operation, attempts=operation.attempts - 1)
                 if not sent.waiting:
                     operation = replace(operation, returned=now, outcome=FAILED, node=event.node)
-                self._operations[sent.place] = operation
+                self._operations[sent.position] = operation
         else:
             sent = sent.lost_at(event.node)
         self._sent[client, serial] = sent
 
 
-def _answered(operation: Operation, answer: Answer) -> Operation:
+def _with_answer(operation: Operation, answer: Answer) -> Operation:
     if operation.outcome in (OPEN, FAILED):
         return replace(
             operation,
@@ -277,9 +277,9 @@ def _answered(operation: Operation, answer: Answer) -> Operation:
             result=answer.value,
             node=answer.node,
         )
-    tells = operation.op in ("delete", "cas")  # A set returns nothing, and reads may differ.
+    has_result = operation.op in ("delete", "cas")  # A set returns nothing, and reads may differ.
     alike = operation.outcome == answer.outcome and same_value(operation.result, answer.value)
-    if alike or not tells or operation.again is not None:
+    if alike or not has_result or operation.again is not None:
         return operation
     return replace(operation, again=answer)
 
@@ -287,7 +287,7 @@ def _answered(operation: Operation, answer: Answer) -> Operation:
 _GIVEN_KINDS = frozenset({"log_appended", "index_changed", "snapshot_taken"})
 
 
-class _Given:
+class _InitialState:
     """The initial state machines and logs of a run's nodes."""
 
     __slots__ = ("_applied", "_entries", "_machines")
@@ -297,8 +297,8 @@ class _Given:
         self._machines: dict[str, dict[str, Value]] = {}
         self._entries: dict[tuple[int, int], tuple[Instant, Mapping[str, Any]]] = {}
 
-    def copy(self) -> _Given:
-        twin = _Given()
+    def copy(self) -> _InitialState:
+        twin = _InitialState()
         twin._applied = self._applied.copy()
         twin._machines = {node: machine.copy() for node, machine in self._machines.items()}
         twin._entries = self._entries.copy()

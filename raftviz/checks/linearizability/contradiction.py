@@ -22,7 +22,7 @@ from raftviz.checks.linearizability.register import Register
 from raftviz.i18n.narration import Sentence, sentence
 from raftviz.i18n.narration import Value as Words
 
-LONGEST_VALUE = 60
+MAX_VALUE_LENGTH = 60
 NEVER = 2**63
 """An event number greater than any real one."""
 
@@ -30,33 +30,33 @@ NEVER = 2**63
 class Contradiction(NamedTuple):
     """An explanation of why `operation` cannot be linearized.
 
-    `facts` holds the numbers of the two conflicting events, earlier first. `node` sent the
+    `events` holds the numbers of the two conflicting events, earlier first. `node` sent the
     offending reply.
     """
 
-    said: Sentence
+    phrase: Sentence
     operation: Operation
-    facts: tuple[int, int]
+    events: tuple[int, int]
     node: str | None
 
 
-def carried_out_twice(register: Register) -> Contradiction | None:
+def find_double_execution(register: Register) -> Contradiction | None:
     """Return the earliest write that got two different replies, and so ran twice, or None."""
     first: Contradiction | None = None
     for operation in register.operations:
         returned, again = operation.returned, operation.again
         if returned is None or again is None:
             continue
-        facts = (returned.seq, again.at.seq)
-        if first is None or facts[1] < first.facts[1]:
-            said = sentence(
+        events = (returned.seq, again.at.seq)
+        if first is None or events[1] < first.events[1]:
+            phrase = sentence(
                 "broken.twice",
-                who=_who(operation),
-                deed=_deed(operation),
+                who=_subject_name(operation),
+                deed=_describe_operation(operation),
                 answer=_answer(operation, operation.outcome, operation.result),
                 second=_answer(operation, again.outcome, again.value),
             )
-            first = Contradiction(said, operation, facts, again.node)
+            first = Contradiction(phrase, operation, events, again.node)
     return first
 
 
@@ -67,11 +67,11 @@ def contradiction(register: Register, blocked: int, order: Sequence[int]) -> Con
     """
     case = _Case(register, blocked)
     return (
-        case.it_contradicts_itself()
-        or case.nobody_wrote_it()
-        or case.it_was_out_of_date()
-        or case.it_was_taken_already()
-        or case.no_order(order)
+        case.explain_spurious_mismatch()
+        or case.explain_unwritten_value()
+        or case.explain_stale_value()
+        or case.explain_lost_update()
+        or case.explain_no_order(order)
     )
 
 
@@ -87,117 +87,129 @@ class _Case:
         assert end is not None and self.value != ANY  # Other operations can always be placed.
         self.end = end
         self.writers = [
-            place
-            for place, step in self._others()
-            if step.becomes == self.value and step.begin < end and not step.only_looks
+            position
+            for position, step in self._others()
+            if step.becomes == self.value and step.begin < end and not step.is_read_only
         ]
         self.sources = len(self.writers) + (register.start == self.value)
 
-    def it_contradicts_itself(self) -> Contradiction | None:
+    def explain_spurious_mismatch(self) -> Contradiction | None:
         """Explain a compare-and-set that failed despite finding the expected value, or return None."""
         if not self.operation.contradicts_itself:
             return None
-        return self._told("refused", self.begin)
+        return self._explain("refused", self.begin)
 
-    def nobody_wrote_it(self) -> Contradiction | None:
+    def explain_unwritten_value(self) -> Contradiction | None:
         """Explain an observed value that no operation had written yet, or return None."""
         if self.sources:
             return None
         if self.operation.outcome == MISMATCH and self._found_its_own():
-            return self._told("own", self.begin, again=_sent(self.operation))
+            return self._explain("own", self.begin, again=_sent(self.operation))
         for other, step in self.register.failed:
             if step.becomes == self.value and step.end is not None and step.begin < self.end:
-                return self._told("failed", step.end, **_done(other))
-        for place, step in self._others():
+                return self._explain("failed", step.end, **_operation_params(other))
+        for position, step in self._others():
             if step.becomes == self.value and step.begin > self.end:
-                other = self.register.operations[place]
-                return self._told("before", step.begin, **_done(other))
+                other = self.register.operations[position]
+                return self._explain("before", step.begin, **_operation_params(other))
         had = "deleted" if _found(self.operation) is None else "written"
-        return self._told(had, self.begin)
+        return self._explain(had, self.begin)
 
-    def it_was_out_of_date(self) -> Contradiction | None:
+    def explain_stale_value(self) -> Contradiction | None:
         """Explain a stale value that was already overwritten and never rewritten, or return None."""
-        last_written = max((self._latest(place) for place in self.writers), default=0)
+        last_written = max((self._latest(position) for position in self.writers), default=0)
         shown_by, shown_at = None, 0
-        for place, step in self._others():
+        for position, step in self._others():
             at = step.end or NEVER
             speaks = last_written < step.begin and shown_at < at < self.begin
             if speaks and step.leaves != self.value:
-                shown_by, shown_at = place, at
+                shown_by, shown_at = position, at
         if shown_by is None:
             return None
         other = self.register.operations[shown_by]
-        if not self.steps[shown_by].only_looks:
-            return self._told_again("after", shown_at, **_done(other))
-        key, value = "after_read" if other.reads else "after_found", _shown(_found(other))
-        return self._told_again(key, shown_at, another=_name(other), noun=_noun(other), value=value)
+        if not self.steps[shown_by].is_read_only:
+            return self._explain_with_retry("after", shown_at, **_operation_params(other))
+        key, value = "after_read" if other.reads else "after_found", _format_value(_found(other))
+        return self._explain_with_retry(
+            key, shown_at, another=_name(other), noun=_noun(other), value=value
+        )
 
-    def it_was_taken_already(self) -> Contradiction | None:
+    def explain_lost_update(self) -> Contradiction | None:
         """Explain a value that was written once but replaced by two operations, or return None."""
-        if self.sources > 1 or self.steps[self.blocked].only_looks:
+        if self.sources > 1 or self.steps[self.blocked].is_read_only:
             return None
-        for place, step in self._others():
+        for position, step in self._others():
             end = step.end or NEVER
-            if step.need == self.value and end < self.end and not step.only_looks:
-                return self._told_again("taken", end, **_done(self.register.operations[place]))
+            if step.need == self.value and end < self.end and not step.is_read_only:
+                return self._explain_with_retry(
+                    "taken", end, **_operation_params(self.register.operations[position])
+                )
         return None
 
-    def no_order(self, order: Sequence[int]) -> Contradiction:
+    def explain_no_order(self, order: Sequence[int]) -> Contradiction:
         """Explain a violation that results from several operations together."""
-        writes = [place for place in order if not self.steps[place].only_looks]
+        writes = [position for position in order if not self.steps[position].is_read_only]
         key = self.register.key
         if not writes:
-            value = _shown(self.register.initial)
-            return self._told("no_order.first", self.begin, key=key, value=value)
+            value = _format_value(self.register.initial)
+            return self._explain("no_order.first", self.begin, key=key, value=value)
         last = writes[-1]
         other, step = self.register.operations[last], self.steps[last]
         left = other.left
         assert left is not None
         at = step.end if step.end is not None and step.end < self.end else step.begin
-        return self._told_again("no_order", at, key=key, value=_shown(left.value), **_done(other))
+        return self._explain_with_retry(
+            "no_order", at, key=key, value=_format_value(left.value), **_operation_params(other)
+        )
 
     def _others(self) -> list[tuple[int, SearchStep]]:
-        return [(place, step) for place, step in enumerate(self.steps) if place != self.blocked]
+        return [
+            (position, step) for position, step in enumerate(self.steps) if position != self.blocked
+        ]
 
     def _found_its_own(self) -> bool:
         operation = self.operation
         return operation.attempts > 1 and same_value(_found(operation), operation.value)
 
-    def _latest(self, place: int) -> int:
-        """Return the event by which the write at `place` had certainly taken effect."""
-        ends = [self.steps[place].end or NEVER]
+    def _latest(self, position: int) -> int:
+        """Return the event by which the write at `position` had certainly taken effect."""
+        ends = [self.steps[position].end or NEVER]
         if self.sources == 1:  # Any operation that saw the value saw this write.
             ends += [step.end for _, step in self._others() if step.need == self.value and step.end]
         return min(ends)
 
-    def _told(self, way: str, other: int, /, **facts: Words) -> Contradiction:
+    def _explain(self, way: str, other: int, /, **params: Words) -> Contradiction:
         """Build the contradiction with event `other`, using the catalog entry `found.<way>`."""
         operation = self.operation
         does = sentence(
             "does.read" if operation.reads else "does.found",
-            who=_who(operation),
+            who=_subject_name(operation),
             noun=_noun(operation),
             key=self.register.key,
-            value=_shown(_found(operation)),
+            value=_format_value(_found(operation)),
         )
         earlier, later = sorted((other, self.end))
-        said = sentence(f"found.{way}", does=does, **facts)
-        return Contradiction(said, operation, (earlier, later), operation.node)
+        phrase = sentence(f"found.{way}", does=does, **params)
+        return Contradiction(phrase, operation, (earlier, later), operation.node)
 
-    def _told_again(self, way: str, other: int, /, **facts: Words) -> Contradiction:
-        """Build the contradiction like `_told`, and mention any retry, which may be the cause."""
-        told, again = self._told(way, other, **facts), self._sent_again()
+    def _explain_with_retry(self, way: str, other: int, /, **params: Words) -> Contradiction:
+        """Build the contradiction like `_explain`, and mention any retry, which may be the cause."""
+        conflict, again = self._explain(way, other, **params), self._describe_retry()
         if again is None:
-            return told
-        return told._replace(said=sentence("broken.again", found=told.said, again=again))
+            return conflict
+        return conflict._replace(
+            phrase=sentence("broken.again", found=conflict.phrase, again=again)
+        )
 
-    def _sent_again(self) -> Sentence | None:
+    def _describe_retry(self) -> Sentence | None:
         if self.operation.attempts > 1 and not self.operation.reads:
             return _sent(self.operation)
-        for place in self.writers:
-            other = self.register.operations[place]
+        for position in self.writers:
+            other = self.register.operations[position]
             if other.attempts > 1:
-                return sentence("again.other", times=_times(other.attempts), **_done(other))
+                return sentence(
+                    "again.other", times=_times(other.attempts), **_operation_params(other)
+                )
         return None
 
 
@@ -212,7 +224,7 @@ def _name(operation: Operation) -> Words:
     return sentence("another.client") if operation.client == "client" else operation.client
 
 
-def _who(operation: Operation) -> Sentence:
+def _subject_name(operation: Operation) -> Sentence:
     """Return the name of an operation's client for use at the start of a sentence."""
     if operation.client == GIVEN_CLIENT:
         return sentence("who.start")
@@ -229,20 +241,22 @@ def _noun(operation: Operation) -> Sentence:
     return sentence(f"noun.{_kind(operation)}")
 
 
-def _deed(operation: Operation) -> Sentence:
+def _describe_operation(operation: Operation) -> Sentence:
     """Describe an operation, as in "write of 2"."""
-    return sentence(f"deed.{_kind(operation)}", value=_shown(operation.value))
+    return sentence(f"deed.{_kind(operation)}", value=_format_value(operation.value))
 
 
-def _done(operation: Operation) -> dict[str, Words]:
+def _operation_params(operation: Operation) -> dict[str, Words]:
     """Return the message parameters that name an operation and its client."""
-    return {"another": _name(operation), "deed": _deed(operation)}
+    return {"another": _name(operation), "deed": _describe_operation(operation)}
 
 
 def _answer(operation: Operation, outcome: str, value: Value | None) -> Sentence:
     if operation.op != "cas":
-        return sentence("answer.that", value=_shown(value))
-    return sentence("answer.no" if outcome == MISMATCH else "answer.yes", value=_shown(value))
+        return sentence("answer.that", value=_format_value(value))
+    return sentence(
+        "answer.no" if outcome == MISMATCH else "answer.yes", value=_format_value(value)
+    )
 
 
 def _sent(operation: Operation) -> Sentence:
@@ -253,7 +267,7 @@ def _times(count: int) -> Sentence:
     return sentence("times.twice" if count == 2 else "times.many", count=count)
 
 
-def _shown(value: Value | None) -> str:
+def _format_value(value: Value | None) -> str:
     """Format a value for a message, quoting strings that look like another type."""
     if value is None:
         return "null"
@@ -262,7 +276,7 @@ def _shown(value: Value | None) -> str:
     text = str(value)
     if isinstance(value, str) and (text in ("", "null", "true", "false") or _is_number(text)):
         text = f'"{text}"'
-    return text if len(text) <= LONGEST_VALUE else text[: LONGEST_VALUE - 1] + "…"
+    return text if len(text) <= MAX_VALUE_LENGTH else text[: MAX_VALUE_LENGTH - 1] + "…"
 
 
 def _is_number(text: str) -> bool:

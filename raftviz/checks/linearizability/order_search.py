@@ -18,7 +18,7 @@ ANY = -1
 SAME = -1
 """A `becomes` that leaves the register unchanged."""
 
-COMPARED = 8
+MAX_COMPARISONS = 8
 """How many recent states to compare with a new state that differs only in its open-ended steps."""
 
 
@@ -35,7 +35,7 @@ class SearchStep(NamedTuple):
     becomes: int
 
     @property
-    def only_looks(self) -> bool:
+    def is_read_only(self) -> bool:
         """Whether the step leaves the register unchanged."""
         return self.becomes in (SAME, self.need)
 
@@ -45,19 +45,19 @@ class SearchStep(NamedTuple):
         return self.need if self.becomes == SAME else self.becomes
 
 
-class Found(NamedTuple):
+class SearchResult(NamedTuple):
     """The result of a linearization search.
 
     `order` lists step positions: a full linearization if `complete`, otherwise the longest partial
     one. `blocked` is a step that provably cannot be linearized with the steps that ended before it,
     or None if nothing was proven. It is the earliest such step unless the search was cut short.
-    `places` is the number of states visited.
+    `states` is the number of states visited.
     """
 
     complete: bool
     order: list[int]
     blocked: int | None
-    places: int
+    states: int
 
 
 class _Open(NamedTuple):
@@ -73,23 +73,23 @@ class _Window(NamedTuple):
     """The steps that are pending when one step ends.
 
     `bit` identifies the step that ends at `end`. `moves` are the steps that change the register,
-    earliest end first. `looks` maps a value to the bits of the read-only steps that need it.
-    `blank` has the bits of writes whose values are never observed.
+    earliest end first. `read_masks` maps a value to the bits of the read-only steps that need it.
+    `unobserved` has the bits of writes whose values are never observed.
     """
 
     end: int
     position: int
     bit: int
     moves: list[_Open]
-    looks: dict[int, int]
-    watchers: list[_Open]
-    blank: int
+    read_masks: dict[int, int]
+    readers: list[_Open]
+    unobserved: int
 
 
-class _Loose(NamedTuple):
+class _OpenEnded(NamedTuple):
     """A group of interchangeable open-ended steps, which are used in order of their start.
 
-    The number that have taken effect is stored in `_Place.used`, starting at bit `shift`.
+    The number that have taken effect is stored in `_State.used`, starting at bit `shift`.
     """
 
     need: int
@@ -100,7 +100,7 @@ class _Loose(NamedTuple):
     limit: int
 
 
-class _Place(NamedTuple):
+class _State(NamedTuple):
     """A search state.
 
     `window` is the index of the first step end that is not yet explained. `done` has the bits of
@@ -122,7 +122,7 @@ class _Move(NamedTuple):
     hides: bool
 
 
-_Ways = dict[_Place, tuple[_Place, _Move] | None]
+_Predecessors = dict[_State, tuple[_State, _Move] | None]
 """Maps each visited state to its predecessor and the move that led to it."""
 
 
@@ -137,11 +137,13 @@ class OrderSearch:
         self._needed = dict.fromkeys(step.need for step in steps if step.need != ANY)
         self._windows = self._make_windows(steps)
         self._guards = 0
-        self._loose = self._make_loose(steps)
-        self._loose_to: dict[int, list[_Loose]] = {}
-        for loose in self._loose:
-            self._loose_to.setdefault(loose.becomes, []).append(loose)
-        self._loose_needs = dict.fromkeys(loose.need for loose in self._loose if loose.need != ANY)
+        self._open_ended = self._group_open_ended(steps)
+        self._open_ended_to: dict[int, list[_OpenEnded]] = {}
+        for group in self._open_ended:
+            self._open_ended_to.setdefault(group.becomes, []).append(group)
+        self._open_ended_needs = dict.fromkeys(
+            group.need for group in self._open_ended if group.need != ANY
+        )
 
     def _make_windows(self, steps: Sequence[SearchStep]) -> list[_Window]:
         """Build a window for each step's end, in time order. Bits are reused after their step ends."""
@@ -168,85 +170,85 @@ class OrderSearch:
     ) -> _Window:
         ends = sorted(open_steps.values(), key=lambda other: steps[other.position].end or 0)
         moves: list[_Open] = []
-        watchers: list[_Open] = []
-        looks: dict[int, int] = {}
-        blank = 0
+        readers: list[_Open] = []
+        read_masks: dict[int, int] = {}
+        unobserved = 0
         for other in ends:
-            if steps[other.position].only_looks:
-                watchers.append(other)
-                looks[other.need] = looks.get(other.need, 0) | other.bit
+            if steps[other.position].is_read_only:
+                readers.append(other)
+                read_masks[other.need] = read_masks.get(other.need, 0) | other.bit
             else:
                 moves.append(other)
                 if other.need == ANY and other.becomes not in self._needed:
-                    blank |= other.bit
+                    unobserved |= other.bit
         bit = open_steps[position].bit
-        return _Window(end, position, bit, moves, looks, watchers, blank)
+        return _Window(end, position, bit, moves, read_masks, readers, unobserved)
 
-    def _make_loose(self, steps: Sequence[SearchStep]) -> list[_Loose]:
+    def _group_open_ended(self, steps: Sequence[SearchStep]) -> list[_OpenEnded]:
         """Group the open-ended steps by their effect, dropping the read-only ones."""
         kinds: dict[tuple[int, int], list[int]] = {}
         for position in sorted(range(len(steps)), key=lambda position: steps[position].begin):
             step = steps[position]
             if step.end is None and step.becomes not in (SAME, step.need):
                 kinds.setdefault((step.need, step.becomes), []).append(position)
-        found: list[_Loose] = []
+        found: list[_OpenEnded] = []
         shift = 0
         for (need, becomes), positions in kinds.items():
             width = len(positions).bit_length()
             begins = [steps[position].begin for position in positions]
-            found.append(_Loose(need, becomes, positions, begins, shift, (1 << width) - 1))
+            found.append(_OpenEnded(need, becomes, positions, begins, shift, (1 << width) - 1))
             self._guards |= 1 << shift + width
             shift += width + 1
         return found
 
-    def run(self, most_places: int) -> Found:
-        """Search for a linearization, visiting at most about `most_places` states.
+    def run(self, max_states: int) -> SearchResult:
+        """Search for a linearization, visiting at most about `max_states` states.
 
         Open-ended steps make the search expensive, because any of them may explain a later reply.
         If there are any, a quarter of the budget is reserved for a relaxed search that can reuse
         them without limit. A history that fails even the relaxed search is not linearizable.
         """
-        spare = most_places // 4 if self._loose else 0
-        found = self._walk(most_places - spare, endless=False)
-        if found.complete or found.blocked is not None or not self._loose:
+        spare = max_states // 4 if self._open_ended else 0
+        found = self._walk(max_states - spare, endless=False)
+        if found.complete or found.blocked is not None or not self._open_ended:
             return found
         relaxed = self._walk(spare, endless=True)
-        places = found.places + relaxed.places
-        return found._replace(blocked=relaxed.blocked, places=places)
+        states = found.states + relaxed.states
+        return found._replace(blocked=relaxed.blocked, states=states)
 
-    def _walk(self, most_places: int, endless: bool) -> Found:
+    def _walk(self, max_states: int, endless: bool) -> SearchResult:
         windows = self._windows
-        first = self._settle(_Place(0, 0, self._start, 0))
-        came: _Ways = {first: None}
+        first = self._settle(_State(0, 0, self._start, 0))
+        predecessors: _Predecessors = {first: None}
         known: dict[tuple[int, int, int], list[int]] = {first[:3]: [first.used]}
         if first.window == len(windows):
-            return self._found(came, first, complete=True)
+            return self._result(predecessors, first, complete=True)
         furthest = first
         walk = [(first, self._moves(first, endless))]
         while walk:
-            place, moves = walk[-1]
+            state, moves = walk[-1]
             if not moves:
                 walk.pop()
                 continue
             move = moves.pop()
-            after = self._settle(self._make(place, move))
-            if after in came:
+            after = self._settle(self._apply(state, move))
+            if after in predecessors:
                 continue
             alike = known.setdefault(after[:3], [])
-            if self._is_no_better(after.used, alike):
+            if self._is_dominated(after.used, alike):
                 continue
             alike.append(after.used)
-            came[after] = (place, move)
+            predecessors[after] = (state, move)
             if after.window == len(windows):
-                return self._found(came, after, complete=True)
-            if len(came) > most_places:
-                return self._found(came, furthest, complete=False)._replace(blocked=None)
+                return self._result(predecessors, after, complete=True)
+            if len(predecessors) > max_states:
+                return self._result(predecessors, furthest, complete=False)._replace(blocked=None)
             if after.window >= furthest.window and self._is_further(after, furthest):
                 furthest = after
             walk.append((after, self._moves(after, endless)))
-        return self._found(came, furthest, complete=False)
+        return self._result(predecessors, furthest, complete=False)
 
-    def _is_no_better(self, used: int, alike: list[int]) -> bool:
+    def _is_dominated(self, used: int, alike: list[int]) -> bool:
         """Return whether a visited state in `alike` dominates a state with the counts `used`.
 
         It does if it has used no more open-ended steps from any group.
@@ -255,50 +257,50 @@ class OrderSearch:
         # higher.
         guards = self._guards
         guarded = used | guards
-        return any(guarded - other & guards == guards for other in alike[-COMPARED:])
+        return any(guarded - other & guards == guards for other in alike[-MAX_COMPARISONS:])
 
     @staticmethod
-    def _is_further(one: _Place, other: _Place) -> bool:
+    def _is_further(one: _State, other: _State) -> bool:
         if one.window != other.window:
             return one.window > other.window
         return one.done.bit_count() > other.done.bit_count()
 
-    def _make(self, place: _Place, move: _Move) -> _Place:
+    def _apply(self, state: _State, move: _Move) -> _State:
         """Return the state after a move. An unconditional write also absorbs unobserved writes."""
-        done = place.done | move.bit
+        done = state.done | move.bit
         if move.hides:
-            done |= self._windows[place.window].blank
-        return _Place(place.window, done, move.held, move.used)
+            done |= self._windows[state.window].unobserved
+        return _State(state.window, done, move.held, move.used)
 
-    def _settle(self, place: _Place) -> _Place:
+    def _settle(self, state: _State) -> _State:
         """Apply all read-only steps that match the register, and advance to the first unexplained end.
 
         Applying them eagerly never rules out a linearization.
         """
-        window, done, held, used = place
+        window, done, held, used = state
         windows = self._windows
         while window < len(windows):
             here = windows[window]
-            done |= here.looks.get(held, 0)
+            done |= here.read_masks.get(held, 0)
             if not done & here.bit:
                 break
             done ^= here.bit
             window += 1
-        return _Place(window, done, held, used)
+        return _State(window, done, held, used)
 
-    def _moves(self, place: _Place, endless: bool) -> list[_Move]:
+    def _moves(self, state: _State, endless: bool) -> list[_Move]:
         """Return the possible moves from a state, with the most promising last.
 
         Steps that need the current value are best, then writes by earliest end, then open-ended
         steps.
         """
-        here = self._windows[place.window]
-        held, used = place.held, place.used
+        here = self._windows[state.window]
+        held, used = state.held, state.used
         exact: list[_Move] = []
         writes: list[_Move] = []
         wanted: dict[int, None] = {}
         for position, bit, need, becomes in here.moves:
-            if place.done & bit:
+            if state.done & bit:
                 continue
             if need == ANY:
                 writes.append(_Move(position, bit, becomes, used, True))
@@ -306,63 +308,65 @@ class OrderSearch:
                 exact.append(_Move(position, bit, becomes, used, False))
             else:
                 wanted[need] = None
-        if not self._loose:
+        if not self._open_ended:
             moves = exact + writes
             moves.reverse()
             return moves
-        for watcher in here.watchers:
-            if not place.done & watcher.bit:
-                wanted[watcher.need] = None
-        wanted.update(self._loose_needs)  # Try indirect routes to a needed value last.
+        for reader in here.readers:
+            if not state.done & reader.bit:
+                wanted[reader.need] = None
+        wanted.update(self._open_ended_needs)  # Try indirect routes to a needed value last.
         extra: list[_Move] = []
         for value in wanted:
             if value != held:
-                for loose in self._loose_to.get(value, ()):
-                    extra += self._loose_moves(place, here, loose, endless)
+                for group in self._open_ended_to.get(value, ()):
+                    extra += self._open_ended_moves(state, here, group, endless)
         moves = exact + writes + extra
         moves.reverse()
         return moves
 
     @staticmethod
-    def _loose_moves(place: _Place, here: _Window, loose: _Loose, endless: bool) -> list[_Move]:
-        if loose.need not in (ANY, place.held):
+    def _open_ended_moves(
+        state: _State, here: _Window, group: _OpenEnded, endless: bool
+    ) -> list[_Move]:
+        if group.need not in (ANY, state.held):
             return []
-        count = place.used >> loose.shift & loose.limit
-        if count == len(loose.positions) or loose.begins[count] > here.end:
+        count = state.used >> group.shift & group.limit
+        if count == len(group.positions) or group.begins[count] > here.end:
             return []
-        used = place.used if endless else place.used + (1 << loose.shift)
-        return [_Move(loose.positions[count], 0, loose.becomes, used, loose.need == ANY)]
+        used = state.used if endless else state.used + (1 << group.shift)
+        return [_Move(group.positions[count], 0, group.becomes, used, group.need == ANY)]
 
-    def _found(self, came: _Ways, last: _Place, complete: bool) -> Found:
+    def _result(self, predecessors: _Predecessors, last: _State, complete: bool) -> SearchResult:
         """Build the search result by tracing the path back from the state `last`."""
-        way: list[tuple[_Place, _Move]] = []
-        place = last
-        while (step := came[place]) is not None:
-            way.append(step)
-            place = step[0]
-        way.reverse()
+        path: list[tuple[_State, _Move]] = []
+        state = last
+        while (step := predecessors[state]) is not None:
+            path.append(step)
+            state = step[0]
+        path.reverse()
         order: list[int] = []
-        self._tell_seen(_Place(0, 0, self._start, 0), order)
-        for place, move in way:
+        self._append_reads(_State(0, 0, self._start, 0), order)
+        for state, move in path:
             if move.hides:
-                self._tell_hidden(place, move, order)
+                self._append_hidden_writes(state, move, order)
             order.append(move.position)
-            self._tell_seen(self._make(place, move), order)
+            self._append_reads(self._apply(state, move), order)
         blocked = None if complete else self._windows[last.window].position
-        return Found(complete, order, blocked, len(came))
+        return SearchResult(complete, order, blocked, len(predecessors))
 
-    def _tell_hidden(self, place: _Place, move: _Move, order: list[int]) -> None:
-        here = self._windows[place.window]
-        hidden = here.blank & ~place.done & ~move.bit
+    def _append_hidden_writes(self, state: _State, move: _Move, order: list[int]) -> None:
+        here = self._windows[state.window]
+        hidden = here.unobserved & ~state.done & ~move.bit
         order += [step.position for step in here.moves if step.bit & hidden]
 
-    def _tell_seen(self, place: _Place, order: list[int]) -> None:
-        """Append to `order` the read-only steps that take effect when the search settles at `place`."""
-        window, done = place.window, place.done
+    def _append_reads(self, state: _State, order: list[int]) -> None:
+        """Append to `order` the read-only steps that take effect when the search settles at `state`."""
+        window, done = state.window, state.done
         while window < len(self._windows):
             here = self._windows[window]
-            seen = here.looks.get(place.held, 0) & ~done
-            order += [step.position for step in here.watchers if step.bit & seen]
+            seen = here.read_masks.get(state.held, 0) & ~done
+            order += [step.position for step in here.readers if step.bit & seen]
             done |= seen
             if not done & here.bit:
                 return
@@ -370,4 +374,4 @@ class OrderSearch:
             window += 1
 
 
-__all__ = ["ANY", "SAME", "Found", "OrderSearch", "SearchStep"]
+__all__ = ["ANY", "SAME", "OrderSearch", "SearchResult", "SearchStep"]

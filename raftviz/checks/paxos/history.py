@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from raftviz.checks.common.past import Past
+from raftviz.checks.common.past import BaseHistory
 
 Value = str
 """A comparable form of an entry's content, without its slot and ballot."""
@@ -68,7 +68,7 @@ class Acceptor:
     last_applied: int = 0
     applied_seq: int = 1
     unsaved: tuple[Unsaved, ...] = ()
-    told: dict[str, None] = field(default_factory=dict)
+    reported: dict[str, None] = field(default_factory=dict)
     """Properties that the node has violated, used to suppress repeated reports."""
 
     def saved(self, last_index: int) -> tuple[Unsaved, ...]:
@@ -76,11 +76,11 @@ class Acceptor:
         return tuple(each for each in self.unsaved if each.slot <= last_index)
 
 
-class History(Past):
+class History(BaseHistory):
     """The state of every node, and the past proposals and decisions of a Paxos run."""
 
-    GROWING = ("accepted", "applied", "asked", "backed", "ballots", "chosen", "proposed")
-    __slots__ = GROWING
+    APPEND_ONLY = ("accepted", "applied", "requested", "backed", "ballots", "chosen", "proposed")
+    __slots__ = APPEND_ONLY
 
     nodes: dict[str, Acceptor]
 
@@ -98,11 +98,11 @@ class History(Past):
         self.chosen: dict[int, Chosen] = {}
         self.applied: dict[int, Proposed] = {}
         """Slot → the first value applied."""
-        self.asked: dict[Value, int] = {}
+        self.requested: dict[Value, int] = {}
         """Client command → the event that first requested it."""
 
     @property
-    def needed(self) -> int:
+    def quorum_size(self) -> int:
         """The number of nodes in a majority."""
         return len(self.nodes) // 2 + 1
 
@@ -133,4 +133,4 @@ class History(Past):
     def has_majority(self, saved: Unsaved, node_id: str) -> bool:
         """Return whether a value has a majority in its ballot once `node_id` persists `saved`."""
         by = sum(other == node_id or (saved, other) in self.backed for other in self.nodes)
-        return by >= self.needed
+        return by >= self.quorum_size

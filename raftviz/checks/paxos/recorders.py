@@ -6,8 +6,8 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from raftviz.checks.paxos.history import Chosen, History, Proposed, Unsaved, value_of
-from raftviz.checks.paxos.rules import Data, pledges
-from raftviz.engine.core.events import Event, Flight
+from raftviz.checks.paxos.rules import Data, implies_promise
+from raftviz.engine.core.events import Event, InFlightMessage
 
 
 def _promised(history: History, event: Event, data: Data) -> None:
@@ -37,10 +37,10 @@ def _persisted(history: History, event: Event, data: Data) -> None:
 
 def _applied(history: History, event: Event, data: Data) -> None:
     history.applied.setdefault(data["index"], Proposed(value_of(data["entry"]), event.seq))
-    _came_to(history, event, data)
+    _set_last_applied(history, event, data)
 
 
-def _came_to(history: History, event: Event, data: Data) -> None:
+def _set_last_applied(history: History, event: Event, data: Data) -> None:
     """Record a node's last applied slot after it applies a value or installs a snapshot."""
     node = history.node(str(event.node))
     node.last_applied, node.applied_seq = data["index"], event.seq
@@ -63,7 +63,7 @@ def _disk_restored(history: History, event: Event, data: Data) -> None:
 
 
 def _client_request(history: History, event: Event, data: Data) -> None:
-    history.asked.setdefault(_command(data["request"]), event.seq)
+    history.requested.setdefault(_command(data["request"]), event.seq)
 
 
 def _command(request: Mapping[str, Any]) -> str:
@@ -78,10 +78,10 @@ def _command(request: Mapping[str, Any]) -> str:
     return ""
 
 
-def message_sent(history: History, event: Event, flight: Flight) -> None:
+def message_sent(history: History, event: Event, flight: InFlightMessage) -> None:
     """Record the promise that a sent message makes, if any."""
     node = history.node(flight.source)
-    if pledges(flight.message) and flight.message.term > node.pledged:
+    if implies_promise(flight.message) and flight.message.term > node.pledged:
         node.pledged, node.pledged_seq = flight.message.term, event.seq
 
 
@@ -90,7 +90,7 @@ RECORDERS: Mapping[str, Callable[[History, Event, Data], None]] = {
     "accepted": _accepted,
     "persisted": _persisted,
     "applied": _applied,
-    "snapshot_installed": _came_to,
+    "snapshot_installed": _set_last_applied,
     "crashed": _crashed,
     "disk_restored": _disk_restored,
     "client_request": _client_request,

@@ -11,7 +11,7 @@ from typing import Any
 
 from raftviz.checks.common.base import Expectation, Property, Violation
 from raftviz.checks.paxos.history import NOOP, History, Unsaved, command_of, value_of
-from raftviz.engine.core.events import Event, Flight
+from raftviz.engine.core.events import Event, InFlightMessage
 from raftviz.i18n.narration import Value as Fact
 from raftviz.i18n.narration import sentence
 
@@ -87,10 +87,12 @@ PROPERTIES: Sequence[Property] = (
 Data = Mapping[str, Any]
 
 
-def broken(promise: Property, event: Event, earlier: int, key: str, /, **facts: Fact) -> Violation:
-    """Build a violation of `promise` by `event`, which conflicts with the event `earlier`."""
-    said = sentence(key, node=str(event.node), **facts)
-    return Violation.of(promise, said, event.node, (earlier, event.seq))
+def violation_of(
+    prop: Property, event: Event, earlier: int, key: str, /, **params: Fact
+) -> Violation:
+    """Build a violation of `prop` by `event`, which conflicts with the event `earlier`."""
+    phrase = sentence(key, node=str(event.node), **params)
+    return Violation.of(prop, phrase, event.node, (earlier, event.seq))
 
 
 def promise_is_kept(history: History, event: Event, data: Data) -> Violation | None:
@@ -98,17 +100,19 @@ def promise_is_kept(history: History, event: Event, data: Data) -> Violation | N
     node, ballot = history.node(str(event.node)), data["term"]
     if ballot >= node.pledged:
         return None
-    facts = {"index": data["index"], "ballot": ballot, "promised": node.pledged}
-    return broken(PROMISE_KEPT, event, node.pledged_seq, "broken.paxos.promise", **facts)
+    params = {"index": data["index"], "ballot": ballot, "promised": node.pledged}
+    return violation_of(PROMISE_KEPT, event, node.pledged_seq, "broken.paxos.promise", **params)
 
 
-def one_value_a_ballot(history: History, event: Event, data: Data) -> Violation | None:
+def one_value_per_ballot(history: History, event: Event, data: Data) -> Violation | None:
     """Check that an accepted value matches the first value proposed for its slot and ballot."""
     index, ballot = data["index"], data["term"]
     first = history.proposed.get((index, ballot))
     if first is None or first.value == value_of(data["entry"]):
         return None
-    return broken(ONE_VALUE, event, first.seq, "broken.paxos.values", index=index, ballot=ballot)
+    return violation_of(
+        ONE_VALUE, event, first.seq, "broken.paxos.values", index=index, ballot=ballot
+    )
 
 
 def _is_proposal(history: History, data: Data) -> bool:
@@ -127,8 +131,8 @@ def proposes_what_is_chosen(history: History, event: Event, data: Data) -> Viola
         or not _is_proposal(history, data)
     ):
         return None
-    facts = {"index": index, "ballot": ballot, "older": chosen.ballot}
-    return broken(CHOSEN_STAYS, event, chosen.seq, "broken.paxos.stays", **facts)
+    params = {"index": index, "ballot": ballot, "older": chosen.ballot}
+    return violation_of(CHOSEN_STAYS, event, chosen.seq, "broken.paxos.stays", **params)
 
 
 def proposes_what_promises_allow(history: History, event: Event, data: Data) -> Violation | None:
@@ -138,9 +142,9 @@ def proposes_what_promises_allow(history: History, event: Event, data: Data) -> 
         return None
     earlier = (each.seq for (slot, _), each in history.proposed.items() if slot == index)
     latest = max(earlier, default=1)
-    promised = len(_last_acceptances(history, index, ballot)) >= history.needed
+    promised = len(_last_acceptances(history, index, ballot)) >= history.quorum_size
     key = "broken.paxos.safe.other" if promised else "broken.paxos.safe"
-    return broken(SAFE_PROPOSAL, event, latest, key, index=index, ballot=ballot)
+    return violation_of(SAFE_PROPOSAL, event, latest, key, index=index, ballot=ballot)
 
 
 def _last_acceptances(history: History, index: int, ballot: int) -> list[int]:
@@ -155,11 +159,11 @@ def _last_acceptances(history: History, index: int, ballot: int) -> list[int]:
 def is_safe(history: History, index: int, ballot: int, value: str) -> bool:
     """Return whether some majority that promised `ballot` allows proposing `value` (P2c)."""
     last = _last_acceptances(history, index, ballot)
-    if last.count(0) >= history.needed:
+    if last.count(0) >= history.quorum_size:
         return True
     return any(
         any((Unsaved(index, highest, value), node) in history.backed for node in history.nodes)
-        and sum(each <= highest for each in last) >= history.needed
+        and sum(each <= highest for each in last) >= history.quorum_size
         for highest in last
         if highest
     )
@@ -168,9 +172,9 @@ def is_safe(history: History, index: int, ballot: int, value: str) -> bool:
 def proposes_what_was_asked_for(history: History, event: Event, data: Data) -> Violation | None:
     """Check that an accepted value is a client's command or a no-op (Validity)."""
     command = command_of(data["entry"])
-    if command == NOOP or command in history.asked:
+    if command == NOOP or command in history.requested:
         return None
-    return broken(VALIDITY, event, 1, "broken.paxos.valid", index=data["index"])
+    return violation_of(VALIDITY, event, 1, "broken.paxos.valid", index=data["index"])
 
 
 def one_value_is_chosen(history: History, event: Event, data: Data) -> Violation | None:
@@ -180,8 +184,8 @@ def one_value_is_chosen(history: History, event: Event, data: Data) -> Violation
         first = history.chosen.get(saved.slot)
         if first is None or first.value == saved.value or not history.has_majority(saved, node_id):
             continue
-        facts = {"index": saved.slot, "ballot": saved.ballot, "older": first.ballot}
-        return broken(AGREEMENT, event, first.seq, "broken.paxos.agreement", **facts)
+        params = {"index": saved.slot, "ballot": saved.ballot, "older": first.ballot}
+        return violation_of(AGREEMENT, event, first.seq, "broken.paxos.agreement", **params)
     return None
 
 
@@ -191,13 +195,13 @@ def applies_what_is_chosen(history: History, event: Event, data: Data) -> Violat
     node = history.node(str(event.node))
     chosen = history.chosen.get(index)
     if chosen is None:
-        return broken(LEARNED, event, 1, "broken.paxos.learned", index=index)
+        return violation_of(LEARNED, event, 1, "broken.paxos.learned", index=index)
     if chosen.value != value_of(data["entry"]):
-        return broken(LEARNED, event, chosen.seq, "broken.paxos.learned.other", index=index)
+        return violation_of(LEARNED, event, chosen.seq, "broken.paxos.learned.other", index=index)
     if index == node.last_applied + 1:
         return None
-    facts = {"index": index, "last": node.last_applied}
-    return broken(LEARNED, event, node.applied_seq, "broken.paxos.order", **facts)
+    params = {"index": index, "last": node.last_applied}
+    return violation_of(LEARNED, event, node.applied_seq, "broken.paxos.order", **params)
 
 
 def applies_the_same(history: History, event: Event, data: Data) -> Violation | None:
@@ -206,27 +210,29 @@ def applies_the_same(history: History, event: Event, data: Data) -> Violation | 
     first = history.applied.get(index)
     if first is None or first.value == value_of(data["entry"]):
         return None
-    return broken(SAME_COMMANDS, event, first.seq, "broken.paxos.applied", index=index)
+    return violation_of(SAME_COMMANDS, event, first.seq, "broken.paxos.applied", index=index)
 
 
-def tells_what_is_durable(history: History, event: Event, flight: Flight) -> Violation | None:
+def persists_before_sending(
+    history: History, event: Event, flight: InFlightMessage
+) -> Violation | None:
     """Check that a node has persisted a promise or acceptance before announcing it."""
     node, message = history.node(flight.source), flight.message
-    if DURABLE.name in node.told:
+    if DURABLE.name in node.reported:
         return None
-    if pledges(message) and message.term > node.durable:
+    if implies_promise(message) and message.term > node.durable:
         ballot = message.term
-        return broken(DURABLE, event, node.pledged_seq, "broken.paxos.durable", ballot=ballot)
+        return violation_of(DURABLE, event, node.pledged_seq, "broken.paxos.durable", ballot=ballot)
     if node.unsaved and message.TYPE == "Accept" and message.REPLY:
-        told = message.fields().get("slots", ())
+        slots = message.fields().get("slots", ())
         for index, _, _ in node.unsaved:
-            if index in told:
+            if index in slots:
                 seq = node.pledged_seq
-                return broken(DURABLE, event, seq, "broken.paxos.accepted", index=index)
+                return violation_of(DURABLE, event, seq, "broken.paxos.accepted", index=index)
     return None
 
 
-def pledges(message: Any) -> bool:
+def implies_promise(message: Any) -> bool:
     """Return whether a message implies a promise by its sender: a Prepare or a granting reply."""
     return message.TYPE == "Prepare" and (not message.REPLY or message.fields()["promised"])
 
@@ -234,7 +240,7 @@ def pledges(message: Any) -> bool:
 RULES: Mapping[str, Sequence[Callable[[History, Event, Data], Violation | None]]] = {
     "accepted": (
         promise_is_kept,
-        one_value_a_ballot,
+        one_value_per_ballot,
         proposes_what_is_chosen,
         proposes_what_promises_allow,
         proposes_what_was_asked_for,

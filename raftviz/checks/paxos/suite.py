@@ -6,12 +6,12 @@ from raftviz.checks.common.base import Violation
 from raftviz.checks.common.suite import RuleBook
 from raftviz.checks.paxos.history import History
 from raftviz.checks.paxos.recorders import RECORDERS, message_sent
-from raftviz.checks.paxos.rules import PROPERTIES, RULES, tells_what_is_durable
-from raftviz.engine.core.events import Event, Flight
+from raftviz.checks.paxos.rules import PROPERTIES, RULES, persists_before_sending
+from raftviz.engine.core.events import Event, InFlightMessage
 
 
-def _sent(history: History, event: Event, flight: Flight) -> Violation | None:
-    found = tells_what_is_durable(history, event, flight)
+def _sent(history: History, event: Event, flight: InFlightMessage) -> Violation | None:
+    found = persists_before_sending(history, event, flight)
     message_sent(history, event, flight)
     return found
 

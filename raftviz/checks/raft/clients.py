@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from raftviz.checks.common.base import Expectation, Property, Violation
-from raftviz.checks.common.rule import Data, Rule, broken
+from raftviz.checks.common.rule import Data, Rule, violation_of
 from raftviz.checks.raft.history import History
 from raftviz.engine.core.events import Event
 
@@ -44,7 +44,7 @@ def executed_once(history: History, event: Event, data: Data) -> Violation | Non
     first = history.executed.get((client, entry["serial"]))
     if first is None or first[0] == data["index"]:
         return None
-    return broken(
+    return violation_of(
         EXACTLY_ONCE,
         event,
         first[1],
@@ -56,7 +56,7 @@ def executed_once(history: History, event: Event, data: Data) -> Violation | Non
     )
 
 
-def says_result(history: History, event: Event, data: Data) -> bool:
+def carries_result(history: History, event: Event, data: Data) -> bool:
     """Return whether a reply carries the result of a command executed in a client session.
 
     Rejections and replies for entries without a session do not.
@@ -67,16 +67,16 @@ def says_result(history: History, event: Event, data: Data) -> bool:
     return event.cause != node.applied_seq or node.applied_in_session
 
 
-def answered_alike(history: History, event: Event, data: Data) -> Violation | None:
+def replies_are_consistent(history: History, event: Event, data: Data) -> Violation | None:
     """Check that every reply to a client's command has the same result as the first."""
     first = history.answers.get((data["client"], data["serial"]))
-    if first is None or not says_result(history, event, data):
+    if first is None or not carries_result(history, event, data):
         return None
     outcome, value = data["outcome"], data["value"]
     alike = type(first.value) is type(value) and first.value == value
     if first.outcome == outcome and alike:
         return None
-    return broken(
+    return violation_of(
         EXACTLY_ONCE,
         event,
         first.seq,
@@ -93,7 +93,7 @@ def answered_alike(history: History, event: Event, data: Data) -> Violation | No
 def read_shows_what_was_committed(history: History, event: Event, data: Data) -> Violation | None:
     """Check that a non-local read reflects every entry committed before the client first asked."""
     index = data.get("index")
-    asked = history.asked.get(data["client"])
+    asked = history.reads.get(data["client"])
     if index is None or asked is None or asked.serial != data["serial"] or data["outcome"] != "ok":
         return None
     if data["why"] == "local" and asked.mode in (None, "local"):
@@ -101,7 +101,7 @@ def read_shows_what_was_committed(history: History, event: Event, data: Data) ->
     if index >= asked.committed:
         return None
     missing = history.committed.get(index + 1) or history.committed[asked.committed]
-    return broken(
+    return violation_of(
         READS_ARE_NOT_STALE,
         event,
         missing.seq,
@@ -127,16 +127,16 @@ def one_lease_at_a_time(history: History, event: Event, data: Data) -> Violation
     else:
         return None
     for holder, node in history.nodes.items():
-        if node.lease_seq == 0 or holder == event.node or node.stands_still:
+        if node.lease_seq == 0 or holder == event.node or node.pause_count:
             continue
-        if event.time > node.stood_until:
-            return broken(ONE_LEASE, event, node.lease_seq, key, other=holder)
+        if event.time > node.resumed_us:
+            return violation_of(ONE_LEASE, event, node.lease_seq, key, other=holder)
     return None
 
 
 RULES: Mapping[str, Sequence[Rule[History]]] = {
     "applied": (executed_once,),
-    "client_reply": (answered_alike, read_shows_what_was_committed, one_lease_at_a_time),
+    "client_reply": (replies_are_consistent, read_shows_what_was_committed, one_lease_at_a_time),
     "lease_changed": (one_lease_at_a_time,),
 }
 """The rules for each event subject (see `suite`)."""

@@ -12,9 +12,9 @@ from typing import Any
 
 from raftviz.checks.common.base import Expectation, Property, Violation
 from raftviz.checks.common.prefixes import UNKNOWN
-from raftviz.checks.common.rule import Data, Rule, broken
-from raftviz.checks.raft.history import NOTHING_DURABLE, Durable, History, NodeHistory
-from raftviz.engine.core.events import Event, Flight
+from raftviz.checks.common.rule import Data, Rule, violation_of
+from raftviz.checks.raft.history import EMPTY_DISK, Durable, History, NodeHistory
+from raftviz.engine.core.events import Event, InFlightMessage
 from raftviz.i18n.narration import Value, sentence
 
 PERSISTED_BEFORE_ANSWERED = Property(
@@ -40,8 +40,8 @@ LEADER_KNOWS = Property(
 PROPERTIES: Sequence[Property] = (PERSISTED_BEFORE_ANSWERED, COMMIT_BY_QUORUM, LEADER_KNOWS)
 
 
-def message_tells_what_is_durable(
-    history: History, event: Event, flight: Flight
+def persists_before_sending(
+    history: History, event: Event, flight: InFlightMessage
 ) -> Violation | None:
     """Check that a node has persisted the term, vote and log that its message refers to.
 
@@ -51,27 +51,29 @@ def message_tells_what_is_durable(
     """
     node = history.node(flight.source)
     message: Any = flight.message
-    lacking = _lacking(history, node, flight, message)
-    if lacking is None or PERSISTED_BEFORE_ANSWERED.name in node.told:
+    lacking = _find_unpersisted(history, node, flight, message)
+    if lacking is None or PERSISTED_BEFORE_ANSWERED.name in node.reported:
         return None
     sent = sentence("message.reply" if message.REPLY else "message.request", type=message.TYPE)
-    key, facts = lacking
-    return broken(
+    key, params = lacking
+    return violation_of(
         PERSISTED_BEFORE_ANSWERED,
         event,
         node.durable.seq,
         key,
         message=sent,
         other=flight.target,
-        **facts,
+        **params,
     )
 
 
-_Lacking = tuple[str, Mapping[str, Value]]
+_Unpersisted = tuple[str, Mapping[str, Value]]
 """The catalog key and parameters of a message that describes missing data on a disk."""
 
 
-def _lacking(history: History, node: NodeHistory, flight: Flight, message: Any) -> _Lacking | None:
+def _find_unpersisted(
+    history: History, node: NodeHistory, flight: InFlightMessage, message: Any
+) -> _Unpersisted | None:
     """Describe the state that a message refers to but its sender has not persisted, or return None."""
     durable, kind = node.durable, message.TYPE
     if kind == "PreVote" and (not message.REPLY or message.vote_granted):
@@ -87,13 +89,13 @@ def _lacking(history: History, node: NodeHistory, flight: Flight, message: Any) 
     elif not message.REPLY:
         return None
     elif kind == "AppendEntries" and message.success:
-        return _lacking_log(history, node, message.match_index)
+        return _find_unpersisted_log(history, node, message.match_index)
     elif kind == "InstallSnapshot" and message.request_term == message.term:
-        return _lacking_log(history, node, message.last_included_index)
+        return _find_unpersisted_log(history, node, message.last_included_index)
     return None
 
 
-def _lacking_log(history: History, node: NodeHistory, index: int) -> _Lacking | None:
+def _find_unpersisted_log(history: History, node: NodeHistory, index: int) -> _Unpersisted | None:
     if index <= node.safe:
         return None
     last = node.durable.last_index
@@ -122,12 +124,12 @@ def leader_commits_what_a_quorum_has(
         return None
     leader = history.node(str(event.node))
     index = data["to"]
-    if index > leader.last_index or COMMIT_BY_QUORUM.name in leader.told:
+    if index > leader.last_index or COMMIT_BY_QUORUM.name in leader.reported:
         return None
     prefix = history.prefix(leader, index)
     term = history.prefixes.term(prefix)
     if term != leader.term and prefix != UNKNOWN:
-        return broken(
+        return violation_of(
             COMMIT_BY_QUORUM,
             event,
             leader.appended_at(index),
@@ -136,7 +138,7 @@ def leader_commits_what_a_quorum_has(
             older=term,
             index=index,
         )
-    for members in history.configuration(leader).halves:
+    for members in history.configuration(leader).member_sets:
         lacking: Durable | None = None
         missing = len(members) // 2 + 1
         for member in members:
@@ -144,14 +146,14 @@ def leader_commits_what_a_quorum_has(
             if node is not None and history.is_durable(node, index, prefix):
                 missing -= 1
             elif lacking is None:
-                lacking = NOTHING_DURABLE if node is None else node.durable
+                lacking = EMPTY_DISK if node is None else node.durable
         if missing > 0:
             count = len(members) // 2 + 1 - missing
-            return broken(
+            return violation_of(
                 COMMIT_BY_QUORUM,
                 event,
                 lacking.seq if lacking else 1,
-                _held_by_few(count, members),
+                _quorum_message_key(count, members),
                 index=index,
                 count=count,
                 members=", ".join(members),
@@ -159,7 +161,7 @@ def leader_commits_what_a_quorum_has(
     return None
 
 
-def _held_by_few(count: int, members: Sequence[str]) -> str:
+def _quorum_message_key(count: int, members: Sequence[str]) -> str:
     if not members:
         return "broken.quorum.none"
     return "broken.quorum.one" if count == 1 else "broken.quorum"
@@ -174,14 +176,14 @@ def follower_has_what_leader_believes(
     may have followed another leader since it replied.
     """
     leader, peer = history.node(str(event.node)), history.nodes.get(data["peer"])
-    if peer is None or peer.term != leader.term or LEADER_KNOWS.name in leader.told:
+    if peer is None or peer.term != leader.term or LEADER_KNOWS.name in leader.reported:
         return None
     index = data["to"]
     if index <= leader.last_index:
         prefix = history.prefix(leader, index)
         if history.is_durable(peer, index, prefix):
             return None
-    return broken(
+    return violation_of(
         LEADER_KNOWS, event, peer.durable.seq, "broken.believes", peer=data["peer"], index=index
     )
 

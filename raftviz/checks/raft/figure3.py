@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from raftviz.checks.common.base import Expectation, Property, Violation
-from raftviz.checks.common.rule import Data, Rule, broken
+from raftviz.checks.common.rule import Data, Rule, violation_of
 from raftviz.checks.raft.history import History
 from raftviz.engine.core.events import Event
 
@@ -59,13 +59,13 @@ PROPERTIES: Sequence[Property] = (
 )
 
 
-def one_leader_a_term(history: History, event: Event, data: Data) -> Violation | None:
+def one_leader_per_term(history: History, event: Event, data: Data) -> Violation | None:
     """Check that a new leader is the only one elected in its term (Election Safety)."""
     term = data["term"]
     first = history.elected.get(term)
     if data["to"] != "leader" or first is None or first.node == event.node:
         return None
-    return broken(
+    return violation_of(
         ELECTION_SAFETY, event, first.seq, "broken.election_safety", term=term, other=first.node
     )
 
@@ -83,7 +83,7 @@ def leader_has_what_is_committed(history: History, event: Event, data: Data) -> 
         return None
     index = history.agreement(leader, last) + 1
     lacking = history.committed.get(index, known)
-    return broken(
+    return violation_of(
         LEADER_COMPLETENESS,
         event,
         lacking.seq,
@@ -111,7 +111,7 @@ def later_leaders_have_what_is_committed(
         if leader is None:
             continue
         if leader.last_index < index or history.prefixes.at(leader.prefix, index) != prefix:
-            return broken(
+            return violation_of(
                 LEADER_COMPLETENESS,
                 event,
                 leader.seq,
@@ -135,9 +135,9 @@ def leader_only_appends(history: History, event: Event, data: Data) -> Violation
     """
     node = history.node(str(event.node))
     index = _first_removed(event, data)
-    if not node.leads or index > node.last_index or data.get("why") == "given":
+    if not node.is_leader or index > node.last_index or data.get("why") == "given":
         return None
-    return broken(
+    return violation_of(
         LEADER_APPEND_ONLY, event, node.role_seq, "broken.append_only", term=node.term, index=index
     )
 
@@ -150,11 +150,11 @@ def logs_match(history: History, event: Event, data: Data) -> Violation | None:
         return None
     node = history.node(str(event.node))
     prefix = history.prefix_with(node, entry, event.seq)
-    if prefix == first.prefix or prefix in history.strange:
+    if prefix == first.prefix or prefix in history.conflicting:
         return None
-    if history.prefix(node, entry["index"] - 1) in history.strange:
+    if history.prefix(node, entry["index"] - 1) in history.conflicting:
         return None
-    return broken(
+    return violation_of(
         LOG_MATCHING,
         event,
         first.seq,
@@ -174,7 +174,7 @@ def state_machines_agree(history: History, event: Event, data: Data) -> Violatio
     if first.key == history.key_of(data["entry"]):
         return None
     key = "broken.applied.own" if first.node == event.node else "broken.applied"
-    return broken(STATE_MACHINE_SAFETY, event, first.seq, key, index=index, other=first.node)
+    return violation_of(STATE_MACHINE_SAFETY, event, first.seq, key, index=index, other=first.node)
 
 
 def given_state_machines_agree(history: History, event: Event, data: Data) -> Violation | None:
@@ -187,7 +187,7 @@ def given_state_machines_agree(history: History, event: Event, data: Data) -> Vi
         return None
     index = history.agreement(node, last) + 1
     first = history.committed.get(index, history.committed[last])
-    return broken(
+    return violation_of(
         STATE_MACHINE_SAFETY, event, first.seq, "broken.given.entry", index=index, other=first.node
     )
 
@@ -208,7 +208,7 @@ def snapshot_is_of_what_is_committed(
         there = history.prefixes.term(committed.prefix)
         if there == term:
             return None
-        return broken(
+        return violation_of(
             STATE_MACHINE_SAFETY,
             event,
             committed.seq,
@@ -221,7 +221,7 @@ def snapshot_is_of_what_is_committed(
     if given or index <= history.last_committed:
         return None
     latest = history.committed.get(history.last_committed)
-    return broken(
+    return violation_of(
         STATE_MACHINE_SAFETY,
         event,
         latest.seq if latest else 1,
@@ -248,7 +248,7 @@ def committed_entries_stay(history: History, event: Event, data: Data) -> Violat
     committed = history.committed.get(index)
     if committed is None or history.prefix(node, index) != committed.prefix:
         return None
-    return broken(
+    return violation_of(
         COMMITTED_ENTRIES_STAY,
         event,
         committed.seq,
@@ -260,7 +260,7 @@ def committed_entries_stay(history: History, event: Event, data: Data) -> Violat
 
 
 RULES: Mapping[str, Sequence[Rule[History]]] = {
-    "role_changed": (one_leader_a_term, leader_has_what_is_committed),
+    "role_changed": (one_leader_per_term, leader_has_what_is_committed),
     "log_appended": (leader_only_appends, logs_match, committed_entries_stay),
     "log_truncated": (leader_only_appends, committed_entries_stay),
     "snapshot_taken": (snapshot_is_of_what_is_committed,),

@@ -10,11 +10,11 @@ from collections.abc import Callable, Mapping, Sequence
 
 from raftviz.checks.common.base import Expectation, Property
 from raftviz.checks.common.rule import Data
-from raftviz.checks.common.suite import Pursuit
+from raftviz.checks.common.suite import PendingGoals
 from raftviz.checks.raft.history import History
 from raftviz.engine.core.events import Event
 
-Reaches = Callable[[History, Event, Data], bool]
+GoalPredicate = Callable[[History, Event, Data], bool]
 """A predicate of (history, event, event data) that is true if the event reaches a goal."""
 
 
@@ -22,25 +22,25 @@ def _any(history: History, event: Event, data: Data) -> bool:
     return True
 
 
-def _says(**wanted: object) -> Reaches:
+def _has_fields(**wanted: object) -> GoalPredicate:
     """Return a predicate that matches events whose data has all the given field values."""
 
-    def says(history: History, event: Event, data: Data) -> bool:
+    def matches(history: History, event: Event, data: Data) -> bool:
         return all(data.get(name) == value for name, value in wanted.items())
 
-    return says
+    return matches
 
 
-def _leader(why: str) -> Reaches:
+def _steps_down(why: str) -> GoalPredicate:
     """Return a predicate that matches a leader stepping down for the reason `why`."""
 
     def steps_down(history: History, event: Event, data: Data) -> bool:
-        return history.node(str(event.node)).leads and bool(data.get("why") == why)
+        return history.node(str(event.node)).is_leader and bool(data.get("why") == why)
 
     return steps_down
 
 
-def _given_not(history: History, event: Event, data: Data) -> bool:
+def _is_not_initial(history: History, event: Event, data: Data) -> bool:
     return bool(data.get("why") != "given")
 
 
@@ -48,9 +48,9 @@ def _elected(history: History, event: Event, data: Data) -> bool:
     return bool(data["to"] == "leader" and data.get("why") != "given")
 
 
-def _two_lead(history: History, event: Event, data: Data) -> bool:
+def _has_two_leaders(history: History, event: Event, data: Data) -> bool:
     return data["to"] == "leader" and any(
-        node.leads and node_id != event.node for node_id, node in history.nodes.items()
+        node.is_leader and node_id != event.node for node_id, node in history.nodes.items()
     )
 
 
@@ -60,8 +60,8 @@ def _campaigns_again(history: History, event: Event, data: Data) -> bool:
     A new candidate changes its role before its term. A repeat candidate changes its term first.
     """
     node = history.node(str(event.node))
-    goes_on = node.role == "candidate" and node.role_seq < node.term_seq
-    return goes_on and bool(data.get("why") == "election")
+    was_candidate = node.role == "candidate" and node.role_seq < node.term_seq
+    return was_candidate and bool(data.get("why") == "election")
 
 
 def _committed_with_older(history: History, event: Event, data: Data) -> bool:
@@ -85,11 +85,11 @@ def _goal(name: str, text: str, section: str) -> Property:
     return Property(name, Expectation.SOMETIMES, text, source)
 
 
-_GOALS: Sequence[tuple[str, Reaches, Property]] = (
+_GOALS: Sequence[tuple[str, GoalPredicate, Property]] = (
     ("role_changed", _elected, _goal("A leader", "A server is elected.", "§5.2")),
     (
         "role_changed",
-        _two_lead,
+        _has_two_leaders,
         _goal(
             "Two leaders at once",
             "A server is elected while another one still leads an older term.",
@@ -98,12 +98,12 @@ _GOALS: Sequence[tuple[str, Reaches, Property]] = (
     ),
     (
         "role_changed",
-        _leader("higher_term"),
+        _steps_down("higher_term"),
         _goal("A leader is deposed", "A leader hears of a higher term.", "§5.1"),
     ),
     (
         "role_changed",
-        _leader("check_quorum"),
+        _steps_down("check_quorum"),
         _goal(
             "A leader gives up",
             "A leader that no majority answers steps down.",
@@ -112,7 +112,7 @@ _GOALS: Sequence[tuple[str, Reaches, Property]] = (
     ),
     (
         "role_changed",
-        _leader("removed"),
+        _steps_down("removed"),
         _goal(
             "A leader is removed",
             "A leader that is no member any more steps down.",
@@ -121,7 +121,7 @@ _GOALS: Sequence[tuple[str, Reaches, Property]] = (
     ),
     (
         "role_changed",
-        _says(to="candidate", why="timeout_now"),
+        _has_fields(to="candidate", why="timeout_now"),
         _goal(
             "Leadership is handed over",
             "A server campaigns because the leader told it to.",
@@ -135,10 +135,14 @@ _GOALS: Sequence[tuple[str, Reaches, Property]] = (
     ),
     (
         "voted",
-        _says(granted=False),
+        _has_fields(granted=False),
         _goal("A vote is refused", "A server refuses its vote.", "§5.2, §5.4.1"),
     ),
-    ("commitIndex", _says(why="majority"), _goal("A commit", "A leader commits an entry.", "§5.3")),
+    (
+        "commitIndex",
+        _has_fields(why="majority"),
+        _goal("A commit", "A leader commits an entry.", "§5.3"),
+    ),
     (
         "commitIndex",
         _committed_with_older,
@@ -150,14 +154,14 @@ _GOALS: Sequence[tuple[str, Reaches, Property]] = (
     ),
     (
         "nextIndex",
-        _says(why="refused"),
+        _has_fields(why="refused"),
         _goal("nextIndex backs up", "A consistency check fails.", "§5.3"),
     ),
     ("log_truncated", _any, _goal("An entry is truncated", "A follower removes an entry.", "§5.3")),
     ("restarted", _any, _goal("A server restarts", "A crashed server comes back.", "§5.5")),
     (
         "snapshot_taken",
-        _given_not,
+        _is_not_initial,
         _goal("A snapshot is taken", "A server compacts its log.", "§7"),
     ),
     (
@@ -176,7 +180,7 @@ _GOALS: Sequence[tuple[str, Reaches, Property]] = (
     ),
     (
         "configuration_changed",
-        _says(why="appended"),
+        _has_fields(why="appended"),
         _goal("A configuration changes", "Other members are in force.", "§6; dissertation §4.1"),
     ),
     (
@@ -190,7 +194,7 @@ _GOALS: Sequence[tuple[str, Reaches, Property]] = (
     ),
     (
         "configuration_changed",
-        _says(why="truncated"),
+        _has_fields(why="truncated"),
         _goal(
             "A configuration is rolled back",
             "A change of members is truncated from a log.",
@@ -199,12 +203,12 @@ _GOALS: Sequence[tuple[str, Reaches, Property]] = (
     ),
     (
         "client_reply",
-        _says(outcome="ok", index=None),
+        _has_fields(outcome="ok", index=None),
         _goal("A write is answered", "A command has its answer.", "§8"),
     ),
     (
         "client_reply",
-        _says(outcome="ok", why="read_index"),
+        _has_fields(outcome="ok", why="read_index"),
         _goal(
             "A read is answered",
             "A leader has made sure that it leads, and answers.",
@@ -213,7 +217,7 @@ _GOALS: Sequence[tuple[str, Reaches, Property]] = (
     ),
     (
         "client_reply",
-        _says(outcome="ok", why="lease"),
+        _has_fields(outcome="ok", why="lease"),
         _goal(
             "A read by lease is answered",
             "A leader answers because nobody else can lead yet.",
@@ -222,7 +226,7 @@ _GOALS: Sequence[tuple[str, Reaches, Property]] = (
     ),
     (
         "applied",
-        _says(duplicate=True),
+        _has_fields(duplicate=True),
         _goal(
             "A repetition is recognised",
             "A command that was executed before is not executed again.",
@@ -233,7 +237,7 @@ _GOALS: Sequence[tuple[str, Reaches, Property]] = (
 
 GOALS: Sequence[Property] = tuple(goal for _, _, goal in _GOALS)
 
-PURSUED: Mapping[str, Pursuit[History]] = {
+GOALS_BY_SUBJECT: Mapping[str, PendingGoals[History]] = {
     kind: tuple((goal.name, reaches) for of, reaches, goal in _GOALS if of == kind)
     for kind, *_ in _GOALS
 }

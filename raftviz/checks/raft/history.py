@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 from raftviz.checks.common.prefixes import EMPTY, UNKNOWN, Configuration, EntryKey, Prefixes
 
 
-class Fact(NamedTuple):
+class Observation(NamedTuple):
     """A log prefix, with the event and node where it was observed."""
 
     seq: int
@@ -63,14 +63,14 @@ class Durable(NamedTuple):
     base: int = 0
 
 
-NOTHING_DURABLE = Durable()
+EMPTY_DISK = Durable()
 """An empty disk."""
 
-NOBODY = Configuration(0, (), (), 1)
+EMPTY_CONFIGURATION = Configuration(0, (), (), 1)
 """The empty configuration of a node that has not joined a cluster."""
 
 
-class Asked(NamedTuple):
+class ReadRequest(NamedTuple):
     """A client's latest read, with the highest committed index at the time it was first sent."""
 
     serial: int
@@ -116,10 +116,10 @@ class NodeHistory:
     """Whether the last applied entry belongs to a client session."""
     diverged: bool = False
     """Whether the state machine has already diverged, used to suppress repeated reports."""
-    durable: Durable = NOTHING_DURABLE
-    copied: Durable = NOTHING_DURABLE
+    durable: Durable = EMPTY_DISK
+    backup: Durable = EMPTY_DISK
     """The contents of the latest disk backup."""
-    copied_initial: Configuration = NOBODY
+    backup_initial: Configuration = EMPTY_CONFIGURATION
     """The value of `initial` at the latest disk backup."""
     safe: int = 0
     """The index up to which the in-memory log matches the disk."""
@@ -127,16 +127,16 @@ class NodeHistory:
     """Terms of votes that have been neither persisted nor sent."""
     lease_seq: int = 0
     """The event at which the node acquired its lease, or 0 if it has none."""
-    stands_still: int = 0
+    pause_count: int = 0
     """The number of active pauses: of the node, its disk, or both."""
-    stood_until: int = -1
+    resumed_us: int = -1
     """The virtual time in µs at which the node last resumed, or -1 if it never has."""
-    told: dict[str, None] = field(default_factory=dict)
+    reported: dict[str, None] = field(default_factory=dict)
     """Properties violated since the node last started or was elected, to suppress repeated reports.
     """
 
     @property
-    def leads(self) -> bool:
+    def is_leader(self) -> bool:
         """Whether the node is a leader."""
         return self.role == "leader"
 
@@ -161,7 +161,7 @@ class NodeHistory:
         self.prefixes, self.appended = self.prefixes[:kept], self.appended[:kept]
         self.safe = min(self.safe, index)
 
-    def rest_on(self, index: int, prefix: int, seq: int) -> None:
+    def compact(self, index: int, prefix: int, seq: int) -> None:
         """Replace the node's log up to `index` with a snapshot of `prefix`."""
         gone = index - self.base
         self.prefixes, self.appended = self.prefixes[gone:], self.appended[gone:]
@@ -174,7 +174,7 @@ class NodeHistory:
         self.last_applied, self.applied_seq = self.base, seq
         self.diverged = False
         self.lease_seq = 0
-        self.told = {}
+        self.reported = {}
 
     def copy(self, entries: int | None = None) -> NodeHistory:
         """Return an independent copy, keeping only the first `entries` log entries if given."""
@@ -183,21 +183,23 @@ class NodeHistory:
             prefixes=self.prefixes[:entries],
             appended=self.appended[:entries],
             unsaved=self.unsaved.copy(),
-            told=self.told.copy(),
+            reported=self.reported.copy(),
         )
 
     def mark(self) -> tuple[NodeHistory, int]:
         """Return a snapshot as (shallow copy, log length). The shared lists never shrink in place."""
-        return replace(self, unsaved=self.unsaved.copy(), told=self.told.copy()), len(self.prefixes)
+        return replace(self, unsaved=self.unsaved.copy(), reported=self.reported.copy()), len(
+            self.prefixes
+        )
 
 
-GROWING = (
-    "elected", "votes", "stored", "strange", "committed", "applied", "executed", "answers",
+APPEND_ONLY = (
+    "elected", "votes", "stored", "conflicting", "committed", "applied", "executed", "answers",
 )  # fmt: skip
 """The history's tables, which are only appended to or replaced entirely."""
 
 
-class Mark(NamedTuple):
+class HistorySnapshot(NamedTuple):
     """A cheap snapshot of a Raft history that stores each append-only table by its length."""
 
     tables: tuple[tuple[dict[Any, Any], int], ...]
@@ -207,12 +209,12 @@ class Mark(NamedTuple):
     latest_term: int
     last_committed: int
     injected: int
-    asked: Mapping[str, Asked]
+    reads: Mapping[str, ReadRequest]
 
     def history(self) -> History:
         """Rebuild an independent history from the snapshot."""
         found = History(())
-        for name, (table, length) in zip(GROWING, self.tables, strict=True):
+        for name, (table, length) in zip(APPEND_ONLY, self.tables, strict=True):
             setattr(found, name, dict(islice(table.items(), length)))
         found.nodes = {node_id: node.copy(length) for node_id, (node, length) in self.nodes.items()}
         found.prefixes = self.prefixes
@@ -220,7 +222,7 @@ class Mark(NamedTuple):
         found.latest_term = self.latest_term
         found.last_committed = self.last_committed
         found.injected = self.injected
-        found.asked = dict(self.asked)
+        found.reads = dict(self.reads)
         return found
 
 
@@ -232,8 +234,8 @@ class History:
         "_key",
         "answers",
         "applied",
-        "asked",
         "committed",
+        "conflicting",
         "elected",
         "executed",
         "initial",
@@ -242,15 +244,15 @@ class History:
         "latest_term",
         "nodes",
         "prefixes",
+        "reads",
         "stored",
-        "strange",
         "votes",
     )
 
     def __init__(self, node_ids: Iterable[str]) -> None:
         self._entry: Mapping[str, Any] = {}
         self._key: EntryKey = ""
-        self.initial = NOBODY
+        self.initial = EMPTY_CONFIGURATION
         """The cluster's initial configuration."""
         self.nodes: dict[str, NodeHistory] = {}
         self.start_with(node_ids)
@@ -261,9 +263,9 @@ class History:
         """The highest term that has had a leader."""
         self.votes: dict[tuple[str, int], tuple[str, int]] = {}
         """(node, term) → (candidate, event) of the first vote granted."""
-        self.stored: dict[tuple[int, int], Fact] = {}
+        self.stored: dict[tuple[int, int], Observation] = {}
         """(index, term) → the first log prefix that ended with such an entry."""
-        self.strange: dict[int, None] = {}
+        self.conflicting: dict[int, None] = {}
         """Prefixes that conflict with `stored`. Their extensions are not reported again."""
         self.committed: dict[int, Committed] = {}
         """Index → the first entry committed there. Omits indices that only an initial snapshot
@@ -277,7 +279,7 @@ class History:
         """(client, serial) → (index, event) of the command's first execution."""
         self.answers: dict[tuple[str, int], Answered] = {}
         """(client, serial) → the first result sent to the client."""
-        self.asked: dict[str, Asked] = {}
+        self.reads: dict[str, ReadRequest] = {}
         """Client → its latest read."""
         self.injected = 0
         """The event number of the latest `inject` command."""
@@ -292,7 +294,7 @@ class History:
         """Return a node's record, creating one with an empty configuration if the node is new."""
         node = self.nodes.get(node_id)
         if node is None:
-            node = self.nodes[node_id] = NodeHistory(NOBODY)
+            node = self.nodes[node_id] = NodeHistory(EMPTY_CONFIGURATION)
         return node
 
     def first_commitment(self, index: int) -> tuple[int, int, str, int] | None:
@@ -415,17 +417,17 @@ class History:
         node.appended = [durable.seq] * len(after)
         node.safe = durable.last_index
 
-    def mark(self) -> Mark:
+    def mark(self) -> HistorySnapshot:
         """Return a cheap snapshot of the history. The prefix table stays shared."""
-        return Mark(
-            tuple((table := getattr(self, name), len(table)) for name in GROWING),
+        return HistorySnapshot(
+            tuple((table := getattr(self, name), len(table)) for name in APPEND_ONLY),
             {node_id: node.mark() for node_id, node in self.nodes.items()},
             self.prefixes,
             self.initial,
             self.latest_term,
             self.last_committed,
             self.injected,
-            self.asked.copy(),
+            self.reads.copy(),
         )
 
     def copy(self) -> History:

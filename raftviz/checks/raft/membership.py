@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 
 from raftviz.checks.common.base import Expectation, Property, Violation
 from raftviz.checks.common.prefixes import Configuration
-from raftviz.checks.common.rule import Data, Rule, broken
+from raftviz.checks.common.rule import Data, Rule, violation_of
 from raftviz.checks.raft.history import History
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Value
@@ -31,32 +31,32 @@ def one_change_at_a_time(history: History, event: Event, data: Data) -> Violatio
     """
     change = data["entry"].get("configuration")
     node = history.node(str(event.node))
-    if change is None or not node.leads:
+    if change is None or not node.is_leader:
         return None
     now = history.configuration(node)
     members, old = tuple(change["members"]), tuple(change["old"])
     index = data["index"]
     if now.index > node.commit_index:
         early = {"index": index, "first": now.index}
-        return broken(ONE_CHANGE_AT_A_TIME, event, now.seq, "broken.change.early", **early)
+        return violation_of(ONE_CHANGE_AT_A_TIME, event, now.seq, "broken.change.early", **early)
     if now.old or old:
-        wrong = _joint_step_is_wrong(now, members, old)
+        wrong = _joint_step_error(now, members, old)
     else:
         differ = sum(each not in members for each in now.members)
         differ += sum(each not in now.members for each in members)
         wrong = ("broken.change.many", {"count": differ}) if differ > 1 else None
     if wrong is not None:
-        key, facts = wrong
-        return broken(ONE_CHANGE_AT_A_TIME, event, now.seq, key, index=index, **facts)
+        key, params = wrong
+        return violation_of(ONE_CHANGE_AT_A_TIME, event, now.seq, key, index=index, **params)
     known = min(node.commit_index, node.last_index)  # Clamped in case of another violation.
     committed = history.prefixes.term(history.prefix(node, known))
     if not (now.old or old) and committed != node.term:
         own = {"index": index, "term": node.term}
-        return broken(ONE_CHANGE_AT_A_TIME, event, node.role_seq, "broken.change.term", **own)
+        return violation_of(ONE_CHANGE_AT_A_TIME, event, node.role_seq, "broken.change.term", **own)
     return None
 
 
-def _joint_step_is_wrong(
+def _joint_step_error(
     now: Configuration, members: tuple[str, ...], old: tuple[str, ...]
 ) -> tuple[str, Mapping[str, Value]] | None:
     """Return the message key and parameters for an invalid joint consensus step, or None."""
@@ -81,7 +81,7 @@ def latest_configuration_is_obeyed(history: History, event: Event, data: Data) -
     if (latest.members, latest.old) == (tuple(data["members"]), tuple(data["old"])):
         return None
     taken = {"members": ", ".join(data["members"]), "names": ", ".join(latest.members)}
-    return broken(ONE_CHANGE_AT_A_TIME, event, latest.seq, "broken.members", **taken)
+    return violation_of(ONE_CHANGE_AT_A_TIME, event, latest.seq, "broken.members", **taken)
 
 
 RULES: Mapping[str, Sequence[Rule[History]]] = {

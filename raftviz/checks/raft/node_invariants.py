@@ -5,18 +5,18 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from raftviz.checks.common.base import Expectation, Property, Violation
-from raftviz.checks.common.rule import Data, Rule, broken
+from raftviz.checks.common.rule import Data, Rule, violation_of
 from raftviz.checks.raft.history import History
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import sentence
 
-TERMS_NEVER_FALL = Property(
+TERMS_NEVER_DECREASE = Property(
     "Terms never fall",
     Expectation.ALWAYS,
     "A server's current term only grows, across crashes too.",
     "Raft Fig. 2, State; §5.1",
 )
-ONE_VOTE_A_TERM = Property(
+ONE_VOTE_PER_TERM = Property(
     "One vote a term",
     Expectation.ALWAYS,
     "A server votes for at most one candidate in a term, across crashes too.",
@@ -36,13 +36,13 @@ ROLE_TRANSITIONS = Property(
 )
 
 PROPERTIES: Sequence[Property] = (
-    TERMS_NEVER_FALL,
-    ONE_VOTE_A_TERM,
+    TERMS_NEVER_DECREASE,
+    ONE_VOTE_PER_TERM,
     COMMIT_WITHIN_LOG,
     ROLE_TRANSITIONS,
 )
 
-BECOMES: Mapping[str, Sequence[str]] = {
+ALLOWED_TRANSITIONS: Mapping[str, Sequence[str]] = {
     "follower": ("precandidate", "candidate"),
     "precandidate": ("follower", "candidate"),
     "candidate": ("follower", "candidate", "precandidate", "leader"),
@@ -54,7 +54,7 @@ BECOMES: Mapping[str, Sequence[str]] = {
 def terms_only_grow(history: History, event: Event, data: Data) -> Violation | None:
     """Check that a term change does not decrease the node's term."""
     node = history.node(str(event.node))
-    return _term_is_now(data["to"], node.term, history, event)
+    return _check_min_term(data["to"], node.term, history, event)
 
 
 def terms_survive_crashes(history: History, event: Event, data: Data) -> Violation | None:
@@ -66,9 +66,9 @@ def terms_survive_crashes(history: History, event: Event, data: Data) -> Violati
         return None
     node = history.node(str(event.node))
     path = ("nodes", event.node, "term")
-    told = next((new for changed, _, new in event.changes if changed == path), None)
-    term = node.durable.term if told is None else told
-    return _term_is_now(term, node.shown_term, history, event)
+    new_term = next((new for changed, _, new in event.changes if changed == path), None)
+    term = node.durable.term if new_term is None else new_term
+    return _check_min_term(term, node.shown_term, history, event)
 
 
 def terms_on_disk_only_grow(history: History, event: Event, data: Data) -> Violation | None:
@@ -78,19 +78,21 @@ def terms_on_disk_only_grow(history: History, event: Event, data: Data) -> Viola
     if term >= node.durable.term:
         return None
     durable = node.durable
-    return broken(
-        TERMS_NEVER_FALL, event, durable.seq, "broken.term.disk", term=durable.term, later=term
+    return violation_of(
+        TERMS_NEVER_DECREASE, event, durable.seq, "broken.term.disk", term=durable.term, later=term
     )
 
 
-def _term_is_now(term: int, least: int, history: History, event: Event) -> Violation | None:
-    if term >= least:
+def _check_min_term(term: int, min_term: int, history: History, event: Event) -> Violation | None:
+    if term >= min_term:
         return None
     before = history.node(str(event.node)).term_seq
-    return broken(TERMS_NEVER_FALL, event, before, "broken.term", term=least, later=term)
+    return violation_of(
+        TERMS_NEVER_DECREASE, event, before, "broken.term", term=min_term, later=term
+    )
 
 
-def one_vote_a_term(history: History, event: Event, data: Data) -> Violation | None:
+def one_vote_per_term(history: History, event: Event, data: Data) -> Violation | None:
     """Check that a node grants its vote to only one candidate per term.
 
     A vote that was lost in a crash before it was persisted or sent does not count.
@@ -101,8 +103,14 @@ def one_vote_a_term(history: History, event: Event, data: Data) -> Violation | N
     first = history.votes.get((str(event.node), term))
     if first is None or first[0] == candidate:
         return None
-    return broken(
-        ONE_VOTE_A_TERM, event, first[1], "broken.vote", other=candidate, term=term, first=first[0]
+    return violation_of(
+        ONE_VOTE_PER_TERM,
+        event,
+        first[1],
+        "broken.vote",
+        other=candidate,
+        term=term,
+        first=first[0],
     )
 
 
@@ -111,11 +119,13 @@ def commit_index_grows_within_log(history: History, event: Event, data: Data) ->
     node = history.node(str(event.node))
     index = data["to"]
     if index < node.commit_index:
-        fell = {"index": node.commit_index, "later": index}
-        return broken(COMMIT_WITHIN_LOG, event, node.commit_seq, "broken.commit.fell", **fell)
+        decrease = {"index": node.commit_index, "later": index}
+        return violation_of(
+            COMMIT_WITHIN_LOG, event, node.commit_seq, "broken.commit.fell", **decrease
+        )
     if index > node.last_index:
         past = {"index": index, "last": node.last_index}
-        return broken(COMMIT_WITHIN_LOG, event, node.log_seq, "broken.commit.past", **past)
+        return violation_of(COMMIT_WITHIN_LOG, event, node.log_seq, "broken.commit.past", **past)
     return None
 
 
@@ -126,7 +136,9 @@ def own_committed_entries_stay(history: History, event: Event, data: Data) -> Vi
     if index > min(node.commit_index, node.last_index):
         return None
     removed = {"index": index, "last": node.commit_index}
-    return broken(COMMIT_WITHIN_LOG, event, node.commit_seq, "broken.commit.removed", **removed)
+    return violation_of(
+        COMMIT_WITHIN_LOG, event, node.commit_seq, "broken.commit.removed", **removed
+    )
 
 
 def applied_in_order(history: History, event: Event, data: Data) -> Violation | None:
@@ -135,10 +147,14 @@ def applied_in_order(history: History, event: Event, data: Data) -> Violation | 
     index = data["index"]
     if index > node.commit_index:
         early = {"index": index, "last": node.commit_index}
-        return broken(COMMIT_WITHIN_LOG, event, node.commit_seq, "broken.apply.early", **early)
+        return violation_of(
+            COMMIT_WITHIN_LOG, event, node.commit_seq, "broken.apply.early", **early
+        )
     if index != node.last_applied + 1:
         order = {"index": index, "last": node.last_applied}
-        return broken(COMMIT_WITHIN_LOG, event, node.applied_seq, "broken.apply.order", **order)
+        return violation_of(
+            COMMIT_WITHIN_LOG, event, node.applied_seq, "broken.apply.order", **order
+        )
     return None
 
 
@@ -153,9 +169,13 @@ def snapshots_cover_what_is_applied(history: History, event: Event, data: Data) 
     index = data["index"]
     upto = {"index": index, "last": node.last_applied}
     if event.kind == "snapshot_taken" and index > node.last_applied:
-        return broken(COMMIT_WITHIN_LOG, event, node.applied_seq, "broken.snapshot.early", **upto)
+        return violation_of(
+            COMMIT_WITHIN_LOG, event, node.applied_seq, "broken.snapshot.early", **upto
+        )
     if event.kind == "snapshot_installed" and index < node.last_applied:
-        return broken(COMMIT_WITHIN_LOG, event, node.applied_seq, "broken.snapshot.back", **upto)
+        return violation_of(
+            COMMIT_WITHIN_LOG, event, node.applied_seq, "broken.snapshot.back", **upto
+        )
     return None
 
 
@@ -163,16 +183,16 @@ def roles_follow_figure_4(history: History, event: Event, data: Data) -> Violati
     """Check that a role change is allowed by Raft Figure 4. A node may start in any role."""
     node = history.node(str(event.node))
     role = data["to"]
-    if role in BECOMES[node.role] or data.get("why") == "given":
+    if role in ALLOWED_TRANSITIONS[node.role] or data.get("why") == "given":
         return None
     was, into = sentence(f"role.{node.role}"), sentence(f"role.{role}")
-    return broken(ROLE_TRANSITIONS, event, node.role_seq, "broken.role", role=was, into=into)
+    return violation_of(ROLE_TRANSITIONS, event, node.role_seq, "broken.role", role=was, into=into)
 
 
 RULES: Mapping[str, Sequence[Rule[History]]] = {
     "role_changed": (roles_follow_figure_4,),
     "term_changed": (terms_only_grow,),
-    "voted": (one_vote_a_term,),
+    "voted": (one_vote_per_term,),
     "log_appended": (own_committed_entries_stay,),
     "log_truncated": (own_committed_entries_stay,),
     "commitIndex": (commit_index_grows_within_log,),

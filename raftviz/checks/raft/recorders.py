@@ -7,17 +7,17 @@ from typing import Any
 
 from raftviz.checks.common.prefixes import Configuration, EntryKey
 from raftviz.checks.common.rule import Data
-from raftviz.checks.raft.clients import says_result
+from raftviz.checks.raft.clients import carries_result
 from raftviz.checks.raft.history import (
     Answered,
     Applied,
-    Asked,
     Committed,
     Durable,
     Elected,
-    Fact,
     History,
     NodeHistory,
+    Observation,
+    ReadRequest,
 )
 from raftviz.engine.core.events import Event
 
@@ -39,11 +39,11 @@ def _role_changed(history: History, event: Event, data: Data) -> None:
     node_id = str(event.node)
     node = history.node(node_id)
     node.role, node.role_seq = data["to"], event.seq
-    if node.leads:
-        node.told = {}
+    if node.is_leader:
+        node.reported = {}
         term = data["term"]
-        stood = Elected(event.seq, node_id, node.last_prefix, node.last_index)
-        history.elected.setdefault(term, stood)
+        election = Elected(event.seq, node_id, node.last_prefix, node.last_index)
+        history.elected.setdefault(term, election)
         history.latest_term = max(history.latest_term, term)
     else:
         node.lease_seq = 0
@@ -71,10 +71,10 @@ def _log_appended(history: History, event: Event, data: Data) -> None:
     node = history.node(str(event.node))
     prefix = history.prefix_with(node, entry, event.seq)
     first = history.stored.setdefault(
-        (index, entry["term"]), Fact(event.seq, str(event.node), prefix)
+        (index, entry["term"]), Observation(event.seq, str(event.node), prefix)
     )
     if first.prefix != prefix:
-        history.strange[prefix] = None
+        history.conflicting[prefix] = None
     if index <= node.last_index:
         node.truncate(index - 1, event.seq)
     node.prefixes.append(prefix)
@@ -89,7 +89,7 @@ def _log_truncated(history: History, event: Event, data: Data) -> None:
 def _snapshot_taken(history: History, event: Event, data: Data) -> None:
     node, index = history.node(str(event.node)), data["index"]
     if node.base < index <= node.last_index:
-        node.rest_on(index, history.prefix(node, index), event.seq)
+        node.compact(index, history.prefix(node, index), event.seq)
     elif index > node.last_index:
         _start_from_snapshot(history, event, data)
 
@@ -114,7 +114,7 @@ def _start_from_snapshot(history: History, event: Event, data: Data) -> None:
     node.commit_index, node.commit_seq = max(node.commit_index, index), event.seq
     node.last_applied, node.applied_seq = index, event.seq
     node.diverged = False
-    history.stored.setdefault((index, term), Fact(event.seq, node_id, prefix))
+    history.stored.setdefault((index, term), Observation(event.seq, node_id, prefix))
     if index > history.last_committed:
         history.committed[index] = Committed(event.seq, node_id, prefix, term)
         history.last_committed = index
@@ -202,10 +202,10 @@ def _crashed(history: History, event: Event, data: Data) -> None:
         node.durable, node.safe, node.shown_term = Durable(event.seq), -1, 0
         node.initial = history.initial
     if event.kind == "crashed":
-        node.stands_still = 0
+        node.pause_count = 0
     path = ("nodes", node_id, "term")
-    told = next((new for changed, _, new in event.changes if changed == path), None)
-    term = node.durable.term if told is None else told
+    new_term = next((new for changed, _, new in event.changes if changed == path), None)
+    term = node.durable.term if new_term is None else new_term
     if term != node.term:
         node.term, node.term_seq = term, event.seq
     history.recover(node_id, event.seq)
@@ -213,27 +213,27 @@ def _crashed(history: History, event: Event, data: Data) -> None:
 
 def _disk_copied(history: History, event: Event, data: Data) -> None:
     node = history.node(str(event.node))
-    node.copied, node.copied_initial = node.durable, node.initial
+    node.backup, node.backup_initial = node.durable, node.initial
 
 
 def _disk_restored(history: History, event: Event, data: Data) -> None:
     """Reset a crashed node's record to its disk backup."""
     node_id = str(event.node)
     node = history.node(node_id)
-    node.durable, node.initial = node.copied._replace(seq=event.seq), node.copied_initial
+    node.durable, node.initial = node.backup._replace(seq=event.seq), node.backup_initial
     node.safe, node.shown_term = -1, node.durable.term
     node.term, node.term_seq = node.durable.term, event.seq
     history.recover(node_id, event.seq)
 
 
 def _paused(history: History, event: Event, data: Data) -> None:
-    history.node(str(event.node)).stands_still += 1
+    history.node(str(event.node)).pause_count += 1
 
 
 def _resumed(history: History, event: Event, data: Data) -> None:
     node = history.node(str(event.node))
-    node.stands_still = max(node.stands_still - 1, 0)
-    node.stood_until = event.time
+    node.pause_count = max(node.pause_count - 1, 0)
+    node.resumed_us = event.time
 
 
 def _lease_changed(history: History, event: Event, data: Data) -> None:
@@ -247,15 +247,15 @@ def _client_request(history: History, event: Event, data: Data) -> None:
     client, serial, request = data["client"], data["serial"], data["request"]
     if request["op"] != "read":
         return
-    before = history.asked.get(client)
+    before = history.reads.get(client)
     if before is None or before.serial != serial:
-        asked = Asked(serial, event.seq, history.last_committed, request.get("mode"))
-        history.asked[client] = asked
+        asked = ReadRequest(serial, event.seq, history.last_committed, request.get("mode"))
+        history.reads[client] = asked
 
 
 def _client_reply(history: History, event: Event, data: Data) -> None:
     command = (data["client"], data["serial"])
-    if command in history.executed and says_result(history, event, data):
+    if command in history.executed and carries_result(history, event, data):
         answer = Answered(event.seq, data["outcome"], data["value"])
         history.answers.setdefault(command, answer)
 

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from raftviz.checks.common.past import Past
+from raftviz.checks.common.past import BaseHistory
 from raftviz.checks.common.prefixes import EMPTY, UNKNOWN, EntryKey, Prefixes
 
 Zxid = tuple[int, int]
@@ -22,7 +22,7 @@ def zxid_of(entry: Mapping[str, Any]) -> Zxid:
     return entry["term"], entry["counter"]
 
 
-def shown(zxid: Zxid) -> str:
+def format_zxid(zxid: Zxid) -> str:
     """Format a zxid as epoch-counter, such as "2-1"."""
     return f"{zxid[0]}-{zxid[1]}"
 
@@ -32,7 +32,7 @@ def transaction_of(entry: Mapping[str, Any]) -> EntryKey:
     return repr({name: part for name, part in entry.items() if name != "index"})
 
 
-class Fact(NamedTuple):
+class Observation(NamedTuple):
     """A log prefix, with the event and node where it was observed."""
 
     seq: int
@@ -63,12 +63,12 @@ class Disk(NamedTuple):
     whole: bool = True
 
 
-NOTHING = Disk()
+EMPTY_DISK = Disk()
 """An empty disk."""
 
 
 @dataclass(slots=True)
-class Server:
+class NodeHistory:
     """The checker's record of one ZAB node."""
 
     epoch: int = 0
@@ -76,31 +76,31 @@ class Server:
     accepted: int = 0
     """The node's acceptedEpoch."""
     accepted_seq: int = 1
-    leads: bool = False
+    is_leader: bool = False
     prefix: int = EMPTY
     """The prefix id of the in-memory log."""
     delivered: int = EMPTY
     """The prefix id of the delivered transactions."""
-    disk: Disk = NOTHING
-    copied: Disk = NOTHING
+    disk: Disk = EMPTY_DISK
+    backup: Disk = EMPTY_DISK
     """The contents of the latest disk backup."""
-    told: dict[str, None] = field(default_factory=dict)
+    reported: dict[str, None] = field(default_factory=dict)
     """Properties that the node has violated, used to suppress repeated reports."""
 
 
-class History(Past):
+class History(BaseHistory):
     """The state of every node, and the past leaders, broadcasts and deliveries of a ZAB run."""
 
-    GROWING = (
+    APPEND_ONLY = (
         "broadcast", "committed", "delivered", "ends", "first", "leaders", "opened", "zxids",
     )  # fmt: skip
     SHARED = ("prefixes",)
-    __slots__ = (*GROWING, *SHARED)
+    __slots__ = (*APPEND_ONLY, *SHARED)
 
-    nodes: dict[str, Server]
+    nodes: dict[str, NodeHistory]
 
     def __init__(self, node_ids: Iterable[str]) -> None:
-        self.nodes = {node_id: Server() for node_id in node_ids}
+        self.nodes = {node_id: NodeHistory() for node_id in node_ids}
         self.prefixes = Prefixes()
         self.zxids: dict[int, Zxid] = {}
         """Prefix → the zxid of its last transaction."""
@@ -108,18 +108,18 @@ class History(Past):
         """Prefix → the event in which it first appeared."""
         self.ends: dict[Zxid, int] = {}
         """(epoch, index) → the first prefix that ended there."""
-        self.leaders: dict[int, Fact] = {}
+        self.leaders: dict[int, Observation] = {}
         """Epoch → the first leader established."""
-        self.opened: dict[int, Fact] = {}
+        self.opened: dict[int, Observation] = {}
         """Epoch → its first broadcast, with the prefix that the leader had delivered by then."""
-        self.broadcast: dict[Zxid, Fact] = {}
+        self.broadcast: dict[Zxid, Observation] = {}
         """Zxid → its first broadcast, with the prefix that ends with it."""
-        self.delivered: dict[int, Fact] = {}
+        self.delivered: dict[int, Observation] = {}
         """Index → the first prefix delivered up to that index."""
         self.committed: dict[int, Committed] = {}
 
     @property
-    def needed(self) -> int:
+    def quorum_size(self) -> int:
         """The number of nodes in a majority."""
         return len(self.nodes) // 2 + 1
 
@@ -138,7 +138,7 @@ class History(Past):
         found = self.committed.get(index)
         return found and (found.seq, self.prefixes.term(found.prefix), found.node, found.epoch)
 
-    def node(self, node_id: str) -> Server:
+    def node(self, node_id: str) -> NodeHistory:
         """Return the checker's record of a node."""
         return self.nodes[node_id]
 
@@ -157,7 +157,7 @@ class History(Past):
         self.first.setdefault(found, seq)
         return found
 
-    def ending(self, index: int, epoch: int) -> int:
+    def snapshot_prefix(self, index: int, epoch: int) -> int:
         """Return the prefix id for a snapshot whose last transaction has this index and epoch."""
         found = self.ends.get((epoch, index))
         return self.prefixes.seal(index, epoch) if found is None else found
@@ -170,7 +170,7 @@ class History(Past):
             prefix = self.prefixes.parent(prefix)
         return found[::-1]
 
-    def holds(self, prefix: int, part: int) -> bool:
+    def starts_with(self, prefix: int, part: int) -> bool:
         """Return whether `prefix` starts with `part`. The contents of initial snapshots always match."""
         held = self.prefixes.at(prefix, self.index(part))
         covered = held == UNKNOWN and bool(self.prefixes.sealed)

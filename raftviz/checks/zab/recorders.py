@@ -5,19 +5,27 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 from raftviz.checks.common.rule import Data
-from raftviz.checks.zab.history import NOTHING, Committed, Disk, Fact, History, Server, zxid_of
+from raftviz.checks.zab.history import (
+    EMPTY_DISK,
+    Committed,
+    Disk,
+    History,
+    NodeHistory,
+    Observation,
+    zxid_of,
+)
 from raftviz.engine.core.events import Event
 
 
 def _role_changed(history: History, event: Event, data: Data) -> None:
-    server = history.node(str(event.node))
-    server.leads = data["to"] == "leader"
-    if server.leads:
-        history.leaders.setdefault(data["term"], _fact(event, server.prefix))
+    node = history.node(str(event.node))
+    node.is_leader = data["to"] == "leader"
+    if node.is_leader:
+        history.leaders.setdefault(data["term"], _observation(event, node.prefix))
 
 
-def _fact(event: Event, prefix: int) -> Fact:
-    return Fact(event.seq, str(event.node), prefix)
+def _observation(event: Event, prefix: int) -> Observation:
+    return Observation(event.seq, str(event.node), prefix)
 
 
 def _term_changed(history: History, event: Event, data: Data) -> None:
@@ -25,8 +33,8 @@ def _term_changed(history: History, event: Event, data: Data) -> None:
 
 
 def _epoch_accepted(history: History, event: Event, data: Data) -> None:
-    server = history.node(str(event.node))
-    server.accepted, server.accepted_seq = data["to"], event.seq
+    node = history.node(str(event.node))
+    node.accepted, node.accepted_seq = data["to"], event.seq
 
 
 # Logs.
@@ -34,18 +42,18 @@ def _epoch_accepted(history: History, event: Event, data: Data) -> None:
 
 def _log_appended(history: History, event: Event, data: Data) -> None:
     """Record an appended transaction. The first node to append it counts as its broadcaster."""
-    server, entry = history.node(str(event.node)), data["entry"]
+    node, entry = history.node(str(event.node)), data["entry"]
     zxid = zxid_of(entry)
-    server.prefix = history.extended(server.prefix, entry, event.seq)
-    history.ends.setdefault((entry["term"], entry["index"]), server.prefix)
-    history.broadcast.setdefault(zxid, _fact(event, server.prefix))
-    if server.leads and zxid[0] == server.epoch:
-        history.opened.setdefault(zxid[0], _fact(event, server.delivered))
+    node.prefix = history.extended(node.prefix, entry, event.seq)
+    history.ends.setdefault((entry["term"], entry["index"]), node.prefix)
+    history.broadcast.setdefault(zxid, _observation(event, node.prefix))
+    if node.is_leader and zxid[0] == node.epoch:
+        history.opened.setdefault(zxid[0], _observation(event, node.delivered))
 
 
 def _log_truncated(history: History, event: Event, data: Data) -> None:
-    server = history.node(str(event.node))
-    server.prefix = history.prefixes.at(server.prefix, data["from"] - 1)
+    node = history.node(str(event.node))
+    node.prefix = history.prefixes.at(node.prefix, data["from"] - 1)
 
 
 def _snapshot_taken(history: History, event: Event, data: Data) -> None:
@@ -55,75 +63,75 @@ def _snapshot_taken(history: History, event: Event, data: Data) -> None:
 
 
 def _snapshot_installed(history: History, event: Event, data: Data) -> None:
-    server = history.node(str(event.node))
-    covered = history.ending(data["index"], data["term"])
+    node = history.node(str(event.node))
+    covered = history.snapshot_prefix(data["index"], data["term"])
     history.ends.setdefault((data["term"], data["index"]), covered)
-    server.prefix = covered
-    _deliver(history, event, server, covered)
+    node.prefix = covered
+    _deliver(history, event, node, covered)
 
 
 # Committing and delivering.
 
 
 def _commit_index_changed(history: History, event: Event, data: Data) -> None:
-    server = history.node(str(event.node))
-    upto = history.prefixes.at(server.prefix, data["to"])
+    node = history.node(str(event.node))
+    upto = history.prefixes.at(node.prefix, data["to"])
     for index, prefix in history.parts(upto, history.last_committed):
-        known = Committed(event.seq, str(event.node), prefix, server.epoch)
+        known = Committed(event.seq, str(event.node), prefix, node.epoch)
         history.committed[index] = known
     if data.get("why") == "given":
-        _deliver(history, event, server, upto)
+        _deliver(history, event, node, upto)
 
 
 def _applied(history: History, event: Event, data: Data) -> None:
-    server = history.node(str(event.node))
-    upto = history.extended(server.delivered, data["entry"], event.seq)
-    _deliver(history, event, server, upto)
+    node = history.node(str(event.node))
+    upto = history.extended(node.delivered, data["entry"], event.seq)
+    _deliver(history, event, node, upto)
 
 
-def _deliver(history: History, event: Event, server: Server, upto: int) -> None:
-    server.delivered = upto
+def _deliver(history: History, event: Event, node: NodeHistory, upto: int) -> None:
+    node.delivered = upto
     for index, prefix in history.parts(upto, history.last_delivered):
-        history.delivered[index] = _fact(event, prefix)
+        history.delivered[index] = _observation(event, prefix)
 
 
 # Disks and crashes.
 
 
 def _persisted(history: History, event: Event, data: Data) -> None:
-    server = history.node(str(event.node))
-    prefix = history.prefixes.parent(server.prefix) if "leftOut" in data else server.prefix
+    node = history.node(str(event.node))
+    prefix = history.prefixes.parent(node.prefix) if "leftOut" in data else node.prefix
     whole = data["lastIndex"] == history.index(prefix)
-    server.disk = Disk(
+    node.disk = Disk(
         event.seq, data["term"], data["acceptedEpoch"], prefix, data["snapshotIndex"], whole
     )
 
 
 def _crashed(history: History, event: Event, data: Data) -> None:
-    server = history.node(str(event.node))
+    node = history.node(str(event.node))
     if data.get("wiped"):
-        server.disk = NOTHING._replace(seq=event.seq)
-    _start_from_disk(history, event, server)
+        node.disk = EMPTY_DISK._replace(seq=event.seq)
+    _start_from_disk(history, event, node)
 
 
 def _disk_copied(history: History, event: Event, data: Data) -> None:
-    server = history.node(str(event.node))
-    server.copied = server.disk
+    node = history.node(str(event.node))
+    node.backup = node.disk
 
 
 def _disk_restored(history: History, event: Event, data: Data) -> None:
-    server = history.node(str(event.node))
-    server.disk = server.copied._replace(seq=event.seq)
-    _start_from_disk(history, event, server)
+    node = history.node(str(event.node))
+    node.disk = node.backup._replace(seq=event.seq)
+    _start_from_disk(history, event, node)
 
 
-def _start_from_disk(history: History, event: Event, server: Server) -> None:
+def _start_from_disk(history: History, event: Event, node: NodeHistory) -> None:
     """Reset a node's record to its persisted state, with only its snapshot delivered."""
-    disk = server.disk
-    server.leads = False
-    server.epoch, server.accepted, server.accepted_seq = disk.epoch, disk.accepted, event.seq
-    server.prefix = disk.prefix
-    server.delivered = history.prefixes.at(disk.prefix, disk.base)
+    disk = node.disk
+    node.is_leader = False
+    node.epoch, node.accepted, node.accepted_seq = disk.epoch, disk.accepted, event.seq
+    node.prefix = disk.prefix
+    node.delivered = history.prefixes.at(disk.prefix, disk.base)
 
 
 RECORDERS: Mapping[str, Callable[[History, Event, Data], None]] = {

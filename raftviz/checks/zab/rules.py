@@ -10,9 +10,9 @@ from collections.abc import Callable, Mapping, Sequence
 
 from raftviz.checks.common.base import Expectation, Property, Violation
 from raftviz.checks.common.prefixes import EMPTY, UNKNOWN
-from raftviz.checks.common.rule import Data, broken
-from raftviz.checks.zab.history import History, shown, transaction_of, zxid_of
-from raftviz.engine.core.events import Event, Flight
+from raftviz.checks.common.rule import Data, violation_of
+from raftviz.checks.zab.history import History, format_zxid, transaction_of, zxid_of
+from raftviz.engine.core.events import Event, InFlightMessage
 
 LEADERSHIP = Property(
     "Leadership",
@@ -83,13 +83,15 @@ PROPERTIES: Sequence[Property] = (
 )
 
 
-def one_leader_an_epoch(history: History, event: Event, data: Data) -> Violation | None:
+def one_leader_per_epoch(history: History, event: Event, data: Data) -> Violation | None:
     """Check that a new leader is the only one established in its epoch."""
     first = history.leaders.get(data["term"])
     if data["to"] != "leader" or first is None or first.node == event.node:
         return None
     epoch, other = data["term"], first.node
-    return broken(LEADERSHIP, event, first.seq, "broken.zab.leadership", epoch=epoch, other=other)
+    return violation_of(
+        LEADERSHIP, event, first.seq, "broken.zab.leadership", epoch=epoch, other=other
+    )
 
 
 def was_broadcast(history: History, event: Event, data: Data) -> Violation | None:
@@ -99,17 +101,17 @@ def was_broadcast(history: History, event: Event, data: Data) -> Violation | Non
     """
     if data.get("why") == "given":
         return None
-    server, entry = history.node(str(event.node)), data["entry"]
+    node, entry = history.node(str(event.node)), data["entry"]
     zxid = zxid_of(entry)
     first = history.broadcast.get(zxid)
     if first is None:
-        if event.kind == "log_appended" and server.leads and server.epoch == zxid[0]:
+        if event.kind == "log_appended" and node.is_leader and node.epoch == zxid[0]:
             return None
-        return broken(INTEGRITY, event, 1, "broken.zab.nobody", zxid=shown(zxid))
+        return violation_of(INTEGRITY, event, 1, "broken.zab.nobody", zxid=format_zxid(zxid))
     if history.prefixes.key(first.prefix) == transaction_of(entry):
         return None
-    return broken(
-        INTEGRITY, event, first.seq, "broken.zab.other", zxid=shown(zxid), other=first.node
+    return violation_of(
+        INTEGRITY, event, first.seq, "broken.zab.other", zxid=format_zxid(zxid), other=first.node
     )
 
 
@@ -119,8 +121,8 @@ def epochs_never_go_back(history: History, event: Event, data: Data) -> Violatio
     last = history.prefixes.term(prefix)
     if entry["term"] >= last:
         return None
-    seq, zxid = history.first.get(prefix, 1), shown(zxid_of(entry))
-    return broken(GLOBAL_ORDER, event, seq, "broken.zab.global", zxid=zxid, epoch=last)
+    seq, zxid = history.first.get(prefix, 1), format_zxid(zxid_of(entry))
+    return violation_of(GLOBAL_ORDER, event, seq, "broken.zab.global", zxid=zxid, epoch=last)
 
 
 def leader_has_delivered_the_past(history: History, event: Event, data: Data) -> Violation | None:
@@ -129,14 +131,14 @@ def leader_has_delivered_the_past(history: History, event: Event, data: Data) ->
     Only transactions that some node has delivered count (Primary integrity).
     """
     leader, epoch = history.node(str(event.node)), data["entry"]["term"]
-    if not leader.leads or epoch in history.opened or data.get("why") == "given":
+    if not leader.is_leader or epoch in history.opened or data.get("why") == "given":
         return None
     last = history.last_delivered
     while (known := history.delivered.get(last)) and history.prefixes.term(known.prefix) >= epoch:
         last -= 1  # An old leader need not know about later epochs.
     if known is None or history.index(leader.delivered) >= last:
         return None
-    return broken(
+    return violation_of(
         PRIMARY_INTEGRITY,
         event,
         known.seq,
@@ -157,12 +159,12 @@ def later_leaders_had_delivered_it(history: History, event: Event, data: Data) -
         return None
     for epoch, opened in history.opened.items():
         if epoch > zxid[0] and history.index(opened.prefix) < index:
-            return broken(
+            return violation_of(
                 PRIMARY_INTEGRITY,
                 event,
                 opened.seq,
                 "broken.zab.late",
-                zxid=shown(zxid),
+                zxid=format_zxid(zxid),
                 epoch=epoch,
                 other=opened.node,
             )
@@ -177,10 +179,12 @@ def delivers_as_broadcast(history: History, event: Event, data: Data) -> Violati
         return None
     if counter == (before[1] + 1 if before[0] == epoch else 1):
         return None
-    zxid, seq = shown((epoch, counter)), history.first.get(delivered, 1)
+    zxid, seq = format_zxid((epoch, counter)), history.first.get(delivered, 1)
     if delivered == EMPTY:
-        return broken(LOCAL_ORDER, event, seq, "broken.zab.local.first", zxid=zxid)
-    return broken(LOCAL_ORDER, event, seq, "broken.zab.local", zxid=zxid, last=shown(before))
+        return violation_of(LOCAL_ORDER, event, seq, "broken.zab.local.first", zxid=zxid)
+    return violation_of(
+        LOCAL_ORDER, event, seq, "broken.zab.local", zxid=zxid, last=format_zxid(before)
+    )
 
 
 def delivers_the_same(history: History, event: Event, data: Data) -> Violation | None:
@@ -190,65 +194,67 @@ def delivers_the_same(history: History, event: Event, data: Data) -> Violation |
     now = history.extended(history.node(str(event.node)).delivered, entry, event.seq)
     if first is None or first.prefix == now:
         return None
-    return broken(
+    return violation_of(
         TOTAL_ORDER,
         event,
         first.seq,
         "broken.zab.order",
-        zxid=shown(zxid_of(entry)),
+        zxid=format_zxid(zxid_of(entry)),
         index=index,
     )
 
 
-def takes_nothing_of_old_epochs(history: History, event: Event, data: Data) -> Violation | None:
+def rejects_old_epochs(history: History, event: Event, data: Data) -> Violation | None:
     """Check that a follower stores no proposal from an old epoch after accepting a newer one."""
-    server = history.node(str(event.node))
-    if data.get("why") != "proposal" or server.accepted <= server.epoch:
+    node = history.node(str(event.node))
+    if data.get("why") != "proposal" or node.accepted <= node.epoch:
         return None
-    seq, accepted = server.accepted_seq, server.accepted
-    return broken(
-        OLD_EPOCHS, event, seq, "broken.zab.closed", epoch=server.epoch, accepted=accepted
+    seq, accepted = node.accepted_seq, node.accepted
+    return violation_of(
+        OLD_EPOCHS, event, seq, "broken.zab.closed", epoch=node.epoch, accepted=accepted
     )
 
 
 def committed_is_stored(history: History, event: Event, data: Data) -> Violation | None:
     """Check that a majority has persisted a transaction when it is first committed."""
-    index, server = data["to"], history.node(str(event.node))
+    index, node = data["to"], history.node(str(event.node))
     if index <= history.last_committed or data.get("why") == "given":
         return None
-    prefix = history.prefixes.at(server.prefix, index)
-    holders = sum(history.holds(each.disk.prefix, prefix) for each in history.nodes.values())
-    if holders >= history.needed or prefix == UNKNOWN:
+    prefix = history.prefixes.at(node.prefix, index)
+    holders = sum(history.starts_with(each.disk.prefix, prefix) for each in history.nodes.values())
+    if holders >= history.quorum_size or prefix == UNKNOWN:
         return None
     seq = history.first.get(prefix, 1)
-    return broken(STORED, event, seq, "broken.zab.stored", index=index, count=holders)
+    return violation_of(STORED, event, seq, "broken.zab.stored", index=index, count=holders)
 
 
-def acknowledges_what_is_stored(history: History, event: Event, flight: Flight) -> Violation | None:
+def acknowledges_what_is_stored(
+    history: History, event: Event, flight: InFlightMessage
+) -> Violation | None:
     """Check that a node has persisted the epoch and transactions that its reply acknowledges.
 
     Each node is reported only once.
     """
-    message, server = flight.message, history.node(flight.source)
-    if not message.REPLY or ACKNOWLEDGED.name in server.told:
+    message, node = flight.message, history.node(flight.source)
+    if not message.REPLY or ACKNOWLEDGED.name in node.reported:
         return None
-    disk = server.disk
+    disk = node.disk
     epoch = disk.accepted if message.TYPE == "LeaderInfo" else disk.epoch
     if message.term > epoch:
-        return broken(ACKNOWLEDGED, event, disk.seq, "broken.zab.epoch", epoch=message.term)
+        return violation_of(ACKNOWLEDGED, event, disk.seq, "broken.zab.epoch", epoch=message.term)
     index = message.fields().get("matchIndex", 0)
     if index > history.index(disk.prefix) or not disk.whole:
-        return broken(ACKNOWLEDGED, event, disk.seq, "broken.zab.acknowledged", index=index)
+        return violation_of(ACKNOWLEDGED, event, disk.seq, "broken.zab.acknowledged", index=index)
     return None
 
 
 RULES: Mapping[str, Sequence[Callable[[History, Event, Data], Violation | None]]] = {
-    "role_changed": (one_leader_an_epoch,),
+    "role_changed": (one_leader_per_epoch,),
     "log_appended": (
         was_broadcast,
         epochs_never_go_back,
         leader_has_delivered_the_past,
-        takes_nothing_of_old_epochs,
+        rejects_old_epochs,
     ),
     "commitIndex": (committed_is_stored,),
     "applied": (

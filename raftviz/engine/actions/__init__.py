@@ -11,7 +11,7 @@ from typing import Any
 
 from raftviz.engine.actions import clients, disks, duel, messages, network, options, timers
 from raftviz.engine.actions import nodes as node_actions
-from raftviz.engine.actions.guards import known
+from raftviz.engine.actions.guards import require_node
 from raftviz.engine.core import loop
 from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.cluster import Cluster
@@ -38,17 +38,17 @@ def step(cluster: Cluster, count: int, cause: int) -> None:
     for done in range(count):
         if not loop.run_next(cluster):
             raise ScriptError(
-                kind=f"step.{_nothing_pending(cluster)}",
+                kind=f"step.{_idle_reason(cluster)}",
                 where="step",
                 done=str(done),
                 of=str(count),
             )
 
 
-def _nothing_pending(cluster: Cluster) -> str:
+def _idle_reason(cluster: Cluster) -> str:
     """Return why nothing is scheduled: "manual" if timers await a command, otherwise "quiet"."""
-    by_hand = [key for key, timer in cluster.timers.items() if timer.due_us is None]
-    armed = any(isinstance(key, tuple) and not cluster.stands_still(key[0]) for key in by_hand)
+    manual = [key for key, timer in cluster.timers.items() if timer.due_us is None]
+    armed = any(isinstance(key, tuple) and not cluster.is_suspended(key[0]) for key in manual)
     return "manual" if armed else "quiet"
 
 
@@ -64,44 +64,44 @@ def advance(cluster: Cluster, ms: float, cause: int) -> None:
     run_to(cluster, cluster.now_us + from_ms(ms))
 
 
-def run_until(cluster: Cluster, wanted: dict[str, Any], cause: int) -> None:
-    """Advance virtual time until all conditions in `wanted` hold.
+def run_until(cluster: Cluster, conditions: dict[str, Any], cause: int) -> None:
+    """Advance virtual time until all conditions in `conditions` hold.
 
     Raise ScriptError if the time limit is reached or nothing is left to run.
     """
-    _check_wanted(cluster, wanted)
-    within_ms = wanted.get("within", DEFAULT_WITHIN_MS)
+    _validate_conditions(cluster, conditions)
+    within_ms = conditions.get("within", DEFAULT_WITHIN_MS)
     end = cluster.now_us + from_ms(within_ms)
-    led = _leading(cluster)
-    while not _holds(cluster, wanted, led):
-        due = cluster.agenda.next_time()
+    previous_leaders = _current_leaders(cluster)
+    while not _conditions_hold(cluster, conditions, previous_leaders):
+        due = cluster.scheduler.next_time()
         if due is None:
             raise ScriptError(
-                kind=f"until.{_nothing_pending(cluster)}",
+                kind=f"until.{_idle_reason(cluster)}",
                 where="run_until",
-                wanted=_phrases(wanted),
+                wanted=_describe_conditions(conditions),
             )
         if due > end:
             raise ScriptError(
                 kind="until.late",
                 where="run_until",
-                wanted=_phrases(wanted),
+                wanted=_describe_conditions(conditions),
                 within=f"{within_ms:g}",
             )
         loop.run_next(cluster)
 
 
-def _check_wanted(cluster: Cluster, wanted: dict[str, Any]) -> None:
-    if wanted.keys() == {"within"}:
+def _validate_conditions(cluster: Cluster, conditions: dict[str, Any]) -> None:
+    if conditions.keys() == {"within"}:
         raise CommandError(
             kind="until.nothing",
             where="run_until",
             known=["leader", "elected", "committed", "state", "quiet"],
         )
-    if isinstance(wanted.get("leader"), str):
-        known(cluster, wanted["leader"], "run_until.leader")
-    for node_id, role in wanted.get("state", {}).items():
-        known(cluster, node_id, "run_until.state")
+    if isinstance(conditions.get("leader"), str):
+        require_node(cluster, conditions["leader"], "run_until.leader")
+    for node_id, role in conditions.get("state", {}).items():
+        require_node(cluster, node_id, "run_until.state")
         roles = cluster.protocol.role_names
         if role not in roles:
             raise CommandError(
@@ -112,16 +112,16 @@ def _check_wanted(cluster: Cluster, wanted: dict[str, Any]) -> None:
             )
 
 
-def _phrases(wanted: dict[str, Any]) -> list[Part]:
-    roles = wanted.get("state", {})
+def _describe_conditions(conditions: dict[str, Any]) -> list[Part]:
+    roles = conditions.get("state", {})
     return [
         Part(f"wanted.{name}{'.any' if value is True else ''}", value=str(value))
-        for name, value in wanted.items()
+        for name, value in conditions.items()
         if name not in ("within", "state")
     ] + [Part("wanted.state", node=node_id, value=role) for node_id, role in roles.items()]
 
 
-def _leading(cluster: Cluster) -> dict[NodeId, int]:
+def _current_leaders(cluster: Cluster) -> dict[NodeId, int]:
     """Return the running leaders and their terms. A partitioned cluster can have several."""
     rules, nodes = cluster.rules, cluster.nodes
     return {
@@ -131,29 +131,31 @@ def _leading(cluster: Cluster) -> dict[NodeId, int]:
     }
 
 
-def _holds(cluster: Cluster, wanted: dict[str, Any], led: dict[NodeId, int]) -> bool:
-    """Return whether all `run_until` conditions hold. `led` has the leaders from before the command."""
+def _conditions_hold(
+    cluster: Cluster, conditions: dict[str, Any], previous_leaders: dict[NodeId, int]
+) -> bool:
+    """Return whether all `run_until` conditions hold. `previous_leaders` has the leaders from before the command."""
     rules, nodes = cluster.rules, cluster.nodes
     up = [node for node in cluster.node_ids if not cluster.crashed[node]]
-    leaders = _leading(cluster)
-    leader = wanted.get("leader")
+    leaders = _current_leaders(cluster)
+    leader = conditions.get("leader")
     if (leader is True and not leaders) or (isinstance(leader, str) and leader not in leaders):
         return False
-    if wanted.get("elected") and leaders.items() <= led.items():
+    if conditions.get("elected") and leaders.items() <= previous_leaders.items():
         return False
-    index = wanted.get("committed")
+    index = conditions.get("committed")
     if index is not None and all(rules.commit_index(nodes[node].state) < index for node in up):
         return False
-    for node_id, role in wanted.get("state", {}).items():
+    for node_id, role in conditions.get("state", {}).items():
         if node_id not in up or rules.role(nodes[node_id].state) != role:
             return False
-    return not (wanted.get("quiet") and loop.on_its_way(cluster))
+    return not (conditions.get("quiet") and loop.has_pending_traffic(cluster))
 
 
 def check(cluster: Cluster, name: str, cause: int) -> None:
     """Run a check that needs the whole run, such as linearizability of the client history."""
-    assert cluster.judge is not None
-    cluster.judge(name, cause)
+    assert cluster.run_check is not None
+    cluster.run_check(name, cause)
     cluster.boundary()
 
 

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from raftviz.engine.actions import nodes
-from raftviz.engine.actions.guards import known
+from raftviz.engine.actions.guards import require_node
 from raftviz.engine.core.cluster import Cluster
 from raftviz.errors import CommandError
 from raftviz.protocols.base import NodeId
@@ -14,7 +14,7 @@ from raftviz.protocols.base import NodeId
 
 def backup(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     """Save a copy of a node's disk, like a backup or a virtual machine snapshot."""
-    known(cluster, node_id, "backup")
+    require_node(cluster, node_id, "backup")
     before = None
     if node_id in cluster.backups:
         before = cluster.rules.disk_view(cluster.backups[node_id])
@@ -31,7 +31,7 @@ def restore(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     Everything written since the backup is lost, including votes and acknowledged entries that other
     nodes rely on (Raft Fig. 2, State).
     """
-    known(cluster, node_id, "restore")
+    require_node(cluster, node_id, "restore")
     if node_id not in cluster.backups:
         raise CommandError(
             kind="backup",
@@ -39,7 +39,7 @@ def restore(cluster: Cluster, node_id: NodeId, cause: int) -> None:
             node=node_id,
         )
     if not cluster.crashed[node_id]:
-        nodes.go_down(cluster, node_id, cause)
+        nodes.stop_node(cluster, node_id, cause)
     durable = cluster.backups[node_id]
     cluster.disks[node_id] = durable
     old_disk, disk = cluster.disk_views[node_id], cluster.rules.disk_view(durable)

@@ -9,10 +9,10 @@ from collections.abc import Callable
 from typing import Any
 
 from raftviz.engine.actions import clients, messages
-from raftviz.engine.actions.guards import running
+from raftviz.engine.actions.guards import require_running
 from raftviz.engine.actions.timers import fire_timer
 from raftviz.engine.core.cluster import Cluster
-from raftviz.engine.core.events import Flight
+from raftviz.engine.core.events import InFlightMessage
 from raftviz.engine.core.loop import run_next_message
 from raftviz.errors import CommandError
 from raftviz.protocols.base import NodeId
@@ -31,31 +31,31 @@ def duel(cluster: Cluster, nodes: list[NodeId], cause: int) -> None:
     left unopposed.
     """
     for node in nodes:
-        running(cluster, node, "duel")
+        require_running(cluster, node, "duel")
     if nodes[0] == nodes[1]:
         raise CommandError(kind="duel.alone", where="duel", node=nodes[0])
     last_turn = cluster.next_message
     for turn in range(TURNS):
         node, other = nodes if turn % 2 == 0 else reversed(nodes)
-        _slow_down(cluster, _sent(cluster, other, Purpose.TELLS, last_turn), cause)
+        _slow_down(cluster, _sent(cluster, other, Purpose.REPLICATE, last_turn), cause)
         last_turn = cluster.next_message
         if (node, ELECTION) in cluster.timers:
             fire_timer(cluster, node, ELECTION, cause, "duel")
-        elif turn < len(CLIENTS) and not _leads(cluster, node):
+        elif turn < len(CLIENTS) and not _is_leader(cluster, node):
             client = CLIENTS[turn]
-            wish = {"key": "winner", "value": client, "to": node, "client": client}
-            clients.ACTIONS["write"](cluster, wish, cause)
-            if not _sent(cluster, node, Purpose.ASKS, last_turn):
+            request = {"key": "winner", "value": client, "to": node, "client": client}
+            clients.ACTIONS["write"](cluster, request, cause)
+            if not _sent(cluster, node, Purpose.CAMPAIGN, last_turn):
                 raise CommandError(kind="duel.over", where="duel", node=node)
-        while not _sent(cluster, node, Purpose.TELLS, last_turn) and run_next_message(cluster):
+        while not _sent(cluster, node, Purpose.REPLICATE, last_turn) and run_next_message(cluster):
             pass
 
 
-def _leads(cluster: Cluster, node: NodeId) -> bool:
+def _is_leader(cluster: Cluster, node: NodeId) -> bool:
     return cluster.rules.role(cluster.nodes[node].state) == LEADER
 
 
-def _sent(cluster: Cluster, node: NodeId, purpose: Purpose, since: int) -> list[Flight]:
+def _sent(cluster: Cluster, node: NodeId, purpose: Purpose, since: int) -> list[InFlightMessage]:
     """Return a node's in-flight requests with the given purpose and an id of at least `since`."""
     return [
         flight
@@ -67,11 +67,14 @@ def _sent(cluster: Cluster, node: NodeId, purpose: Purpose, since: int) -> list[
     ]
 
 
-def _slow_down(cluster: Cluster, flights: list[Flight], cause: int) -> None:
+def _slow_down(cluster: Cluster, flights: list[InFlightMessage], cause: int) -> None:
     """Delay the given messages by the longest possible round-trip time."""
     for flight in flights:
-        later = {"messages": {"id": flight.id}, "by": cluster.network.slowest_us() * 2 / 1000}
-        messages.delay(cluster, later, cause)
+        argument = {
+            "messages": {"id": flight.id},
+            "by": cluster.network.max_latency_us() * 2 / 1000,
+        }
+        messages.delay(cluster, argument, cause)
 
 
 ACTIONS: dict[str, Callable[[Cluster, Any, int], None]] = {"duel": duel}

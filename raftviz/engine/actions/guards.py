@@ -9,7 +9,7 @@ from raftviz.errors import CommandError, meant, named, shown
 from raftviz.protocols.base import NodeId
 
 
-def known(cluster: Cluster, node_id: NodeId, where: str) -> NodeId:
+def require_node(cluster: Cluster, node_id: NodeId, where: str) -> NodeId:
     """Return `node_id` if the node exists. Raise CommandError otherwise."""
     if node_id not in cluster.nodes:
         raise CommandError(
@@ -21,12 +21,12 @@ def known(cluster: Cluster, node_id: NodeId, where: str) -> NodeId:
     return node_id
 
 
-def running(cluster: Cluster, node_id: NodeId, where: str) -> NodeId:
+def require_running(cluster: Cluster, node_id: NodeId, where: str) -> NodeId:
     """Return `node_id` if the node is running.
 
     Raise CommandError if it is unknown, crashed, paused or blocked on its disk.
     """
-    known(cluster, node_id, where)
+    require_node(cluster, node_id, where)
     if cluster.crashed[node_id]:
         raise CommandError(
             kind="down",
@@ -48,7 +48,7 @@ def running(cluster: Cluster, node_id: NodeId, where: str) -> NodeId:
     return node_id
 
 
-def has(cluster: Cluster, name: str, known: Sequence[str], where: str) -> str:
+def require_supported(cluster: Cluster, name: str, known: Sequence[str], where: str) -> str:
     """Return `name` if it is in `known`. Otherwise raise CommandError: the protocol lacks it."""
     if name not in known:
         raise CommandError(
@@ -61,6 +61,8 @@ def has(cluster: Cluster, name: str, known: Sequence[str], where: str) -> str:
     return name
 
 
-def obeys(cluster: Cluster, order: str) -> None:
+def require_admin_command(cluster: Cluster, order: str) -> None:
     """Raise CommandError unless the protocol supports the administrative command `order`."""
-    has(cluster, order, [order] if order in cluster.protocol.orders else [], order)
+    require_supported(
+        cluster, order, [order] if order in cluster.protocol.admin_commands else [], order
+    )

@@ -10,59 +10,59 @@ from raftviz.engine.core.commands import COMMANDS, MESSAGE, NODE, ROLES, Command
 from raftviz.errors import CommandError
 from raftviz.protocols import description
 from raftviz.protocols.base import NodeId
-from raftviz.validation import Schema, fitting
+from raftviz.validation import Schema, matching_alternative
 
 LEADER = "leader"
 """The alias that a command can use for the current leader."""
 
 
-def leading(cluster: Cluster) -> NodeId | None:
+def current_leader(cluster: Cluster) -> NodeId | None:
     """Return the non-crashed leader with the highest term, or None."""
     rules = cluster.rules
     return _highest(cluster, lambda state: rules.role(state) == description.LEADER)
 
 
-def serving(cluster: Cluster) -> NodeId | None:
+def serving_node(cluster: Cluster) -> NodeId | None:
     """Return the default target for client requests: the serving node with the highest term."""
     return _highest(cluster, cluster.rules.serves)
 
 
-def _highest(cluster: Cluster, wanted: Callable[[Any], bool]) -> NodeId | None:
+def _highest(cluster: Cluster, predicate: Callable[[Any], bool]) -> NodeId | None:
     rules, nodes = cluster.rules, cluster.nodes
     found = [
         node_id
         for node_id in cluster.node_ids
-        if not cluster.crashed[node_id] and wanted(nodes[node_id].state)
+        if not cluster.crashed[node_id] and predicate(nodes[node_id].state)
     ]
     return max(found, key=lambda node_id: rules.term(nodes[node_id].state), default=None)
 
 
-def sides(cluster: Cluster, sizes: list[int]) -> list[list[NodeId]]:
+def split_groups(cluster: Cluster, sizes: list[int]) -> list[list[NodeId]]:
     """Split the nodes into two groups of the given sizes, with the leader, if any, in the first."""
-    here, there = sizes
+    first, second = sizes
     nodes = list(cluster.node_ids)
-    if here + there != len(nodes):
-        raise CommandError(kind="split.sizes", where="split", count=len(nodes), sum=here + there)
-    start = nodes.index(leading(cluster) or nodes[0])
+    if first + second != len(nodes):
+        raise CommandError(kind="split.sizes", where="split", count=len(nodes), sum=first + second)
+    start = nodes.index(current_leader(cluster) or nodes[0])
     ring = nodes[start:] + nodes[:start]
-    return [ring[:here], ring[here:]]
+    return [ring[:first], ring[first:]]
 
 
-def by_name(cluster: Cluster, command: Command) -> Command:
+def resolve_aliases(cluster: Cluster, command: Command) -> Command:
     """Return the command with concrete node names, so that its log entry is unambiguous.
 
     The alias `leader` becomes the current leader, unless a node has or is being given that name. A
     `split` becomes a `partition`. Raise CommandError if the alias is used and there is no leader.
     """
     if command.name == "split":
-        return Command("partition", sides(cluster, command.argument))
+        return Command("partition", split_groups(cluster, command.argument))
     if LEADER in cluster.nodes or command == Command("add_node", LEADER):
         return command
 
     def named(name: NodeId, where: str) -> NodeId:
         if name != LEADER:
             return name
-        found = leading(cluster)
+        found = current_leader(cluster)
         if found is None:
             raise CommandError(
                 kind="leader.none",
@@ -70,27 +70,33 @@ def by_name(cluster: Cluster, command: Command) -> Command:
             )
         return found
 
-    shape = COMMANDS[command.name].argument
-    return Command(command.name, _named(shape, command.argument, command.name, named))
+    schema = COMMANDS[command.name].argument
+    return Command(command.name, _map_node_names(schema, command.argument, command.name, named))
 
 
-def _named(shape: Schema, value: Any, where: str, named: Callable[[NodeId, str], NodeId]) -> Any:
-    """Return a command argument with `named` applied to every node name that its schema identifies."""
-    if "anyOf" in shape:
-        return _named(fitting(value, shape), value, where, named)
-    if shape is NODE:
-        return named(value, where)
+def _map_node_names(
+    schema: Schema, value: Any, where: str, resolve: Callable[[NodeId, str], NodeId]
+) -> Any:
+    """Return a command argument with `resolve` applied to every node name that its schema identifies."""
+    if "anyOf" in schema:
+        return _map_node_names(matching_alternative(value, schema), value, where, resolve)
+    if schema is NODE:
+        return resolve(value, where)
     if isinstance(value, list):
-        item = shape["items"]
-        return [_named(item, each, f"{where}[{i}]", named) for i, each in enumerate(value)]
-    if shape is ROLES:
-        return {named(node, where): role for node, role in value.items()}
-    if shape is MESSAGE:
-        ends = {end: named(value[end], f"{where}.{end}") for end in ("from", "to") if end in value}
+        item = schema["items"]
+        return [
+            _map_node_names(item, each, f"{where}[{i}]", resolve) for i, each in enumerate(value)
+        ]
+    if schema is ROLES:
+        return {resolve(node, where): role for node, role in value.items()}
+    if schema is MESSAGE:
+        ends = {
+            end: resolve(value[end], f"{where}.{end}") for end in ("from", "to") if end in value
+        }
         return {**value, **ends}
     found = {
-        key: _named(each, value[key], f"{where}.{key}", named)
-        for key, each in shape.get("properties", {}).items()
+        key: _map_node_names(each, value[key], f"{where}.{key}", resolve)
+        for key, each in schema.get("properties", {}).items()
         if key in value
     }
     return {**value, **found} if found else value

@@ -5,57 +5,59 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from raftviz.engine.actions.guards import has, known, running
+from raftviz.engine.actions.guards import require_node, require_running, require_supported
 from raftviz.engine.core import loop, messages
 from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.cluster import Cluster
-from raftviz.engine.core.events import Flight
+from raftviz.engine.core.events import InFlightMessage
 from raftviz.errors import CommandError, LimitError, Part
 
-FLIGHTS_MAX = 1000
+MAX_IN_FLIGHT = 1000
 
 
-def chosen(cluster: Cluster, selector: str | dict[str, Any], where: str) -> list[Flight]:
+def select_messages(
+    cluster: Cluster, selector: str | dict[str, Any], where: str
+) -> list[InFlightMessage]:
     """Return the in-flight messages that match a selector, earliest due first.
 
     Raise CommandError if none match.
     """
-    wanted = {} if isinstance(selector, str) else selector
+    criteria = {} if isinstance(selector, str) else selector
     for end in ("from", "to"):
-        if end in wanted:
-            known(cluster, wanted[end], f"{where}.{end}")
-    if "type" in wanted:
-        has(cluster, wanted["type"], cluster.protocol.requests, f"{where}.type")
-    under_way = sorted(cluster.flights.values(), key=lambda flight: (flight.ends_us(), flight.id))
-    found = [flight for flight in under_way if _matches(flight, wanted)]
+        if end in criteria:
+            require_node(cluster, criteria[end], f"{where}.{end}")
+    if "type" in criteria:
+        require_supported(cluster, criteria["type"], cluster.protocol.requests, f"{where}.type")
+    in_flight = sorted(cluster.flights.values(), key=lambda flight: (flight.ends_us(), flight.id))
+    found = [flight for flight in in_flight if _matches(flight, criteria)]
     if not found:
-        told = _numbered if "id" in wanted else _told
-        there: list[Part | str] = [told(flight) for flight in under_way[:6]]
-        if len(under_way) > 6:
-            there.append("…")
+        describe = _describe_with_id if "id" in criteria else _describe
+        descriptions: list[Part | str] = [describe(flight) for flight in in_flight[:6]]
+        if len(in_flight) > 6:
+            descriptions.append("…")
         raise CommandError(
-            kind="flight.other" if there else "flight.none",
+            kind="flight.other" if descriptions else "flight.none",
             where=where,
-            there=there,
+            there=descriptions,
         )
     return found
 
 
-def _told(flight: Flight) -> Part:
+def _describe(flight: InFlightMessage) -> Part:
     kind, ends = flight.message.TYPE, {"from": flight.source, "to": flight.target}
     if flight.message.REPLY:
         return Part("flight.reply", type=kind, **ends)
     return Part("flight.request", type=kind, **ends)
 
 
-def _numbered(flight: Flight) -> Part:
-    what = _told(flight)
+def _describe_with_id(flight: InFlightMessage) -> Part:
+    what = _describe(flight)
     return Part("flight.numbered", id=str(flight.id), what=what)
 
 
-def _matches(flight: Flight, wanted: dict[str, Any]) -> bool:
+def _matches(flight: InFlightMessage, criteria: dict[str, Any]) -> bool:
     message = flight.message
-    facts = {
+    fields = {
         "id": flight.id,
         "type": message.TYPE,
         "from": flight.source,
@@ -63,24 +65,24 @@ def _matches(flight: Flight, wanted: dict[str, Any]) -> bool:
         "term": message.term,
         "reply": message.REPLY,
     }
-    return all(facts[name] == value for name, value in wanted.items())
+    return all(fields[name] == value for name, value in criteria.items())
 
 
 def deliver(cluster: Cluster, selector: Any, cause: int) -> None:
     """Deliver the selected messages immediately. Those already marked as lost are dropped."""
-    found = chosen(cluster, selector, "deliver")
+    found = select_messages(cluster, selector, "deliver")
     for flight in found:
-        if flight.lost is None and cluster.stands_still(flight.target):
-            running(cluster, flight.target, "deliver")
+        if flight.lost is None and cluster.is_suspended(flight.target):
+            require_running(cluster, flight.target, "deliver")
     for flight in found:
-        cluster.agenda.cancel(flight.id)
+        cluster.scheduler.cancel(flight.id)
         loop.arrive(cluster, flight)
         cluster.boundary()
 
 
 def drop(cluster: Cluster, selector: Any, cause: int) -> None:
     """Drop the selected in-flight messages."""
-    for flight in chosen(cluster, selector, "drop"):
+    for flight in select_messages(cluster, selector, "drop"):
         cluster.held[flight.target] = tuple(
             key for key in cluster.held[flight.target] if key != flight.id
         )
@@ -90,13 +92,13 @@ def drop(cluster: Cluster, selector: Any, cause: int) -> None:
 
 def duplicate(cluster: Cluster, selector: Any, cause: int) -> None:
     """Send a second copy of each selected in-flight message."""
-    found = chosen(cluster, selector, "duplicate")
-    if len(cluster.flights) + len(found) > FLIGHTS_MAX:
+    found = select_messages(cluster, selector, "duplicate")
+    if len(cluster.flights) + len(found) > MAX_IN_FLIGHT:
         raise LimitError(
             kind="flight.many",
             where="duplicate",
             total=len(cluster.flights) + len(found),
-            most=FLIGHTS_MAX,
+            most=MAX_IN_FLIGHT,
         )
     for flight in found:
         messages.duplicate(cluster, flight, cause)
@@ -106,8 +108,8 @@ def duplicate(cluster: Cluster, selector: Any, cause: int) -> None:
 def delay(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
     """Postpone the arrival of the selected in-flight messages."""
     by_us = from_ms(argument["by"])
-    for flight in chosen(cluster, argument["messages"], "delay"):
-        change = messages.redirect(cluster, flight, arrives_us=flight.arrives_us + by_us)
+    for flight in select_messages(cluster, argument["messages"], "delay"):
+        change = messages.reschedule(cluster, flight, arrives_us=flight.arrives_us + by_us)
         data = {**flight.data(), "by": by_us}
         cluster.emit("message_delayed", flight.target, cause, data, (change,))
         cluster.boundary()
@@ -123,16 +125,16 @@ def inject(cluster: Cluster, message: dict[str, Any], cause: int) -> None:
                 name=end,
                 known=list(cluster.node_ids),
             )
-        known(cluster, message[end], f"inject.{end}")
+        require_node(cluster, message[end], f"inject.{end}")
     if message["from"] == message["to"]:
         raise CommandError(kind="inject.self", where="inject.to")
-    running(cluster, message["to"], "inject")
+    require_running(cluster, message["to"], "inject")
     parsed = cluster.rules.parse_message(message)
     number = cluster.next_message
     cluster.next_message = number + 1
     seq = cluster.last_seq + 1
     now = cluster.now_us
-    flight = Flight(number, message["from"], message["to"], parsed, now, now, None, seq)
+    flight = InFlightMessage(number, message["from"], message["to"], parsed, now, now, None, seq)
     cluster.flights[number] = flight
     cluster.emit("message_sent", flight.source, cause, flight)
     loop.arrive(cluster, flight)

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from raftviz.engine.actions.guards import known
-from raftviz.engine.actions.leader import sides
+from raftviz.engine.actions.guards import require_node
+from raftviz.engine.actions.leader import split_groups
 from raftviz.engine.core import messages
 from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.cluster import Cluster
@@ -29,13 +29,13 @@ def change_link(cluster: Cluster, key: LinkKey, cause: int, **settings: Any) -> 
         )
     ]
     for flight in list(cluster.flights.values()):
-        if (flight.source, flight.target) != key or flight.id not in cluster.agenda:
+        if (flight.source, flight.target) != key or flight.id not in cluster.scheduler:
             continue
         middle = flight.sent_us + (flight.arrives_us - flight.sent_us) // 2
         if new.cut and flight.lost is None and cluster.now_us < middle:
-            changes.append(messages.redirect(cluster, flight, lost="cut"))
+            changes.append(messages.reschedule(cluster, flight, lost="cut"))
         elif not new.cut and flight.lost == "cut":
-            changes.append(messages.redirect(cluster, flight, lost=None))
+            changes.append(messages.reschedule(cluster, flight, lost=None))
     data = {"from": key[0], "to": key[1], **new.view()}
     seq = cluster.emit("link_changed", None, cause, data, tuple(changes))
     if new.cut and not old.cut:
@@ -55,7 +55,7 @@ def links_of(cluster: Cluster, argument: Any, where: str) -> list[LinkKey]:
     if argument is True:
         return list(cluster.network.pairs())
     if isinstance(argument, str):
-        known(cluster, argument, where)
+        require_node(cluster, argument, where)
         return [pair for pair in cluster.network.pairs() if argument in pair]
     if isinstance(argument, dict):
         source, target = argument["from"], argument["to"]
@@ -63,7 +63,7 @@ def links_of(cluster: Cluster, argument: Any, where: str) -> list[LinkKey]:
     else:
         (source, target), both = argument, True
     for node_id in (source, target):
-        known(cluster, node_id, where)
+        require_node(cluster, node_id, where)
     if source == target:
         raise CommandError(
             kind="link.self",
@@ -77,7 +77,7 @@ def partition(cluster: Cluster, groups: list[list[NodeId]], cause: int) -> None:
     """Partition the network into the given groups. Unlisted nodes are isolated."""
     named = [node_id for group in groups for node_id in group]
     for node_id in named:
-        known(cluster, node_id, "partition")
+        require_node(cluster, node_id, "partition")
         if named.count(node_id) > 1:
             raise CommandError(
                 kind="partition.twice",
@@ -90,7 +90,7 @@ def partition(cluster: Cluster, groups: list[list[NodeId]], cause: int) -> None:
 
 def split(cluster: Cluster, sizes: list[int], cause: int) -> None:
     """Partition the network into two groups of the given sizes."""
-    partition(cluster, sides(cluster, sizes), cause)
+    partition(cluster, split_groups(cluster, sizes), cause)
 
 
 def isolate(cluster: Cluster, node_id: NodeId, cause: int) -> None:
@@ -112,17 +112,17 @@ def link(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
     """Set the latency, loss rate or duplication rate of a link in one direction."""
     ends = {"from": argument["from"], "to": argument["to"]}
     (key,) = links_of(cluster, ends, "link")
-    change_link(cluster, key, cause, **_qualities(argument, "link"))
+    change_link(cluster, key, cause, **_link_settings(argument, "link"))
 
 
 def network(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
     """Set the latency, loss rate or duplication rate of all links."""
-    qualities = _qualities(argument, "network")
+    settings = _link_settings(argument, "network")
     for key in cluster.network.pairs():
-        change_link(cluster, key, cause, **qualities)
+        change_link(cluster, key, cause, **settings)
 
 
-def _qualities(argument: dict[str, Any], where: str) -> dict[str, Any]:
+def _link_settings(argument: dict[str, Any], where: str) -> dict[str, Any]:
     """Convert a command's latency, loss and duplication settings to `Link` fields."""
     settings: dict[str, Any] = {
         name: argument[name] for name in ("loss", "duplicate") if name in argument

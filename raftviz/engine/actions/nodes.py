@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from raftviz.engine.actions import clients
-from raftviz.engine.actions.guards import known, obeys, running
+from raftviz.engine.actions.guards import require_admin_command, require_node, require_running
 from raftviz.engine.core import messages, replies, settings
 from raftviz.engine.core import view as visible
 from raftviz.engine.core.clients import is_request
@@ -19,21 +19,21 @@ from raftviz.protocols.base import Change, NodeId
 
 def crash(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     """Crash a node. It loses its volatile state but keeps its disk (Raft Fig. 2, State)."""
-    known(cluster, node_id, "crash")
+    require_node(cluster, node_id, "crash")
     if cluster.crashed[node_id]:
         raise CommandError(kind="crashed", where="crash", node=node_id)
-    go_down(cluster, node_id, cause)
+    stop_node(cluster, node_id, cause)
     cluster.boundary()
 
 
 def wipe(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     """Crash a node and erase its disk, a fault that Raft does not tolerate."""
-    known(cluster, node_id, "wipe")
-    go_down(cluster, node_id, cause, wiped=True)
+    require_node(cluster, node_id, "wipe")
+    stop_node(cluster, node_id, cause, wiped=True)
     cluster.boundary()
 
 
-def go_down(cluster: Cluster, node_id: NodeId, cause: int, wiped: bool = False) -> None:
+def stop_node(cluster: Cluster, node_id: NodeId, cause: int, wiped: bool = False) -> None:
     """Stop a node and discard its volatile state. If `wiped` is set, erase its disk too."""
     changes: list[Change] = []
     if wiped:
@@ -52,7 +52,7 @@ def go_down(cluster: Cluster, node_id: NodeId, cause: int, wiped: bool = False) 
     changes.extend(forgotten)
     for name, view in timers.items():
         cluster.timers.pop((node_id, name))
-        cluster.agenda.cancel((node_id, name))
+        cluster.scheduler.cancel((node_id, name))
         changes.append((("nodes", node_id, "timers", name), view, None))
     for field, table in (("crashed", cluster.crashed), ("paused", cluster.paused)):
         before, table[node_id] = table[node_id], field == "crashed"
@@ -64,12 +64,12 @@ def go_down(cluster: Cluster, node_id: NodeId, cause: int, wiped: bool = False) 
     for key in held:
         if isinstance(key, int):
             messages.drop(cluster, cluster.flights[key], "crash", seq)
-    replies.lose_contact(cluster, node_id, seq)
+    replies.disconnect_clients(cluster, node_id, seq)
 
 
 def restart(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     """Restart a crashed node from the state on its disk."""
-    known(cluster, node_id, "restart")
+    require_node(cluster, node_id, "restart")
     if not cluster.crashed[node_id]:
         raise CommandError(
             kind="running",
@@ -97,7 +97,7 @@ def pause(cluster: Cluster, argument: NodeId | dict[str, NodeId], cause: int) ->
     if isinstance(argument, dict):
         _stall(cluster, argument["disk"], cause)
         return
-    running(cluster, argument, "pause")
+    require_running(cluster, argument, "pause")
     cluster.paused[argument] = True
     change = (("nodes", argument, "paused"), False, True)
     cluster.emit("paused", argument, cause, {}, (change,))
@@ -105,7 +105,7 @@ def pause(cluster: Cluster, argument: NodeId | dict[str, NodeId], cause: int) ->
 
 
 def _stall(cluster: Cluster, node_id: NodeId, cause: int) -> None:
-    known(cluster, node_id, "pause.disk")
+    require_node(cluster, node_id, "pause.disk")
     if cluster.stalled[node_id]:
         raise CommandError(
             kind="stalled",
@@ -121,20 +121,20 @@ def _stall(cluster: Cluster, node_id: NodeId, cause: int) -> None:
 def resume(cluster: Cluster, argument: NodeId | dict[str, NodeId], cause: int) -> None:
     """Resume a paused node or a stalled disk, and schedule the queued input in arrival order."""
     if isinstance(argument, dict):
-        _go_on_writing(cluster, argument["disk"], cause)
+        _resume_disk(cluster, argument["disk"], cause)
         return
-    known(cluster, argument, "resume")
+    require_node(cluster, argument, "resume")
     if not cluster.paused[argument]:
         raise CommandError(kind="unpaused", where="resume", node=argument)
     cluster.paused[argument] = False
     change = (("nodes", argument, "paused"), True, False)
     cluster.emit("resumed", argument, cause, {}, (change,))
-    _let_in(cluster, argument)
+    _release_queued_input(cluster, argument)
     cluster.boundary()
 
 
-def _go_on_writing(cluster: Cluster, node_id: NodeId, cause: int) -> None:
-    known(cluster, node_id, "resume.disk")
+def _resume_disk(cluster: Cluster, node_id: NodeId, cause: int) -> None:
+    require_node(cluster, node_id, "resume.disk")
     if not cluster.stalled[node_id]:
         raise CommandError(
             kind="unstalled",
@@ -145,34 +145,34 @@ def _go_on_writing(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     change = (("nodes", node_id, "stalled"), True, False)
     cluster.emit("resumed", node_id, cause, {"disk": True}, (change,))
     unblock(cluster, node_id)
-    _let_in(cluster, node_id)
+    _release_queued_input(cluster, node_id)
     cluster.boundary()
 
 
-def _let_in(cluster: Cluster, node_id: NodeId) -> None:
+def _release_queued_input(cluster: Cluster, node_id: NodeId) -> None:
     """Schedule a node's queued input, unless the node is still paused or blocked.
 
     Passive timers go first, then the rest in arrival order. A queued timer is discarded if the node
     canceled or reset it while finishing a blocked write.
     """
-    if cluster.stands_still(node_id):
+    if cluster.is_suspended(node_id):
         return
     held, cluster.held[node_id] = cluster.held[node_id], ()
     for passive in (True, False):
         for key in held:
             if cluster.is_passive(key) is passive and not _is_outdated_timer(cluster, key):
-                cluster.agenda.schedule(cluster.now_us, key)
+                cluster.scheduler.schedule(cluster.now_us, key)
 
 
 def _is_outdated_timer(cluster: Cluster, key: Key) -> bool:
     if isinstance(key, int) or is_request(key):
         return False
-    return key not in cluster.timers or key in cluster.agenda
+    return key not in cluster.timers or key in cluster.scheduler
 
 
 def clock(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
     """Set a node's clock rate (above 1 is fast). Timers that are already set are not affected."""
-    node_id = known(cluster, argument["node"], "clock.node")
+    node_id = require_node(cluster, argument["node"], "clock.node")
     old, rate = cluster.clocks.get(node_id, 1), argument["rate"]
     if old == rate:
         raise CommandError(
@@ -188,13 +188,13 @@ def clock(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
     cluster.boundary()
 
 
-def order(cluster: Cluster, name: str, argument: Any, cause: int) -> None:
+def command_leader(cluster: Cluster, name: str, argument: Any, cause: int) -> None:
     """Send an administrative command to the leader.
 
     Raise CommandError if there is no leader or it rejects the command.
     """
-    obeys(cluster, name)
-    leader = running(cluster, clients.asked_node(cluster, {}, name), name)
+    require_admin_command(cluster, name)
+    leader = require_running(cluster, clients.target_node(cluster, {}, name), name)
     effects = cluster.nodes[leader].order(name, argument)
     perform(cluster, leader, effects, cause)
     cluster.boundary()
@@ -202,13 +202,13 @@ def order(cluster: Cluster, name: str, argument: Any, cause: int) -> None:
 
 def transfer(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
     """Make the leader transfer leadership to another node (dissertation §3.10)."""
-    order(cluster, "transfer", known(cluster, argument["to"], "transfer.to"), cause)
+    command_leader(cluster, "transfer", require_node(cluster, argument["to"], "transfer.to"), cause)
 
 
 def snapshot(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     """Make a node take a snapshot and compact its log (dissertation §5.1)."""
-    obeys(cluster, "snapshot")
-    effects = cluster.nodes[running(cluster, node_id, "snapshot")].order("snapshot", None)
+    require_admin_command(cluster, "snapshot")
+    effects = cluster.nodes[require_running(cluster, node_id, "snapshot")].order("snapshot", None)
     perform(cluster, node_id, effects, cause)
     cluster.boundary()
 
@@ -218,26 +218,26 @@ def snapshot(cluster: Cluster, node_id: NodeId, cause: int) -> None:
 
 def add_node(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     """Add a member to the cluster, creating the node if it does not exist."""
-    _order_with_newcomers(cluster, "add_node", node_id, [node_id], cause)
+    _change_membership(cluster, "add_node", node_id, [node_id], cause)
 
 
-def _order_with_newcomers(
+def _change_membership(
     cluster: Cluster, name: str, argument: Any, members: list[NodeId], cause: int
 ) -> None:
     """Send a membership change to the leader, and start any of `members` that do not exist yet."""
-    obeys(cluster, name)
-    leader = running(cluster, clients.asked_node(cluster, {}, name), name)
-    newcomers = [node_id for node_id in members if node_id not in cluster.nodes]
-    for node_id in newcomers:
-        _check_newcomer(cluster, node_id, len(newcomers), leader, name)
+    require_admin_command(cluster, name)
+    leader = require_running(cluster, clients.target_node(cluster, {}, name), name)
+    new_nodes = [node_id for node_id in members if node_id not in cluster.nodes]
+    for node_id in new_nodes:
+        _validate_new_node(cluster, node_id, len(new_nodes), leader, name)
     effects = cluster.nodes[leader].order(name, argument)
-    for node_id in newcomers:
-        _start_newcomer(cluster, node_id, cause)
+    for node_id in new_nodes:
+        _start_new_node(cluster, node_id, cause)
     perform(cluster, leader, effects, cause)
     cluster.boundary()
 
 
-def _check_newcomer(
+def _validate_new_node(
     cluster: Cluster, node_id: NodeId, count: int, leader: NodeId, where: str
 ) -> None:
     if not settings.NAME.fullmatch(node_id):
@@ -246,19 +246,19 @@ def _check_newcomer(
             where=where,
             name=shown(node_id),
         )
-    if len(cluster.node_ids) + count > settings.NODES_MAX:
+    if len(cluster.node_ids) + count > settings.MAX_NODES:
         members = cluster.rules.view(cluster.nodes[leader].state)["members"]
         others = [other for other in cluster.node_ids if other not in members]
         raise LimitError(
             kind="nodes.full",
             where=where,
             of=len(cluster.node_ids),
-            most=settings.NODES_MAX,
+            most=settings.MAX_NODES,
             others=others,
         )
 
 
-def _start_newcomer(cluster: Cluster, node_id: NodeId, cause: int) -> None:
+def _start_new_node(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     """Create and start a node that is not yet a member and waits to be contacted."""
     cluster.add(node_id)
     view = visible.node_view(cluster, node_id)
@@ -268,7 +268,7 @@ def _start_newcomer(cluster: Cluster, node_id: NodeId, cause: int) -> None:
 
 def remove_node(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     """Remove a member from the cluster. The node keeps running and may not learn of its removal."""
-    order(cluster, "remove_node", node_id, cause)
+    command_leader(cluster, "remove_node", node_id, cause)
 
 
 def reconfigure(cluster: Cluster, members: list[NodeId], cause: int) -> None:
@@ -280,7 +280,7 @@ def reconfigure(cluster: Cluster, members: list[NodeId], cause: int) -> None:
                 where="reconfigure",
                 node=node_id,
             )
-    _order_with_newcomers(cluster, "reconfigure", members, members, cause)
+    _change_membership(cluster, "reconfigure", members, members, cause)
 
 
 def force_new_cluster(cluster: Cluster, node_id: NodeId, cause: int) -> None:
@@ -289,8 +289,8 @@ def force_new_cluster(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     The event reports the entries that the node did not know to be committed, and a running node
     with a more up-to-date log, if there is one.
     """
-    obeys(cluster, "force_new_cluster")
-    node = cluster.nodes[running(cluster, node_id, "force_new_cluster")]
+    require_admin_command(cluster, "force_new_cluster")
+    node = cluster.nodes[require_running(cluster, node_id, "force_new_cluster")]
     known_index = cluster.rules.commit_index(node.state)
     effects = node.order("force_new_cluster", None)
 

@@ -9,11 +9,11 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from raftviz.engine.actions.guards import known
+from raftviz.engine.actions.guards import require_node
 from raftviz.engine.core.cluster import Cluster
 from raftviz.errors import CommandError
 from raftviz.protocols.base import Change, NodeId
-from raftviz.protocols.bugs import OPTION, do_harm
+from raftviz.protocols.bugs import OPTION, can_violate_invariants
 from raftviz.protocols.rules import Rules
 
 
@@ -21,9 +21,11 @@ def option(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
     """Change protocol options for all nodes or for one. Raise OptionError if a value is invalid."""
     options = {name: value for name, value in argument.items() if name != "node"}
     if "node" not in argument:
-        _of_all(cluster, options, cause)
+        _set_for_cluster(cluster, options, cause)
     elif options:
-        _of_one(cluster, known(cluster, argument["node"], "option.node"), options, cause)
+        _set_for_node(
+            cluster, require_node(cluster, argument["node"], "option.node"), options, cause
+        )
     else:
         raise CommandError(
             kind="option.none",
@@ -33,42 +35,44 @@ def option(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
     cluster.boundary()
 
 
-def _of_all(cluster: Cluster, options: Mapping[str, Any], cause: int) -> None:
+def _set_for_cluster(cluster: Cluster, options: Mapping[str, Any], cause: int) -> None:
     """Set options for the whole cluster, clearing any per-node overrides of them."""
     before = cluster.rules.options()
     states = [node.state for node in cluster.nodes.values()]
     rules = cluster.rules.with_options(options, states)
     own = {
-        node_id: rules.with_own(_without(cluster.own_options(node_id), options))
-        for node_id in cluster.own
+        node_id: rules.with_own(_without(cluster.option_overrides(node_id), options))
+        for node_id in cluster.node_rules
     }
     after = rules.options()
-    shown = {node_id: cluster.own_options(node_id) for node_id in cluster.own}
+    shown = {node_id: cluster.option_overrides(node_id) for node_id in cluster.node_rules}
     _install(cluster, rules, own)
     for name in options:
         changes: list[Change] = [(("options", name), before[name], after[name])]
-        for node_id, theirs in shown.items():
-            changes += _changes(node_id, theirs, _without(theirs, (name,)))
-            shown[node_id] = _without(theirs, (name,))
+        for node_id, overrides in shown.items():
+            changes += _changes(node_id, overrides, _without(overrides, (name,)))
+            shown[node_id] = _without(overrides, (name,))
         data = {"name": name, "value": after[name]}
         cluster.emit("option_changed", None, cause, data, tuple(changes))
 
 
-def _of_one(cluster: Cluster, node_id: NodeId, options: Mapping[str, Any], cause: int) -> None:
+def _set_for_node(
+    cluster: Cluster, node_id: NodeId, options: Mapping[str, Any], cause: int
+) -> None:
     """Override options for a single node."""
-    shown = cluster.own_options(node_id)
+    shown = cluster.option_overrides(node_id)
     changed = cluster.rules.with_own({**shown, **options})
-    _install(cluster, cluster.rules, {**cluster.own, node_id: changed})
+    _install(cluster, cluster.rules, {**cluster.node_rules, node_id: changed})
     after, general = changed.options(), cluster.rules.options()
     for name in options:
         value = after[name]
-        theirs = _without(shown, (name,))
+        overrides = _without(shown, (name,))
         if value != general[name]:
-            theirs[name] = value
+            overrides[name] = value
         data = {"name": name, "value": value}
-        changes = tuple(_changes(node_id, shown, theirs))
+        changes = tuple(_changes(node_id, shown, overrides))
         cluster.emit("option_changed", node_id, cause, data, changes)
-        shown = theirs
+        shown = overrides
     all_options = [cluster.rules_of(each).options() for each in cluster.node_ids]
     everywhere = {
         name: value
@@ -76,17 +80,19 @@ def _of_one(cluster: Cluster, node_id: NodeId, options: Mapping[str, Any], cause
         if all(each[name] == value for each in all_options)
     }
     if everywhere:
-        _of_all(cluster, everywhere, cause)
+        _set_for_cluster(cluster, everywhere, cause)
 
 
 def _install(cluster: Cluster, rules: Rules, own: Mapping[NodeId, Rules]) -> None:
     """Switch the nodes to `rules`, or to their entry in `own`, preserving their state."""
     cluster.rules = rules
-    cluster.own = {
-        node_id: theirs for node_id, theirs in own.items() if theirs.options() != rules.options()
+    cluster.node_rules = {
+        node_id: overrides
+        for node_id, overrides in own.items()
+        if overrides.options() != rules.options()
     }
-    made = (theirs.options().get(OPTION, ()) for theirs in (rules, *own.values()))
-    cluster.mistaken = cluster.mistaken or any(map(do_harm, made))
+    bugs = (overrides.options().get(OPTION, ()) for overrides in (rules, *own.values()))
+    cluster.has_bugs = cluster.has_bugs or any(map(can_violate_invariants, bugs))
     for node_id, node in cluster.nodes.items():
         cluster.nodes[node_id] = cluster.rules_of(node_id).resume(node_id, node.state)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from raftviz.engine.actions.guards import running
+from raftviz.engine.actions.guards import require_running
 from raftviz.engine.core import loop
 from raftviz.engine.core.cluster import Cluster
 from raftviz.errors import CommandError, named
@@ -14,7 +14,7 @@ from raftviz.protocols.base import NodeId
 
 def fire_timer(cluster: Cluster, node_id: NodeId, name: str, cause: int, where: str) -> None:
     """Fire a node's timer immediately. Raise CommandError if the timer is not set."""
-    running(cluster, node_id, where)
+    require_running(cluster, node_id, where)
     armed = [key[1] for key in cluster.timers if isinstance(key, tuple) and key[0] == node_id]
     if name not in armed:
         role = cluster.rules.role(cluster.nodes[node_id].state)

@@ -16,10 +16,10 @@ from raftviz.protocols.base import ClientRequest, NodeId, Reply, Value
 from raftviz.utils.immutable import immutable
 
 DEFAULT_CLIENT = "client"
-CLIENTS_MAX = 50
+MAX_CLIENTS = 50
 """Maximum number of clients. A limit is needed because client sessions never expire."""
 
-_REQUEST, _AGAIN, _PATIENCE = "client:", "again:", "patience:"
+_REQUEST, _RETRY, _TIMEOUT = "client:", "again:", "patience:"
 
 
 def client_of(key: Key) -> str:
@@ -33,20 +33,20 @@ def is_request(key: Key) -> bool:
     return isinstance(key, tuple) and key[0].startswith(_REQUEST)
 
 
-def is_patience(key: Key) -> bool:
+def is_client_timeout(key: Key) -> bool:
     """Return whether a scheduler key is a client's timeout."""
-    return isinstance(key, tuple) and key[0].startswith(_PATIENCE)
+    return isinstance(key, tuple) and key[0].startswith(_TIMEOUT)
 
 
 @immutable
 class Actor:
     """The retry policy of an autonomous client.
 
-    The client waits `patience_us` for each reply and makes at most `tries` attempts. `leader` is
+    The client waits `timeout_us` for each reply and makes at most `tries` attempts. `leader` is
     its current guess at the leader.
     """
 
-    patience_us: int
+    timeout_us: int
     tries: int
     leader: NodeId | None = None
 
@@ -93,34 +93,34 @@ class Client:
         }
 
     @property
-    def reads(self) -> bool:
+    def is_read(self) -> bool:
         """Whether the request is a read, and so has no side effects."""
         return bool(self.request.operation["op"] == "read")
 
     @property
-    def waits(self) -> bool:
+    def is_waiting(self) -> bool:
         """Whether the client is waiting for a reply."""
         return self.outcome == "waiting"
 
     @property
-    def arrival(self) -> Key:
+    def arrival_key(self) -> Key:
         """The scheduler key for the request's arrival at its target node."""
         return (f"{_REQUEST}{self.id}", self.to)
 
     @property
-    def next_attempt(self) -> Key:
+    def retry_key(self) -> Key:
         """The scheduler key for the client's next retry."""
-        return (f"{_AGAIN}{self.id}", "")
+        return (f"{_RETRY}{self.id}", "")
 
     @property
-    def patience(self) -> Key:
+    def timeout_key(self) -> Key:
         """The scheduler key for the client's timeout."""
-        return (f"{_PATIENCE}{self.id}", "")
+        return (f"{_TIMEOUT}{self.id}", "")
 
-    def answered(self, reply: Reply, now_us: int) -> Client:
+    def with_reply(self, reply: Reply, now_us: int) -> Client:
         """Return a copy of the client with the outcome of `reply` recorded."""
         outcome = reply.outcome
-        doubtful = self.uncertain and not self.reads
+        doubtful = self.uncertain and not self.is_read
         if outcome == "failed" and doubtful and reply.why != "cas_mismatch":
             outcome = "unknown"  # An earlier attempt may have succeeded.
         return replace(

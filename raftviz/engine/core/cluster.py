@@ -20,20 +20,20 @@ from dataclasses import dataclass
 from typing import Any
 
 from raftviz.engine.core.clients import Actor, Client
-from raftviz.engine.core.events import Changes, Event, Flight, Payload, Timer
+from raftviz.engine.core.events import Changes, Event, InFlightMessage, Payload, Timer
 from raftviz.engine.core.network import LinkKey, Network
 from raftviz.engine.core.rng import Stream
-from raftviz.engine.core.scheduler import Agenda, Key
+from raftviz.engine.core.scheduler import Key, Scheduler
 from raftviz.errors import LimitError
 from raftviz.protocols.base import Effect, Node, NodeId
-from raftviz.protocols.bugs import OPTION, do_harm
+from raftviz.protocols.bugs import OPTION, can_violate_invariants
 from raftviz.protocols.description import Description
 from raftviz.protocols.rules import Rules
 
 NEVER = sys.maxsize
 
 
-class Reached(Exception):
+class StopReached(Exception):
     """Raised at a step boundary once the event at which the run should stop has been emitted."""
 
 
@@ -52,7 +52,6 @@ class Cluster:
 
     __slots__ = (
         "actors",
-        "agenda",
         "backups",
         "blocked",
         "clients",
@@ -63,27 +62,28 @@ class Cluster:
         "disks",
         "events",
         "flights",
+        "has_bugs",
         "held",
-        "judge",
-        "keep",
-        "keep_at",
         "last_seq",
         "limit_at",
         "manual",
-        "mistaken",
         "network",
+        "next_keyframe_at",
         "next_message",
         "node_ids",
+        "node_rules",
         "nodes",
         "now_us",
         "observe",
-        "occurrences",
-        "own",
         "paused",
         "protocol",
         "rules",
+        "run_check",
+        "save_keyframe",
+        "scheduler",
         "shown",
         "stalled",
+        "steps",
         "stop_at",
         "timeouts",
         "timers",
@@ -101,15 +101,15 @@ class Cluster:
         self.node_ids = node_ids
         self.protocol = protocol
         self.rules = rules
-        self.own: dict[NodeId, Rules] = {}
+        self.node_rules: dict[NodeId, Rules] = {}
         self.network = network
         self.timeouts = timeouts
         self.manual = manual
-        self.mistaken = do_harm(rules.options().get(OPTION, ()))
+        self.has_bugs = can_violate_invariants(rules.options().get(OPTION, ()))
         """Whether a harmful injected bug has been enabled at any point so far."""
         self.now_us = 0
-        self.occurrences = 0
-        self.agenda = Agenda()
+        self.steps = 0
+        self.scheduler = Scheduler()
         self.events: list[Event] = []
         """The events since the last keyframe. Earlier ones are in the journal."""
         self.last_seq = 0
@@ -128,15 +128,15 @@ class Cluster:
         self.blocked: dict[NodeId, Blocked] = {}
         self.clocks: dict[NodeId, float] = {}
         self.timers: dict[Key, Timer] = {}
-        self.flights: dict[int, Flight] = {}
+        self.flights: dict[int, InFlightMessage] = {}
         self.next_message = 1
         self.clients: dict[str, Client] = {}
         self.actors: dict[str, Actor] = {}
         self.cut_by: dict[LinkKey, int] = {}
         self.observe: Callable[[Event], None] | None = None
-        self.judge: Callable[[str, int], None] | None = None
-        self.keep: Callable[[], None] | None = None
-        self.keep_at = 0
+        self.run_check: Callable[[str, int], None] | None = None
+        self.save_keyframe: Callable[[], None] | None = None
+        self.next_keyframe_at = 0
         self.stop_at = NEVER
         self.limit_at = NEVER
 
@@ -146,14 +146,14 @@ class Cluster:
         other.node_ids = self.node_ids
         other.protocol = self.protocol
         other.rules = self.rules
-        other.own = self.own.copy()
+        other.node_rules = self.node_rules.copy()
         other.network = self.network.copy()
         other.timeouts = self.timeouts.copy()
         other.manual = self.manual
-        other.mistaken = self.mistaken
+        other.has_bugs = self.has_bugs
         other.now_us = self.now_us
-        other.occurrences = self.occurrences
-        other.agenda = self.agenda.copy()
+        other.steps = self.steps
+        other.scheduler = self.scheduler.copy()
         other.events = []
         other.last_seq = self.last_seq
         other.nodes = {
@@ -177,22 +177,22 @@ class Cluster:
         other.actors = self.actors.copy()
         other.cut_by = self.cut_by.copy()
         other.observe = None
-        other.judge = None
-        other.keep = None
-        other.keep_at = 0
+        other.run_check = None
+        other.save_keyframe = None
+        other.next_keyframe_at = 0
         other.stop_at = NEVER
         other.limit_at = NEVER
         return other
 
     def rules_of(self, node_id: NodeId) -> Rules:
         """Return a node's protocol rules, including any per-node option overrides."""
-        return self.own.get(node_id, self.rules)
+        return self.node_rules.get(node_id, self.rules)
 
-    def own_options(self, node_id: NodeId) -> dict[str, Any]:
+    def option_overrides(self, node_id: NodeId) -> dict[str, Any]:
         """Return the options in which a node differs from the cluster."""
-        if node_id not in self.own:
+        if node_id not in self.node_rules:
             return {}
-        shared, theirs = self.rules.options(), self.own[node_id].options()
+        shared, theirs = self.rules.options(), self.node_rules[node_id].options()
         return {name: value for name, value in theirs.items() if value != shared[name]}
 
     def add(self, node_id: NodeId) -> None:
@@ -217,7 +217,7 @@ class Cluster:
     ) -> int:
         """Record an event, notify the observer, and return the event's number."""
         self.last_seq = seq = self.last_seq + 1
-        event = Event(seq, self.now_us, kind, node, cause, payload, changes, self.mistaken)
+        event = Event(seq, self.now_us, kind, node, cause, payload, changes, self.has_bugs)
         self.events.append(event)
         if self.observe is not None:
             self.observe(event)
@@ -226,19 +226,19 @@ class Cluster:
     def boundary(self) -> None:
         """Mark the end of a step: stop if requested, enforce the event limit, and save a due keyframe."""
         if self.last_seq >= self.stop_at:
-            raise Reached
+            raise StopReached
         if self.last_seq > self.limit_at:
             raise LimitError(
                 kind="events.command",
             )
-        if self.keep is not None and self.last_seq >= self.keep_at:
-            self.keep()
+        if self.save_keyframe is not None and self.last_seq >= self.next_keyframe_at:
+            self.save_keyframe()
 
     def is_passive(self, key: Key) -> bool:
         """Return whether `key` is a passive timer, one that only marks the passage of time."""
         timer = self.timers.get(key)
         return timer is not None and timer.name not in self.protocol.timers
 
-    def stands_still(self, node_id: NodeId) -> bool:
+    def is_suspended(self, node_id: NodeId) -> bool:
         """Return whether a node cannot process input because it is paused or blocked on its disk."""
         return self.paused[node_id] or node_id in self.blocked

@@ -12,7 +12,7 @@ from typing import Any
 
 from raftviz.errors import CommandError, Part, UnknownCommandError, meant, shown
 from raftviz.protocols import message_types
-from raftviz.utils.coerce import plain
+from raftviz.utils.coerce import to_builtin
 from raftviz.validation import (
     Schema,
     any_fields,
@@ -22,11 +22,11 @@ from raftviz.validation import (
     exactly,
     fields,
     flag,
+    integer,
     list_of,
     number,
     scalar,
     text,
-    whole,
 )
 
 HOUR_MS = 3_600_000
@@ -45,14 +45,14 @@ SELECTOR = either(
     fields(
         {},
         {
-            "id": whole(1, 2**53),
+            "id": integer(1, 2**53),
             "type": choice(*MESSAGE_TYPES),
             "from": NODE,
             "to": NODE,
-            "term": whole(0, 2**53),
+            "term": integer(0, 2**53),
             "reply": flag(),
         },
-        least=1,
+        min_fields=1,
     ),
 )
 PAIR = list_of(NODE, 2, 2)
@@ -99,7 +99,7 @@ COMMANDS: dict[str, Spec] = {
         {"type": "RequestVote", "from": "node3", "to": "node1", "term": 9},
     ),
     "settle": Spec(TRUE, "deliver what is in flight, and what that sends; no timer fires", True),
-    "step": Spec(whole(1, 10_000), "the next n occurrences in virtual time", 5),
+    "step": Spec(integer(1, 10_000), "the next n occurrences in virtual time", 5),
     "advance": Spec(MS, "let virtual time pass, in ms", 250),
     "run_until": Spec(
         fields(
@@ -107,12 +107,12 @@ COMMANDS: dict[str, Spec] = {
             {
                 "leader": either(TRUE, NODE),
                 "elected": TRUE,
-                "committed": whole(1, 2**53),
+                "committed": integer(1, 2**53),
                 "state": ROLES,
                 "quiet": TRUE,
                 "within": MS,
             },
-            least=1,
+            min_fields=1,
         ),
         "let virtual time pass until all of this is so, for `within` ms at most (60,000)",
         {"leader": True, "within": 2000},
@@ -123,7 +123,7 @@ COMMANDS: dict[str, Spec] = {
         [["node1", "node2"], ["node3"]],
     ),
     "split": Spec(
-        list_of(whole(1, 9), 2, 2),
+        list_of(integer(1, 9), 2, 2),
         "cut the cluster into two sides with so many nodes each; the leader is on the first side",
         [1, 2],
     ),
@@ -138,7 +138,7 @@ COMMANDS: dict[str, Spec] = {
         fields(
             {"from": NODE, "to": NODE},
             {"latency": list_of(MS, 2, 2), "loss": RATIO, "duplicate": RATIO},
-            least=3,
+            min_fields=3,
         ),
         "make a link slow or lossy, one way; its latency is drawn from [lowest, highest]",
         {"from": "node1", "to": "node2", "latency": [50, 80], "loss": 0.1},
@@ -151,7 +151,7 @@ COMMANDS: dict[str, Spec] = {
                 "loss": RATIO,
                 "duplicate": RATIO,
             },
-            least=1,
+            min_fields=1,
         ),
         "make all links slow or lossy; a latency of `usual` is that of the cluster",
         {"latency": [80, 160], "loss": 0.1},
@@ -205,7 +205,7 @@ COMMANDS: dict[str, Spec] = {
         {"client": "ann"},
     ),
     "client": Spec(
-        fields({"client": CLIENT}, {"patience": MS, "tries": whole(1, 100)}),
+        fields({"client": CLIENT}, {"patience": MS, "tries": integer(1, 100)}),
         "a client acts by itself: it follows redirects, and asks elsewhere after `patience` ms (500), "
         "`tries` times at most (10)",
         {"client": "ann", "patience": 150, "tries": 5},
@@ -267,7 +267,7 @@ def validate(command: Any) -> Command:
             name=shown(name),
             **meant(name, COMMANDS),
         )
-    return Command(name, check(plain(argument), spec.argument, name))
+    return Command(name, check(to_builtin(argument), spec.argument, name))
 
 
 def json_schema() -> Schema:

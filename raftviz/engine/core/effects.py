@@ -8,7 +8,7 @@ from typing import Any
 
 from raftviz.engine.core import messages, timers
 from raftviz.engine.core.cluster import Blocked, Cluster
-from raftviz.engine.core.replies import answer
+from raftviz.engine.core.replies import deliver_reply
 from raftviz.protocols.base import Effect, NodeId, Note, Persist, Reply, Send, SetTimer
 
 
@@ -18,17 +18,19 @@ def perform(cluster: Cluster, node_id: NodeId, effects: Sequence[Effect], cause:
     A state change is attributed to the input `cause`, an applied entry to its commit, and a
     message, timer or reply to the preceding state change.
     """
-    _go_on(cluster, node_id, effects, cause, cause, cause)
+    _run_effects(cluster, node_id, effects, cause, cause, cause)
 
 
 def unblock(cluster: Cluster, node_id: NodeId) -> None:
     """Execute the effects that were blocked on a node's stalled disk, if any."""
     waiting = cluster.blocked.pop(node_id, None)
     if waiting is not None:
-        _go_on(cluster, node_id, waiting.effects, waiting.cause, waiting.noted, waiting.committed)
+        _run_effects(
+            cluster, node_id, waiting.effects, waiting.cause, waiting.noted, waiting.committed
+        )
 
 
-def _go_on(
+def _run_effects(
     cluster: Cluster,
     node_id: NodeId,
     effects: Sequence[Effect],
@@ -56,7 +58,7 @@ def _go_on(
                 return
             _persist(cluster, node_id, effect.durable, noted)
         elif isinstance(effect, Reply):
-            answer(cluster, node_id, effect, noted)
+            deliver_reply(cluster, node_id, effect, noted)
         else:
             assert not isinstance(effect, (Send, SetTimer))
             timers.disarm(cluster, node_id, effect.name, noted)

@@ -71,13 +71,13 @@ KINDS = (
 )
 
 
-Lost = Literal["cut", "loss"]
+LossReason = Literal["cut", "loss"]
 """The reason a message is lost in transit."""
-WhyDropped = Literal["cut", "loss", "crash", "user"]
+DropReason = Literal["cut", "loss", "crash", "user"]
 
 
 @immutable
-class Flight:
+class InFlightMessage:
     """A message in flight from `source` to `target`.
 
     It was sent at `sent_us` and is due at `arrives_us`. If `lost` is set ("cut" or "loss"), it is
@@ -90,7 +90,7 @@ class Flight:
     message: Message
     sent_us: int
     arrives_us: int
-    lost: Lost | None
+    lost: LossReason | None
     cause: int
 
     def ends_us(self) -> int:
@@ -133,8 +133,8 @@ class Flight:
 class Dropped:
     """Event payload for a dropped message."""
 
-    flight: Flight
-    why: WhyDropped
+    flight: InFlightMessage
+    why: DropReason
 
     def data(self) -> dict[str, Any]:
         """Serialize the message and the reason it was dropped."""
@@ -180,36 +180,36 @@ class TimerSet:
 
 
 @immutable
-class Judged:
+class CheckResult:
     """Event payload for the result of a property check.
 
     The `message` is stored as a `Sentence` so that it can be translated, including after a replay.
     The event's data has it in English.
     """
 
-    told: Mapping[str, Any]
+    fields: Mapping[str, Any]
 
     def data(self) -> dict[str, Any]:
         """Serialize the result, rendering its message in English."""
         return {
             name: text(value) if isinstance(value, Sentence) else value
-            for name, value in self.told.items()
+            for name, value in self.fields.items()
         }
 
 
-Payload = Flight | Dropped | Timer | TimerSet | Judged | Mapping[str, Any]
+Payload = InFlightMessage | Dropped | Timer | TimerSet | CheckResult | Mapping[str, Any]
 
 
 def _sent(event: Event) -> tuple[Change, ...]:
     flight = event.payload
-    assert isinstance(flight, Flight)
+    assert isinstance(flight, InFlightMessage)
     return ((("messages", str(flight.id)), None, flight.view()),)
 
 
 def _ended(event: Event) -> tuple[Change, ...]:
     payload = event.payload
     flight = payload.flight if isinstance(payload, Dropped) else payload
-    assert isinstance(flight, Flight)
+    assert isinstance(flight, InFlightMessage)
     return ((("messages", str(flight.id)), flight.view(), None),)
 
 
@@ -276,7 +276,7 @@ class Event:
         payload = self.payload
         if isinstance(payload, Timer):
             return {"name": payload.name}
-        if isinstance(payload, (Flight, Dropped, TimerSet, Judged)):
+        if isinstance(payload, (InFlightMessage, Dropped, TimerSet, CheckResult)):
             return payload.data()
         return dict(payload)
 

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 
 
 @contextmanager
-def later() -> Iterator[None]:
+def pause_gc() -> Iterator[None]:
     """Disable the cyclic garbage collector for the duration of the `with` block.
 
     A run retains almost everything it allocates and creates no cycles, so collections would scan a
@@ -24,7 +24,7 @@ def later() -> Iterator[None]:
         gc.enable()
 
 
-def seldom() -> None:
+def reduce_gc_frequency() -> None:
     """Freeze all existing objects and make full garbage collections very rare.
 
     Intended for processes that trigger collection themselves when runs end, such as the server.

@@ -5,24 +5,24 @@ Each item is one atomic step: it delivers an input to a node or client and execu
 
 from __future__ import annotations
 
-from raftviz.engine.core.clients import is_patience
+from raftviz.engine.core.clients import is_client_timeout
 from raftviz.engine.core.cluster import NEVER, Cluster
 from raftviz.engine.core.effects import perform
-from raftviz.engine.core.events import Flight
+from raftviz.engine.core.events import InFlightMessage
 from raftviz.engine.core.messages import drop
-from raftviz.engine.core.requests import occur
+from raftviz.engine.core.requests import run_client_item
 from raftviz.engine.core.scheduler import Key
 
 
 def run_next(cluster: Cluster, latest_us: int = NEVER) -> bool:
     """Run the next scheduled item. Return False if none is due by `latest_us`."""
-    found = cluster.agenda.pop(latest_us)
+    found = cluster.scheduler.pop(latest_us)
     if found is None:
         return False
     due, key = found
     if due > cluster.now_us:
         cluster.now_us = due
-    _occur(cluster, key)
+    _dispatch(cluster, key)
     cluster.boundary()
     return True
 
@@ -32,51 +32,51 @@ def run_next_message(cluster: Cluster) -> bool:
 
     Return False if nothing is in transit.
     """
-    if not on_its_way(cluster):
+    if not has_pending_traffic(cluster):
         return False
-    found = cluster.agenda.pop_first(lambda key: _is_no_timer(cluster, key))
+    found = cluster.scheduler.pop_first(lambda key: _is_traffic_or_passive(cluster, key))
     assert found is not None
     due, key = found
     cluster.now_us = max(cluster.now_us, due)
-    _occur(cluster, key)
+    _dispatch(cluster, key)
     cluster.boundary()
     return True
 
 
-def on_its_way(cluster: Cluster) -> bool:
+def has_pending_traffic(cluster: Cluster) -> bool:
     """Return whether a message, client request or awaited timer is still scheduled.
 
     Input that is queued at a paused node does not count.
     """
     return (
-        any(flight in cluster.agenda for flight in cluster.flights)
+        any(flight in cluster.scheduler for flight in cluster.flights)
         or any(
-            client.arrival in cluster.agenda or client.next_attempt in cluster.agenda
+            client.arrival_key in cluster.scheduler or client.retry_key in cluster.scheduler
             for client in cluster.clients.values()
         )
-        or any(timer.awaited and key in cluster.agenda for key, timer in cluster.timers.items())
+        or any(timer.awaited and key in cluster.scheduler for key, timer in cluster.timers.items())
     )
 
 
-def _is_no_timer(cluster: Cluster, key: Key) -> bool:
+def _is_traffic_or_passive(cluster: Cluster, key: Key) -> bool:
     """Return whether a scheduled item is a message, a client request or a passive timer."""
     if key in cluster.timers:
         return cluster.is_passive(key)
-    return isinstance(key, int) or not is_patience(key)
+    return isinstance(key, int) or not is_client_timeout(key)
 
 
-def _occur(cluster: Cluster, key: Key) -> None:
+def _dispatch(cluster: Cluster, key: Key) -> None:
     # Steps are counted separately because a step at a paused node emits no event.
-    cluster.occurrences += 1
+    cluster.steps += 1
     if isinstance(key, int):
         arrive(cluster, cluster.flights[key])
     elif key in cluster.timers:
         fire(cluster, key, None)
     else:
-        occur(cluster, key)
+        run_client_item(cluster, key)
 
 
-def arrive(cluster: Cluster, flight: Flight) -> None:
+def arrive(cluster: Cluster, flight: InFlightMessage) -> None:
     """Deliver a message, queue it at a paused node, or drop it if it is lost or its target is down."""
     target = flight.target
     if flight.lost is not None:
@@ -84,7 +84,7 @@ def arrive(cluster: Cluster, flight: Flight) -> None:
         drop(cluster, flight, flight.lost, cut or flight.cause)
     elif cluster.crashed[target]:
         drop(cluster, flight, "crash", flight.cause)
-    elif cluster.stands_still(target):
+    elif cluster.is_suspended(target):
         cluster.held[target] += (flight.id,)
     else:
         del cluster.flights[flight.id]
@@ -99,10 +99,10 @@ def fire(cluster: Cluster, key: Key, cause: int | None) -> None:
     timer = cluster.timers[key]
     # Time also passes for a paused process.
     marks_time = cluster.is_passive(key) and not timer.awaited
-    if cluster.stands_still(node_id) and not (marks_time and node_id not in cluster.blocked):
+    if cluster.is_suspended(node_id) and not (marks_time and node_id not in cluster.blocked):
         cluster.held[node_id] += (key,)
         return
     del cluster.timers[key]
-    cluster.agenda.cancel(key)
+    cluster.scheduler.cancel(key)
     seq = cluster.emit("timer_fired", node_id, cause or timer.cause, timer)
     perform(cluster, node_id, cluster.nodes[node_id].timer(name), seq)

@@ -6,35 +6,35 @@ from dataclasses import replace
 from typing import Any
 
 from raftviz.engine.core.cluster import Cluster
-from raftviz.engine.core.events import Dropped, Flight, WhyDropped
+from raftviz.engine.core.events import Dropped, DropReason, InFlightMessage
 from raftviz.protocols.base import Change, Message, NodeId
 
 
 def send(cluster: Cluster, source: NodeId, target: NodeId, message: Message, cause: int) -> None:
     """Send a message. Its latency, loss and duplication are decided immediately."""
     now = cluster.now_us
-    latency, lost, twice = cluster.network.fate((source, target))
+    latency, lost, twice = cluster.network.draw_outcome((source, target))
     number = cluster.next_message
     cluster.next_message = number + 1
     seq = cluster.last_seq + 1
-    flight = Flight(number, source, target, message, now, now + latency, lost, seq)
+    flight = InFlightMessage(number, source, target, message, now, now + latency, lost, seq)
     cluster.flights[number] = flight
-    cluster.agenda.schedule(now + latency if lost is None else flight.ends_us(), number)
+    cluster.scheduler.schedule(now + latency if lost is None else flight.ends_us(), number)
     cluster.emit("message_sent", source, cause, flight)
     if twice:
         duplicate(cluster, flight, seq)
 
 
-def drop(cluster: Cluster, flight: Flight, why: WhyDropped, cause: int) -> None:
+def drop(cluster: Cluster, flight: InFlightMessage, why: DropReason, cause: int) -> None:
     """Remove an in-flight message and emit a `message_dropped` event."""
     del cluster.flights[flight.id]
-    cluster.agenda.cancel(flight.id)
+    cluster.scheduler.cancel(flight.id)
     cluster.emit("message_dropped", flight.target, cause, Dropped(flight, why))
 
 
-def duplicate(cluster: Cluster, flight: Flight, cause: int) -> None:
+def duplicate(cluster: Cluster, flight: InFlightMessage, cause: int) -> None:
     """Send a second copy of an in-flight message, with its own latency."""
-    latency, _, _ = cluster.network.fate((flight.source, flight.target))
+    latency, _, _ = cluster.network.draw_outcome((flight.source, flight.target))
     now = cluster.now_us
     copy = replace(
         flight,
@@ -45,7 +45,7 @@ def duplicate(cluster: Cluster, flight: Flight, cause: int) -> None:
     )
     cluster.next_message += 1
     cluster.flights[copy.id] = copy
-    cluster.agenda.schedule(copy.ends_us(), copy.id)
+    cluster.scheduler.schedule(copy.ends_us(), copy.id)
     cluster.emit(
         "message_duplicated",
         flight.source,
@@ -55,10 +55,10 @@ def duplicate(cluster: Cluster, flight: Flight, cause: int) -> None:
     )
 
 
-def redirect(cluster: Cluster, flight: Flight, **settings: Any) -> Change:
+def reschedule(cluster: Cluster, flight: InFlightMessage, **settings: Any) -> Change:
     """Update an in-flight message's arrival time or loss status, and return the view change."""
     new = replace(flight, **settings)
     cluster.flights[flight.id] = new
-    if flight.id in cluster.agenda:
-        cluster.agenda.schedule(new.ends_us(), flight.id)
+    if flight.id in cluster.scheduler:
+        cluster.scheduler.schedule(new.ends_us(), flight.id)
     return ("messages", str(flight.id)), flight.view(), new.view()

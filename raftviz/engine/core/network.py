@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from raftviz.engine.core.events import Lost
+from raftviz.engine.core.events import LossReason
 from raftviz.engine.core.rng import Stream
 from raftviz.protocols.base import NodeId
 
@@ -48,19 +48,19 @@ def link_name(key: LinkKey) -> str:
 class Network:
     """The non-default links, and the RNG streams for latency, loss and duplication."""
 
-    __slots__ = ("_chances", "_latency", "_latency_us", "links", "node_ids")
+    __slots__ = ("_fault_rng", "_latency_rng", "_latency_us", "links", "node_ids")
 
     def __init__(
         self,
         node_ids: tuple[NodeId, ...],
         latency_us: tuple[int, int],
-        latency: Stream,
-        chances: Stream,
+        latency_rng: Stream,
+        fault_rng: Stream,
     ) -> None:
         self.node_ids = node_ids
         self._latency_us = latency_us
-        self._latency = latency
-        self._chances = chances
+        self._latency_rng = latency_rng
+        self._fault_rng = fault_rng
         self.links: dict[LinkKey, Link] = {}
 
     def link(self, key: LinkKey) -> Link:
@@ -74,19 +74,19 @@ class Network:
                 if source != target:
                     yield source, target
 
-    def fate(self, key: LinkKey) -> tuple[int, Lost | None, bool]:
+    def draw_outcome(self, key: LinkKey) -> tuple[int, LossReason | None, bool]:
         """Draw the outcome for a message sent on a link: (latency in µs, loss reason, is duplicated)."""
         link = self.links.get(key)
         if link is None:
             low, high = self._latency_us
-            return (low if low == high else self._latency.between(low, high)), None, False
+            return (low if low == high else self._latency_rng.between(low, high)), None, False
         low, high = link.latency_us or self._latency_us
-        latency = low if low == high else self._latency.between(low, high)
-        lost = link.loss > 0 and self._chances.chance(link.loss)
-        twice = link.duplicate > 0 and self._chances.chance(link.duplicate)
+        latency = low if low == high else self._latency_rng.between(low, high)
+        lost = link.loss > 0 and self._fault_rng.chance(link.loss)
+        twice = link.duplicate > 0 and self._fault_rng.chance(link.duplicate)
         return latency, "cut" if link.cut else "loss" if lost else None, twice
 
-    def slowest_us(self) -> int:
+    def max_latency_us(self) -> int:
         """Return the maximum latency of any link, in microseconds."""
         ranges = [link.latency_us or self._latency_us for link in self.links.values()]
         return max(high for _, high in (self._latency_us, *ranges))
@@ -110,6 +110,8 @@ class Network:
 
     def copy(self) -> Network:
         """Return an independent copy with the same RNG state."""
-        other = Network(self.node_ids, self._latency_us, self._latency.copy(), self._chances.copy())
+        other = Network(
+            self.node_ids, self._latency_us, self._latency_rng.copy(), self._fault_rng.copy()
+        )
         other.links = self.links.copy()
         return other

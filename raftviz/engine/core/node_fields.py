@@ -33,7 +33,7 @@ def _backup(cluster: Cluster, node_id: NodeId) -> dict[str, Any] | None:
 
 
 def _options(cluster: Cluster, node_id: NodeId) -> dict[str, Any] | None:
-    return cluster.own_options(node_id) if node_id in cluster.own else None
+    return cluster.option_overrides(node_id) if node_id in cluster.node_rules else None
 
 
 FIELDS = (

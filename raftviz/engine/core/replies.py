@@ -12,7 +12,7 @@ BACKOFF_US = 50_000
 """Delay before an autonomous client retries, unless it was just redirected."""
 
 
-def answer(cluster: Cluster, node_id: NodeId, reply: Reply, cause: int) -> None:
+def deliver_reply(cluster: Cluster, node_id: NodeId, reply: Reply, cause: int) -> None:
     """Deliver a node's reply to a client.
 
     A reply to an abandoned request is recorded but ignored. A rejection makes an autonomous client
@@ -20,12 +20,12 @@ def answer(cluster: Cluster, node_id: NodeId, reply: Reply, cause: int) -> None:
     """
     client = cluster.clients[reply.client]
     changes: tuple[Change, ...] = ()
-    waited = client.request.serial == reply.serial and client.waits
+    waited = client.request.serial == reply.serial and client.is_waiting
     actor = cluster.actors.get(client.id) if waited else None
     final = reply.outcome == "ok" or reply.why == "cas_mismatch"
-    goes_on = actor is not None and not final and client.to == node_id
+    should_retry = actor is not None and not final and client.to == node_id
     if waited and (actor is None or final):
-        new = client.answered(reply, cluster.now_us)
+        new = client.with_reply(reply, cluster.now_us)
         cluster.clients[client.id] = new
         changes = ((("clients", client.id), client.view(), new.view()),)
     data = {
@@ -39,22 +39,22 @@ def answer(cluster: Cluster, node_id: NodeId, reply: Reply, cause: int) -> None:
     }
     seq = cluster.emit("client_reply", node_id, cause, data, changes)
     if actor is not None and final:
-        cluster.agenda.cancel(client.patience)
-        cluster.agenda.cancel(client.next_attempt)
+        cluster.scheduler.cancel(client.timeout_key)
+        cluster.scheduler.cancel(client.retry_key)
         cluster.actors[client.id] = replace(actor, leader=node_id)
-    elif goes_on:
+    elif should_retry:
         uncertain = client.uncertain or reply.outcome == "unknown"
-        _go_on(cluster, replace(client, uncertain=uncertain), reply.hint, seq)
+        _retry_or_give_up(cluster, replace(client, uncertain=uncertain), reply.hint, seq)
 
 
-def lose_patience(cluster: Cluster, client: Client) -> None:
+def time_out(cluster: Cluster, client: Client) -> None:
     """Time out a client's request, mark its outcome as uncertain, and retry or give up."""
     data = {"client": client.id, "serial": client.request.serial, "attempt": client.attempt}
     seq = cluster.emit("client_timed_out", client.to, client.seq, data)
-    _go_on(cluster, replace(client, uncertain=True), None, seq)
+    _retry_or_give_up(cluster, replace(client, uncertain=True), None, seq)
 
 
-def _go_on(cluster: Cluster, client: Client, hint: NodeId | None, cause: int) -> None:
+def _retry_or_give_up(cluster: Cluster, client: Client, hint: NodeId | None, cause: int) -> None:
     """Schedule a retry at the hinted or next node, or give up if no attempts are left.
 
     A client gives up with "unknown" if any attempt may have taken effect, and with "failed"
@@ -62,9 +62,9 @@ def _go_on(cluster: Cluster, client: Client, hint: NodeId | None, cause: int) ->
     point to each other during a leadership transfer would exhaust its attempts instantly.
     """
     actor = cluster.actors[client.id]
-    cluster.agenda.cancel(client.patience)
+    cluster.scheduler.cancel(client.timeout_key)
     if client.attempt >= actor.tries:
-        outcome = "unknown" if client.uncertain and not client.reads else "failed"
+        outcome = "unknown" if client.uncertain and not client.is_read else "failed"
         new = replace(client, outcome=outcome, why="gave_up", done_us=cluster.now_us)
         change = (("clients", client.id), cluster.clients[client.id].view(), new.view())
         cluster.clients[client.id] = new
@@ -76,18 +76,18 @@ def _go_on(cluster: Cluster, client: Client, hint: NodeId | None, cause: int) ->
         }
         cluster.emit("client_gave_up", None, cause, data, (change,))
         return
-    told = hint is not None and hint != client.to
+    has_hint = hint is not None and hint != client.to
     nodes = cluster.node_ids
-    next_to = hint if told else nodes[(nodes.index(client.to) + 1) % len(nodes)]
-    at_once = told and not client.redirected
-    cluster.clients[client.id] = replace(client, next_to=next_to, redirected=at_once, seq=cause)
+    next_to = hint if has_hint else nodes[(nodes.index(client.to) + 1) % len(nodes)]
+    immediate = has_hint and not client.redirected
+    cluster.clients[client.id] = replace(client, next_to=next_to, redirected=immediate, seq=cause)
     cluster.actors[client.id] = replace(actor, leader=next_to)
-    cluster.agenda.schedule(cluster.now_us + (0 if at_once else BACKOFF_US), client.next_attempt)
+    cluster.scheduler.schedule(cluster.now_us + (0 if immediate else BACKOFF_US), client.retry_key)
 
 
-def lose_contact(cluster: Cluster, node_id: NodeId, cause: int) -> None:
+def disconnect_clients(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     """Send the outcome "unknown" to every client that is waiting on a crashed node."""
     for client in list(cluster.clients.values()):
-        if client.waits and client.to == node_id and client.next_attempt not in cluster.agenda:
+        if client.is_waiting and client.to == node_id and client.retry_key not in cluster.scheduler:
             reply = Reply(client.id, client.request.serial, "unknown", why="crashed")
-            answer(cluster, node_id, reply, cause)
+            deliver_reply(cluster, node_id, reply, cause)

@@ -12,7 +12,7 @@ from heapq import heapify, heappop, heappush
 Key = tuple[str, str] | int
 
 
-class Agenda:
+class Scheduler:
     """A priority queue of scheduled items that supports cancellation."""
 
     __slots__ = ("_heap", "_live", "_sequence")
@@ -57,13 +57,13 @@ class Agenda:
         del self._live[key]
         return due, key
 
-    def pop_first(self, wanted: Callable[[Key], bool]) -> tuple[int, Key] | None:
-        """Remove and return the earliest (time, key) whose key satisfies `wanted`, or None."""
+    def pop_first(self, predicate: Callable[[Key], bool]) -> tuple[int, Key] | None:
+        """Remove and return the earliest (time, key) whose key satisfies `predicate`, or None."""
         passed_over = []
         found = None
         while self.next_time() is not None:
             item = heappop(self._heap)
-            if wanted(item[2]):
+            if predicate(item[2]):
                 del self._live[item[2]]
                 found = (item[0], item[2])
                 break
@@ -72,9 +72,9 @@ class Agenda:
             heappush(self._heap, item)
         return found
 
-    def copy(self) -> Agenda:
+    def copy(self) -> Scheduler:
         """Return an independent copy without the stale entries."""
-        other = Agenda.__new__(Agenda)
+        other = Scheduler.__new__(Scheduler)
         live = self._live
         other._heap = [item for item in self._heap if live.get(item[2]) == item[1]]
         heapify(other._heap)

@@ -10,8 +10,8 @@ from raftviz.engine.core.clock import from_ms
 from raftviz.errors import ClusterError, meant, shown
 from raftviz.protocols.base import NodeId
 
-NODES_MAX = 9
-LONGEST_MS = 60_000
+MAX_NODES = 9
+MAX_TIMING_MS = 60_000
 NAME = re.compile(r"[A-Za-z][A-Za-z0-9_-]{0,19}")
 DEFAULT_TIMING: Mapping[str, Any] = {
     "election_timeout": [150, 300],
@@ -27,12 +27,12 @@ ORDINALS: Mapping[NodeId, int | str] = {f"node{number}": number for number in ra
 def node_ids(nodes: int | Sequence[str]) -> tuple[NodeId, ...]:
     """Return the node names for a count or a list of names. Raise ClusterError if it is invalid."""
     if type(nodes) is int:
-        if not 1 <= nodes <= NODES_MAX:
+        if not 1 <= nodes <= MAX_NODES:
             raise ClusterError(
                 kind="nodes.count",
                 where="nodes",
                 of=str(nodes),
-                most=NODES_MAX,
+                most=MAX_NODES,
             )
         return tuple(f"node{number}" for number in range(1, nodes + 1))
     if isinstance(nodes, str) or not isinstance(nodes, Sequence):
@@ -40,14 +40,14 @@ def node_ids(nodes: int | Sequence[str]) -> tuple[NodeId, ...]:
             kind="nodes.shape",
             where="nodes",
             value=shown(nodes),
-            most=NODES_MAX,
+            most=MAX_NODES,
         )
-    if not 1 <= len(nodes) <= NODES_MAX:
+    if not 1 <= len(nodes) <= MAX_NODES:
         raise ClusterError(
             kind="nodes.count",
             where="nodes",
             of=str(len(nodes)),
-            most=NODES_MAX,
+            most=MAX_NODES,
         )
     for name in nodes:
         if not isinstance(name, str) or not NAME.fullmatch(name):
@@ -111,7 +111,7 @@ def timing(timing: Mapping[str, Any]) -> dict[str, Any]:
             not isinstance(pair, Sequence)
             or isinstance(pair, str)
             or len(pair) != 2
-            or any(type(ms) not in (int, float) or not lowest <= ms <= LONGEST_MS for ms in pair)
+            or any(type(ms) not in (int, float) or not lowest <= ms <= MAX_TIMING_MS for ms in pair)
             or pair[0] > pair[1]
         ):
             raise ClusterError(
@@ -120,7 +120,7 @@ def timing(timing: Mapping[str, Any]) -> dict[str, Any]:
                 name=name,
                 value=shown(value),
                 least=f"{lowest:g}",
-                most=LONGEST_MS,
+                most=MAX_TIMING_MS,
             )
     return {name: value if name == "heartbeat" else list(value) for name, value in full.items()}
 

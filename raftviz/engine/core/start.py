@@ -10,7 +10,7 @@ from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.effects import perform
 
 
-def begin(
+def start_cluster(
     cluster: Cluster, start: Mapping[str, Any], given: Mapping[str, Mapping[str, Any]]
 ) -> None:
     """Emit a run's first event, which records the configuration `start`, and start all nodes.
@@ -19,9 +19,9 @@ def begin(
     protocol rejects that state.
     """
     effects = cluster.rules.given(given)
-    told = dict(start)
+    config = dict(start)
     if given:
-        told["given"] = {node_id: dict(fields) for node_id, fields in given.items()}
+        config["given"] = {node_id: dict(fields) for node_id, fields in given.items()}
     options = tuple(
         (("options", name), None, value) for name, value in visible.options(cluster).items()
     )
@@ -29,7 +29,7 @@ def begin(
         (("nodes", node_id), None, {**visible.node_view(cluster, node_id), "timers": {}})
         for node_id in cluster.node_ids
     )
-    cause = cluster.emit("command", None, None, {"command": {"start": told}}, options + nodes)
+    cause = cluster.emit("command", None, None, {"command": {"start": config}}, options + nodes)
     for node_id, states in effects.items():
         perform(cluster, node_id, states, cause)
         cluster.nodes[node_id] = cluster.rules.resume(node_id, cluster.shown[node_id])

@@ -21,7 +21,7 @@ def arm(cluster: Cluster, node_id: NodeId, effect: SetTimer, cause: int) -> None
         if node_id in cluster.clocks:
             wait = max(1, round(wait / cluster.clocks[node_id]))
         due = cluster.now_us + wait
-        cluster.agenda.schedule(due, key)
+        cluster.scheduler.schedule(due, key)
     seq = cluster.last_seq + 1
     low, high = effect.low_us, effect.high_us
     timer = Timer(effect.name, cluster.now_us, due, low, high, seq, effect.awaited)
@@ -35,6 +35,6 @@ def disarm(cluster: Cluster, node_id: NodeId, name: str, cause: int) -> None:
     key = (node_id, name)
     timer = cluster.timers.pop(key, None)
     if timer is not None:
-        cluster.agenda.cancel(key)
+        cluster.scheduler.cancel(key)
         change = (("nodes", node_id, "timers", name), timer.view(), None)
         cluster.emit("timer_cancelled", node_id, cause, {"name": name}, (change,))

@@ -10,67 +10,80 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 
 from raftviz.paxos.node import PaxosNode
-from raftviz.paxos.state import NodeState, Waiting
+from raftviz.paxos.state import NodeState, PendingRequest
 from raftviz.paxos.waiting import clients, decision, leaders, log
-from raftviz.paxos.waiting.cluster_view import TIMEOUTS_MAX, Picture
+from raftviz.paxos.waiting.cluster_view import MAX_TIMEOUTS, ClusterView
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import beat
-from raftviz.protocols.waits import Reason, Said, Situation, Wait, Way, said
+from raftviz.protocols.connections import heartbeat_command
+from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, WaitPhrase, phrase
 
 Resume = Callable[[NodeId, NodeState], PaxosNode]
 """Function that creates a node from its id and state."""
 
 
-def in_a_log(resume: Resume, situation: Situation) -> Iterator[Wait]:
+def multi_paxos_waits(resume: Resume, situation: Situation) -> Iterator[Wait]:
     """Return everything that is blocked in a Multi-Paxos cluster."""
-    picture = Picture(resume, situation)
-    nobody = leaders.outlook(picture) if picture.leader is None else None
+    cluster = ClusterView(resume, situation)
+    no_leader = leaders.explain_no_leader(cluster) if cluster.leader is None else None
 
-    def of_waiting(node: PaxosNode, waiting: Waiting) -> Reason:
+    def explain_pending(node: PaxosNode, waiting: PendingRequest) -> Reason:
         key = "paxos.waits.write" if waiting.key is None else "paxos.waits.read"
-        if picture.has_lost(node, waiting.index):
+        if cluster.has_lost(node, waiting.index):
             key = "paxos.waits.unknown"
-        told = said(key, client=waiting.client, node=node.id, index=waiting.index)
-        return _after(told, log.reason(picture, node, waiting.index, nobody))
+        summary = phrase(key, client=waiting.client, node=node.id, index=waiting.index)
+        return _prepend_phrase(summary, log.explain_slot(cluster, node, waiting.index, no_leader))
 
-    first = next(iter(picture.nodes))
-    asked: Way = ({"timeout": first},) * TIMEOUTS_MAX
-    rescue = (*picture.all_well(), beat(first), *asked, picture.write(), beat(first), beat(first))
-    waits = (
-        (leaders.of_the_cluster(picture, nobody),),
-        clients.of_clients(picture, of_waiting),
-        leaders.of_servers(picture, nobody),
-        log.of_servers(picture, nobody),
+    first = next(iter(cluster.nodes))
+    timeouts: CommandSequence = ({"timeout": first},) * MAX_TIMEOUTS
+    last_resort = (
+        *cluster.heal_all_commands(),
+        heartbeat_command(first),
+        *timeouts,
+        cluster.write_command(),
+        heartbeat_command(first),
+        heartbeat_command(first),
     )
-    return _with(rescue, waits)
+    waits = (
+        (leaders.cluster_wait(cluster, no_leader),),
+        clients.client_waits(cluster, explain_pending),
+        leaders.node_waits(cluster, no_leader),
+        log.slot_waits(cluster, no_leader),
+    )
+    return _with_last_resort(last_resort, waits)
 
 
-def in_a_decision(resume: Resume, situation: Situation) -> Iterator[Wait]:
+def single_decree_waits(resume: Resume, situation: Situation) -> Iterator[Wait]:
     """Return everything that is blocked in a single-decree Paxos cluster."""
-    picture = Picture(resume, situation)
+    cluster = ClusterView(resume, situation)
 
-    def of_waiting(node: PaxosNode, waiting: Waiting) -> Reason:
+    def explain_pending(node: PaxosNode, waiting: PendingRequest) -> Reason:
         key = "paxos.waits.decision" if waiting.key is None else "paxos.waits.decision.read"
-        told = said(key, client=waiting.client, node=node.id)
-        return _after(told, decision.of_proposer(picture, node))
+        summary = phrase(key, client=waiting.client, node=node.id)
+        return _prepend_phrase(summary, decision.explain_proposer(cluster, node))
 
-    asked = ({"timeout": server} for server in picture.nodes for _ in range(TIMEOUTS_MAX))
-    rescue = (*picture.all_well(), *asked, *(beat(server) for server in picture.nodes))
-    waits = (
-        (decision.of_the_cluster(picture),),
-        clients.of_clients(picture, of_waiting),
-        decision.of_servers(picture),
-        decision.of_slots(picture),
+    timeouts = ({"timeout": node_id} for node_id in cluster.nodes for _ in range(MAX_TIMEOUTS))
+    last_resort = (
+        *cluster.heal_all_commands(),
+        *timeouts,
+        *(heartbeat_command(node_id) for node_id in cluster.nodes),
     )
-    return _with(rescue, waits)
+    waits = (
+        (decision.cluster_wait(cluster),),
+        clients.client_waits(cluster, explain_pending),
+        decision.node_waits(cluster),
+        decision.slot_waits(cluster),
+    )
+    return _with_last_resort(last_resort, waits)
 
 
-def _after(told: Said, why: Reason) -> Reason:
-    return replace(why, said=(told, *why.said))
+def _prepend_phrase(summary: WaitPhrase, why: Reason) -> Reason:
+    return replace(why, said=(summary, *why.said))
 
 
-def _with(rescue: Way, waits: Iterable[Iterable[Wait]]) -> Iterator[Wait]:
-    """Yield all the waits, adding `rescue` as a last resort to each that has suggested commands."""
+def _with_last_resort(
+    last_resort: CommandSequence, waits: Iterable[Iterable[Wait]]
+) -> Iterator[Wait]:
+    """Yield all the waits, adding `last_resort` as a last resort to each that has suggested commands."""
     for each in (wait for part in waits for wait in part):
-        ways = (*each.reason.ways, rescue) if each.reason.ways else ()
+        ways = (*each.reason.ways, last_resort) if each.reason.ways else ()
         yield replace(each, reason=replace(each.reason, ways=ways))

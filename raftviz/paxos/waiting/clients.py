@@ -5,31 +5,33 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 
 from raftviz.paxos.node import PaxosNode
-from raftviz.paxos.state import Waiting
-from raftviz.paxos.waiting.cluster_view import Picture
-from raftviz.protocols.connections import beat
-from raftviz.protocols.waits import Asking, Reason, Wait, said
+from raftviz.paxos.state import PendingRequest
+from raftviz.paxos.waiting.cluster_view import ClusterView
+from raftviz.protocols.connections import heartbeat_command
+from raftviz.protocols.waits import LastRequest, Reason, Wait, phrase
 
-OfWaiting = Callable[[PaxosNode, Waiting], Reason]
+ExplainPending = Callable[[PaxosNode, PendingRequest], Reason]
 """Function that explains why a node has not yet replied to a request it received."""
 
 
-def of_clients(picture: Picture, of_waiting: OfWaiting) -> Iterator[Wait]:
+def client_waits(cluster: ClusterView, explain_pending: ExplainPending) -> Iterator[Wait]:
     """Return a `Wait` for each client that awaits a reply."""
-    return picture.unanswered(lambda asking: _reason(picture, asking, of_waiting))
+    return cluster.client_waits(lambda request: _explain_request(cluster, request, explain_pending))
 
 
-def _reason(picture: Picture, asking: Asking, of_waiting: OfWaiting) -> Reason:
-    server, name = asking.to, asking.client
-    if asking.place == "away":
-        return Reason((said("waits.client.again", client=name, node=server),))
-    still = picture.still(server)
-    if asking.place == "door" or still is not None:
-        told = said(f"paxos.waits.client.{still or 'paused'}", client=name, node=server)
-        together = (*picture.revival(server), *picture.together(server))
-        return Reason((told,), ((*together, beat(server), {"timeout": server}),))
-    node = picture.nodes[server]
+def _explain_request(
+    cluster: ClusterView, request: LastRequest, explain_pending: ExplainPending
+) -> Reason:
+    node_id, name = request.to, request.client
+    if request.location == "away":
+        return Reason((phrase("waits.client.again", client=name, node=node_id),))
+    stalled = cluster.stall_reason(node_id)
+    if request.location == "door" or stalled is not None:
+        summary = phrase(f"paxos.waits.client.{stalled or 'paused'}", client=name, node=node_id)
+        reconnect = (*cluster.revive_commands(node_id), *cluster.majority_commands(node_id))
+        return Reason((summary,), ((*reconnect, heartbeat_command(node_id), {"timeout": node_id}),))
+    node = cluster.nodes[node_id]
     for waiting in node.state.waiting:
-        if (waiting.client, waiting.serial) == (name, asking.serial):
-            return of_waiting(node, waiting)
-    return Reason((said("paxos.waits.client.arrived", client=name, node=server),))
+        if (waiting.client, waiting.serial) == (name, request.serial):
+            return explain_pending(node, waiting)
+    return Reason((phrase("paxos.waits.client.arrived", client=name, node=node_id),))

@@ -11,14 +11,21 @@ from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.slots import Index
 from raftviz.paxos.state import NodeState, Role
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import Connections, beat, have, lacking, of_peers, sent
-from raftviz.protocols.waits import Count, Said, Situation, Way
+from raftviz.protocols.connections import (
+    Connections,
+    count_with_status,
+    heartbeat_command,
+    missing_members,
+    peers_phrase,
+    sent_messages,
+)
+from raftviz.protocols.waits import CommandSequence, Situation, Tally, WaitPhrase
 
-TIMEOUTS_MAX = 3
+MAX_TIMEOUTS = 3
 """Maximum number of phase 1 attempts needed. A node may first have to learn of a higher ballot."""
 
 
-class Picture(Connections):
+class ClusterView(Connections):
     """A `Situation` with a Paxos node for each state, and the queries that all diagnoses share."""
 
     def __init__(
@@ -26,9 +33,11 @@ class Picture(Connections):
     ) -> None:
         super().__init__(situation)
         self.resume = resume
-        self.nodes = {server: resume(server, state) for server, state in situation.states.items()}
+        self.nodes = {
+            node_id: resume(node_id, state) for node_id, state in situation.states.items()
+        }
         leaders = [
-            node for node in self.nodes.values() if leads(node.state) and self.is_up(node.id)
+            node for node in self.nodes.values() if is_leader(node.state) and self.is_up(node.id)
         ]
         self.leader = max(leaders, key=ballot_of, default=None)
         """The leader with the highest ballot among the nodes that are up, or None."""
@@ -44,53 +53,62 @@ class Picture(Connections):
         This is `leader`, unless a bug gave its ballot a second leader that `node` is or follows.
         """
         known = node.state.volatile.leader_id
-        own = node if leads(node.state) or known is None else self.nodes[known]
-        rivals = leads(own.state) and self.is_up(own.id) and ballot_of(own) == ballot_of(leader)
+        own = node if is_leader(node.state) or known is None else self.nodes[known]
+        rivals = is_leader(own.state) and self.is_up(own.id) and ballot_of(own) == ballot_of(leader)
         return own if rivals else leader
 
-    def refusal(self, asker: NodeId, peer: NodeId) -> str:
-        """Return "paxos.ballot" if a copy of `peer` rejects `asker`'s ballot, otherwise "silent"."""
+    def rejection_reason(self, sender_id: NodeId, peer: NodeId) -> str:
+        """Return "paxos.ballot" if a copy of `peer` rejects `sender_id`'s ballot, otherwise "silent"."""
         copy = self.resume(peer, self.nodes[peer].state)
-        answers = sent(peer, copy.receive(asker, Prepare(ballot_of(self.nodes[asker]), 1)))
-        refuses = any(isinstance(each, Promise) and not each.promised for *_, each in answers)
-        return "paxos.ballot" if refuses else "silent"
+        replies = sent_messages(
+            peer, copy.receive(sender_id, Prepare(ballot_of(self.nodes[sender_id]), 1))
+        )
+        rejects = any(isinstance(each, Promise) and not each.promised for *_, each in replies)
+        return "paxos.ballot" if rejects else "silent"
 
-    def between(self, server: NodeId) -> tuple[Said, ...]:
+    def explain_unreachable(self, node_id: NodeId) -> tuple[WaitPhrase, ...]:
         """Return phrases that explain which peers a node cannot reach, and why.
 
         If the node itself is stalled, they list all stalled nodes.
         """
-        if server in self.situation.still:
-            return self.obstacles("", self.situation.still)
-        return self.obstacles(server, [peer for peer in self.nodes if self.repairs(server, peer)])
+        if node_id in self.situation.still:
+            return self.explain_obstacles("", self.situation.still)
+        return self.explain_obstacles(
+            node_id, [peer for peer in self.nodes if self.reconnect_commands(node_id, peer)]
+        )
 
-    def missing(self, asker: NodeId, counted: Count, yes: str) -> tuple[Said, ...]:
+    def explain_missing(
+        self, sender_id: NodeId, tally: Tally, wanted: str
+    ) -> tuple[WaitPhrase, ...]:
         """Return phrases that explain why a proposer lacks replies from some acceptors.
 
         A proposer does not retransmit within a ballot, so silence from a reachable peer means a
         lost message.
         """
-        others = lacking((counted,), yes)
-        asked = (peer for peer in others if peer != asker)
-        lost = [peer for peer in asked if self.obstacle(asker, peer) == "silent"]
-        told = self.obstacles(asker, others)
-        return (*told, of_peers("paxos.lost", lost, asker)) if lost else told
+        others = missing_members((tally,), wanted)
+        asked = (peer for peer in others if peer != sender_id)
+        lost = [peer for peer in asked if self.obstacle(sender_id, peer) == "silent"]
+        phrases = self.explain_obstacles(sender_id, others)
+        return (*phrases, peers_phrase("paxos.lost", lost, sender_id)) if lost else phrases
 
-    def awaited(self, leader: NodeId, peers: list[NodeId]) -> tuple[Said, ...]:
+    def explain_awaited(self, leader: NodeId, peers: list[NodeId]) -> tuple[WaitPhrase, ...]:
         """Return phrases that explain why the leader is still waiting for each peer.
 
         If some peers need only another heartbeat, also say when it is due.
         """
         others = [peer for peer in peers if peer != leader]
         silent = any(self.obstacle(leader, peer) == "silent" for peer in others)
-        return (*self.obstacles(leader, others), *(self.next_heartbeat(leader) if silent else ()))
+        return (
+            *self.explain_obstacles(leader, others),
+            *(self.explain_next_heartbeat(leader) if silent else ()),
+        )
 
-    def who_knows(self, index: Index) -> list[NodeId]:
+    def informed_nodes(self, index: Index) -> list[NodeId]:
         """Return the nodes that are up and know that all slots up to `index` are chosen."""
         return [
-            server
-            for server, node in self.nodes.items()
-            if knows(node, index) and self.is_up(server)
+            node_id
+            for node_id, node in self.nodes.items()
+            if knows_chosen(node, index) and self.is_up(node_id)
         ]
 
     def has_lost(self, node: PaxosNode, index: Index) -> bool:
@@ -108,18 +126,24 @@ class Picture(Connections):
             for other in others
         )
 
-    def together(self, server: NodeId) -> Way:
+    def majority_commands(self, node_id: NodeId) -> CommandSequence:
         """Return the commands that let a node communicate with a majority."""
-        return self.reunion(server, (count(self.nodes[server], {server: "yes"}),), "yes")
+        return self.quorum_commands(
+            node_id, (quorum_tally(self.nodes[node_id], {node_id: "yes"}),), "yes"
+        )
 
-    def all_well(self) -> Way:
+    def heal_all_commands(self) -> CommandSequence:
         """Return the commands that revive every node and heal every link."""
-        revivals = (each for server in self.nodes for each in self.revival(server))
+        revivals = (each for node_id in self.nodes for each in self.revive_commands(node_id))
         return (*revivals, *(({"heal": True},) if self.situation.cuts else ()))
 
-    def taught(self, leader: NodeId, peer: NodeId) -> Way:
+    def catch_up_commands(self, leader: NodeId, peer: NodeId) -> CommandSequence:
         """Return the commands that make a leader send a peer its commit index and missing values."""
-        return (*self.repairs(leader, peer), beat(leader), beat(leader))
+        return (
+            *self.reconnect_commands(leader, peer),
+            heartbeat_command(leader),
+            heartbeat_command(leader),
+        )
 
 
 def ballot_of(node: PaxosNode) -> Ballot:
@@ -127,65 +151,69 @@ def ballot_of(node: PaxosNode) -> Ballot:
     return node.state.persistent.promised
 
 
-def leads(state: NodeState) -> bool:
+def is_leader(state: NodeState) -> bool:
     """Return whether a node considers itself the leader."""
     return state.role is Role.LEADER
 
 
-def knows(node: PaxosNode, index: Index) -> bool:
+def knows_chosen(node: PaxosNode, index: Index) -> bool:
     """Return whether a node knows that all slots up to `index` are chosen."""
     return node.state.volatile.commit_index >= index
 
 
-def knows_later(server: NodeId, index: Index) -> Callable[[Situation], bool]:
+def knows_chosen_predicate(node_id: NodeId, index: Index) -> Callable[[Situation], bool]:
     """Return a predicate that tests whether a node knows all slots up to `index` are chosen."""
 
-    def over(then: Situation) -> bool:
-        chosen: Index = then.states[server].volatile.commit_index
+    def over(later: Situation) -> bool:
+        chosen: Index = later.states[node_id].volatile.commit_index
         return chosen >= index
 
     return over
 
 
-def count(node: PaxosNode, standing: Mapping[NodeId, str], other: str = "none") -> Count:
-    """Return a quorum tally with each member's status from `standing`, defaulting to `other`."""
-    return Count(node.needed, {each: standing.get(each, other) for each in node.members})
+def quorum_tally(node: PaxosNode, statuses: Mapping[NodeId, str], default: str = "none") -> Tally:
+    """Return a quorum tally with each member's status from `statuses`, defaulting to `default`."""
+    return Tally(node.quorum_size, {each: statuses.get(each, default) for each in node.members})
 
 
-def promises(picture: Picture, node: PaxosNode) -> Count:
+def promise_tally(cluster: ClusterView, node: PaxosNode) -> Tally:
     """Return the tally of promises for a proposer's ballot: "granted", "refused" or "open"."""
     proposer = node.state.proposer
     granted = proposer.promises if proposer else {}
-    refused = [
+    rejected = [
         peer
         for peer in node.peers
-        if peer not in granted and picture.refusal(node.id, peer) != "silent"
+        if peer not in granted and cluster.rejection_reason(node.id, peer) != "silent"
     ]
-    standing = {**dict.fromkeys(refused, "refused"), **dict.fromkeys(granted, "granted")}
-    return count(node, standing, "open")
+    statuses = {**dict.fromkeys(rejected, "refused"), **dict.fromkeys(granted, "granted")}
+    return quorum_tally(node, statuses, "open")
 
 
-def acceptances(picture: Picture, node: PaxosNode, index: Index) -> Count:
+def acceptance_tally(cluster: ClusterView, node: PaxosNode, index: Index) -> Tally:
     """Return the tally of acceptances for slot `index` in a proposer's ballot.
 
     An acceptance is "counted" if the proposer has heard of it, and "there" if it has not.
     """
     proposer = node.state.proposer
-    standing = {}
-    for server, other in picture.nodes.items():
+    statuses = {}
+    for node_id, other in cluster.nodes.items():
         held = other.state.persistent.slots.entry(index)
         if held is not None and held.ballot == ballot_of(node):
-            standing[server] = "there"
+            statuses[node_id] = "there"
     counted = proposer.acceptances.get(index, ()) if proposer else ()
-    return count(node, {**standing, **dict.fromkeys(counted, "counted")})
+    return quorum_tally(node, {**statuses, **dict.fromkeys(counted, "counted")})
 
 
-def forgotten(picture: Picture, node: PaxosNode, counted: Count, index: Index) -> tuple[Said, ...]:
+def explain_lost_acceptances(
+    cluster: ClusterView, node: PaxosNode, tally: Tally, index: Index
+) -> tuple[WaitPhrase, ...]:
     """Return a phrase naming the acceptors that a proposer counts although they lost the entry."""
-    slots = {server: other.state.persistent.slots for server, other in picture.nodes.items()}
-    return picture.forgotten(node.id, (counted,), lambda peer: slots[peer].last_index >= index)
+    slots = {node_id: other.state.persistent.slots for node_id, other in cluster.nodes.items()}
+    return cluster.explain_lost_replicas(
+        node.id, (tally,), lambda peer: slots[peer].last_index >= index
+    )
 
 
-def have_of(counted: Count, yes: str) -> dict[str, int]:
-    """Return a tally's `have` and `needed` counts as phrase parameters."""
-    return {"have": have(counted, yes), "needed": counted.needed}
+def tally_params(tally: Tally, wanted: str) -> dict[str, int]:
+    """Return a tally's `count_with_status` and `needed` counts as phrase parameters."""
+    return {"have": count_with_status(tally, wanted), "needed": tally.needed}

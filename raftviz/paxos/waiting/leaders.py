@@ -7,164 +7,190 @@ from collections.abc import Callable, Iterator
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.state import Role
 from raftviz.paxos.waiting.cluster_view import (
-    TIMEOUTS_MAX,
-    Picture,
+    MAX_TIMEOUTS,
+    ClusterView,
     ballot_of,
-    have_of,
-    knows,
-    knows_later,
-    leads,
-    promises,
+    is_leader,
+    knows_chosen,
+    knows_chosen_predicate,
+    promise_tally,
+    tally_params,
 )
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import beat, has_arrived, of_peers, sent, talk
+from raftviz.protocols.connections import (
+    all_delivered,
+    heartbeat_command,
+    peers_phrase,
+    sent_messages,
+    simulate_exchange,
+)
 from raftviz.protocols.server import ELECTION
-from raftviz.protocols.waits import Reason, Situation, Wait, Way, said
+from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, phrase
 
 
-def timeouts_to_lead(picture: Picture, server: NodeId) -> int | None:
+def timeouts_to_lead(cluster: ClusterView, node_id: NodeId) -> int | None:
     """Return how many phase 1 attempts a node needs to become leader, or None if it cannot.
 
     The attempts are simulated on copies of all nodes.
     """
-    copies = {each: picture.resume(each, node.state) for each, node in picture.nodes.items()}
-    candidate = copies[server]
-    for timeouts in range(1, TIMEOUTS_MAX + 1):
-        letters = sent(server, candidate.timer(ELECTION))
-        for _ in talk(copies.__getitem__, letters, picture.reaches):
-            if leads(candidate.state):
+    copies = {each: cluster.resume(each, node.state) for each, node in cluster.nodes.items()}
+    candidate = copies[node_id]
+    for timeouts in range(1, MAX_TIMEOUTS + 1):
+        messages = sent_messages(node_id, candidate.timer(ELECTION))
+        for _ in simulate_exchange(copies.__getitem__, messages, cluster.can_reach):
+            if is_leader(candidate.state):
                 break
-        if leads(candidate.state):
+        if is_leader(candidate.state):
             return timeouts
     return None
 
 
-def outlook(picture: Picture) -> Reason:
+def explain_no_leader(cluster: ClusterView) -> Reason:
     """Explain, for a cluster without a leader, which node could become one and what that requires."""
-    running = [server for server in picture.nodes if server not in picture.situation.still]
-    found = {server: timeouts_to_lead(picture, server) for server in running}
-    winners = {server: times for server, times in found.items() if times is not None}
+    running = [node_id for node_id in cluster.nodes if node_id not in cluster.situation.still]
+    found = {node_id: timeouts_to_lead(cluster, node_id) for node_id in running}
+    winners = {node_id: times for node_id, times in found.items() if times is not None}
     first = min(winners, key=winners.__getitem__, default=None)
     ways = tuple(
         sorted(
-            ((*picture.together(each), *_asked_for(each, TIMEOUTS_MAX)) for each in picture.nodes),
+            (
+                (*cluster.majority_commands(each), *_timeout_commands(each, MAX_TIMEOUTS))
+                for each in cluster.nodes
+            ),
             key=len,
         )
     )
     if first is not None:
-        ways = (_asked_for(first, winners[first]),)
-    asking = [each for each in running if picture.nodes[each].state.role is Role.PREPARING]
-    if asking and picture.is_under_way:
-        return Reason((of_peers("paxos.asks", asking, ""),), ways)
+        ways = (_timeout_commands(first, winners[first]),)
+    preparing = [each for each in running if cluster.nodes[each].state.role is Role.PREPARING]
+    if preparing and cluster.has_in_flight:
+        return Reason((peers_phrase("paxos.asks", preparing, ""),), ways)
     if first is not None:
-        told = said("paxos.waits.leader.timer", node=first)
-        return Reason((told, *picture.next_election()), ways)
+        explanation = phrase("paxos.waits.leader.timer", node=first)
+        return Reason((explanation, *cluster.explain_next_election()), ways)
     if not running:
-        told = said("paxos.waits.leader.none")
-        return Reason((told, *picture.between(next(iter(picture.nodes)))), ways)
-    best = min(running, key=lambda each: len(picture.together(each)))
-    told = said("paxos.waits.leader.promises", members=picture.nodes[best].members)
-    return Reason((told, *picture.between(best)), ways)
+        explanation = phrase("paxos.waits.leader.none")
+        return Reason((explanation, *cluster.explain_unreachable(next(iter(cluster.nodes)))), ways)
+    best = min(running, key=lambda each: len(cluster.majority_commands(each)))
+    explanation = phrase("paxos.waits.leader.promises", members=cluster.nodes[best].members)
+    return Reason((explanation, *cluster.explain_unreachable(best)), ways)
 
 
-def _asked_for(server: NodeId, times: int) -> Way:
-    return ({"timeout": server},) * times
+def _timeout_commands(node_id: NodeId, times: int) -> CommandSequence:
+    return ({"timeout": node_id},) * times
 
 
-def of_the_cluster(picture: Picture, nobody: Reason | None) -> Wait:
+def cluster_wait(cluster: ClusterView, no_leader: Reason | None) -> Wait:
     """Return the cluster-wide `Wait`: the cluster has no leader, or its leader is blocked or idle."""
-    if nobody is not None:
-        told = (said("paxos.waits.leader"), *nobody.said)
-        return Wait(("cluster",), Reason(told, nobody.ways), _somebody_leads, main=True)
-    leader = picture.leader
+    if no_leader is not None:
+        explanation = (phrase("paxos.waits.leader"), *no_leader.said)
+        return Wait(
+            ("cluster",), Reason(explanation, no_leader.ways), _has_running_leader, main=True
+        )
+    leader = cluster.leader
     assert leader is not None
-    facts = {"node": leader.id, "term": str(ballot_of(leader))}
-    together = picture.together(leader.id)
-    still = picture.still(leader.id)
-    arriving = not together and picture.is_under_way
-    if still is not None:
-        reason = [said(f"paxos.waits.leader.{still}", **facts)]
-    elif together:
-        reason = [said("paxos.waits.leader.alone", **facts), *picture.between(leader.id)]
+    params = {"node": leader.id, "term": str(ballot_of(leader))}
+    reconnect = cluster.majority_commands(leader.id)
+    stalled = cluster.stall_reason(leader.id)
+    arriving = not reconnect and cluster.has_in_flight
+    if stalled is not None:
+        reason = [phrase(f"paxos.waits.leader.{stalled}", **params)]
+    elif reconnect:
+        reason = [
+            phrase("paxos.waits.leader.alone", **params),
+            *cluster.explain_unreachable(leader.id),
+        ]
     else:
-        reason = [said("paxos.waits.messages" if arriving else "paxos.waits.idle", **facts)]
-    index = max(node.state.volatile.commit_index for node in picture.nodes.values())
-    over = has_arrived if arriving else _chooses_more(index)
-    ways = ((*together, beat(leader.id)), (*together, picture.write()))
+        reason = [phrase("paxos.waits.messages" if arriving else "paxos.waits.idle", **params)]
+    index = max(node.state.volatile.commit_index for node in cluster.nodes.values())
+    over = all_delivered if arriving else _chooses_past_predicate(index)
+    ways = ((*reconnect, heartbeat_command(leader.id)), (*reconnect, cluster.write_command()))
     return Wait(("cluster",), Reason(tuple(reason), ways), over, main=True)
 
 
-def _somebody_leads(then: Situation) -> bool:
-    return any(leads(state) and each not in then.still for each, state in then.states.items())
+def _has_running_leader(later: Situation) -> bool:
+    return any(is_leader(state) and each not in later.still for each, state in later.states.items())
 
 
-def _chooses_more(index: int) -> Callable[[Situation], bool]:
-    return lambda then: any(state.volatile.commit_index > index for state in then.states.values())
+def _chooses_past_predicate(index: int) -> Callable[[Situation], bool]:
+    return lambda later: any(state.volatile.commit_index > index for state in later.states.values())
 
 
-def of_servers(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
+def node_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
     """Yield a `Wait` for each running node."""
-    for server, node in picture.nodes.items():
-        if server in picture.situation.still:
+    for node_id, node in cluster.nodes.items():
+        if node_id in cluster.situation.still:
             continue
         if node.state.role is Role.PREPARING:
-            yield _of_the_asking(picture, node, nobody)
-        elif nobody is not None:
-            told = said("paxos.waits.follower", node=server)
-            why = Reason((told, *nobody.said), nobody.ways)
-            yield Wait(("node", server), why, _has_a_leader(server))
-        elif picture.leader is not None:
-            yield _under(picture, node, picture.leader_of(node, picture.leader))
+            yield _preparing_wait(cluster, node, no_leader)
+        elif no_leader is not None:
+            explanation = phrase("paxos.waits.follower", node=node_id)
+            why = Reason((explanation, *no_leader.said), no_leader.ways)
+            yield Wait(("node", node_id), why, _has_leader_predicate(node_id))
+        elif cluster.leader is not None:
+            yield _wait_under_leader(cluster, node, cluster.leader_of(node, cluster.leader))
 
 
-def _of_the_asking(picture: Picture, node: PaxosNode, nobody: Reason | None) -> Wait:
+def _preparing_wait(cluster: ClusterView, node: PaxosNode, no_leader: Reason | None) -> Wait:
     """Return the `Wait` for a node in phase 1, explaining which promises it lacks."""
-    server, leader = node.id, picture.leader
-    counted = promises(picture, node)
-    told = said("paxos.waits.promises.lead", node=server, **have_of(counted, "granted"))
-    again = _asked_for(server, 1)
-    ways = (
-        (*picture.repairs(leader.id, server), beat(leader.id)) if leader else again,
-        again,
-        *(nobody.ways if nobody else ()),
-        (*picture.together(server), *_asked_for(server, TIMEOUTS_MAX)),
+    node_id, leader = node.id, cluster.leader
+    tally = promise_tally(cluster, node)
+    explanation = phrase(
+        "paxos.waits.promises.lead", node=node_id, **tally_params(tally, "granted")
     )
-    reason = Reason((told, *picture.missing(server, counted, "granted")), ways, (counted,))
-    return Wait(("node", server), reason, _has_a_leader(server), main=True)
+    again = _timeout_commands(node_id, 1)
+    ways = (
+        (*cluster.reconnect_commands(leader.id, node_id), heartbeat_command(leader.id))
+        if leader
+        else again,
+        again,
+        *(no_leader.ways if no_leader else ()),
+        (*cluster.majority_commands(node_id), *_timeout_commands(node_id, MAX_TIMEOUTS)),
+    )
+    reason = Reason(
+        (explanation, *cluster.explain_missing(node_id, tally, "granted")), ways, (tally,)
+    )
+    return Wait(("node", node_id), reason, _has_leader_predicate(node_id), main=True)
 
 
-def _has_a_leader(server: NodeId) -> Callable[[Situation], bool]:
+def _has_leader_predicate(node_id: NodeId) -> Callable[[Situation], bool]:
     """Return a predicate that tests whether a node is, or follows, a running leader.
 
     A late message from a former leader does not count.
     """
 
-    def over(then: Situation) -> bool:
-        leader = then.states[server].volatile.leader_id
-        return leader in then.states and leader not in then.still and leads(then.states[leader])
+    def over(later: Situation) -> bool:
+        leader = later.states[node_id].volatile.leader_id
+        return (
+            leader in later.states and leader not in later.still and is_leader(later.states[leader])
+        )
 
     return over
 
 
-def _under(picture: Picture, node: PaxosNode, leader: PaxosNode) -> Wait:
+def _wait_under_leader(cluster: ClusterView, node: PaxosNode, leader: PaxosNode) -> Wait:
     """Return the `Wait` for a node while a leader exists: it is a stale leader, lagging or idle."""
-    server, last = node.id, leader.state.volatile.commit_index
-    about = ("node", server)
-    if node is not leader and leads(node.state):
-        facts = {"own": ballot_of(node), "term": ballot_of(leader)}
-        told = said("paxos.waits.leader.old", node=server, leader=leader.id, **facts)
+    node_id, last = node.id, leader.state.volatile.commit_index
+    topic = ("node", node_id)
+    if node is not leader and is_leader(node.state):
+        params = {"own": ballot_of(node), "term": ballot_of(leader)}
+        explanation = phrase("paxos.waits.leader.old", node=node_id, leader=leader.id, **params)
         why = Reason(
-            (told, *picture.awaited(leader.id, [server])), (picture.taught(leader.id, server),)
+            (explanation, *cluster.explain_awaited(leader.id, [node_id])),
+            (cluster.catch_up_commands(leader.id, node_id),),
         )
-        return Wait(about, why, lambda then: not leads(then.states[server]))
-    if not knows(node, last):
+        return Wait(topic, why, lambda later: not is_leader(later.states[node_id]))
+    if not knows_chosen(node, last):
         held = node.state.volatile.commit_index
         key = "paxos.waits.follower.behind" if held else "paxos.waits.follower.new"
-        told = said(key, node=server, leader=leader.id, have=held, last=last)
+        explanation = phrase(key, node=node_id, leader=leader.id, have=held, last=last)
         why = Reason(
-            (told, *picture.awaited(leader.id, [server])), (picture.taught(leader.id, server),)
+            (explanation, *cluster.explain_awaited(leader.id, [node_id])),
+            (cluster.catch_up_commands(leader.id, node_id),),
         )
-        return Wait(about, why, knows_later(server, last))
-    hand = (said("timer.hand"),) if picture.situation.by_hand else ()
+        return Wait(topic, why, knows_chosen_predicate(node_id, last))
+    manual = (phrase("timer.hand"),) if cluster.situation.by_hand else ()
     key = "paxos.waits.leader.idle" if node is leader else "paxos.waits.follower.idle"
-    return Wait(about, Reason((said(key, node=server, leader=leader.id), *hand)), lambda _: False)
+    return Wait(
+        topic, Reason((phrase(key, node=node_id, leader=leader.id), *manual)), lambda _: False
+    )

@@ -15,28 +15,28 @@ from raftviz.protocols.waits import Situation, Wait
 from raftviz.raft.node import RaftNode
 from raftviz.raft.state import NodeState
 from raftviz.raft.waiting import clients, elections, entries, followers, members
-from raftviz.raft.waiting.cluster_view import Picture
+from raftviz.raft.waiting.cluster_view import ClusterView
 
 
 def waits(resume: Callable[[NodeId, NodeState], RaftNode], situation: Situation) -> Iterator[Wait]:
     """Yield everything that is blocked in a Raft cluster. `resume` creates a node from a state."""
-    picture = Picture(resume, situation)
-    rescue = picture.rescue()
-    for wait in _all(picture):
-        ways = (*wait.reason.ways, rescue) if wait.reason.ways else ()
+    cluster = ClusterView(resume, situation)
+    last_resort = cluster.last_resort_commands()
+    for wait in _all_waits(cluster):
+        ways = (*wait.reason.ways, last_resort) if wait.reason.ways else ()
         yield replace(wait, reason=replace(wait.reason, ways=ways))
 
 
-def _all(picture: Picture) -> Iterator[Wait]:
-    nobody = elections.outlook(picture) if picture.leader is None else None
-    if nobody is not None:
-        yield elections.of_the_cluster(picture, nobody)
+def _all_waits(cluster: ClusterView) -> Iterator[Wait]:
+    no_leader = elections.explain_no_leader(cluster) if cluster.leader is None else None
+    if no_leader is not None:
+        yield elections.leaderless_wait(cluster, no_leader)
     else:
-        yield followers.of_the_idle(picture)
-    yield from clients.of_clients(picture, nobody)
-    yield from members.of_changes(picture, nobody)
-    yield from members.of_transfers(picture)
-    yield from elections.of_candidates(picture, nobody)
-    yield from members.of_outsiders(picture)
-    yield from followers.of_followers(picture, nobody)
-    yield from entries.of_nodes(picture, nobody)
+        yield followers.cluster_wait(cluster)
+    yield from clients.client_waits(cluster, no_leader)
+    yield from members.membership_waits(cluster, no_leader)
+    yield from members.transfer_waits(cluster)
+    yield from elections.candidate_waits(cluster, no_leader)
+    yield from members.non_member_waits(cluster)
+    yield from followers.follower_waits(cluster, no_leader)
+    yield from entries.entry_waits(cluster, no_leader)

@@ -4,69 +4,81 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from raftviz.protocols.connections import beat
-from raftviz.protocols.waits import Asking, Reason, Wait, said
+from raftviz.protocols.connections import heartbeat_command
+from raftviz.protocols.waits import LastRequest, Reason, Wait, phrase
 from raftviz.raft import commitment, reading
 from raftviz.raft.core import Core
 from raftviz.raft.state import LeaderState, PendingRead
 from raftviz.raft.waiting import entries
-from raftviz.raft.waiting.cluster_view import Picture, counts, term_of
+from raftviz.raft.waiting.cluster_view import ClusterView, current_term, quorum_tallies
 
 
-def of_clients(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
+def client_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
     """Return a `Wait` for each client that awaits a reply."""
-    return picture.unanswered(lambda asking: _reason(picture, asking, nobody))
+    return cluster.client_waits(lambda request: _explain_request(cluster, request, no_leader))
 
 
-def _reason(picture: Picture, asking: Asking, nobody: Reason | None) -> Reason:
-    server, name = asking.to, asking.client
-    still = picture.still(server)
-    if asking.place == "away":
-        return Reason((said("waits.client.again", client=name, node=server),))
-    node = picture.nodes[server]
-    if asking.place == "door" or still is not None:
-        told = said(f"waits.client.{still or 'paused'}", client=name, node=server)
-        together = picture.reunion(server, counts(node, {server: "counted"}), "counted")
-        first = picture.revival(server)
-        ways = (
-            (*first, beat(server)),
-            (*together, beat(server)),
-            (*together, picture.write(), beat(server)),
+def _explain_request(
+    cluster: ClusterView, request: LastRequest, no_leader: Reason | None
+) -> Reason:
+    node_id, name = request.to, request.client
+    stalled = cluster.stall_reason(node_id)
+    if request.location == "away":
+        return Reason((phrase("waits.client.again", client=name, node=node_id),))
+    node = cluster.nodes[node_id]
+    if request.location == "door" or stalled is not None:
+        summary = phrase(f"waits.client.{stalled or 'paused'}", client=name, node=node_id)
+        reconnect = cluster.quorum_commands(
+            node_id, quorum_tallies(node, {node_id: "counted"}), "counted"
         )
-        return Reason((told,), ways)
+        first = cluster.revive_commands(node_id)
+        ways = (
+            (*first, heartbeat_command(node_id)),
+            (*reconnect, heartbeat_command(node_id)),
+            (*reconnect, cluster.write_command(), heartbeat_command(node_id)),
+        )
+        return Reason((summary,), ways)
     leader = node.state.leader
     for read in leader.reads if leader else ():
-        if leader and (read.client, read.serial) == (name, asking.serial):
-            return _of_read(picture, node, leader, read)
+        if leader and (read.client, read.serial) == (name, request.serial):
+            return _explain_read(cluster, node, leader, read)
     for write in leader.writes if leader else ():
-        if (write.client, write.serial) == (name, asking.serial):
-            told = said("waits.write", client=name, node=server, index=write.index)
-            why = entries.reason(picture, node, write.index, nobody)
-            return Reason((told, *why.said), why.ways, why.counts, why.terms)
-    return Reason((said("waits.client.arrived", client=name, node=server),))
+        if (write.client, write.serial) == (name, request.serial):
+            summary = phrase("waits.write", client=name, node=node_id, index=write.index)
+            why = entries.explain_entry(cluster, node, write.index, no_leader)
+            return Reason((summary, *why.said), why.ways, why.counts, why.terms)
+    return Reason((phrase("waits.client.arrived", client=name, node=node_id),))
 
 
-def _of_read(picture: Picture, node: Core, leader: LeaderState, read: PendingRead) -> Reason:
+def _explain_read(
+    cluster: ClusterView, node: Core, leader: LeaderState, read: PendingRead
+) -> Reason:
     """Explain why a linearizable read is pending.
 
     It waits for an entry from the leader's term to commit (dissertation §6.4, step 1), then for a
     majority to confirm the leadership (step 3).
     """
-    if not reading.committed_in_own_term(node):
-        told = said("waits.read.term", client=read.client, node=node.id, term=term_of(node))
-        first = commitment.first_of_own_term(node)
-        if first is not None:
-            why = entries.at_leader(picture, node, first, node.id)
-            entry = said("waits.read.entry", node=node.id, index=first)
-            return Reason((told, entry, *why.said), why.ways, why.counts, why.terms)
-        alone = counts(node, {node.id: "counted"})
-        together = picture.reunion(node.id, alone, "counted")
-        return Reason(
-            (told, said("waits.read.write")), ((*together, picture.write(), beat(node.id)),)
+    if not reading.has_committed_in_term(node):
+        summary = phrase(
+            "waits.read.term", client=read.client, node=node.id, term=current_term(node)
         )
-    confirming = dict.fromkeys(reading.confirming(node, leader, read), "counted")
-    confirmed = counts(node, confirming)
+        first = commitment.first_index_in_current_term(node)
+        if first is not None:
+            why = entries.explain_at_leader(cluster, node, first, node.id)
+            entry = phrase("waits.read.entry", node=node.id, index=first)
+            return Reason((summary, entry, *why.said), why.ways, why.counts, why.terms)
+        alone = quorum_tallies(node, {node.id: "counted"})
+        reconnect = cluster.quorum_commands(node.id, alone, "counted")
+        return Reason(
+            (summary, phrase("waits.read.write")),
+            ((*reconnect, cluster.write_command(), heartbeat_command(node.id)),),
+        )
+    confirming = dict.fromkeys(reading.confirming_nodes(node, leader, read), "counted")
+    tallies = quorum_tallies(node, confirming)
     others = [peer for peer in node.peers if peer not in confirming]
-    told = said("waits.read.round", client=read.client, node=node.id)
-    together = picture.reunion(node.id, confirmed, "counted")
-    return Reason((told, *picture.awaited(node.id, others)), ((*together, beat(node.id)),))
+    summary = phrase("waits.read.round", client=read.client, node=node.id)
+    reconnect = cluster.quorum_commands(node.id, tallies, "counted")
+    return Reason(
+        (summary, *cluster.explain_awaited(node.id, others)),
+        ((*reconnect, heartbeat_command(node.id)),),
+    )

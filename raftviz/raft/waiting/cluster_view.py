@@ -5,9 +5,15 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import Connections, beat, of_peers, sent, talk
+from raftviz.protocols.connections import (
+    Connections,
+    heartbeat_command,
+    peers_phrase,
+    sent_messages,
+    simulate_exchange,
+)
 from raftviz.protocols.server import HEARTBEAT
-from raftviz.protocols.waits import Count, Said, Situation, Way
+from raftviz.protocols.waits import CommandSequence, Situation, Tally, WaitPhrase
 from raftviz.raft.core import LEADER_CONTACT, Core
 from raftviz.raft.log import Log
 from raftviz.raft.messages import AppendEntriesReply
@@ -16,11 +22,11 @@ from raftviz.raft.quorum import majority
 from raftviz.raft.state import NodeState
 from raftviz.raft.types import Index, Role, Term
 
-EXCHANGE_MAX = 2_000
+MAX_EXCHANGE_STEPS = 2_000
 """An exchange between two nodes that lasts this many steps is treated as endless."""
 
 
-class Picture(Connections):
+class ClusterView(Connections):
     """A `Situation` with a Raft node for each state, and the queries that all diagnoses share."""
 
     def __init__(
@@ -28,53 +34,57 @@ class Picture(Connections):
     ) -> None:
         super().__init__(situation)
         self.resume = resume
-        self.nodes = {server: resume(server, state) for server, state in situation.states.items()}
+        self.nodes = {
+            node_id: resume(node_id, state) for node_id, state in situation.states.items()
+        }
         leaders = [
             node for node in self.nodes.values() if node.state.leader and self.is_up(node.id)
         ]
-        self.leader = max(leaders, key=term_of, default=None)
+        self.leader = max(leaders, key=current_term, default=None)
         """The leader with the highest term among the nodes that are up, or None."""
 
-    def refusal(self, asker: NodeId, peer: NodeId) -> str:
-        """Return "term" if `peer` is in a later term than `asker`, otherwise "silent"."""
-        later = asker in self.nodes and term_of(self.nodes[peer]) > term_of(self.nodes[asker])
+    def rejection_reason(self, sender_id: NodeId, peer: NodeId) -> str:
+        """Return "term" if `peer` is in a later term than `sender_id`, otherwise "silent"."""
+        later = sender_id in self.nodes and current_term(self.nodes[peer]) > current_term(
+            self.nodes[sender_id]
+        )
         return "term" if later else "silent"
 
-    def awaited(self, leader: NodeId, peers: Iterable[NodeId]) -> tuple[Said, ...]:
+    def explain_awaited(self, leader: NodeId, peers: Iterable[NodeId]) -> tuple[WaitPhrase, ...]:
         """Return phrases that explain why the leader is still waiting for each peer.
 
         If some peers need only another heartbeat, also say when it is due.
         """
         others = [peer for peer in peers if peer != leader]
         silent = [peer for peer in others if self.obstacle(leader, peer) == "silent"]
-        outcomes = {peer: self._outcome(leader, peer) for peer in silent}
-        told = self.obstacles(leader, others)
+        outcomes = {peer: self._simulate_heartbeats(leader, peer) for peer in silent}
+        phrases = self.explain_obstacles(leader, others)
         for why in ("refuses", "starved"):
             if stuck := [peer for peer in silent if outcomes[peer] == why]:
-                told = (*told, of_peers(why, stuck, leader))
+                phrases = (*phrases, peers_phrase(why, stuck, leader))
         if "agree" not in outcomes.values():
-            return told
-        return (*told, *self.next_heartbeat(leader))
+            return phrases
+        return (*phrases, *self.explain_next_heartbeat(leader))
 
-    def _outcome(self, leader: NodeId, peer: NodeId) -> str:
+    def _simulate_heartbeats(self, leader: NodeId, peer: NodeId) -> str:
         """Simulate heartbeats between copies of a leader and a peer, and return the outcome.
 
         It is "agree" if the logs converge, "refuses" if the peer keeps rejecting, or "starved" if
         the peer never receives its missing entries.
         """
         pair = {each: self.resume(each, self.nodes[each].state) for each in (leader, peer)}
-        first = sent(leader, pair[leader].timer(HEARTBEAT))
+        first = sent_messages(leader, pair[leader].timer(HEARTBEAT))
         outcome = "starved"
-        letters = talk(pair.__getitem__, first, lambda _, target: target in pair)
-        for number, (*_, message) in enumerate(letters):
-            if number == EXCHANGE_MAX:
+        messages = simulate_exchange(pair.__getitem__, first, lambda _, target: target in pair)
+        for number, (*_, message) in enumerate(messages):
+            if number == MAX_EXCHANGE_STEPS:
                 return "agree"
             if isinstance(message, AppendEntriesReply):
                 outcome = "starved" if message.success else "refuses"
         one, other = (log_end(node) for node in pair.values())
         return "agree" if one == other else outcome
 
-    def patience(self) -> Way:
+    def expire_contact_commands(self) -> CommandSequence:
         """Return the command that advances time until leader contact no longer blocks votes."""
         heard = [
             due - self.situation.now_us
@@ -83,7 +93,7 @@ class Picture(Connections):
         ]
         return ({"advance": max(0, -(-max(heard) // 1000))},) if heard else ()
 
-    def rescue(self) -> Way:
+    def last_resort_commands(self) -> CommandSequence:
         """Return a last-resort command sequence that clears every obstacle.
 
         It revives all nodes, heals all links, elects a node with the most up-to-date log, and
@@ -92,11 +102,15 @@ class Picture(Connections):
         best = max(self.nodes.values(), key=log_end, default=None)
         if best is None:
             return ()
-        revivals = (each for server in self.nodes for each in self.revival(server))
-        mended: Way = ({"heal": True},) if self.situation.cuts else ()
-        stands: Way = (beat(best.id), *({"timeout": best.id},) * 3)
-        told: Way = (self.write(), beat(best.id), beat(best.id))
-        return (*revivals, *mended, *self.patience(), *stands, *told)
+        revivals = (each for node_id in self.nodes for each in self.revive_commands(node_id))
+        heal: CommandSequence = ({"heal": True},) if self.situation.cuts else ()
+        elect: CommandSequence = (heartbeat_command(best.id), *({"timeout": best.id},) * 3)
+        commit: CommandSequence = (
+            self.write_command(),
+            heartbeat_command(best.id),
+            heartbeat_command(best.id),
+        )
+        return (*revivals, *heal, *self.expire_contact_commands(), *elect, *commit)
 
 
 def log_end(node: Core) -> tuple[int, int]:
@@ -105,42 +119,44 @@ def log_end(node: Core) -> tuple[int, int]:
     return log.last_term, log.last_index
 
 
-def term_of(node: Core) -> int:
+def current_term(node: Core) -> int:
     """Return a node's current term."""
     return node.state.persistent.current_term
 
 
-def confirmed_term(situation: Situation, index: Index) -> Term | None:
+def committed_term(situation: Situation, index: Index) -> Term | None:
     """Return the term of the entry that was committed at `index`, or None if that is unknown."""
     found = situation.confirmed(index)
     return None if found is None else found.term
 
 
-def held_term(situation: Situation, log: Log, index: Index) -> Term | None:
+def entry_term(situation: Situation, log: Log, index: Index) -> Term | None:
     """Return the term of a log's entry at `index`, even if the entry was compacted.
 
     A compacted entry is committed, so its term comes from the global commit record.
     """
     term = log.term_at(index)
     if term is None and index < log.snapshot.last_included_index:
-        return confirmed_term(situation, index)
+        return committed_term(situation, index)
     return term
 
 
-def leads(state: NodeState) -> bool:
+def is_leader(state: NodeState) -> bool:
     """Return whether a node considers itself the leader."""
     return state.role is Role.LEADER
 
 
-def counts(node: Core, standing: Mapping[NodeId, str], other: str = "none") -> tuple[Count, ...]:
+def quorum_tallies(
+    node: Core, statuses: Mapping[NodeId, str], default: str = "none"
+) -> tuple[Tally, ...]:
     """Return a quorum tally for each member set of the node's configuration.
 
-    `standing` maps members to their status, and `other` is the status of the rest.
+    `statuses` maps members to their status, and `default` is the status of the rest.
     """
     return tuple(
-        Count(
+        Tally(
             max(majority(len(half)) - node.missing, 1),
-            {member: standing.get(member, other) for member in half},
+            {member: statuses.get(member, default) for member in half},
         )
         for half in node.configuration.halves
     )

@@ -7,13 +7,13 @@ from typing import Any
 
 from raftviz.lessons import Lesson
 from raftviz.lessons.loader import CHAPTERS
-from raftviz.server.http.locale import catalogues, word
+from raftviz.server.http.locale import translate, ui_catalogs
 
 #: The chapter for lessons that are not built in.
-OWN = "own"
+CUSTOM_CHAPTER = "own"
 
 
-def catalogue(lessons: Sequence[Lesson], language: str) -> list[dict[str, Any]]:
+def build_catalog(lessons: Sequence[Lesson], language: str) -> list[dict[str, Any]]:
     """Return the non-empty chapters with their lesson cards, translated into `language` where
     possible.
 
@@ -21,7 +21,7 @@ def catalogue(lessons: Sequence[Lesson], language: str) -> list[dict[str, Any]]:
     """
     known = {lesson.id: lesson for lesson in lessons}
     shipped = {name for names in CHAPTERS.values() for name in names}
-    names = {**CHAPTERS, OWN: tuple(name for name in known if name not in shipped)}
+    names = {**CHAPTERS, CUSTOM_CHAPTER: tuple(name for name in known if name not in shipped)}
     order = [name for chapter in names.values() for name in chapter if name in known]
     chapters = [
         {
@@ -42,12 +42,12 @@ def _card(lesson: Lesson, index: int, order: Sequence[Lesson], language: str) ->
 
     Its prerequisites are the lessons it names or, by default, the earlier lessons that link to it.
     """
-    told = lesson.texts.get(language, lesson)
+    translation = lesson.texts.get(language, lesson)
     return {
         "id": lesson.id,
         "number": index + 1,
-        "title": told.title,
-        "summary": told.summary,
+        "title": translation.title,
+        "summary": translation.summary,
         "level": lesson.level,
         "minutes": lesson.minutes,
         "steps": len(lesson.steps),
@@ -58,14 +58,17 @@ def _card(lesson: Lesson, index: int, order: Sequence[Lesson], language: str) ->
             for each in order[:index]
             if (lesson.id in each.follow if lesson.needs is None else each.id in lesson.needs)
         ],
-        "search": _search(lesson),
+        "search": _search_text(lesson),
     }
 
 
-def _search(lesson: Lesson) -> str:
+def _search_text(lesson: Lesson) -> str:
     texts = [(lesson.title, lesson.summary, lesson.goal)]
-    texts += [(told.title, told.summary, told.goal) for told in lesson.texts.values()]
-    levels = [word(f"level.{lesson.level}", language) for language in catalogues()]
+    texts += [
+        (translation.title, translation.summary, translation.goal)
+        for translation in lesson.texts.values()
+    ]
+    levels = [translate(f"level.{lesson.level}", language) for language in ui_catalogs()]
     sources = [*lesson.sources, *(source for step in lesson.steps for source in step.sources)]
-    parts = [lesson.id, *(part for told in texts for part in told), *levels, *sources]
+    parts = [lesson.id, *(part for translation in texts for part in translation), *levels, *sources]
     return " ".join(dict.fromkeys(part for part in parts if part))

@@ -13,31 +13,31 @@ from typing import Any
 from raftviz import lessons
 from raftviz.errors import Error, LessonError
 from raftviz.lessons import Lesson, Run
-from raftviz.server.content.library import ServedLessons
-from raftviz.server.core.errors import Code, Refusal, failure, told
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.core.errors import ErrorCode, RequestError, error_response, serialize_error
 from raftviz.server.core.limits import Limits, check_command_size, check_command_span
-from raftviz.server.core.time_slicing import in_turns
-from raftviz.server.http.visitors import Allowances, Rate, Visitor
+from raftviz.server.core.time_slicing import run_sliced
+from raftviz.server.http.visitors import Rate, Visitor, VisitorRateLimiter
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.start import RoomStart
 from raftviz.server.wire.serialize import Encoded, wire_failure
 
-FILE = "lesson.yaml"
+DRAFT_FILENAME = "lesson.yaml"
 """File name that error messages use for a draft."""
 
-LOOK_SECONDS = 0.05
+POLL_SECONDS = 0.05
 """Interval at which a queued draft polls for a free slot."""
 
 
-def drafted(text: str, limits: Limits) -> Generator[None, None, Run]:
+def run_draft(text: str, limits: Limits) -> Generator[None, None, Run]:
     """Parse and run the lesson in `text`, yielding regularly, and return the finished run.
 
     Raises LessonError, with the line number, or RequestError.
     """
-    lesson = lessons.loads(text, FILE)
-    _within(lesson, limits)
+    lesson = lessons.loads(text, DRAFT_FILENAME)
+    _check_limits(lesson, limits)
     simulation = lesson.start()
-    simulation.max_events = limits.events_at_once
+    simulation.max_events = limits.events_per_command
     work = lessons.running(lesson, simulation)
     done = 0
     while True:
@@ -53,25 +53,30 @@ def drafted(text: str, limits: Limits) -> Generator[None, None, Run]:
         yield
 
 
-def _within(lesson: Lesson, limits: Limits) -> None:
+def _check_limits(lesson: Lesson, limits: Limits) -> None:
     """Raise LessonError if any command in the lesson exceeds the limits for socket commands."""
     for step in lesson.steps:
-        asked = step.predict.after if step.predict else ()
-        for commands, place in ((step.do, ("do",)), (asked, ("predict", "after"))):
+        prediction_commands = step.predict.after if step.predict else ()
+        for commands, path in ((step.do, ("do",)), (prediction_commands, ("predict", "after"))):
             for command in commands:
                 try:
                     check_command_size(command, limits)
                     check_command_span(command, limits)
-                except Refusal as refusal:
-                    raise lesson.error(refusal, (*step.path, *place)) from None
+                except RequestError as error:
+                    raise lesson.error(error, (*step.path, *path)) from None
 
 
-def begun(run: Run) -> RoomStart:
+def draft_room_start(run: Run) -> RoomStart:
     """Return the initial room state for the finished run of a draft."""
-    start = ServedLessons([run.lesson], [run]).start(run.lesson.id)
-    kept = start.branch
+    start = LessonLibrary([run.lesson], [run]).start(run.lesson.id)
+    original = start.branch
     branch = Branch(
-        kept.id, kept.name, kept.simulation, lesson=True, shared=False, encoded=kept.encoded
+        original.id,
+        original.name,
+        original.simulation,
+        lesson=True,
+        shared=False,
+        encoded=original.encoded,
     )
     return RoomStart({**start.session, "draft": True}, branch)
 
@@ -87,7 +92,7 @@ class DraftRunner:
         self._limits = limits
         self._clock = clock
         self._sleep = sleep
-        self._allowances = Allowances(
+        self._rate_limiter = VisitorRateLimiter(
             Rate(limits.drafts_per_second, limits.drafts_burst),
             Rate(limits.address_drafts_per_second, limits.address_drafts_burst),
         )
@@ -96,7 +101,7 @@ class DraftRunner:
 
     def start(self, text: str) -> RoomStart:
         """Run the draft in `text` and return the initial room state. Raises Error."""
-        return begun(self._run(text))
+        return draft_room_start(self._run(text))
 
     def attempt(self, text: str, visitor: Visitor) -> dict[str, Any]:
         """Run a draft for the editor and return the response.
@@ -105,13 +110,13 @@ class DraftRunner:
         expectations and warnings. On failure it has the error and its line number.
         """
         try:
-            self._charge(visitor)
+            self._check_rate_limit(visitor)
             run = self._run(text)
         except Error as error:
             line = error.line if isinstance(error, LessonError) else None
-            response = failure(error, placed=False)
+            response = error_response(error, with_location=False)
             return {**response, "error": {**response["error"], "line": line}}
-        start = begun(run)
+        start = draft_room_start(run)
         return {
             "ok": True,
             "session": start.session,
@@ -122,58 +127,59 @@ class DraftRunner:
                 for each in run.failures
             ],
             "warnings": [
-                {"line": each.line, **told(each, placed=False)} for each in run.lesson.warnings
+                {"line": each.line, **serialize_error(each, with_location=False)}
+                for each in run.lesson.warnings
             ],
         }
 
     def _run(self, text: str) -> Run:
         """Wait for a free slot, then run the draft in time slices. Raises Error."""
         seconds = self._limits.draft_seconds
-        self._wait_for_turn()
+        self._wait_for_slot()
         self._running += 1
         try:
-            return in_turns(
-                drafted(text, self._limits),
+            return run_sliced(
+                run_draft(text, self._limits),
                 seconds,
                 self._clock,
                 self._sleep,
-                lambda: Refusal(
-                    Code.LIMIT,
+                lambda: RequestError(
+                    ErrorCode.LIMIT,
                     kind="draft.slow",
-                    where=FILE,
+                    where=DRAFT_FILENAME,
                     seconds=f"{seconds:g}",
                 ),
             )
         finally:
             self._running -= 1
 
-    def _wait_for_turn(self) -> None:
+    def _wait_for_slot(self) -> None:
         """Wait in FIFO order for a free slot, so that drafts do not slow down the rooms.
 
         Raises RequestError on timeout.
         """
-        until = self._clock() + self._limits.drafts_wait_seconds
-        mine = object()
-        self._queue.append(mine)
+        deadline = self._clock() + self._limits.drafts_wait_seconds
+        ticket = object()
+        self._queue.append(ticket)
         try:
-            while self._queue[0] is not mine or self._running >= self._limits.drafts_at_once:
-                if self._clock() >= until:
-                    raise Refusal(
-                        Code.BUSY,
+            while self._queue[0] is not ticket or self._running >= self._limits.concurrent_drafts:
+                if self._clock() >= deadline:
+                    raise RequestError(
+                        ErrorCode.BUSY,
                         kind="drafts.busy",
                     )
-                self._sleep(LOOK_SECONDS)
+                self._sleep(POLL_SECONDS)
         finally:
-            self._queue.remove(mine)
+            self._queue.remove(ticket)
 
-    def _charge(self, visitor: Visitor) -> None:
+    def _check_rate_limit(self, visitor: Visitor) -> None:
         """Count one attempt against the visitor's rate limit. Raises RequestError if the limit is
         exceeded.
         """
-        wait, rate = self._allowances.take(visitor, self._clock())
+        wait, rate = self._rate_limiter.take(visitor, self._clock())
         if wait > 0:
-            raise Refusal(
-                Code.LIMIT,
+            raise RequestError(
+                ErrorCode.LIMIT,
                 kind="drafts.fast",
-                most=f"{rate.second:g}",
+                most=f"{rate.per_second:g}",
             )

@@ -7,15 +7,15 @@ from typing import Any
 from raftviz.lessons import Lesson
 from raftviz.lessons.exercises import exercises
 from raftviz.lessons.lectures import lecture_plans
-from raftviz.server.content.library import ServedLessons, lesson_title
-from raftviz.server.core.errors import NoLesson
+from raftviz.server.content.library import LessonLibrary, lesson_title
+from raftviz.server.core.errors import UnknownLessonError
 
 
-def told_plans(served: ServedLessons, language: str) -> list[dict[str, Any]]:
+def translated_plans(lesson_library: LessonLibrary, language: str) -> list[dict[str, Any]]:
     """Return the lecture plans in `language`, with each lesson's card and each lecture's total
     minutes filled in.
     """
-    cards = {card["id"]: card for card in served.cards(language)}
+    cards = {card["id"]: card for card in lesson_library.cards(language)}
 
     def lecture(planned: dict[str, Any]) -> dict[str, Any]:
         stops = [{**stop, "lesson": cards[stop["lesson"]]} for stop in planned["lessons"]]
@@ -32,7 +32,7 @@ def find_exercise(exercise_id: str) -> Lesson:
     """Return the exercise with the given id. Raises RequestError if there is none."""
     known = exercises()
     if exercise_id not in known:
-        raise NoLesson(exercise_id, known, what="exercise")
+        raise UnknownLessonError(exercise_id, known, what="exercise")
     return known[exercise_id]
 
 

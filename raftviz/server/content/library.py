@@ -9,18 +9,18 @@ from typing import Any
 from raftviz import lessons
 from raftviz.errors import shown
 from raftviz.lessons import Lesson, Run, Texts
-from raftviz.lessons.translations import sources_in
+from raftviz.lessons.translations import localize_sources
 from raftviz.server.content.reload import LessonFiles, edition
 from raftviz.server.content.sandbox import sandbox_title
-from raftviz.server.core.errors import Code, NoLesson, Refusal
+from raftviz.server.core.errors import ErrorCode, RequestError, UnknownLessonError
 from raftviz.server.room.branches import Branch
-from raftviz.server.room.start import RoomStart, describe
-from raftviz.server.wire.serialize import ends, notes, outcome, wire_step
+from raftviz.server.room.start import RoomStart, describe_session
+from raftviz.server.wire.serialize import closing_texts, notes, outcome, wire_step
 from raftviz.session import cluster, digest
 from raftviz.simulation import CORRECTED, Simulation
 
 
-class ServedLessons:
+class LessonLibrary:
     """The lessons that this server offers. Each is run on first use, and all rooms share the run.
 
     Sharing is safe because a lesson's branch never changes: a command on it creates a fork.
@@ -37,8 +37,8 @@ class ServedLessons:
         self._starts: dict[str, RoomStart] = {}
         self._outcomes: dict[tuple[str, int], dict[str, Any]] = {}
         self._files = files
-        self._own = {each.id: each for each in files.lessons.values()} if files else {}
-        self._editions = {name: edition(lesson) for name, lesson in self._own.items()}
+        self._custom = {each.id: each for each in files.lessons.values()} if files else {}
+        self._editions = {name: edition(lesson) for name, lesson in self._custom.items()}
 
     @cached_property
     def _lessons(self) -> dict[str, Lesson]:
@@ -46,15 +46,15 @@ class ServedLessons:
         time.
         """
         library = lessons.library() if self._library is None else self._library
-        return {lesson.id: lesson for lesson in library} | self._own
+        return {lesson.id: lesson for lesson in library} | self._custom
 
     def refresh(self) -> list[str]:
         """Reload the lessons whose files have changed, and return their ids."""
-        found = []
-        for before, run in self._files.changed() if self._files else ():
+        changed_ids = []
+        for old_id, run in self._files.changed() if self._files else ():
             lesson = run.lesson
             self._lessons = {
-                lesson.id if name == before else name: lesson if name == before else each
+                lesson.id if name == old_id else name: lesson if name == old_id else each
                 for name, each in self._lessons.items()
             }
             self._runs[lesson.id] = run
@@ -62,13 +62,13 @@ class ServedLessons:
             self._outcomes = {
                 key: value for key, value in self._outcomes.items() if key[0] != lesson.id
             }
-            self._editions.pop(before, None)
+            self._editions.pop(old_id, None)
             self._editions[lesson.id] = edition(lesson)
-            found += [before] if before == lesson.id else [before, lesson.id]
-        return found
+            changed_ids += [old_id] if old_id == lesson.id else [old_id, lesson.id]
+        return changed_ids
 
     @property
-    def follows(self) -> bool:
+    def watches_files(self) -> bool:
         """Whether any lesson file is watched for changes."""
         return bool(self._editions)
 
@@ -90,7 +90,7 @@ class ServedLessons:
         """Return the lesson with the given id. Raises RequestError if there is none."""
         lesson = self._lessons.get(lesson_id)
         if lesson is None:
-            raise NoLesson(lesson_id, self._lessons)
+            raise UnknownLessonError(lesson_id, self._lessons)
         return lesson
 
     def texts(self, lesson_id: str, language: str) -> dict[str, Any]:
@@ -101,19 +101,21 @@ class ServedLessons:
         """
         lesson = self.find(lesson_id)
         if language not in lesson.texts:
-            raise Refusal(
-                Code.LESSON,
+            raise RequestError(
+                ErrorCode.LESSON,
                 kind="texts.none",
                 where="language",
                 lesson=lesson_id,
                 lang=shown(language),
                 known=list(lesson.texts),
             )
-        told = lessons.told_in(self._run(lesson), language)
-        card = {**self._card(lesson, language), **ends(told.lesson)}
+        translated = lessons.told_in(self._run(lesson), language)
+        card = {**self._card(lesson, language), **closing_texts(translated.lesson)}
         return {
             **{name: card[name] for name in _TEXTS},
-            "steps": [{name: wire_step(step)[name] for name in _STEP_TEXTS} for step in told.steps],
+            "steps": [
+                {name: wire_step(step)[name] for name in _STEP_TEXTS} for step in translated.steps
+            ],
         }
 
     def notes(self, lesson_id: str, language: str) -> list[dict[str, Any]]:
@@ -133,8 +135,8 @@ class ServedLessons:
             found = outcome(run, step - 1) if 1 <= step <= len(run.steps) else None
             if found is None:
                 asking = [str(each.index + 1) for each in run.steps if each.predict]
-                raise Refusal(
-                    Code.LESSON,
+                raise RequestError(
+                    ErrorCode.LESSON,
                     kind="step.predicts",
                     where="step",
                     step=str(step),
@@ -157,12 +159,16 @@ class ServedLessons:
         """Return the initial room state for a lesson. Raises RequestError or LessonError."""
         lesson = self.find(lesson_id)
         if lesson_id not in self._starts:
-            self._starts[lesson_id] = self._begin(self._run(lesson))
-        kept = self._starts[lesson_id]
+            self._starts[lesson_id] = self._room_start(self._run(lesson))
+        cached = self._starts[lesson_id]
         branch = Branch(
-            "main", "The lesson", kept.branch.simulation, lesson=True, encoded=kept.branch.encoded
+            "main",
+            "The lesson",
+            cached.branch.simulation,
+            lesson=True,
+            encoded=cached.branch.encoded,
         )
-        return RoomStart(kept.session, branch)
+        return RoomStart(cached.session, branch)
 
     def start_as_saved(self, lesson_id: str, saved: Simulation) -> RoomStart | None:
         """Return the initial room state for a lesson if it reproduces the `saved` run, and None
@@ -173,8 +179,8 @@ class ServedLessons:
         start = self.start(lesson_id)
         if digest(start.branch.simulation) == digest(saved):
             return start
-        run = run_as_before(self.find(lesson_id), saved)
-        return self._begin(run, shared=False) if run else None
+        run = run_with_legacy_bugs(self.find(lesson_id), saved)
+        return self._room_start(run, shared=False) if run else None
 
     def run(self, lesson_id: str) -> Run:
         """Return the complete, cached run of a lesson. Raises RequestError or LessonError."""
@@ -185,14 +191,14 @@ class ServedLessons:
             self._runs[lesson.id] = lessons.run(lesson)
         return self._runs[lesson.id]
 
-    def _begin(self, run: Run, shared: bool = True) -> RoomStart:
+    def _room_start(self, run: Run, shared: bool = True) -> RoomStart:
         lesson = run.lesson
         branch = Branch("main", "The lesson", run.simulation, lesson=True, shared=shared)
         branch.collect()
-        session = describe("lesson", lesson.title, run.simulation)
+        session = describe_session("lesson", lesson.title, run.simulation)
         session["lesson"] = {
             **self._card(lesson),
-            **ends(lesson),
+            **closing_texts(lesson),
             "steps": [wire_step(step) for step in run.steps],
         }
         return RoomStart(session, branch)
@@ -200,16 +206,16 @@ class ServedLessons:
     def _card(self, lesson: Lesson, language: str = "en") -> dict[str, Any]:
         ids = list(self._lessons)
         number = ids.index(lesson.id) + 1
-        told = _texts(lesson, language)
+        translation = _texts(lesson, language)
         after = self._lessons[ids[number]] if number < len(ids) else None
         return {
             "id": lesson.id,
-            "title": told.title,
-            "summary": told.summary,
-            "goal": told.goal,
+            "title": translation.title,
+            "summary": translation.summary,
+            "goal": translation.goal,
             "level": lesson.level,
             "minutes": lesson.minutes,
-            "sources": list(sources_in(lesson.sources, language)),
+            "sources": list(localize_sources(lesson.sources, language)),
             "number": number,
             "of": len(ids),
             "next": after and after.id,
@@ -221,11 +227,11 @@ class ServedLessons:
             "nextTitle": after and lesson_title(after, language),
             "leads": [
                 {"id": each.id, "title": lesson_title(each, language)}
-                for each in self._follow(lesson, after)
+                for each in self._next_lessons(lesson, after)
             ],
         }
 
-    def _follow(self, lesson: Lesson, after: Lesson | None) -> list[Lesson]:
+    def _next_lessons(self, lesson: Lesson, after: Lesson | None) -> list[Lesson]:
         """Return the suggested next lessons: those that `lesson` names or, by default, the one
         after it.
         """
@@ -248,19 +254,19 @@ def _texts(lesson: Lesson, language: str) -> Lesson | Texts:
     return lesson.texts.get(language, lesson)
 
 
-def run_as_before(lesson: Lesson, saved: Simulation) -> Run | None:
+def run_with_legacy_bugs(lesson: Lesson, saved: Simulation) -> Run | None:
     """Rerun a lesson with the since-fixed bugs that were enabled in a run saved by an earlier
     version.
 
     Return None if the saved run has no such bugs or the rerun differs from it. Raises LessonError.
     """
-    own = lesson.cluster.get("options", {}).get("bugs", ())
-    mistakes = [
+    lesson_bugs = lesson.cluster.get("options", {}).get("bugs", ())
+    legacy_bugs = [
         name
         for name in cluster(saved)["options"]["bugs"]
-        if name in CORRECTED[saved.protocol] and name not in own
+        if name in CORRECTED[saved.protocol] and name not in lesson_bugs
     ]
-    if not mistakes:
+    if not legacy_bugs:
         return None
-    run = lessons.run(lessons.with_mistakes(lesson, mistakes))
+    run = lessons.run(lessons.with_mistakes(lesson, legacy_bugs))
     return run if digest(run.simulation) == digest(saved) else None

@@ -31,11 +31,11 @@ class LessonFiles:
         If a file fails to load or run, log the error and keep the old lesson.
         """
         for file, stamp in self._stamps.items():
-            now = _stamp(file)
-            if now == stamp:
+            current = _stamp(file)
+            if current == stamp:
                 continue
-            self._stamps[file] = now
-            before = self.lessons[file].id
+            self._stamps[file] = current
+            old_id = self.lessons[file].id
             try:
                 run = lessons.run(lessons.load(file))
             except Error as error:
@@ -43,7 +43,7 @@ class LessonFiles:
                 continue
             _log.info("read %s again", one_line(file))
             self.lessons[file] = run.lesson
-            yield before, run
+            yield old_id, run
 
 
 def edition(lesson: Lesson) -> str:
@@ -51,7 +51,7 @@ def edition(lesson: Lesson) -> str:
     return hashlib.sha256(lesson.tree.text.encode()).hexdigest()[:8]
 
 
-def news() -> Error:
+def changed_notice() -> Error:
     """Return the notice shown to viewers of a lesson whose file has changed."""
     return Error(
         kind="lesson.changed",
@@ -62,7 +62,7 @@ def _stamp(file: str) -> Stamp:
     """Return the name, modification time and size of a lesson file and its translation files."""
     path = Path(file)
     found = []
-    for each in (path, *sorted(path.parent.glob(f"{_plain(path.stem)}.*"))):
+    for each in (path, *sorted(path.parent.glob(f"{_escape_glob(path.stem)}.*"))):
         try:
             status = each.stat()
         except OSError:
@@ -71,6 +71,6 @@ def _stamp(file: str) -> Stamp:
     return tuple(found)
 
 
-def _plain(stem: str) -> str:
+def _escape_glob(stem: str) -> str:
     """Escape the glob characters in a file name."""
     return "".join(f"[{letter}]" if letter in "[*?" else letter for letter in stem)

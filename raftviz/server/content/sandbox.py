@@ -6,27 +6,27 @@ import secrets
 from typing import Any
 
 from raftviz.errors import Part
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
-from raftviz.server.http.locale import word
+from raftviz.server.http.locale import translate
 from raftviz.server.room.branches import Branch
-from raftviz.server.room.start import RoomStart, describe
-from raftviz.server.wire.messages import read
-from raftviz.simulation import USUAL, Simulation, known_protocol
-from raftviz.validation import any_fields, fields, of_type, whole
+from raftviz.server.room.start import RoomStart, describe_session
+from raftviz.server.wire.messages import validate_fields
+from raftviz.simulation import DEFAULT_PROTOCOL, Simulation, require_known_protocol
+from raftviz.validation import any_fields, fields, integer, of_type
 
-FEWEST_NODES, MOST_NODES = 3, 9
-USUAL_NODES = 5
-NODE_BOUNDS: dict[str, Any] = {"fewest": FEWEST_NODES, "most": MOST_NODES}
+MIN_NODES, MAX_NODES = 3, 9
+DEFAULT_NODES = 5
+NODE_BOUNDS: dict[str, Any] = {"fewest": MIN_NODES, "most": MAX_NODES}
 
 _SANDBOX = fields(
     {},
     {
-        "nodes": whole(0, words=Part("message.nodes", **NODE_BOUNDS)),
-        "seed": whole(0, words=Part("message.seed")),
+        "nodes": integer(0, expected=Part("message.nodes", **NODE_BOUNDS)),
+        "seed": integer(0, expected=Part("message.seed")),
         "protocol": of_type("string"),
-        "options": any_fields(Part("message.options"), least=0, most=1000),
-        "timing": any_fields(Part("message.timing"), least=0, most=1000),
+        "options": any_fields(Part("message.options"), min_fields=0, max_fields=1000),
+        "timing": any_fields(Part("message.timing"), min_fields=0, max_fields=1000),
     },
 )
 
@@ -35,23 +35,23 @@ def sandbox_title(nodes: int, protocol: str, language: str) -> str:
     """Return a sandbox's title in `language`. The title names the protocol unless it is the
     default.
     """
-    if protocol == USUAL:
-        return word("sandbox.title", language, count=nodes)
-    name = word(f"protocol.{protocol}", language)
-    return word("sandbox.title.protocol", language, protocol=name, count=nodes)
+    if protocol == DEFAULT_PROTOCOL:
+        return translate("sandbox.title", language, count=nodes)
+    name = translate(f"protocol.{protocol}", language)
+    return translate("sandbox.title.protocol", language, protocol=name, count=nodes)
 
 
-def start_sandbox(wish: dict[str, Any], limits: Limits) -> RoomStart:
+def start_sandbox(config: dict[str, Any], limits: Limits) -> RoomStart:
     """Validate a sandbox configuration and return the initial room state.
 
     `nodes`, `seed`, `protocol`, `options` and `timing` are all optional. Raises RequestError for a
     node count that the page cannot display, and raftviz.Error for unknown options or timing.
     """
-    wish = read("sandbox", wish, _SANDBOX)
-    nodes = wish.get("nodes", USUAL_NODES)
-    if not FEWEST_NODES <= nodes <= MOST_NODES:
-        raise Refusal(
-            Code.BAD_REQUEST,
+    config = validate_fields("sandbox", config, _SANDBOX)
+    nodes = config.get("nodes", DEFAULT_NODES)
+    if not MIN_NODES <= nodes <= MAX_NODES:
+        raise RequestError(
+            ErrorCode.BAD_REQUEST,
             kind="value.nodes",
             where="nodes",
             name="nodes",
@@ -59,16 +59,16 @@ def start_sandbox(wish: dict[str, Any], limits: Limits) -> RoomStart:
             of=str(nodes),
             **NODE_BOUNDS,
         )
-    protocol = wish.get("protocol", USUAL)
-    known_protocol(protocol, "protocol")
+    protocol = config.get("protocol", DEFAULT_PROTOCOL)
+    require_known_protocol(protocol, "protocol")
     simulation = Simulation(
         nodes=nodes,
-        seed=wish["seed"] if "seed" in wish else secrets.randbelow(1_000_000),
+        seed=config["seed"] if "seed" in config else secrets.randbelow(1_000_000),
         protocol=protocol,
-        options=wish.get("options", {}),
-        timing=wish.get("timing", {}),
+        options=config.get("options", {}),
+        timing=config.get("timing", {}),
         timers="auto",
-        max_events=limits.events_at_once,
+        max_events=limits.events_per_command,
     )
-    session = describe("sandbox", sandbox_title(nodes, protocol, "en"), simulation)
+    session = describe_session("sandbox", sandbox_title(nodes, protocol, "en"), simulation)
     return RoomStart(session, Branch("main", "Main", simulation))

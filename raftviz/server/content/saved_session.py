@@ -5,116 +5,122 @@ from __future__ import annotations
 from collections.abc import Callable, Generator, Mapping
 from typing import Any
 
-from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import sandbox_title
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits, check_command_size
-from raftviz.server.room.branches import Branch, readable
-from raftviz.server.room.start import RoomStart, describe
+from raftviz.server.room.branches import Branch, sanitize_name
+from raftviz.server.room.start import RoomStart, describe_session
 from raftviz.session import Line, Session, replay
 
 
 def start_saved(
-    value: dict[str, Any], served: ServedLessons, limits: Limits, spare: int
+    value: dict[str, Any], lesson_library: LessonLibrary, limits: Limits, free_events: int
 ) -> Generator[None, None, RoomStart]:
     """Replay a saved session, yielding regularly, and return the initial room state.
 
-    `spare` is the number of events that the server still has memory for. Raises RequestError if the
+    `free_events` is the number of events that the server still has memory for. Raises RequestError if the
     session exceeds the room limits, and raftviz.Error if it cannot be replayed.
     """
 
     def check(command: dict[str, Any], where: str) -> None:
         try:
             check_command_size(command, limits)
-        except Refusal as refusal:
-            raise Refusal.of(refusal, where, code=refusal.code) from None
+        except RequestError as error:
+            raise RequestError.of(error, where, code=error.code) from None
 
     branches = value.get("branches")
     if isinstance(branches, list) and len(branches) > limits.branches:
-        raise Refusal(
-            Code.LIMIT,
+        raise RequestError(
+            ErrorCode.LIMIT,
             kind="session.branches",
             where="session.branches",
             branches=str(len(branches)),
             most=str(limits.branches),
         )
-    made: dict[str, Branch] = {}
-    most = limits.events_saved if spare > 0 else 0
+    branches_by_id: dict[str, Branch] = {}
+    max_events = limits.session_events if free_events > 0 else 0
     count = 0
-    work = replay(value, check, limits.events_at_once, follow=collecting(made, limits))
+    work = replay(
+        value, check, limits.events_per_command, follow=branch_collector(branches_by_id, limits)
+    )
     while True:
         try:
             count += next(work)
         except StopIteration as done:
-            return _begin_saved(done.value, made, served)
-        if count > most:
-            raise Refusal(
-                Code.LIMIT,
+            return _room_start(done.value, branches_by_id, lesson_library)
+        if count > max_events:
+            raise RequestError(
+                ErrorCode.LIMIT,
                 kind="session.events",
                 where="session",
-                most=most,
+                most=max_events,
             )
         yield
 
 
-def collecting(
-    made: dict[str, Branch], limits: Limits, later: Mapping[str, int] | None = None
+def branch_collector(
+    branches_by_id: dict[str, Branch], limits: Limits, lazy_counts: Mapping[str, int] | None = None
 ) -> Callable[[Line], None]:
-    """Return a replay callback that builds a branch in `made` for each line of a session.
+    """Return a replay callback that builds a branch in `branches_by_id` for each line of a session.
 
-    `later` maps a branch id to the number of leading events to encode lazily.
+    `lazy_counts` maps a branch id to the number of leading events to encode lazily.
     """
 
     def follow(line: Line) -> None:
-        if line.id not in made:
-            made[line.id] = _branch_of(line, made, limits)
-        made[line.id].collect(
-            (later or {}).get(line.id, 0)
+        if line.id not in branches_by_id:
+            branches_by_id[line.id] = _create_branch(line, branches_by_id, limits)
+        branches_by_id[line.id].collect(
+            (lazy_counts or {}).get(line.id, 0)
         )  # Encoding all events at once would block the server.
 
     return follow
 
 
-def _begin_saved(session: Session, made: dict[str, Branch], served: ServedLessons) -> RoomStart:
+def _room_start(
+    session: Session, branches_by_id: dict[str, Branch], lesson_library: LessonLibrary
+) -> RoomStart:
     """Return the initial room state for a replayed session."""
     first, *rest = session.lines
     ids = {line.id: f"b{number}" if number else "main" for number, line in enumerate(session.lines)}
-    lesson = _lesson_of(session, served)
+    lesson = _lesson_start(session, lesson_library)
     if lesson is not None:
-        told, branch = dict(lesson.session), lesson.branch
+        description, branch = dict(lesson.session), lesson.branch
     else:
         count = len(first.simulation.node_ids)
         title = session.title or sandbox_title(count, first.simulation.protocol, "en")
-        told = describe("sandbox", title, first.simulation)
-        branch = made[first.id]
-    told["replayed"] = {"differs": [ids[each] for each in session.differs]}
-    for each in made.values():
+        description = describe_session("sandbox", title, first.simulation)
+        branch = branches_by_id[first.id]
+    description["replayed"] = {"differs": [ids[each] for each in session.differs]}
+    for each in branches_by_id.values():
         each.id, each.parent = ids[each.id], each.parent and ids[each.parent]
-    others = tuple(made[line.id] for line in rest)
+    others = tuple(branches_by_id[line.id] for line in rest)
     active = ids[session.moment.branch] if session.moment else "main"
-    return RoomStart(told, branch, others, active)
+    return RoomStart(description, branch, others, active)
 
 
-def _lesson_of(session: Session, served: ServedLessons) -> RoomStart | None:
+def _lesson_start(session: Session, lesson_library: LessonLibrary) -> RoomStart | None:
     """Return the initial room state of the session's lesson, or None unless this server reproduces
     the saved run.
     """
-    if session.lesson is None or session.lesson not in [card["id"] for card in served.cards()]:
+    if session.lesson is None or session.lesson not in [
+        card["id"] for card in lesson_library.cards()
+    ]:
         return None
-    return served.start_as_saved(session.lesson, session.lines[0].simulation)
+    return lesson_library.start_as_saved(session.lesson, session.lines[0].simulation)
 
 
-def _branch_of(line: Line, made: dict[str, Branch], limits: Limits) -> Branch:
-    """Create the branch for a session line. Its parent must already be in `made`."""
-    name = readable(line.name, limits)
+def _create_branch(line: Line, branches_by_id: dict[str, Branch], limits: Limits) -> Branch:
+    """Create the branch for a session line. Its parent must already be in `branches_by_id`."""
+    name = sanitize_name(line.name, limits)
     if line.parent is None or line.at is None:
         return Branch(line.id, name or "Main", line.simulation)
     return Branch(
         line.id,
-        name or f"b{len(made)}",
+        name or f"b{len(branches_by_id)}",
         line.simulation,
         parent=line.parent,
         at=line.at,
-        encoded=made[line.parent].encoded.until(line.at),
+        encoded=branches_by_id[line.parent].encoded.until(line.at),
         inherited=line.inherited,
     )

@@ -6,43 +6,43 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from raftviz.drawing import Frame, card
-from raftviz.drawing.facts import cut, how, pairs
+from raftviz.drawing.facts import is_cut, node_status, pairs
 from raftviz.engine.changes import View, copy_view, put
 from raftviz.errors import shown
 from raftviz.lessons import Run
 from raftviz.protocols.description import LEADER, Description, RoleKind
-from raftviz.server.content.library import ServedLessons
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.core.errors import ErrorCode, RequestError
 
-FRAMES = 6
+MAX_FRAMES = 6
 """Maximum number of frames in an animated thumbnail."""
 
 THEMES = ("light", "dark")
 
-_MESSAGES = 4
+_MAX_SCORED_MESSAGES = 4
 """In-flight messages beyond this number do not raise a view's score."""
-_REMARKABLE = {"invariant_violated": 9, "role_changed": 2, "snapshot_installed": 3}
+_EVENT_BONUS = {"invariant_violated": 9, "role_changed": 2, "snapshot_installed": 3}
 """Score bonus for the moment right after an event, by event kind."""
 
 
-class LessonPictures:
+class Thumbnails:
     """Cache of lesson thumbnails, each drawn on first request."""
 
-    def __init__(self, served: ServedLessons) -> None:
-        self._served = served
-        self._drawn: dict[tuple[str, str | None, int | None, bool, str], str] = {}
+    def __init__(self, lesson_library: LessonLibrary) -> None:
+        self._lesson_library = lesson_library
+        self._cache: dict[tuple[str, str | None, int | None, bool, str], str] = {}
 
-    def picture(self, lesson_id: str, step: int | None, moves: bool, theme: str) -> str:
+    def render(self, lesson_id: str, step: int | None, animated: bool, theme: str) -> str:
         """Return the SVG thumbnail for a lesson step (1-based), or for the most representative step
         if `step` is None.
 
-        If `moves` is true, the SVG also has frames of other steps for animation. Raises
+        If `animated` is true, the SVG also has frames of other steps for animation. Raises
         RequestError or LessonError.
         """
-        lesson = self._served.find(lesson_id)
+        lesson = self._lesson_library.find(lesson_id)
         if step is not None and not 1 <= step <= len(lesson.steps):
-            raise Refusal(
-                Code.LESSON,
+            raise RequestError(
+                ErrorCode.LESSON,
                 kind="step.none",
                 where="step",
                 step=str(step),
@@ -50,38 +50,42 @@ class LessonPictures:
                 last=str(len(lesson.steps)),
             )
         if theme not in THEMES:
-            raise Refusal(
-                Code.BAD_REQUEST, kind="theme", where="theme", value=shown(theme), known=THEMES
+            raise RequestError(
+                ErrorCode.BAD_REQUEST, kind="theme", where="theme", value=shown(theme), known=THEMES
             )
-        key = (lesson_id, self._served.edition(lesson_id), step, moves, theme)
-        if key not in self._drawn:
-            self._drawn[key] = draw(self._served.run(lesson_id), step, moves, theme)
-        return self._drawn[key]
+        key = (lesson_id, self._lesson_library.edition(lesson_id), step, animated, theme)
+        if key not in self._cache:
+            self._cache[key] = draw(self._lesson_library.run(lesson_id), step, animated, theme)
+        return self._cache[key]
 
 
-def draw(run: Run, step: int | None = None, moves: bool = False, theme: str = THEMES[0]) -> str:
+def draw(run: Run, step: int | None = None, animated: bool = False, theme: str = THEMES[0]) -> str:
     """Draw a step (1-based) of a lesson run as SVG, by default the most representative step.
 
-    If `moves` is true, the SVG also has hidden frames of other steps for animation.
+    If `animated` is true, the SVG also has hidden frames of other steps for animation.
     """
-    best = list(_best_of_steps(run))
-    still = step or run.lesson.picture or _richest(best)
-    numbers = _spread(best, still) if moves else [still]
+    best = list(_best_moments(run))
+    still = step or run.lesson.picture or _best_step(best)
+    numbers = _animation_steps(best, still) if animated else [still]
     frames = [Frame(each, run.simulation.view_at(best[each - 1][1])) for each in numbers]
     return card(frames, still, run.lesson.title, theme, run.simulation.description)
 
 
-def worth(view: Mapping[str, Any], protocol: Description) -> int:
+def score_view(view: Mapping[str, Any], protocol: Description) -> int:
     """Score how interesting a cluster view looks, counting messages, cut links, leaders, candidates
     and failed nodes.
     """
     names = list(view["nodes"])
-    roles = [how(node) for node in view["nodes"].values()]
+    roles = [node_status(node) for node in view["nodes"].values()]
     leaders = roles.count(LEADER)
-    asking = [role.name for role in protocol.roles if role.kind is RoleKind.ASKING]
+    asking = [role.name for role in protocol.roles if role.kind is RoleKind.CAMPAIGNING]
     return (
-        2 * min(_MESSAGES, len(view["messages"]))
-        + (4 if any(cut(view, *pair) or cut(view, *pair[::-1]) for pair in pairs(names)) else 0)
+        2 * min(_MAX_SCORED_MESSAGES, len(view["messages"]))
+        + (
+            4
+            if any(is_cut(view, *pair) or is_cut(view, *pair[::-1]) for pair in pairs(names))
+            else 0
+        )
         + (8 if leaders > 1 else 3 * leaders)
         + 2 * min(2, sum(role in asking for role in roles))
         + 2 * min(2, roles.count("crashed") + roles.count("paused"))
@@ -89,7 +93,7 @@ def worth(view: Mapping[str, Any], protocol: Description) -> int:
     )
 
 
-def _best_of_steps(run: Run) -> Iterator[tuple[int, int]]:
+def _best_moments(run: Run) -> Iterator[tuple[int, int]]:
     """Yield the highest score within each step, with the sequence number of the event that reaches
     it.
     """
@@ -107,23 +111,28 @@ def _best_of_steps(run: Run) -> Iterator[tuple[int, int]]:
             if view["nodes"]:
                 found = max(
                     found,
-                    (worth(view, simulation.description) + _REMARKABLE.get(event.kind, 0), seq),
+                    (
+                        score_view(view, simulation.description) + _EVENT_BONUS.get(event.kind, 0),
+                        seq,
+                    ),
                 )
         yield found
 
 
-def _richest(best: list[tuple[int, int]]) -> int:
+def _best_step(best: list[tuple[int, int]]) -> int:
     """Return the number of the highest-scoring step. Ties go to the later step, which has more
     history.
     """
     return max(range(len(best)), key=lambda index: (best[index][0], index)) + 1
 
 
-def _spread(best: list[tuple[int, int]], still: int) -> list[int]:
+def _animation_steps(best: list[tuple[int, int]], still: int) -> list[int]:
     """Return the step numbers for an animated thumbnail, in order: `still` and the highest-scoring
     others.
     """
-    able = [i + 1 for i, (value, _) in enumerate(best) if value >= 0 or i + 1 == still]
-    while len(able) > FRAMES:
-        able.remove(min((n for n in able if n != still), key=lambda n: (best[n - 1][0], n)))
-    return able
+    candidates = [i + 1 for i, (value, _) in enumerate(best) if value >= 0 or i + 1 == still]
+    while len(candidates) > MAX_FRAMES:
+        candidates.remove(
+            min((n for n in candidates if n != still), key=lambda n: (best[n - 1][0], n))
+        )
+    return candidates

@@ -11,20 +11,20 @@ from dataclasses import dataclass
 from typing import Any
 
 from raftviz.drawing import Frame, card
-from raftviz.drawing.facts import flying, label, short_entry
+from raftviz.drawing.facts import in_flight_messages, label, short_entry
 from raftviz.lessons import Lesson, Run, template
 from raftviz.lessons.translations import told_in
 from raftviz.protocols.description import Description
 from raftviz.protocols.fields import Field, Holds
-from raftviz.server.http.locale import word
+from raftviz.server.http.locale import translate
 from raftviz.variants import under
 
-COLUMNS = 14
+MAX_COLUMNS = 14
 """Number of log columns that fit on a page."""
-WORDED = 8
+MAX_LABELED_COLUMNS = 8
 """With more columns than this, no-op entries show only their term."""
 
-_COLOURS = 8
+_TERM_COLORS = 8
 """Number of term colors before they repeat (static/css/tokens.css)."""
 
 
@@ -81,7 +81,7 @@ def scene(view: Mapping[str, Any], protocol: Description, title: str, language: 
     return Scene(
         card([Frame(1, view)], 1, title, protocol=protocol),
         tuple(_rules(view["options"], language)),
-        tuple(_sent(view, language)),
+        tuple(_in_flight(view, language)),
         tuple(field.shown_as for field in fields),
         indexes,
         tuple(
@@ -92,24 +92,24 @@ def scene(view: Mapping[str, Any], protocol: Description, title: str, language: 
     )
 
 
-def _before(node: Mapping[str, Any]) -> int:
+def _snapshot_index(node: Mapping[str, Any]) -> int:
     """Return the last log index covered by the node's snapshot, or 0 without one."""
     return int(node["snapshot"]["index"]) if node["snapshot"] else 0
 
 
-def _last(node: Mapping[str, Any]) -> int:
-    return _before(node) + len(node["log"])
+def _last_index(node: Mapping[str, Any]) -> int:
+    return _snapshot_index(node) + len(node["log"])
 
 
 def _columns(nodes: Any) -> tuple[int, ...]:
     """Return the log indexes to show: all if they fit, otherwise the end of each log and the latest
     indexes.
     """
-    first = max(1, min(map(_before, nodes)))
-    last = max(map(_last, nodes))
-    ends = sorted({each for node in nodes if (each := _last(node)) >= first}, reverse=True)
+    first = max(1, min(map(_snapshot_index, nodes)))
+    last = max(map(_last_index, nodes))
+    ends = sorted({each for node in nodes if (each := _last_index(node)) >= first}, reverse=True)
     wanted = [*ends, *(index for index in range(last, first - 1, -1) if index not in ends)]
-    return tuple(sorted(wanted[:COLUMNS]))
+    return tuple(sorted(wanted[:MAX_COLUMNS]))
 
 
 def _row(
@@ -120,19 +120,19 @@ def _row(
     protocol: Description,
     language: str,
 ) -> Row:
-    term = word(f"fact.{label('term', protocol)}", language, term=node["term"])
-    role = word("role.crashed" if node["crashed"] else f"role.{node['state']}", language)
+    term = translate(f"fact.{label('term', protocol)}", language, term=node["term"])
+    role = translate("role.crashed" if node["crashed"] else f"role.{node['state']}", language)
     if node["paused"]:
-        role += word("comma.clause", language) + word("node.paused", language)
+        role += translate("comma.clause", language) + translate("node.paused", language)
     return Row(
         name,
-        role + word("comma.clause", language) + term,
-        tuple(_fact(node[field.name], field) for field in fields),
+        role + translate("comma.clause", language) + term,
+        tuple(_format_field(node[field.name], field) for field in fields),
         tuple(_cells(node, indexes, protocol, language)),
     )
 
 
-def _fact(value: int | str | None, field: Field) -> str:
+def _format_field(value: int | str | None, field: Field) -> str:
     """Format a field value as a number, a node name or a dash."""
     if field.holds is Holds.VOTE and isinstance(value, int):
         return f"node{value}"
@@ -142,20 +142,20 @@ def _fact(value: int | str | None, field: Field) -> str:
 def _cells(
     node: Mapping[str, Any], indexes: tuple[int, ...], protocol: Description, language: str
 ) -> Iterator[Cell]:
-    before = _before(node)
-    if covered := sum(index <= before for index in indexes):
-        said = word("log.snapshot", language, index=before)
-        yield Cell("snapshot", said, span=covered)
+    snapshot_index = _snapshot_index(node)
+    if covered := sum(index <= snapshot_index for index in indexes):
+        snapshot_text = translate("log.snapshot", language, index=snapshot_index)
+        yield Cell("snapshot", snapshot_text, span=covered)
     for index in indexes[covered:]:
-        if index > _last(node):
+        if index > _last_index(node):
             yield Cell()
             continue
-        entry = node["log"][index - before - 1]
+        entry = node["log"][index - snapshot_index - 1]
         kind = "committed" if index <= node["commitIndex"] else "open"
         text = short_entry(entry)
         if "configuration" in entry:
-            text = word("log.mark.members", language)
-        elif "noop" in entry and len(indexes) > WORDED:
+            text = translate("log.mark.members", language)
+        elif "noop" in entry and len(indexes) > MAX_LABELED_COLUMNS:
             text = ""
         term = entry.get("term")
         if term is None:
@@ -165,8 +165,8 @@ def _cells(
         yield Cell(
             kind,
             text,
-            word(f"fact.{label('term', protocol)}.short", language, term=term),
-            (owner - 1) % _COLOURS + 1 if owner else 0,
+            translate(f"fact.{label('term', protocol)}.short", language, term=term),
+            (owner - 1) % _TERM_COLORS + 1 if owner else 0,
         )
 
 
@@ -175,7 +175,7 @@ def _members(
 ) -> Iterator[tuple[int, str]]:
     """Return the index and description of each membership-change entry in the visible columns."""
     found = {
-        (_before(node) + offset, _members_text(entry["configuration"], language))
+        (_snapshot_index(node) + offset, _members_text(entry["configuration"], language))
         for node in view["nodes"].values()
         for offset, entry in enumerate(node["log"], 1)
         if "configuration" in entry
@@ -184,36 +184,36 @@ def _members(
 
 
 def _members_text(configuration: Mapping[str, Any], language: str) -> str:
-    between = word("comma.list", language)
-    now, old = (between.join(configuration[key]) for key in ("members", "old"))
+    separator = translate("comma.list", language)
+    now, old = (separator.join(configuration[key]) for key in ("members", "old"))
     if old:
-        return word("log.joint", language, members=now, old=old)
-    return word("log.members", language, members=now)
+        return translate("log.joint", language, members=now, old=old)
+    return translate("log.members", language, members=now)
 
 
 def _rules(options: Mapping[str, Any], language: str) -> Iterator[str]:
     for name, value in options.items():
         if value is True:
-            yield f"{word(f'rule.{name}', language)}: {word(f'rule.{name}.hint', language)}"
-    if mistakes := [word(f"mistake.{name}", language) for name in options["bugs"]]:
-        names = word("comma.clause", language).join(mistakes)
-        yield word("mistake.made", language, count=len(mistakes), names=names)
+            yield f"{translate(f'rule.{name}', language)}: {translate(f'rule.{name}.hint', language)}"
+    if bugs := [translate(f"mistake.{name}", language) for name in options["bugs"]]:
+        names = translate("comma.clause", language).join(bugs)
+        yield translate("mistake.made", language, count=len(bugs), names=names)
 
 
-def _sent(view: Mapping[str, Any], language: str) -> Iterator[str]:
+def _in_flight(view: Mapping[str, Any], language: str) -> Iterator[str]:
     """Yield descriptions of the in-flight messages, grouping requests by sender and replies by
     recipient.
     """
     groups: dict[tuple[str, bool, str], list[str]] = {}
-    for each in flying(view):
+    for each in in_flight_messages(view):
         one, other = (each.end, each.start) if each.reply else (each.start, each.end)
         others = groups.setdefault((each.kind, each.reply, one), [])
         if other not in others:
             others.append(other)
     for (kind, reply, one), others in groups.items():
-        several = word("comma.list", language).join(others)
+        several = translate("comma.list", language).join(others)
         if reply:
-            yield f"{word('message.reply', language, type=kind)}: {several} → {one}"
+            yield f"{translate('message.reply', language, type=kind)}: {several} → {one}"
         else:
             yield f"{kind}: {one} → {several}"
 
@@ -247,7 +247,7 @@ class Item:
 
 
 @dataclass(frozen=True, slots=True)
-class Sheet:
+class Worksheet:
     """The content of a worksheet. `latency` is the typical message latency in ms; `recap` and
     `tries` are HTML.
     """
@@ -260,15 +260,15 @@ class Sheet:
     tries: str
 
 
-def sheet(run: Run, language: str) -> Sheet:
+def build_worksheet(run: Run, language: str) -> Worksheet:
     """Build the worksheet for a lesson run, in `language`.
 
     Choices are sorted alphabetically so that their order does not reveal the answer.
     """
-    told = told_in(run, language)
+    translated = told_in(run, language)
     items: list[Item] = []
     drawn = -1
-    for step in told.steps:
+    for step in translated.steps:
         asked = step.ask or step.predict
         if asked is None:
             continue
@@ -281,8 +281,8 @@ def sheet(run: Run, language: str) -> Sheet:
         beside = step.screen.beside
         shown = other = None
         if beside:
-            theirs = under(simulation.fork(at=step.end_seq), protocol=beside).simulation
-            other = scene(theirs.view(), theirs.description, step.title, language)
+            variant = under(simulation.fork(at=step.end_seq), protocol=beside).simulation
+            other = scene(variant.view(), variant.description, step.title, language)
         if beside or step.end_seq != drawn:
             view = simulation.view_at(step.end_seq)
             shown = scene(view, simulation.description, step.title, language)
@@ -300,11 +300,11 @@ def sheet(run: Run, language: str) -> Sheet:
                 other,
             )
         )
-    return Sheet(
-        told.lesson,
+    return Worksheet(
+        translated.lesson,
         run.simulation.protocol,
         "–".join(f"{ms:g}" for ms in sorted(set(run.simulation.timing["latency"]))),
         tuple(items),
-        template.html(told.lesson.recap),
-        template.html(told.lesson.try_it),
+        template.html(translated.lesson.recap),
+        template.html(translated.lesson.try_it),
     )

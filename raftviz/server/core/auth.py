@@ -21,7 +21,7 @@ class ClientRole(StrEnum):
     VIEWER = "viewer"
 
     @property
-    def steers(self) -> bool:
+    def can_control(self) -> bool:
         """Whether this role may control the room."""
         return self is not ClientRole.VIEWER
 
@@ -43,18 +43,18 @@ def new_room_id() -> str:
     return "".join(secrets.choice(_LETTERS) for _ in range(10))
 
 
-def role_of(key: str, helpers: Iterable[str], shown: str | None) -> ClientRole:
-    """Return the role of a client that presents the token `shown`, or no token.
+def role_of(key: str, helpers: Iterable[str], token: str | None) -> ClientRole:
+    """Return the role of a client that presents the token `token`, or no token.
 
     `key` is the hash of the presenter's token, and `helpers` are the hashes of the helper keys.
     Comparisons take constant time.
     """
-    return ClientRole.VIEWER if shown is None else role_by_hash(key, helpers, token_hash(shown))
+    return ClientRole.VIEWER if token is None else role_by_hash(key, helpers, token_hash(token))
 
 
-def role_by_hash(key: str, helpers: Iterable[str], theirs: str) -> ClientRole:
+def role_by_hash(key: str, helpers: Iterable[str], client_hash: str) -> ClientRole:
     """Return a client's role, given only the hash of its token."""
-    if hmac.compare_digest(key, theirs):
+    if hmac.compare_digest(key, client_hash):
         return ClientRole.PRESENTER
-    known = [hmac.compare_digest(each, theirs) for each in helpers]
+    known = [hmac.compare_digest(each, client_hash) for each in helpers]
     return ClientRole.HELPER if any(known) else ClientRole.VIEWER

@@ -9,12 +9,12 @@ from enum import StrEnum
 from typing import Any
 
 from raftviz.errors import Error, LessonError, Part, UnknownCommandError, meant, shown
-from raftviz.i18n.errors import sentence_of, standing_alone
+from raftviz.i18n.errors import as_full_sentence, join_error
 from raftviz.i18n.narration import languages
 from raftviz.lessons import Lesson
 
 
-class Code(StrEnum):
+class ErrorCode(StrEnum):
     """Machine-readable category of an error response."""
 
     BAD_REQUEST = "bad_request"
@@ -28,167 +28,176 @@ class Code(StrEnum):
     INTERNAL = "internal"
 
 
-class Refusal(Error):
+class RequestError(Error):
     """A request that the server rejects, with its error code."""
 
     def __init__(
         self,
-        code: Code,
+        code: ErrorCode,
         message: str = "",
         *,
         where: str | None = None,
         remedy: str | None = None,
         kind: str = "",
-        **facts: Any,
+        **params: Any,
     ) -> None:
-        super().__init__(message, where=where, remedy=remedy, kind=kind, **facts)
+        super().__init__(message, where=where, remedy=remedy, kind=kind, **params)
         self.code = code
 
 
-class NoLesson(Refusal):
+class UnknownLessonError(RequestError):
     """Error for an unknown lesson or exercise id. `known` lists the existing ones, closest matches
     first.
     """
 
-    NAMED = 20
+    MAX_LISTED = 20
     """Maximum number of ids listed in the message."""
 
     def __init__(self, wanted: str, known: Mapping[str, Lesson], *, what: str = "lesson") -> None:
         near = get_close_matches(wanted, known, n=3)
         names = [*near, *(name for name in known if name not in near)]
-        rest = ["…"] if len(names) > self.NAMED else []
+        rest = ["…"] if len(names) > self.MAX_LISTED else []
         super().__init__(
-            Code.LESSON,
+            ErrorCode.LESSON,
             where=what,
             kind=what if wanted else "lesson.none",
             id=shown(wanted),
-            **{**meant(wanted, known), "known": [*names[: self.NAMED], *rest]},
+            **{**meant(wanted, known), "known": [*names[: self.MAX_LISTED], *rest]},
         )
         self.wanted = wanted
         self.what = what
         self.known = [known[name] for name in names]
-        self.near = len(near)
+        self.close_matches = len(near)
 
 
-def not_possible(name: str, value: str, use: str, **facts: Any) -> Refusal:
+def invalid_parameter(name: str, value: str, use: str, **params: Any) -> RequestError:
     """Return the error for an invalid query parameter. `use` selects the hint that describes the
     valid values.
     """
-    return Refusal(
-        Code.BAD_REQUEST,
+    return RequestError(
+        ErrorCode.BAD_REQUEST,
         kind="address",
         name=name,
         value=value[:60],
-        use=Part(f"address.{use}", **facts),
+        use=Part(f"address.{use}", **params),
     )
 
 
-FACT_CHARACTERS = 200
-FACT_ITEMS = 50
-FACT_DEPTH = 8
+MAX_PARAM_CHARACTERS = 200
+MAX_PARAM_ITEMS = 50
+MAX_PARAM_DEPTH = 8
 """Size limits for the error parameters sent to a client."""
 
 
-def failure(error: Error, placed: bool = True) -> dict[str, Any]:
+def error_response(error: Error, with_location: bool = True) -> dict[str, Any]:
     """Return the `{"ok": False, ...}` response for an error."""
-    return {"ok": False, "error": {**told(error, placed), "code": code_of(error).value}}
+    return {
+        "ok": False,
+        "error": {**serialize_error(error, with_location), "code": code_of(error).value},
+    }
 
 
-def told(error: Error, placed: bool = True, remedied: bool = True) -> dict[str, Any]:
+def serialize_error(
+    error: Error, with_location: bool = True, with_hint: bool = True
+) -> dict[str, Any]:
     """Serialize an error for a client: its message, location, hint, kind and parameters.
 
     The result also has the full text in every language, because clients in one room may use
-    different ones. Pass `placed` as false to omit the location from the text, when the page marks
-    the line itself, and `remedied` as false to omit the hint, when it is too late to act on it.
+    different ones. Pass `with_location` as false to omit the location from the text, when the page marks
+    the line itself, and `with_hint` as false to omit the hint, when it is too late to act on it.
     """
-    field = _field(error) if placed else None
+    field = _location(error) if with_location else None
     return {
-        **_parts(error, FACT_DEPTH),
+        **_serialize_part(error, MAX_PARAM_DEPTH),
         "said": {
             lang: _sentence(
-                field, error, error.said(lang, with_place=False, with_remedy=remedied), lang
+                field, error, error.said(lang, with_place=False, with_remedy=with_hint), lang
             )
             for lang in languages()
         },
     }
 
 
-def _sentence(field: str | None, error: Error, said: str, lang: str) -> str:
-    return sentence_of(field, said, None, lang) if field else standing_alone(error.kind, said, lang)
+def _sentence(field: str | None, error: Error, text: str, lang: str) -> str:
+    return (
+        join_error(field, text, None, lang) if field else as_full_sentence(error.kind, text, lang)
+    )
 
 
-_OF_A_VALUE = re.compile(r"(?:shape|value|missing)\b")
+_VALUE_ERROR_KIND = re.compile(r"(?:shape|value|missing)\b")
 """Error kinds whose message does not name the offending field."""
 
-_IN_A_LESSON = re.compile(r"[\w-]+\.yaml:")
+_LESSON_LOCATION = re.compile(r"[\w-]+\.yaml:")
 
 
-def _field(error: Error) -> str | None:
+def _location(error: Error) -> str | None:
     """Return the location to put before an error's text, if it needs one: a lesson line or the end
     of a field path.
     """
     where = error.where or ""
-    if _IN_A_LESSON.match(where):
+    if _LESSON_LOCATION.match(where):
         return where
-    named = not error.kind or _OF_A_VALUE.match(error.kind) or where.startswith("session")
+    named = not error.kind or _VALUE_ERROR_KIND.match(error.kind) or where.startswith("session")
     return "".join(where.split(".")[1:][-1:]) if named else None
 
 
-def _parts(part: Error | Part, depth: int) -> dict[str, Any]:
-    said: dict[str, Any] = {"message": str(part)}
+def _serialize_part(part: Error | Part, depth: int) -> dict[str, Any]:
+    result: dict[str, Any] = {"message": str(part)}
     if isinstance(part, Error):
-        said = {"message": part.message, "where": part.where, "remedy": part.remedy}
+        result = {"message": part.message, "where": part.where, "remedy": part.remedy}
     if part.kind:
-        said["kind"] = part.kind
-        said["facts"] = {name: _fact(value, depth) for name, value in part.facts.items()}
-    return said
+        result["kind"] = part.kind
+        result["facts"] = {
+            name: _serialize_param(value, depth) for name, value in part.facts.items()
+        }
+    return result
 
 
-def _fact(value: object, depth: int) -> Any:
+def _serialize_param(value: object, depth: int) -> Any:
     """Convert an error parameter to a JSON value of bounded length and depth."""
     if depth > 0 and isinstance(value, list | tuple):
-        return [_fact(each, depth - 1) for each in value[:FACT_ITEMS]]
+        return [_serialize_param(each, depth - 1) for each in value[:MAX_PARAM_ITEMS]]
     if depth > 0 and isinstance(value, Error | Part):
-        return _parts(value, depth - 1)
+        return _serialize_part(value, depth - 1)
     if isinstance(value, int) and not isinstance(value, bool) and abs(value) <= 2**53:
         return value
-    return str(value)[:FACT_CHARACTERS]
+    return str(value)[:MAX_PARAM_CHARACTERS]
 
 
-def code_of(error: Error) -> Code:
+def code_of(error: Error) -> ErrorCode:
     """Return the wire error code for an error."""
-    if isinstance(error, Refusal):
+    if isinstance(error, RequestError):
         return error.code
     if isinstance(error, UnknownCommandError):
-        return Code.UNKNOWN_COMMAND
+        return ErrorCode.UNKNOWN_COMMAND
     if isinstance(error, LessonError):
-        return Code.LESSON
-    return Code.COMMAND
+        return ErrorCode.LESSON
+    return ErrorCode.COMMAND
 
 
-def internal() -> Refusal:
+def internal_error() -> RequestError:
     """Return the generic error that clients receive after an internal failure. Details go only to
     the log.
     """
-    return Refusal(
-        Code.INTERNAL,
+    return RequestError(
+        ErrorCode.INTERNAL,
         kind="500",
     )
 
 
-class ElsewhereError(Refusal):
+class RemoteRoomError(RequestError):
     """The room belongs to another server process. `process` and `room` are empty if unknown."""
 
     def __init__(self, process: str = "", room: str = "") -> None:
-        super().__init__(Code.BUSY, kind="room.moved")
+        super().__init__(ErrorCode.BUSY, kind="room.moved")
         self.process = process
         self.room = room
 
 
-class UnansweredError(Refusal):
+class NoResponseError(RequestError):
     """Another process or the room storage did not respond, so the request may or may not have taken
     effect.
     """
 
     def __init__(self) -> None:
-        super().__init__(Code.BUSY, kind="room.unsure")
+        super().__init__(ErrorCode.BUSY, kind="room.unsure")

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from raftviz.errors import Part
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import ErrorCode, RequestError
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,28 +33,28 @@ class Limits:
     unread_seconds: float = 20.0
 
     # Per room.
-    commands_waiting: int = 64
+    queued_commands: int = 64
     viewers: int = 600
     branches: int = 24
-    events_saved: int = 10_000_000  # in a saved session: six hours at real-time speed
+    session_events: int = 10_000_000  # in a saved session: six hours at real-time speed
     session_bytes: int = 8_000_000  # saved session, after inflating
     events_sent_whole: int = 20_000
     events_after_snapshot: int = 10_000
     events_when_slow: int = 500
-    events_earlier: int = 50_000  # per request for earlier history
-    virtual_ms_at_once: int = 10_000
-    occurrences_at_once: int = 5_000
-    events_at_once: int = 30_000
+    events_per_page: int = 50_000  # per request for earlier history
+    virtual_ms_per_command: int = 10_000
+    steps_per_command: int = 5_000
+    events_per_command: int = 30_000
     name_characters: int = 60
     replay_seconds: float = 600.0  # work time to replay a saved session
-    wake_seconds: float = 600.0  # work time to load a persisted room
-    class_acts_per_second: float = 4.0  # commands from all students together
-    class_acts_burst: float = 12.0
-    acts_per_second: float = 0.5  # commands from one student
-    acts_burst: float = 3.0
+    load_seconds: float = 600.0  # work time to load a persisted room
+    class_commands_per_second: float = 4.0  # commands from all students together
+    class_commands_burst: float = 12.0
+    student_commands_per_second: float = 0.5  # commands from one student
+    student_commands_burst: float = 3.0
     helpers: int = 20  # co-presenter keys
     questions: int = 500
-    place_bytes: int = 2_000
+    position_bytes: int = 2_000
     codes_per_second: float = 0.1  # wrong join codes per browser
     codes_burst: float = 10.0
     address_codes_per_second: float = 0.05  # per IP address, which a lecture hall may share
@@ -65,7 +65,7 @@ class Limits:
 
     draft_events: int = 20_000
     draft_seconds: float = 5.0  # work time to run a draft lesson
-    drafts_at_once: int = 2
+    concurrent_drafts: int = 2
     drafts_wait_seconds: float = 40.0  # time in the queue; proxies time out after a minute
     drafts_per_second: float = 2.0  # per browser
     drafts_burst: float = 60.0
@@ -78,9 +78,9 @@ class Limits:
     rooms_per_address: int = 800  # a lecture hall may share one IP address
     events_in_all: int = 12_000_000
     clients: int = 1_000
-    variants_kept: int = 400_000  # total events in cached variants
-    variants_at_once: int = 4
-    days_kept: float = 30.0  # how long a room is stored after its last visit
+    cached_variant_events: int = 400_000  # total events in cached variants
+    concurrent_variants: int = 4
+    retention_days: float = 30.0  # how long a room is stored after its last visit
     left_alone_seconds: float = 30 * 60.0
     spared_seconds: float = 60.0
     silent_seconds: float = 6 * 3600.0
@@ -89,16 +89,16 @@ class Limits:
 class ServerQuota:
     """Server-wide budget for the number of events that all rooms hold in memory."""
 
-    __slots__ = ("kept", "most")
+    __slots__ = ("limit", "used")
 
-    def __init__(self, most: int) -> None:
-        self.most = most
-        self.kept = 0
+    def __init__(self, limit: int) -> None:
+        self.limit = limit
+        self.used = 0
 
     @property
-    def left(self) -> int:
+    def remaining(self) -> int:
         """The number of additional events that fit in the budget."""
-        return self.most - self.kept
+        return self.limit - self.used
 
 
 def check_command_size(command: Any, limits: Limits) -> None:
@@ -108,44 +108,44 @@ def check_command_size(command: Any, limits: Limits) -> None:
     This only bounds what is stored and broadcast. The simulation validates the command's meaning.
     """
     parts = 0
-    rest: list[tuple[Any, str, int]] = [(command, "command", 0)]
-    while rest:
-        value, where, depth = rest.pop()
+    stack: list[tuple[Any, str, int]] = [(command, "command", 0)]
+    while stack:
+        value, where, depth = stack.pop()
         parts += 1
         if parts > limits.command_parts:
-            raise Refusal(
-                Code.LIMIT,
+            raise RequestError(
+                ErrorCode.LIMIT,
                 kind="command.parts",
                 where="command",
                 most=str(limits.command_parts),
             )
         if depth > limits.command_depth:
-            raise Refusal(
-                Code.LIMIT,
+            raise RequestError(
+                ErrorCode.LIMIT,
                 kind="command.deep",
                 where="command",
                 most=str(limits.command_depth),
             )
         if isinstance(value, str) and len(value) > limits.text_characters:
-            raise Refusal(
-                Code.LIMIT,
+            raise RequestError(
+                ErrorCode.LIMIT,
                 kind="command.text",
                 where=where,
                 characters=len(value),
                 most=limits.text_characters,
             )
         if isinstance(value, int) and abs(value) > 2**53:
-            raise Refusal(
-                Code.LIMIT,
+            raise RequestError(
+                ErrorCode.LIMIT,
                 kind="command.number",
                 where=where,
             )
         if isinstance(value, dict):
             for key, part in value.items():
-                rest.append((key, f"a name in {where}", depth + 1))
-                rest.append((part, f"{where}.{key[:40]}", depth + 1))
+                stack.append((key, f"a name in {where}", depth + 1))
+                stack.append((part, f"{where}.{key[:40]}", depth + 1))
         elif isinstance(value, list):
-            rest.extend((part, f"{where}[{i}]", depth + 1) for i, part in enumerate(value))
+            stack.extend((part, f"{where}[{i}]", depth + 1) for i, part in enumerate(value))
 
 
 def check_command_span(command: dict[str, Any], limits: Limits) -> None:
@@ -154,13 +154,13 @@ def check_command_span(command: dict[str, Any], limits: Limits) -> None:
     """
     name, argument = next(iter(command.items()))
     if name == "advance":
-        _at_most(argument, limits.virtual_ms_at_once, "advance", _MILLISECONDS)
+        _check_maximum(argument, limits.virtual_ms_per_command, "advance", _MILLISECONDS)
     elif name == "step":
-        _at_most(argument, limits.occurrences_at_once, "step", _OCCURRENCES)
+        _check_maximum(argument, limits.steps_per_command, "step", _OCCURRENCES)
     elif name == "run_until" and isinstance(argument, dict):
-        _at_most(
+        _check_maximum(
             argument.get("within"),
-            limits.virtual_ms_at_once,
+            limits.virtual_ms_per_command,
             "run_until.within",
             _MILLISECONDS,
         )
@@ -170,13 +170,13 @@ _MILLISECONDS = Part("unit.virtual")
 _OCCURRENCES = Part("unit.occurrences")
 
 
-def _at_most(value: Any, most: int, where: str, what: Part) -> None:
-    if isinstance(value, int | float) and not isinstance(value, bool) and value > most:
-        raise Refusal(
-            Code.LIMIT,
+def _check_maximum(value: Any, maximum: int, where: str, unit: Part) -> None:
+    if isinstance(value, int | float) and not isinstance(value, bool) and value > maximum:
+        raise RequestError(
+            ErrorCode.LIMIT,
             kind="command.span",
             where=where,
             value=f"{value:,}",
-            what=what,
-            most=most,
+            what=unit,
+            most=maximum,
         )

@@ -18,7 +18,9 @@ from typing import Any
 
 from raftviz.errors import Error
 
-_SENT = re.compile(r"""['"`].*|(?<=session )\S+|^\S+(?= is not an accepted origin)""", re.DOTALL)
+_REQUEST_DATA = re.compile(
+    r"""['"`].*|(?<=session )\S+|^\S+(?= is not an accepted origin)""", re.DOTALL
+)
 """Matches the request data that library messages quote, including connection ids."""
 
 
@@ -30,51 +32,51 @@ def one_line(text: object, limit: int = 300) -> str:
     return clean if len(clean) <= limit else clean[: limit - 1] + "…"
 
 
-def why(error: BaseException) -> str:
+def describe_error(error: BaseException) -> str:
     """Describe an exception for the log without including any request data."""
     if isinstance(error, Error):
         return error.kind or type(error).__name__
-    return f"{type(error).__name__}: {without_quotes(error)}"
+    return f"{type(error).__name__}: {redact(error)}"
 
 
-def without_quotes(text: object) -> str:
+def redact(text: object) -> str:
     """Return a library's log message as one line, with quoted request data redacted."""
-    return one_line(_SENT.sub("…", str(text)))
+    return one_line(_REQUEST_DATA.sub("…", str(text)))
 
 
-def about(room_id: str | None) -> dict[str, Any]:
+def room_extra(room_id: str | None) -> dict[str, Any]:
     """Return the logging `extra` that attaches a room id to a record: `_log.info("…",
     extra=about(room.id))`.
     """
     return {"room": room_id}
 
 
-class OneLine(logging.Filter):
+class OneLineFilter(logging.Filter):
     """Logging filter that replaces a traceback with a one-line description of the error."""
 
     def filter(self, record: logging.LogRecord) -> bool:
         """Redact the record and shorten it to one line. No record is dropped."""
         error = record.exc_info[1] if record.exc_info else None
-        message = without_quotes(record.getMessage())
-        record.msg = f"{message}: {why(error)}" if error else message
+        message = redact(record.getMessage())
+        record.msg = f"{message}: {describe_error(error)}" if error else message
         record.args = None
         record.exc_info = None
         record.exc_text = None
         return True
 
 
-def quiet(name: str) -> logging.Logger:
+def library_logger(name: str) -> logging.Logger:
     """Return a logger for a library that handles untrusted input. It logs warnings and above, one
     line each.
     """
     logger = logging.getLogger(name)
     logger.setLevel(logging.WARNING)
-    if not any(isinstance(known, OneLine) for known in logger.filters):
-        logger.addFilter(OneLine())
+    if not any(isinstance(known, OneLineFilter) for known in logger.filters):
+        logger.addFilter(OneLineFilter())
     return logger
 
 
-class Readable(logging.Formatter):
+class TextFormatter(logging.Formatter):
     """Human-readable log formatter."""
 
     def __init__(self) -> None:
@@ -87,70 +89,70 @@ class Readable(logging.Formatter):
 
     def formatException(self, ei: Any) -> str:
         """Format a traceback without the exception's message."""
-        return _trace(ei[1])
+        return _format_traceback(ei[1])
 
 
-class JsonLines(logging.Formatter):
+class JsonFormatter(logging.Formatter):
     """Log formatter that writes one JSON object per line, for log collectors."""
 
     def format(self, record: logging.LogRecord) -> str:
         """Format a record as a JSON object."""
-        told = {
+        entry = {
             "time": datetime.fromtimestamp(record.created, UTC).isoformat(timespec="milliseconds"),
             "level": record.levelname.lower(),
             "logger": record.name,
             "message": record.getMessage(),
         }
         if room := getattr(record, "room", None):
-            told["room"] = room
+            entry["room"] = room
         if record.exc_info and record.exc_info[1]:
-            told["trace"] = _trace(record.exc_info[1])
-        return json.dumps(told, ensure_ascii=False)
+            entry["trace"] = _format_traceback(record.exc_info[1])
+        return json.dumps(entry, ensure_ascii=False)
 
 
-def _trace(error: BaseException | None) -> str:
+def _format_traceback(error: BaseException | None) -> str:
     """Format the traceback and type of an exception chain. Messages are omitted because they may
     quote a request.
     """
     parts: list[str] = []
     while error is not None:
-        way: TracebackType | None = error.__traceback__
-        parts.insert(0, "".join(traceback.format_tb(way)) + type(error).__name__)
+        tb: TracebackType | None = error.__traceback__
+        parts.insert(0, "".join(traceback.format_tb(tb)) + type(error).__name__)
         error = error.__cause__ or (None if error.__suppress_context__ else error.__context__)
     return "\n".join(["Traceback:", *parts])
 
 
-class Silence:
+class NullLogger:
     """Null logger for library output that is irrelevant or contains IP addresses."""
 
     def __getattr__(self, _name: str) -> Any:
         return lambda *_args, **_more: None
 
 
-class _Strays(io.TextIOBase):
+class _LogWriter(io.TextIOBase):
     """Replacement for stdout and stderr that forwards text to the log, so that every output line is
     JSON.
     """
 
     def __init__(self) -> None:
-        self._begun = ""
+        self._buffer = ""
 
     def write(self, text: str) -> int:
         """Log each complete line and buffer the remainder."""
-        *lines, self._begun = (self._begun + text).split("\n")
+        *lines, self._buffer = (self._buffer + text).split("\n")
         for line in filter(str.strip, lines):
             logging.getLogger("raftviz").info("%s", line)
         return len(text)
 
 
-def show(as_json: bool = False) -> None:
+def configure_logging(as_json: bool = False) -> None:
     """Configure the raftviz logger to write to standard error, as text or as JSON lines."""
     handler = logging.StreamHandler(sys.__stderr__)
     if as_json:
         # Logging errors would be written back into the failing log.
         logging.raiseExceptions = False
-        sys.stdout = sys.stderr = _Strays()
-    handler.setFormatter(JsonLines() if as_json else Readable())
+        sys.stdout = sys.stderr = _LogWriter()
+    handler.setFormatter(JsonFormatter() if as_json else TextFormatter())
     logger = logging.getLogger("raftviz")
     logger.handlers[:] = [handler]
     logger.setLevel(logging.INFO)

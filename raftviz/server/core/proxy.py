@@ -18,10 +18,10 @@ from raftviz.errors import Error, shown
 Environ = dict[str, Any]
 IpNetwork = IPv4Network | IPv6Network
 
-_FOLDER = re.compile(r"(?:/(?!\.{1,2}(?:/|$))[A-Za-z0-9._~-]+)+")
-_LONGEST_FOLDER = 200
+_PREFIX = re.compile(r"(?:/(?!\.{1,2}(?:/|$))[A-Za-z0-9._~-]+)+")
+_MAX_PREFIX_LENGTH = 200
 _ORIGIN = re.compile(r"(https?)://([\w.-]+|\[[0-9a-f:.]+\])(:\d+)?", re.ASCII)
-_USUAL_PORTS = {"http": ":80", "https": ":443"}
+_DEFAULT_PORTS = {"http": ":80", "https": ":443"}
 _WITH_PORT = re.compile(r"\[([^\]]+)\](?::\d+)?|([^:]+):\d+")
 
 
@@ -38,40 +38,40 @@ class Deployment:
     proxies: tuple[IpNetwork, ...] = ()
     shared: str = ""
 
-    def settle(self, environ: Environ) -> None:
+    def apply(self, environ: Environ) -> None:
         """Set the URL prefix and the real client address in a request's WSGI environment."""
-        told = environ.get("HTTP_X_FORWARDED_PREFIX", "")
-        prefix = folder(told) if told else self.prefix
+        forwarded_prefix = environ.get("HTTP_X_FORWARDED_PREFIX", "")
+        prefix = normalize_prefix(forwarded_prefix) if forwarded_prefix else self.prefix
         if prefix:
             path = environ.get("PATH_INFO", "")
             environ["SCRIPT_NAME"] = prefix
             if f"{path}/".startswith(f"{prefix}/"):
                 environ["PATH_INFO"] = path.removeprefix(prefix) or "/"
         if self.proxies:
-            environ["REMOTE_ADDR"] = self._sender(
+            environ["REMOTE_ADDR"] = self._client_address(
                 environ.get("REMOTE_ADDR", ""), environ.get("HTTP_X_FORWARDED_FOR", "")
             )
 
-    def _sender(self, peer: str, forwarded: str) -> str:
+    def _client_address(self, peer: str, forwarded: str) -> str:
         """Return the client's IP address: the last one in the forwarding chain that is not a
         trusted proxy.
         """
-        way = [each.strip() for each in forwarded.split(",") if each.strip()]
+        hops = [each.strip() for each in forwarded.split(",") if each.strip()]
         sender = peer
-        while way and self._is_trusted(sender):
-            with_port = _WITH_PORT.fullmatch(way[-1])
-            before = (with_port[1] or with_port[2]) if with_port else way[-1]
-            if _address(before) is None:
+        while hops and self._is_trusted(sender):
+            with_port = _WITH_PORT.fullmatch(hops[-1])
+            previous = (with_port[1] or with_port[2]) if with_port else hops[-1]
+            if _parse_address(previous) is None:
                 break
-            sender = before
-            way.pop()
+            sender = previous
+            hops.pop()
         return sender
 
     def _is_trusted(self, text: str) -> bool:
         return is_within(text, self.proxies)
 
 
-def is_own_page(origin: str | None, environ: Environ) -> bool:
+def is_same_origin(origin: str | None, environ: Environ) -> bool:
     """Return whether `origin` matches the request's host and may therefore open a socket.
 
     Many proxies forward neither scheme nor port, so the scheme is ignored, as is the port if the
@@ -83,25 +83,25 @@ def is_own_page(origin: str | None, environ: Environ) -> bool:
     if page is None:
         return False
     scheme, name, port = page.groups(default="")
-    known = (name + port, name, f"{name}{port or _USUAL_PORTS[scheme]}")
-    told = (environ.get("HTTP_HOST", ""), environ.get("HTTP_X_FORWARDED_HOST", ""))
-    return any(each.split(",")[0].strip().lower() in known for each in told)
+    known = (name + port, name, f"{name}{port or _DEFAULT_PORTS[scheme]}")
+    request_hosts = (environ.get("HTTP_HOST", ""), environ.get("HTTP_X_FORWARDED_HOST", ""))
+    return any(each.split(",")[0].strip().lower() in known for each in request_hosts)
 
 
 def is_within(text: str, networks: Iterable[IpNetwork]) -> bool:
     """Return whether `text` is an IP address in one of `networks`."""
-    address = _address(text)
+    address = _parse_address(text)
     return address is not None and any(address in network for network in networks)
 
 
 def is_local(host: str) -> bool:
     """Return whether a Host header names localhost or a loopback address."""
     name = host.rpartition(":")[0] if re.search(r":\d+$", host) else host
-    address = _address(name.strip("[]"))
+    address = _parse_address(name.strip("[]"))
     return name == "localhost" or (address is not None and address.is_loopback)
 
 
-def _address(text: str) -> IPv4Address | IPv6Address | None:
+def _parse_address(text: str) -> IPv4Address | IPv6Address | None:
     """Parse an IP address, unwrapping IPv4-mapped IPv6 addresses. Return None if it is invalid."""
     try:
         address = ip_address(text.partition("%")[0])
@@ -110,21 +110,21 @@ def _address(text: str) -> IPv4Address | IPv6Address | None:
     return (address.ipv4_mapped or address) if isinstance(address, IPv6Address) else address
 
 
-def folder(text: str) -> str:
+def normalize_prefix(text: str) -> str:
     """Normalize a URL prefix: "/raft/" becomes "/raft". Return "" for the root or an invalid path."""
     path = text.strip().rstrip("/")
-    return path if len(path) <= _LONGEST_FOLDER and _FOLDER.fullmatch(path) else ""
+    return path if len(path) <= _MAX_PREFIX_LENGTH and _PREFIX.fullmatch(path) else ""
 
 
-def prefix_of(text: str) -> str:
+def parse_prefix(text: str) -> str:
     """Parse the RAFTVIZ_PREFIX setting. Raises Error if it is invalid."""
-    found = folder(text)
+    found = normalize_prefix(text)
     if text.strip().strip("/") and not found:
         raise Error(kind="setting.prefix", where="RAFTVIZ_PREFIX", text=shown(text))
     return found
 
 
-def networks_of(text: str, setting: str) -> tuple[IpNetwork, ...]:
+def parse_networks(text: str, setting: str) -> tuple[IpNetwork, ...]:
     """Parse a setting that lists IP addresses or networks, separated by commas or spaces. Raises
     Error.
     """

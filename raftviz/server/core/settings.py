@@ -14,12 +14,12 @@ from pathlib import Path
 from platformdirs import user_data_path
 
 from raftviz.errors import Error, shown
-from raftviz.server.core.proxy import Deployment, IpNetwork, networks_of, prefix_of
+from raftviz.server.core.proxy import Deployment, IpNetwork, parse_networks, parse_prefix
 
 HOST, PORT = "127.0.0.1", 5000
 DATA_MB, DAYS = 1000, 30
-MOST = 1_000_000
-LEASE, SHORTEST, LONGEST = 3.0, 0.5, 60.0
+MAX_COUNT = 1_000_000
+LEASE, MIN_LEASE, MAX_LEASE = 3.0, 0.5, 60.0
 
 _SECONDS = re.compile(r"[0-9]{1,3}(\.[0-9]{1,3})?")
 
@@ -47,7 +47,7 @@ class Settings:
 
     host: str
     port: int
-    opens: bool
+    open_browser: bool
     lesson_files: list[str]
     deployment: Deployment
     data: Path | None = None
@@ -58,7 +58,7 @@ class Settings:
     lease: float = LEASE
 
     @classmethod
-    def of(cls, environment: Mapping[str, str]) -> Settings:
+    def from_environment(cls, environment: Mapping[str, str]) -> Settings:
         """Parse the settings from `environment`, using defaults for missing or empty variables.
         Raises Error.
         """
@@ -68,10 +68,10 @@ class Settings:
         return cls(
             environment.get("RAFTVIZ_HOST") or HOST,
             _port(environment.get("RAFTVIZ_PORT") or str(PORT)),
-            _opens(environment.get("RAFTVIZ_OPEN") or "auto"),
+            _should_open_browser(environment.get("RAFTVIZ_OPEN") or "auto"),
             _files(environment.get("RAFTVIZ_LESSONS") or ""),
             Deployment(
-                prefix_of(environment.get("RAFTVIZ_PREFIX") or ""),
+                parse_prefix(environment.get("RAFTVIZ_PREFIX") or ""),
                 _networks(environment, "RAFTVIZ_PROXIES"),
             ),
             _folder(environment.get("RAFTVIZ_DATA") or ""),
@@ -84,7 +84,7 @@ class Settings:
 
 
 def _networks(environment: Mapping[str, str], name: str) -> tuple[IpNetwork, ...]:
-    return networks_of(environment.get(name) or "", name)
+    return parse_networks(environment.get(name) or "", name)
 
 
 def _folder(text: str) -> Path | None:
@@ -93,18 +93,18 @@ def _folder(text: str) -> Path | None:
     return Path(text).expanduser() if text else user_data_path("raftviz", appauthor=False)
 
 
-def _count(environment: Mapping[str, str], name: str, usual: int) -> int:
-    text = environment.get(name) or str(usual)
-    if not text.isascii() or not text.isdigit() or not 0 < int(text) <= MOST:
-        raise Error(kind="setting.count", where=name, text=shown(text), most=str(MOST))
+def _count(environment: Mapping[str, str], name: str, default: int) -> int:
+    text = environment.get(name) or str(default)
+    if not text.isascii() or not text.isdigit() or not 0 < int(text) <= MAX_COUNT:
+        raise Error(kind="setting.count", where=name, text=shown(text), most=str(MAX_COUNT))
     return int(text)
 
 
-def _seconds(environment: Mapping[str, str], name: str, usual: float) -> float:
-    text = environment.get(name) or str(usual)
-    if not _SECONDS.fullmatch(text) or not SHORTEST <= float(text) <= LONGEST:
-        facts = {"least": f"{SHORTEST:g}", "most": f"{LONGEST:g}"}
-        raise Error(kind="setting.seconds", where=name, text=shown(text), **facts)
+def _seconds(environment: Mapping[str, str], name: str, default: float) -> float:
+    text = environment.get(name) or str(default)
+    if not _SECONDS.fullmatch(text) or not MIN_LEASE <= float(text) <= MAX_LEASE:
+        params = {"least": f"{MIN_LEASE:g}", "most": f"{MAX_LEASE:g}"}
+        raise Error(kind="setting.seconds", where=name, text=shown(text), **params)
     return float(text)
 
 
@@ -126,7 +126,7 @@ def _files(text: str) -> list[str]:
     return [name for name in text.split(os.pathsep) if name]
 
 
-def _opens(text: str) -> bool:
+def _should_open_browser(text: str) -> bool:
     if text == "auto":
         on_desktop = sys.platform in ("darwin", "win32") or any(map(os.environ.get, _DESKTOP))
         return on_desktop and not os.environ.get("CI") and not os.environ.get("SSH_CONNECTION")

@@ -7,37 +7,37 @@ from typing import Any, TypeVar
 
 from raftviz.errors import Error
 
-TURN_SECONDS = 0.010
+SLICE_SECONDS = 0.010
 """Length of a time slice, after which a task yields to the others."""
 
 Result = TypeVar("Result")
 
 
-def in_turns(
+def run_sliced(
     work: Generator[Any, None, Result],
     seconds: float,
     clock: Callable[[], float],
     sleep: Callable[[float], None],
-    too_long: Callable[[], Error],
+    timeout_error: Callable[[], Error],
 ) -> Result:
     """Run the generator `work` to completion, yielding to other tasks between time slices, and
     return its result.
 
-    Raises `too_long()` if the work takes more than `seconds`, not counting time spent in other
+    Raises `timeout_error()` if the work takes more than `seconds`, not counting time spent in other
     tasks.
     """
-    spent, begun = 0.0, clock()
+    spent, started = 0.0, clock()
     while True:
         try:
             next(work)
         except StopIteration as done:
             result: Result = done.value
             return result
-        turn = clock() - begun
-        if spent + turn > seconds:
+        elapsed = clock() - started
+        if spent + elapsed > seconds:
             work.close()
-            raise too_long()
-        if turn > TURN_SECONDS:
-            spent += turn
+            raise timeout_error()
+        if elapsed > SLICE_SECONDS:
+            spent += elapsed
             sleep(0)
-            begun = clock()
+            started = clock()

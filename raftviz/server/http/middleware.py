@@ -10,19 +10,19 @@ import re
 from collections.abc import Callable, Iterable
 from typing import Any
 
-from raftviz.server.core.errors import Code, Refusal, internal
+from raftviz.server.core.errors import ErrorCode, RequestError, internal_error
 from raftviz.server.core.proxy import Deployment, Environ
 
 _HOST = re.compile(r"[A-Za-z0-9.-]{1,253}(:\d{1,5})?|\[[0-9A-Fa-f:.]{2,45}\](:\d{1,5})?")
 
-FOR_ALL = [
+COMMON_HEADERS = [
     ("X-Content-Type-Options", "nosniff"),
 ]
 
 EMBED = "/embed"
 """The only page that other sites may frame. It cannot control a room and holds no secrets."""
 
-PARTS_OF_A_PAGE = ("text/javascript", "application/javascript", "text/css", "font/")
+SUBRESOURCE_TYPES = ("text/javascript", "application/javascript", "text/css", "font/")
 """Content types of subresources. The page's security headers cover them, so they get none of their
 own.
 """
@@ -54,7 +54,7 @@ def content_security_policy(host: str | None, frames: str = "'self'") -> str:
     )
 
 
-class OutermostLayer:
+class SecurityMiddleware:
     """WSGI middleware that wraps the whole application, including Socket.IO's polling transport."""
 
     def __init__(
@@ -66,14 +66,14 @@ class OutermostLayer:
 
     def __call__(self, environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
         """Handle one request, enforcing the body size limit and adding security headers."""
-        self._deployment.settle(environ)
+        self._deployment.apply(environ)
 
         def start(status: str, headers: list[tuple[str, str]], *more: Any) -> Any:
             present = {name.lower(): value for name, value in headers}
             embedded = environ.get("PATH_INFO") == EMBED
-            ours = [*FOR_ALL, ("Cross-Origin-Resource-Policy", _resource_policy(embedded))]
-            if not present.get("content-type", "").startswith(PARTS_OF_A_PAGE):
-                ours += _for_pages(environ, embedded)
+            ours = [*COMMON_HEADERS, ("Cross-Origin-Resource-Policy", _resource_policy(embedded))]
+            if not present.get("content-type", "").startswith(SUBRESOURCE_TYPES):
+                ours += _document_headers(environ, embedded)
             ours = [(name, value) for name, value in ours if name.lower() not in present]
             return start_response(status, headers + ours, *more)
 
@@ -85,8 +85,10 @@ class OutermostLayer:
                 [("Content-Type", "application/json"), ("Connection", "close")],
             )
             return [
-                _said(
-                    Refusal(Code.LIMIT, kind="request.long", bytes=int(size), most=self._body_bytes)
+                _error_body(
+                    RequestError(
+                        ErrorCode.LIMIT, kind="request.long", bytes=int(size), most=self._body_bytes
+                    )
                 )
             ]
         try:
@@ -94,14 +96,14 @@ class OutermostLayer:
         except Exception:
             _log.exception("a request failed")
             start("500 Internal Server Error", [("Content-Type", "application/json")])
-            return [_said(internal())]
+            return [_error_body(internal_error())]
 
 
 def _resource_policy(embedded: bool) -> str:
     return "cross-origin" if embedded else "same-origin"
 
 
-def _for_pages(environ: Environ, embedded: bool) -> list[tuple[str, str]]:
+def _document_headers(environ: Environ, embedded: bool) -> list[tuple[str, str]]:
     """Return the security headers for a response that a browser can display directly, such as HTML,
     SVG or JSON.
     """
@@ -122,6 +124,6 @@ def _for_pages(environ: Environ, embedded: bool) -> list[tuple[str, str]]:
     ]
 
 
-def _said(error: Refusal) -> bytes:
-    told = {"message": error.message, "where": None, "remedy": error.remedy, "code": error.code}
-    return json.dumps({"ok": False, "error": told}).encode()
+def _error_body(error: RequestError) -> bytes:
+    payload = {"message": error.message, "where": None, "remedy": error.remedy, "code": error.code}
+    return json.dumps({"ok": False, "error": payload}).encode()

@@ -17,10 +17,10 @@ from raftviz.server.core.rate_limit import TokenBucket
 from raftviz.server.http.middleware import EMBED
 
 COOKIE = "visitor"
-MOST_KNOWN = 10_000
+MAX_BUCKETS = 10_000
 """Maximum number of token buckets. The least recently used are evicted."""
 
-_NUMBER = re.compile(r"[\w-]{16}", re.ASCII)
+_BROWSER_ID = re.compile(r"[\w-]{16}", re.ASCII)
 _IPV6_SITE = 64
 """Prefix length that an IPv6 provider assigns. The customer controls the remaining bits."""
 
@@ -35,10 +35,10 @@ class Visitor:
 
 def visitor() -> Visitor:
     """Return the IP address and browser id of the current request."""
-    number = flask.request.cookies.get(COOKIE, "")
+    browser_id = flask.request.cookies.get(COOKIE, "")
     return Visitor(
         subnet(flask.request.remote_addr or "unknown"),
-        number if _NUMBER.fullmatch(number) else None,
+        browser_id if _BROWSER_ID.fullmatch(browser_id) else None,
     )
 
 
@@ -59,7 +59,7 @@ def install(app: flask.Flask) -> None:
     """Register a hook that sets the browser id cookie on the first page a browser opens."""
 
     @app.after_request
-    def number(response: flask.Response) -> flask.Response:
+    def set_browser_id(response: flask.Response) -> flask.Response:
         page = response.mimetype == "text/html" and flask.request.path != EMBED
         if page and visitor().browser is None:
             response.set_cookie(
@@ -76,11 +76,11 @@ def install(app: flask.Flask) -> None:
 class Rate:
     """A rate limit: sustained requests per second, and burst size."""
 
-    second: float
+    per_second: float
     burst: float
 
 
-class Allowances:
+class VisitorRateLimiter:
     """Rate limiter with one limit per browser and another per IP address."""
 
     def __init__(self, browser: Rate, address: Rate) -> None:
@@ -93,27 +93,27 @@ class Allowances:
 
         Return the seconds to wait, which is 0 on success, and the rate that causes the wait.
         """
-        asked = [(self._bucket(Visitor(visitor.address), self._address), self._address)]
+        buckets = [(self._bucket(Visitor(visitor.address), self._address), self._address)]
         if visitor.browser is not None:
-            asked.append((self._bucket(visitor, self._browser), self._browser))
+            buckets.append((self._bucket(visitor, self._browser), self._browser))
         longest = max(
-            ((bucket.wait(now), rate) for bucket, rate in asked), key=lambda each: each[0]
+            ((bucket.wait(now), rate) for bucket, rate in buckets), key=lambda each: each[0]
         )
         if longest[0] == 0:
-            for bucket, _ in asked:
+            for bucket, _ in buckets:
                 bucket.take(now)
         return longest
 
     def wait(self, visitor: Visitor, now: float) -> float:
         """Return the seconds until the visitor has a token again, without taking one."""
-        asked = [self._bucket(Visitor(visitor.address), self._address)]
+        buckets = [self._bucket(Visitor(visitor.address), self._address)]
         if visitor.browser is not None:
-            asked.append(self._bucket(visitor, self._browser))
-        return max(bucket.wait(now) for bucket in asked)
+            buckets.append(self._bucket(visitor, self._browser))
+        return max(bucket.wait(now) for bucket in buckets)
 
-    def _bucket(self, whose: Visitor, rate: Rate) -> TokenBucket:
-        bucket = self._buckets.pop(whose, None) or TokenBucket(rate.second, rate.burst)
-        self._buckets[whose] = bucket
-        if len(self._buckets) > MOST_KNOWN:
+    def _bucket(self, key: Visitor, rate: Rate) -> TokenBucket:
+        bucket = self._buckets.pop(key, None) or TokenBucket(rate.per_second, rate.burst)
+        self._buckets[key] = bucket
+        if len(self._buckets) > MAX_BUCKETS:
             del self._buckets[next(iter(self._buckets))]
         return bucket

@@ -8,68 +8,68 @@ import gc
 from collections.abc import Callable
 from typing import Any
 
-from raftviz.server.content.library import ServedLessons
-from raftviz.server.content.reload import news
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.content.reload import changed_notice
 from raftviz.server.core import errors
-from raftviz.server.core.errors import Refusal
-from raftviz.server.manager.registry import Rooms, gone
+from raftviz.server.core.errors import RequestError
+from raftviz.server.manager.registry import RoomRegistry, room_gone_error
 
 SWEEP_SECONDS = 30.0
-TIDY_SECONDS = 3600.0
-CLOCK_SECONDS = 60.0
+PURGE_SECONDS = 3600.0
+MAX_CLOCK_DRIFT_SECONDS = 60.0
 """If the wall clock and the monotonic clock drift apart by this much, the system clock has been
 changed.
 """
 DAY = 86_400.0
-FOLLOW_SECONDS = 1.0
+RELOAD_SECONDS = 1.0
 
 
-class Upkeep:
+class Cleanup:
     """Owner of the room cleanup and lesson reload tasks, which run while any room is open."""
 
     def __init__(
         self,
         socketio: Any,
-        rooms: Rooms,
-        served: ServedLessons,
+        rooms: RoomRegistry,
+        lesson_library: LessonLibrary,
         clock: Callable[[], float],
         days: float,
     ) -> None:
         self._days = days
-        self._looked: tuple[float, float] | None = None
+        self._last_purge: tuple[float, float] | None = None
         self._io = socketio
         self._rooms = rooms
-        self._served = served
+        self._lesson_library = lesson_library
         self._clock = clock
         self._sweeping = False
-        self._following = False
+        self._watching = False
 
-    def begin(self) -> None:
+    def start(self) -> None:
         """Start the background tasks unless they are already running."""
         if not self._sweeping:
             self._sweeping = True
             self._io.start_background_task(self._sweep)
-        if self._served.follows and not self._following:
-            self._following = True
-            self._io.start_background_task(self._follow)
+        if self._lesson_library.watches_files and not self._watching:
+            self._watching = True
+            self._io.start_background_task(self._watch_lessons)
 
     def refresh(self) -> None:
         """Reload changed lesson files and notify the rooms that show those lessons."""
-        for lesson_id in self._served.refresh():
-            for room in self._rooms.showing(lesson_id):
-                told = {"level": "info", **errors.told(news())}
-                self._io.emit("notice", told, to=room.id)
+        for lesson_id in self._lesson_library.refresh():
+            for room in self._rooms.with_lesson(lesson_id):
+                notice = {"level": "info", **errors.serialize_error(changed_notice())}
+                self._io.emit("notice", notice, to=room.id)
 
-    def _follow(self) -> None:
+    def _watch_lessons(self) -> None:
         while len(self._rooms):
-            self._io.sleep(FOLLOW_SECONDS)
+            self._io.sleep(RELOAD_SECONDS)
             self.refresh()
-        self._following = False
+        self._watching = False
 
     def _sweep(self) -> None:
         while len(self._rooms):
             self._io.sleep(SWEEP_SECONDS)
-            self.tidy()
+            self.purge_expired()
             if self._close_rooms():
                 gc.collect()  # The closed rooms are unreferenced at this point.
         self._sweeping = False
@@ -77,12 +77,12 @@ class Upkeep:
     def _close_rooms(self) -> bool:
         closed = self._rooms.sweep(self._clock())
         for room in closed:
-            if self._rooms.disk is None or not room.kept:
-                self._io.emit("gone", errors.told(gone()), to=room.id)
+            if self._rooms.disk is None or not room.persisted:
+                self._io.emit("gone", errors.serialize_error(room_gone_error()), to=room.id)
                 self._io.close_room(room.id)
         return bool(closed)
 
-    def tidy(self) -> None:
+    def purge_expired(self) -> None:
         """Delete expired rooms from storage, at most once an hour.
 
         A system clock that has just changed may be wrong, so nothing is deleted until it has been
@@ -92,14 +92,19 @@ class Upkeep:
         if disk is None:
             return
         now, date = self._clock(), disk.date()
-        before = self._looked
-        if before is not None and now - before[0] < TIDY_SECONDS:
+        before = self._last_purge
+        if before is not None and now - before[0] < PURGE_SECONDS:
             return
-        self._looked = now, date
+        self._last_purge = now, date
         try:
-            disk.visited(*self._rooms.here())
-            if before is not None and abs((date - before[1]) - (now - before[0])) < CLOCK_SECONDS:
-                while old := disk.old(date - self._days * DAY, self._rooms.here()):
+            disk.touch(*self._rooms.loaded_ids())
+            if (
+                before is not None
+                and abs((date - before[1]) - (now - before[0])) < MAX_CLOCK_DRIFT_SECONDS
+            ):
+                while old := disk.rooms_to_delete(
+                    date - self._days * DAY, self._rooms.loaded_ids()
+                ):
                     disk.delete(*old)
-        except Refusal:
+        except RequestError:
             pass  # Already logged. Retry in an hour.

@@ -20,10 +20,10 @@ from prometheus_client.metrics_core import GaugeMetricFamily
 from prometheus_client.registry import Collector
 
 from raftviz.errors import Error
-from raftviz.server.core.errors import Code, code_of
-from raftviz.server.manager.registry import Rooms
+from raftviz.server.core.errors import ErrorCode, code_of
+from raftviz.server.manager.registry import RoomRegistry
 
-DELAYS = (0.001, 0.005, 0.02, 0.05, 0.1, 0.2, 0.5, 1.0, 5.0)
+DELAY_BUCKETS = (0.001, 0.005, 0.02, 0.05, 0.1, 0.2, 0.5, 1.0, 5.0)
 """Histogram buckets in seconds. At 12 frames per second, most of an event's delay is the wait for
 the next frame.
 """
@@ -39,10 +39,10 @@ class Metrics:
     connected client.
     """
 
-    def __init__(self, rooms: Rooms) -> None:
+    def __init__(self, rooms: RoomRegistry) -> None:
         self.unread: Callable[[], Iterable[int]] = tuple
         self._registry = CollectorRegistry()
-        self._registry.register(_Present(rooms, lambda: list(self.unread())))
+        self._registry.register(_GaugeCollector(rooms, lambda: list(self.unread())))
         ProcessCollector(registry=self._registry)
 
         def counter(name: str, help_text: str, labels: Iterable[str] = ()) -> Counter:
@@ -50,50 +50,50 @@ class Metrics:
 
         self._frames = counter("raftviz_frames", "Frames sent, counted for each client")
         self._bytes = counter("raftviz_frame_bytes", "Bytes of these frames")
-        refusals = counter("raftviz_refusals", "Requests that were refused, by code", ["code"])
-        self._refusals = {code: refusals.labels(code.value) for code in Code}
+        rejections = counter("raftviz_refusals", "Requests that were refused, by code", ["code"])
+        self._rejections = {code: rejections.labels(code.value) for code in ErrorCode}
         self._delay = Histogram(
             "raftviz_frame_delay_seconds",
             "From the first event of a frame until the frame is on its way to everybody",
-            buckets=DELAYS,
+            buckets=DELAY_BUCKETS,
             registry=self._registry,
         )
 
-    def sent(self, clients: int, size: int) -> None:
+    def count_frame(self, clients: int, size: int) -> None:
         """Count a frame of `size` bytes sent to `clients` recipients."""
         self._frames.inc(clients)
         self._bytes.inc(clients * size)
 
-    def delayed(self, seconds: float) -> None:
+    def observe_delay(self, seconds: float) -> None:
         """Record the delay between a frame's first event and its broadcast."""
         self._delay.observe(seconds)
 
-    def refused(self, error: Error) -> None:
+    def count_rejection(self, error: Error) -> None:
         """Count a rejected request by its error code."""
-        self._refusals[code_of(error)].inc()
+        self._rejections[code_of(error)].inc()
 
     def text(self) -> bytes:
         """Return all metrics in the Prometheus text format."""
         return generate_latest(self._registry)
 
 
-class _Present(Collector):
+class _GaugeCollector(Collector):
     """Collector for the gauges, which are computed at scrape time."""
 
-    def __init__(self, rooms: Rooms, unread: Callable[[], list[int]]) -> None:
+    def __init__(self, rooms: RoomRegistry, unread: Callable[[], list[int]]) -> None:
         self._rooms = rooms
         self._unread = unread
 
     def collect(self) -> Iterable[GaugeMetricFamily]:
         """Yield the current value of each gauge."""
         unread = self._unread()
-        for name, what, value in (
+        for name, help_text, value in (
             ("rooms", "Rooms in memory", len(self._rooms)),
             ("rooms_playing", "Rooms in which time goes on", self._rooms.playing),
             ("viewers", "Clients connected", len(unread)),
-            ("events", "Events kept in memory", self._rooms.server_quota.kept),
+            ("events", "Events kept in memory", self._rooms.server_quota.used),
             ("requests_waiting", "Requests in the queues of rooms", self._rooms.waiting),
             ("packets_unread", "Packets that clients have not read yet", sum(unread)),
             ("packets_unread_most", "The same of the slowest client", max(unread, default=0)),
         ):
-            yield GaugeMetricFamily(f"raftviz_{name}", what, value)
+            yield GaugeMetricFamily(f"raftviz_{name}", help_text, value)

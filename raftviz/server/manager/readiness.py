@@ -4,33 +4,33 @@ rooms.
 
 from __future__ import annotations
 
-from raftviz.server.core.errors import Code, Refusal
-from raftviz.server.manager.registry import Rooms
+from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.server.manager.registry import RoomRegistry
 
 
 class Readiness:
-    """The server's readiness state, initially not ready. If `to_be_kept` is set, room storage is
+    """The server's readiness state, initially not ready. If `requires_storage` is set, room storage is
     required.
     """
 
-    def __init__(self, rooms: Rooms) -> None:
+    def __init__(self, rooms: RoomRegistry) -> None:
         self._rooms = rooms
-        self._why: str | None = "ready.starting"
-        self.to_be_kept = False
+        self._reason: str | None = "ready.starting"
+        self.requires_storage = False
 
     def begin(self) -> None:
         """Mark the server as started."""
-        self._why = None
+        self._reason = None
 
     def end(self) -> None:
         """Mark the server as shutting down."""
-        self._why = "ready.ending"
+        self._reason = "ready.ending"
 
     def check(self) -> None:
         """Raise RequestError with the reason if the server is not ready."""
-        if self._why is not None:
-            raise Refusal(Code.BUSY, kind=self._why)
+        if self._reason is not None:
+            raise RequestError(ErrorCode.BUSY, kind=self._reason)
         if self._rooms.disk is not None:
             self._rooms.disk.check()
-        elif self.to_be_kept:
-            raise Refusal(Code.BUSY, kind="ready.memory")
+        elif self.requires_storage:
+            raise RequestError(ErrorCode.BUSY, kind="ready.memory")

@@ -51,7 +51,7 @@ def guard_closed_sessions(server: Any) -> None:
 
     def handle_request(environ: dict[str, Any], start_response: Callable[..., Any]) -> Any:
         for sid in parse_qs(environ.get("QUERY_STRING", "")).get("sid", ()):
-            if sid in engine.sockets and engine.sockets[sid].closed:
+            if sid in engine.sockets and engine.sockets[sid].stale_ballot:
                 del engine.sockets[sid]
         return handle(environ, start_response)
 
@@ -67,10 +67,12 @@ def end_connection(server: Any, connection: str) -> None:
         sock.close(wait=False, abort=True, reason=server.eio.reason.SERVER_DISCONNECT)
 
 
-def tell_when_answered(environ: dict[str, Any], told: Callable[..., object], about: object) -> None:
-    """Register `told` to be called with `environ` and `about` once the response has been fully
+def tell_when_answered(
+    environ: dict[str, Any], callback: Callable[..., object], argument: object
+) -> None:
+    """Register `callback` to be called with `environ` and `argument` once the response has been fully
     sent.
 
     A WSGI application returns before its response is sent, so it cannot detect this itself.
     """
-    environ["eventlet.posthooks"].append((told, (about,), {}))
+    environ["eventlet.posthooks"].append((callback, (argument,), {}))

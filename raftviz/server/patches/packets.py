@@ -9,8 +9,8 @@ from typing import Any
 from socketio.packet import BINARY_ACK, BINARY_EVENT, EVENT, Packet
 
 from raftviz.errors import Error
-from raftviz.server.core.errors import told
-from raftviz.server.core.logs import one_line, why
+from raftviz.server.core.errors import serialize_error
+from raftviz.server.core.logs import describe_error, one_line
 from raftviz.server.wire.serialize import Json
 
 _log = logging.getLogger("raftviz.wire")
@@ -51,11 +51,11 @@ def _guarded(server: Any, handle: Callable[[str, Any], Any]) -> Callable[[str, A
         try:
             return handle(connection, data)
         except Exception as error:
-            _log.warning("a malformed packet closed its connection: %s", why(error))
+            _log.warning("a malformed packet closed its connection: %s", describe_error(error))
             client = server.manager.sid_from_eio_sid(connection, "/")
             if client is not None:
                 notice = Error(kind="packet", why=one_line(error, 100))
-                server.emit("notice", {"level": "error", **told(notice)}, to=client)
+                server.emit("notice", {"level": "error", **serialize_error(notice)}, to=client)
             sock = server.eio.sockets.get(connection)
             if sock is not None:
                 sock.close(wait=False, reason=server.eio.reason.SERVER_DISCONNECT)

@@ -18,18 +18,18 @@ ECHO = "raftviz:echo"
 
 class SharedFrames(socketio.RedisManager):  # type: ignore[misc]
     """Socket.IO manager for a multi-process server. It passes each incoming frame and its room id
-    to `take_frame`.
+    to `on_frame`.
     """
 
-    take_frame: Callable[[str, bytes], None]
-    hears = True
+    on_frame: Callable[[str, bytes], None]
+    receiving = True
     """Whether messages from other processes are known to arrive."""
 
     def send_frame(self, room_id: str, packed: bytes) -> None:
         """Publish a compressed frame to the other processes."""
         self._send(FRAME, room_id, b64encode(packed).decode("ascii"), self.host_id)
 
-    def listen_for_myself(self) -> None:
+    def send_echo(self) -> None:
         """Publish an echo to this process, to confirm that the subscription works after an outage."""
         self._send(ECHO, self.host_id, "", "")
 
@@ -40,8 +40,8 @@ class SharedFrames(socketio.RedisManager):  # type: ignore[misc]
 
     def _handle_emit(self, message: dict[str, Any]) -> None:
         if message["event"] == FRAME:
-            self.take_frame(message["room"], b64decode(message["data"]))
+            self.on_frame(message["room"], b64decode(message["data"]))
         elif message["event"] == ECHO:
-            self.hears = self.hears or message["room"] == self.host_id
+            self.receiving = self.receiving or message["room"] == self.host_id
         else:
             super()._handle_emit(message)

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from typing import Any
 
 from raftviz.server.core.limits import Limits
-from raftviz.server.core.logs import Silence, why
+from raftviz.server.core.logs import NullLogger, describe_error
 
 OVERSIZE = "oversize"
 """Name of the event that replaces an oversized message. Its argument is the size in bytes."""
@@ -50,7 +50,7 @@ def guarded_websocket(base: Any, limits: Limits) -> Any:
                 ws.max_frame_length = limits.discarded_bytes
                 ws._apply_mask = unmask
                 # eventlet would log the client's IP address if closing fails.
-                ws.log = Silence()
+                ws.log = NullLogger()
                 # Disable Nagle's algorithm: a frame and the response after it are two small writes.
                 ws.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
                 # Queue a slow client's backlog here, where frames can be skipped, and not in the
@@ -63,7 +63,9 @@ def guarded_websocket(base: Any, limits: Limits) -> Any:
                     handler(ws)
                 except Exception as error:
                     # Log an invalid packet as one line instead of a stack trace.
-                    _log.warning("a malformed frame closed its connection: %s", why(error))
+                    _log.warning(
+                        "a malformed frame closed its connection: %s", describe_error(error)
+                    )
                     ws.close(close_data=(1002, "this is not an Engine.IO packet"))
                     connection.close(wait=False, abort=True, reason=server.reason.TRANSPORT_ERROR)
 
@@ -87,14 +89,14 @@ def _first_soon(ws: Any) -> Callable[[], Any]:
 
     def wait() -> Any:
         del ws.wait
-        usual = ws.socket.gettimeout()
+        previous_timeout = ws.socket.gettimeout()
         ws.socket.settimeout(PROBE_SECONDS)
         try:
             return ws.wait()
         except TimeoutError:
             return None
         finally:
-            ws.socket.settimeout(usual)
+            ws.socket.settimeout(previous_timeout)
 
     return wait
 

@@ -15,28 +15,28 @@ from functools import partial
 from typing import Any
 
 from raftviz.engine.core.events import Event
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
-from raftviz.server.room.event_store import IN_MEMORY, EventTexts
+from raftviz.server.room.event_store import IN_MEMORY, EventStore
 from raftviz.server.wire.serialize import Encoded, encode_event
 from raftviz.session import Line, Moment, Session, save
 from raftviz.simulation import Simulation
 
-_GIVEN_NAME = re.compile(r"What if (\d+)")
+_AUTO_NAME = re.compile(r"What if (\d+)")
 """Pattern of automatically generated branch names."""
 
-TOLD_ENTRIES = 2_000
+MAX_SENT_LOG_ENTRIES = 2_000
 """Longer command logs are omitted from branch descriptions. Browsers store only shorter runs
 locally.
 """
 
-REMEMBERED = 5_000
+RETAINED_EVENTS = 5_000
 """Number of recent events per branch that stay in memory as objects, for the narrator to look up
 causes.
 """
 
 
-def _texts(simulation: Simulation, first: int, end: int) -> list[str]:
+def _encode_range(simulation: Simulation, first: int, end: int) -> list[str]:
     """Serialize the simulation's events from index `first` up to `end`, each as a JSON string."""
     events = simulation.events
 
@@ -51,7 +51,7 @@ class Branch:
     """One line of a room's history.
 
     `encoded[i]` is event i+1 as JSON, and events up to `sent` have been broadcast. `inherited` is
-    the command log at the fork point, and `log` is the part after it that has been broadcast. `did`
+    the command log at the fork point, and `log` is the part after it that has been broadcast. `first_command`
     is the serialized narration of the branch's first command, once there is one.
     """
 
@@ -62,12 +62,12 @@ class Branch:
     at: int | None = None
     lesson: bool = False
     shared: bool = True
-    encoded: EventTexts = field(default_factory=EventTexts)
+    encoded: EventStore = field(default_factory=EventStore)
     sent: int = 0
     inherited: Sequence[Mapping[str, Any]] = ()
     log: list[dict[str, Any]] = field(default_factory=list)
-    did: Any = None
-    did_at: int = 0
+    first_command: Any = None
+    first_command_seq: int = 0
     """Sequence number of the first command's event."""
     counted: int = 0
     """Number of this branch's events that are counted against the room's quota."""
@@ -76,13 +76,13 @@ class Branch:
 
     def __post_init__(self) -> None:
         self.forked = self.simulation.events[self.at - 1].time if self.at else None
-        if not self.encoded.whole:
-            self.encoded.write = partial(_texts, self.simulation)
+        if not self.encoded.complete:
+            self.encoded.write = partial(_encode_range, self.simulation)
 
     @property
     def named(self) -> bool:
         """Whether the branch is exempt from eviction because it is the root or a user has named it."""
-        return self.parent is None or _GIVEN_NAME.fullmatch(self.name) is None
+        return self.parent is None or _AUTO_NAME.fullmatch(self.name) is None
 
     @property
     def untouched(self) -> bool:
@@ -95,71 +95,74 @@ class Branch:
         return len(self.encoded)
 
     @property
-    def own(self) -> int:
+    def own_events(self) -> int:
         """The number of in-memory events that belong to this branch, excluding its parent's and a
         shared lesson's.
         """
         return 0 if self.lesson and self.shared else min(self.last - (self.at or 0), IN_MEMORY)
 
-    def rejoin(self, parent: Branch) -> None:
+    def reparent(self, parent: Branch) -> None:
         """Attach this branch to its grandparent after `parent` is removed, taking over the history
         in between.
         """
-        if parent.did is not None and parent.did_at <= (self.at or 0):
-            self.did, self.did_at = parent.did, parent.did_at
-        told = len(self.log) + len(self.inherited) - len(parent.inherited)
+        if parent.first_command is not None and parent.first_command_seq <= (self.at or 0):
+            self.first_command, self.first_command_seq = (
+                parent.first_command,
+                parent.first_command_seq,
+            )
+        sent_entries = len(self.log) + len(self.inherited) - len(parent.inherited)
         self.parent, self.at, self.forked = parent.parent, parent.at, parent.forked
         self.inherited = parent.inherited
-        self.log = self.done_after(0)[:told]
+        self.log = self.commands_after(0)[:sent_entries]
 
     def release(self) -> None:
         """Free the simulation's memory, unless other rooms share it."""
         if not (self.lesson and self.shared):
             self.simulation.release()
 
-    def collect(self, later: int = 0) -> None:
-        """Serialize the events since the last call. The first `later` events are serialized only on
+    def collect(self, lazy_count: int = 0) -> None:
+        """Serialize the events since the last call. The first `lazy_count` events are serialized only on
         demand.
         """
         events = self.simulation.events
         have = len(self.encoded)
-        if have < later:
-            self.encoded.write = partial(_texts, self.simulation)
-            self.encoded.leave_out(min(later, len(events)))
-            if self.did is None:
-                self._see_what_was_done(events[have : len(self.encoded)])
-        if len(events) >= later:
+        if have < lazy_count:
+            self.encoded.write = partial(_encode_range, self.simulation)
+            self.encoded.skip_to(min(lazy_count, len(events)))
+            if self.first_command is None:
+                self._record_first_command(events[have : len(self.encoded)])
+        if len(events) >= lazy_count:
             first = len(self.encoded)
-            for text in _texts(self.simulation, first, len(events)):
+            for text in _encode_range(self.simulation, first, len(events)):
                 self.encoded.append(text)
-            if self.did is None:
-                self._see_what_was_done(events[first:])
-        self.simulation.forget(keeping=REMEMBERED)
+            if self.first_command is None:
+                self._record_first_command(events[first:])
+        self.simulation.forget(keeping=RETAINED_EVENTS)
 
-    def _see_what_was_done(self, events: Sequence[Event]) -> None:
+    def _record_first_command(self, events: Sequence[Event]) -> None:
         """Record the first command after the fork point, if `events` contains one."""
         for event in events:
             if event.kind == "command" and event.seq > (self.at or 1):
-                (text,) = _texts(self.simulation, event.seq - 1, event.seq)
-                self.did, self.did_at = json.loads(text).get("say"), event.seq
+                (text,) = _encode_range(self.simulation, event.seq - 1, event.seq)
+                self.first_command, self.first_command_seq = json.loads(text).get("say"), event.seq
                 return
 
-    def tell(self) -> dict[str, Any]:
+    def take_log_update(self) -> dict[str, Any]:
         """Append the new commands to `log`, and return the update to include in a frame.
 
         The previous last entry is sent again, because an entry that advances time may have grown.
         """
         at = max(0, len(self.log) - 1)
-        done = self.done_after(at)
+        done = self.commands_after(at)
         self.log[at:] = done
         return {"at": at, "done": done}
 
-    def done_after(self, at: int) -> list[dict[str, Any]]:
+    def commands_after(self, at: int) -> list[dict[str, Any]]:
         """Return the branch's own command log, skipping the first `at` entries."""
-        begun = len(self.inherited)
-        if begun and self.simulation.log_after(begun - 1, 1)[0] != self.inherited[-1]:
-            begun -= 1
-        return self.simulation.log_after(begun + at)
+        start = len(self.inherited)
+        if start and self.simulation.log_after(start - 1, 1)[0] != self.inherited[-1]:
+            start -= 1
+        return self.simulation.log_after(start + at)
 
     def since(self, have: int, limits: Limits, slow: bool = False) -> dict[str, Any]:
         """Return the catch-up data for a client that has the events up to `have`.
@@ -168,26 +171,26 @@ class Branch:
         snapshot and the events after it. The next frame continues from there.
         """
         have = have if have <= self.sent else 0
-        few = limits.events_when_slow if slow else limits.events_after_snapshot
-        if self.sent - have <= (few if slow else limits.events_sent_whole):
+        recent = limits.events_when_slow if slow else limits.events_after_snapshot
+        if self.sent - have <= (recent if slow else limits.events_sent_whole):
             return {"from": have + 1, "events": Encoded(self.encoded[have : self.sent])}
-        seq = self.sent - few
+        seq = self.sent - recent
         return {
             "from": seq + 1,
             "snapshot": {"view": self.simulation.view_at(seq), "seq": seq},
             "events": Encoded(self.encoded[seq : self.sent]),
         }
 
-    def places_before(self, seq: int, limits: Limits) -> tuple[int, int]:
+    def range_before(self, seq: int, limits: Limits) -> tuple[int, int]:
         """Return the index range of the page of events that precedes event `seq`."""
         last = min(seq - 1, self.sent)
-        return max(0, last - limits.events_earlier), last
+        return max(0, last - limits.events_per_page), last
 
     def before(self, seq: int, limits: Limits) -> dict[str, Any]:
         """Return one page of the events before event `seq`, with a snapshot of the state before
         them.
         """
-        first, last = self.places_before(seq, limits)
+        first, last = self.range_before(seq, limits)
         view = {"view": self.simulation.view_at(first), "seq": first} if first else None
         return {"snapshot": view, "events": Encoded(self.encoded[first:last])}
 
@@ -210,8 +213,8 @@ class Branch:
             "now": self.simulation.now_us,
             "lesson": self.lesson,
             "forked": self.forked,
-            "did": self.did,
-            "log": list(self.log) if len(self.log) <= TOLD_ENTRIES else None,
+            "did": self.first_command,
+            "log": list(self.log) if len(self.log) <= MAX_SENT_LOG_ENTRIES else None,
         }
 
 
@@ -224,11 +227,11 @@ class Branches:
         limits: Limits,
         others: Sequence[Branch] = (),
         active: str | None = None,
-        made: int = 0,
+        fork_count: int = 0,
     ) -> None:
         self._limits = limits
         self._all = {branch.id: branch for branch in (first, *others)}
-        self.made = max(made, len(others))
+        self.fork_count = max(fork_count, len(others))
         """Number of forks ever created, including removed ones, so that ids are never reused."""
         self.active = first if active is None else self._all[active]
 
@@ -239,8 +242,8 @@ class Branches:
         """Return the branch with the given id. Raises RequestError if there is none."""
         branch = self._all.get(branch_id)
         if branch is None:
-            raise Refusal(
-                Code.BAD_REQUEST,
+            raise RequestError(
+                ErrorCode.BAD_REQUEST,
                 kind="branch.room",
                 where="branch",
                 id=branch_id[:40],
@@ -258,16 +261,16 @@ class Branches:
             parent = self._all[parent.parent]
         named = [each for each in self if each.named]
         if len(named) >= self._limits.branches:
-            raise Refusal(
-                Code.LIMIT,
+            raise RequestError(
+                ErrorCode.LIMIT,
                 kind="branches",
                 where="branch",
                 most=str(self._limits.branches),
             )
         simulation = parent.simulation.fork(at=at)
-        simulation.max_events = self._limits.events_at_once
+        simulation.max_events = self._limits.events_per_command
         return Branch(
-            id=f"b{self.made + 1}",
+            id=f"b{self.fork_count + 1}",
             name=f"What if {self._next_number()}",
             simulation=simulation,
             parent=parent.id,
@@ -279,10 +282,10 @@ class Branches:
 
     def _next_number(self) -> int:
         """Return the next unused number for an automatic branch name."""
-        given = [_GIVEN_NAME.fullmatch(each.name) for each in self if not each.untouched]
+        given = [_AUTO_NAME.fullmatch(each.name) for each in self if not each.untouched]
         return max((int(name[1]) for name in given if name), default=0) + 1
 
-    def least_wanted(self) -> Branch | None:
+    def eviction_candidate(self) -> Branch | None:
         """Return the branch to evict if there are too many: the oldest inactive, unnamed one.
         Otherwise return None.
         """
@@ -295,49 +298,49 @@ class Branches:
         del self._all[branch.id]
         children = [each for each in self if each.parent == branch.id]
         for child in children:
-            child.rejoin(branch)
+            child.reparent(branch)
         return children
 
     def add(self, branch: Branch) -> None:
         """Register a branch created by `fork`."""
-        self.made += 1
+        self.fork_count += 1
         self._all[branch.id] = branch
 
     def activate(self, branch: Branch) -> Branch | None:
         """Make `branch` active. If the previously active branch is an empty fork, remove and return
         it.
         """
-        left, self.active = self.active, branch
-        if left is branch or not left.untouched:
+        previous, self.active = self.active, branch
+        if previous is branch or not previous.untouched:
             return None
-        return self._all.pop(left.id)
+        return self._all.pop(previous.id)
 
-    def saved(self, told: dict[str, Any], moment: Moment) -> dict[str, Any]:
-        """Return all branches in the saved-session file format. `told` is the room's session
+    def to_saved_session(self, description: dict[str, Any], moment: Moment) -> dict[str, Any]:
+        """Return all branches in the saved-session file format. `description` is the room's session
         description.
         """
-        lesson = told.get("lesson")
+        lesson = description.get("lesson")
         lines = tuple(branch.line() for branch in self)
-        return save(Session(lines, told["title"], lesson and lesson["id"], moment))
+        return save(Session(lines, description["title"], lesson and lesson["id"], moment))
 
     def rename(self, branch_id: str, name: str) -> Branch:
         """Rename a branch, sanitizing the name. Raises RequestError if the branch is unknown or the
         name is empty.
         """
         branch = self.get(branch_id)
-        shown = readable(name, self._limits)
-        if not shown:
-            raise Refusal(
-                Code.BAD_REQUEST,
+        sanitized = sanitize_name(name, self._limits)
+        if not sanitized:
+            raise RequestError(
+                ErrorCode.BAD_REQUEST,
                 kind="branch.name",
                 where="rename.name",
                 most=str(self._limits.name_characters),
             )
-        branch.name = shown
+        branch.name = sanitized
         return branch
 
 
-def readable(name: str, limits: Limits) -> str:
+def sanitize_name(name: str, limits: Limits) -> str:
     """Sanitize a name to one line of printable text within the length limit. The result may be
     empty.
     """

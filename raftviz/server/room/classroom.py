@@ -10,23 +10,23 @@ import secrets
 from collections.abc import Mapping
 from typing import Any
 
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.rate_limit import TokenBucket
-from raftviz.server.room.outbox import RoomMessage, RoomMessages
+from raftviz.server.room.outbox import Outbox, RoomMessage
 from raftviz.server.room.polls import Question, Questions
 from raftviz.server.wire.messages import (
     Allow,
     Ask,
+    ClassRequest,
     Close,
     Dismiss,
     Invite,
     Reply,
     Show,
     Teach,
-    Teaching,
 )
-from raftviz.server.wire.serialize import written_bytes
+from raftviz.server.wire.serialize import json_size
 
 CODE_DIGITS = 7
 """Short enough to read aloud, and infeasible to guess because wrong codes are rate limited."""
@@ -34,7 +34,7 @@ CODE_DIGITS = 7
 AWAY_SECONDS = 3.0
 """Grace period before a disconnected teacher counts as away. It covers a page reload."""
 
-NEWS_SECONDS = 0.25
+UPDATE_SECONDS = 0.25
 """Minimum interval between class updates, because a whole class votes at once."""
 
 
@@ -45,61 +45,63 @@ def new_code() -> str:
 
 class Classroom:
     """The classroom state of one room. `version` increases with every change to persist, except
-    changes to `place`.
+    changes to `position`.
     """
 
     def __init__(
         self,
         limits: Limits,
-        kept: Mapping[str, Any] | None = None,
+        saved: Mapping[str, Any] | None = None,
         questions: Questions | None = None,
     ) -> None:
-        kept = kept or {}
-        self.code: str | None = kept.get("code")
-        self.acts: tuple[str, ...] = tuple(kept.get("acts", ()))
-        self.helpers: list[str] = list(kept.get("helpers", ()))
+        saved = saved or {}
+        self.code: str | None = saved.get("code")
+        self.allowed_commands: tuple[str, ...] = tuple(saved.get("acts", ()))
+        self.helpers: list[str] = list(saved.get("helpers", ()))
         """Hashes of the helper keys."""
-        self.place: dict[str, Any] | None = kept.get("place")
+        self.position: dict[str, Any] | None = saved.get("place")
         """The teacher's current position, as reported by the browser."""
         self.questions = questions or Questions()
         self.away = False
         self.version = 0
-        self.allowance = TokenBucket(limits.class_acts_per_second, limits.class_acts_burst)
+        self.rate_limit = TokenBucket(limits.class_commands_per_second, limits.class_commands_burst)
         """Rate limit shared by all students' commands."""
         self._limits = limits
         self._alone_since: float | None = None
-        self._told = {steers: self.to_json(steers, 0) for steers in (True, False)}
-        self._next_news = 0.0
+        self._last_sent = {
+            can_control: self.to_json(can_control, 0) for can_control in (True, False)
+        }
+        self._next_update = 0.0
 
-    def kept(self) -> dict[str, Any]:
+    def saved_state(self) -> dict[str, Any]:
         """Return the state to persist, apart from the questions."""
         return {
             "code": self.code,
-            "acts": list(self.acts),
+            "acts": list(self.allowed_commands),
             "helpers": self.helpers,
-            "place": self.place,
+            "place": self.position,
         }
 
     # Teacher actions
 
-    def teach(self, code: str | None) -> None:
+    def set_code(self, code: str | None) -> None:
         """Set the room's join code, or clear it with None."""
         self.code = code
         self.version += 1
 
-    def allow(self, acts: tuple[str, ...]) -> None:
+    def allow(self, commands: tuple[str, ...]) -> None:
         """Set the commands that students may run. An empty tuple revokes them all."""
-        self.acts = acts
+        self.allowed_commands = commands
         self.version += 1
 
     def invite(self, hashed: str) -> None:
         """Add the hash of a helper key. Raises RequestError if there are too many."""
         if len(self.helpers) >= self._limits.helpers:
-            raise Refusal(Code.LIMIT, kind="helpers.many", most=str(self._limits.helpers))
+            raise RequestError(ErrorCode.LIMIT, kind="helpers.many", most=str(self._limits.helpers))
         self.helpers.append(hashed)
         self.version += 1
 
-    def dismiss(self) -> None:
+    def revoke_helpers(self) -> None:
         """Revoke all helper keys."""
         self.helpers.clear()
         self.version += 1
@@ -107,15 +109,17 @@ class Classroom:
     def ask(self, asked: dict[str, Any]) -> Question:
         """Open a new poll question. Raises RequestError if there are too many."""
         if sum(1 for _ in self.questions) >= self._limits.questions:
-            raise Refusal(Code.LIMIT, kind="questions.many", most=str(self._limits.questions))
+            raise RequestError(
+                ErrorCode.LIMIT, kind="questions.many", most=str(self._limits.questions)
+            )
         self.version += 1
         return self.questions.ask(asked)
 
-    def vote(self, question: int, who: str, choice: int) -> None:
+    def vote(self, question: int, voter: str, choice: int) -> None:
         """Record a student's vote. Raises RequestError if the question is closed or the choice is
         invalid.
         """
-        self.questions.vote(question, who, choice)
+        self.questions.vote(question, voter, choice)
         self.version += 1
 
     def close(self, question: int) -> Question:
@@ -125,11 +129,11 @@ class Classroom:
 
     # Presence
 
-    def look(self, now: float, teachers: int, people: int) -> bool:
+    def update_presence(self, now: float, teachers: int, viewers: int) -> bool:
         """Update `away` from the numbers of teachers and viewers, and return whether the teacher
         just became away.
         """
-        if teachers or not people:
+        if teachers or not viewers:
             self._alone_since = None
             self.away = False
             return False
@@ -142,84 +146,86 @@ class Classroom:
 
     # Updates for clients
 
-    def to_json(self, steers: bool, people: int) -> dict[str, Any]:
-        """Serialize the classroom state for a presenter or helper if `steers` is true, and
+    def to_json(self, can_control: bool, viewers: int) -> dict[str, Any]:
+        """Serialize the classroom state for a presenter or helper if `can_control` is true, and
         otherwise for a viewer.
         """
         question = self.questions.latest
-        told: dict[str, Any] = {
+        state: dict[str, Any] = {
             "taught": self.code is not None,
             "away": self.away,
-            "acts": list(self.acts),
-            "question": question and question.to_json(results=steers or not question.open),
+            "acts": list(self.allowed_commands),
+            "question": question and question.to_json(results=can_control or not question.open),
         }
-        if steers:
-            told |= {"code": self.code, "people": people, "helpers": len(self.helpers)}
-        return told
+        if can_control:
+            state |= {"code": self.code, "people": viewers, "helpers": len(self.helpers)}
+        return state
 
-    def news(self, now: float, people: int) -> list[RoomMessage]:
+    def take_updates(self, now: float, viewers: int) -> list[RoomMessage]:
         """Return update messages for presenters and for viewers, if their state changed and the
         rate limit allows.
         """
-        if now < self._next_news:
+        if now < self._next_update:
             return []
         found = []
-        for steers in (True, False):
-            told = self._news_for(steers, people)
-            if told is not None:
-                self._told[steers] = told
-                found.append(RoomMessage("class", told, steers))
+        for can_control in (True, False):
+            state = self._update_for(can_control, viewers)
+            if state is not None:
+                self._last_sent[can_control] = state
+                found.append(RoomMessage("class", state, can_control))
         if found:
-            self._next_news = now + NEWS_SECONDS
+            self._next_update = now + UPDATE_SECONDS
         return found
 
-    def wait(self, now: float, people: int) -> float | None:
+    def wait(self, now: float, viewers: int) -> float | None:
         """Return the seconds until the next presence check or update is due, or None if nothing is
         pending.
         """
         times = []
         if self._alone_since is not None and not self.away:
             times.append(self._alone_since + AWAY_SECONDS - now)
-        if any(self._news_for(steers, people) is not None for steers in (True, False)):
-            times.append(self._next_news - now)
+        if any(self._update_for(can_control, viewers) is not None for can_control in (True, False)):
+            times.append(self._next_update - now)
         return max(0.0, min(times)) if times else None
 
-    def _news_for(self, steers: bool, people: int) -> dict[str, Any] | None:
-        told = self.to_json(steers, people)
-        return None if told == self._told.get(steers) else told
+    def _update_for(self, can_control: bool, viewers: int) -> dict[str, Any] | None:
+        state = self.to_json(can_control, viewers)
+        return None if state == self._last_sent.get(can_control) else state
 
 
-def carry_out(
-    request: Teaching, classroom: Classroom, messages: RoomMessages, limits: Limits, active: str
+def apply_class_request(
+    request: ClassRequest, classroom: Classroom, messages: Outbox, limits: Limits, active: str
 ) -> dict[str, Any]:
     """Apply a classroom request and return its response. `active` is the active branch's id. Raises
     RequestError.
     """
-    answer: dict[str, Any] = {"ok": True}
+    response: dict[str, Any] = {"ok": True}
     if isinstance(request, Teach):
-        classroom.teach(request.code)
-        answer["code"] = request.code
+        classroom.set_code(request.code)
+        response["code"] = request.code
     elif isinstance(request, Show):
-        if written_bytes(request.place) > limits.place_bytes:
-            raise Refusal(Code.LIMIT, kind="place.long", where="show.place")
+        if json_size(request.place) > limits.position_bytes:
+            raise RequestError(ErrorCode.LIMIT, kind="place.long", where="show.place")
         # Ignore a position on an inactive branch.
         if request.place.get("branch", active) == active:
-            classroom.place = request.place
-            messages.place(request.place)
+            classroom.position = request.place
+            messages.queue_position(request.place)
     elif isinstance(request, Allow):
-        classroom.allow(request.acts)
+        classroom.allow(request.commands)
     elif isinstance(request, Ask):
         right = request.asked.get("right", 0)
         if right >= len(request.asked["choices"]):
-            raise Refusal(Code.BAD_REQUEST, kind="question.right", where="ask.question.right")
-        answer["question"] = classroom.ask(request.asked).id
+            raise RequestError(
+                ErrorCode.BAD_REQUEST, kind="question.right", where="ask.question.right"
+            )
+        response["question"] = classroom.ask(request.asked).id
     elif isinstance(request, Reply):
         classroom.vote(request.question, request.who, request.choice)
     elif isinstance(request, Close):
-        answer["question"] = classroom.close(request.question).to_json(results=True)
+        response["question"] = classroom.close(request.question).to_json(results=True)
     elif isinstance(request, Invite):
         classroom.invite(request.hashed)
-        answer["key"] = request.key
+        response["key"] = request.key
     elif isinstance(request, Dismiss):
-        classroom.dismiss()
-    return answer
+        classroom.revoke_helpers()
+    return response

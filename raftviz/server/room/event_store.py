@@ -27,7 +27,7 @@ them.
 """
 
 
-class _Shelf:
+class _SpillFile:
     """Temporary file for old blocks. It is deleted once no branch refers to it."""
 
     def __init__(self) -> None:
@@ -40,17 +40,17 @@ class _Shelf:
         self._file.flush()
         return at, len(block)
 
-    def get(self, place: tuple[int, int]) -> bytes:
+    def get(self, extent: tuple[int, int]) -> bytes:
         """Read the block with the given offset and length."""
-        self._file.seek(place[0])
-        return self._file.read(place[1])
+        self._file.seek(extent[0])
+        return self._file.read(extent[1])
 
     def __del__(self) -> None:
         with suppress(AttributeError):  # The file could not be created.
             self._file.close()
 
 
-class EventTexts(Sequence[str]):
+class EventStore(Sequence[str]):
     """Append-only sequence of events as JSON strings, starting with event 1.
 
     When a long run is replayed, most old events are never requested, and serializing one takes
@@ -58,17 +58,17 @@ class EventTexts(Sequence[str]):
     index range on demand.
     """
 
-    __slots__ = ("_packed", "_plain", "_shelf", "_shelved", "_unpacked", "write")
+    __slots__ = ("_blocks", "_cached_block", "_plain", "_spill_file", "_spilled", "write")
 
     def __init__(self, texts: Sequence[str] = ()) -> None:
         self.write: Callable[[int, int], list[str]] | None = None
-        self._packed: list[bytes | tuple[int, int] | None] = []
+        self._blocks: list[bytes | tuple[int, int] | None] = []
         """Compressed blocks or their file positions. None marks a skipped block."""
-        self._shelf: _Shelf | None = None
-        self._shelved = 0
+        self._spill_file: _SpillFile | None = None
+        self._spilled = 0
         """Number of leading blocks that have been spilled to the file."""
         self._plain: list[str] = []
-        self._unpacked: tuple[int, list[str]] = (-1, [])
+        self._cached_block: tuple[int, list[str]] = (-1, [])
         for text in texts:
             self.append(text)
 
@@ -76,102 +76,102 @@ class EventTexts(Sequence[str]):
         """Append the next event."""
         self._plain.append(text)
         if len(self._plain) >= PLAIN + BLOCK:
-            self._packed.append(_pack(self._plain[:BLOCK]))
+            self._blocks.append(_compress(self._plain[:BLOCK]))
             del self._plain[:BLOCK]
-            if len(self._packed) - self._shelved > BLOCKS_IN_MEMORY:
-                self._put_away()
+            if len(self._blocks) - self._spilled > BLOCKS_IN_MEMORY:
+                self._spill_oldest()
 
-    def _put_away(self) -> None:
+    def _spill_oldest(self) -> None:
         """Spill the oldest in-memory block to the file. It stays in memory if the disk is full."""
         with suppress(OSError):
-            self._shelf = self._shelf or _Shelf()
-            block = self._packed[self._shelved]
+            self._spill_file = self._spill_file or _SpillFile()
+            block = self._blocks[self._spilled]
             if isinstance(block, bytes):
-                self._packed[self._shelved] = self._shelf.put(block)
-            self._shelved += 1
+                self._blocks[self._spilled] = self._spill_file.put(block)
+            self._spilled += 1
 
-    def leave_out(self, count: int) -> None:
+    def skip_to(self, count: int) -> None:
         """Skip serializing the events up to index `count`, rounded down to a whole block."""
-        missing = count // BLOCK - len(self._packed)
+        missing = count // BLOCK - len(self._blocks)
         if missing > 0:
             self._plain.clear()
-            self._packed += [None] * missing
-            self._shelved = len(self._packed)
+            self._blocks += [None] * missing
+            self._spilled = len(self._blocks)
 
     @property
-    def whole(self) -> bool:
+    def complete(self) -> bool:
         """Whether no block has been skipped."""
-        return None not in self._packed
+        return None not in self._blocks
 
     def fill(self, first: int, end: int) -> Iterator[None]:
         """Serialize the skipped blocks between indexes `first` and `end`, yielding after each."""
-        for number in range(first // BLOCK, min(-(-end // BLOCK), len(self._packed))):
-            if self._packed[number] is None:
+        for number in range(first // BLOCK, min(-(-end // BLOCK), len(self._blocks))):
+            if self._blocks[number] is None:
                 self._write(number)
                 yield
 
     def _write(self, number: int) -> None:
         assert self.write is not None
-        block = _pack(self.write(number * BLOCK, (number + 1) * BLOCK))
-        self._packed[number] = block
+        block = _compress(self.write(number * BLOCK, (number + 1) * BLOCK))
+        self._blocks[number] = block
         with suppress(OSError):
-            self._shelf = self._shelf or _Shelf()
-            self._packed[number] = self._shelf.put(block)
+            self._spill_file = self._spill_file or _SpillFile()
+            self._blocks[number] = self._spill_file.put(block)
 
-    def until(self, count: int) -> EventTexts:
+    def until(self, count: int) -> EventStore:
         """Return a copy of the first `count` events for a fork. Compressed blocks are shared."""
-        other = EventTexts()
-        whole = min(count // BLOCK, len(self._packed))
-        other._packed = self._packed[:whole]
-        other._shelf = self._shelf
-        other._shelved = min(self._shelved, whole)
-        other._plain = self[whole * BLOCK : count]
+        other = EventStore()
+        full_blocks = min(count // BLOCK, len(self._blocks))
+        other._blocks = self._blocks[:full_blocks]
+        other._spill_file = self._spill_file
+        other._spilled = min(self._spilled, full_blocks)
+        other._plain = self[full_blocks * BLOCK : count]
         return other
 
     def __len__(self) -> int:
-        return len(self._packed) * BLOCK + len(self._plain)
+        return len(self._blocks) * BLOCK + len(self._plain)
 
     @overload
-    def __getitem__(self, place: int) -> str: ...
+    def __getitem__(self, index: int) -> str: ...
     @overload
-    def __getitem__(self, place: slice) -> list[str]: ...
-    def __getitem__(self, place: int | slice) -> str | list[str]:
-        packed = len(self._packed) * BLOCK
-        if not isinstance(place, slice):
-            at = place + len(self) if place < 0 else place
+    def __getitem__(self, index: slice) -> list[str]: ...
+    def __getitem__(self, index: int | slice) -> str | list[str]:
+        packed = len(self._blocks) * BLOCK
+        if not isinstance(index, slice):
+            at = index + len(self) if index < 0 else index
             return self._plain[at - packed] if at >= packed else self[at : at + 1][0]
-        first, end, step = place.indices(len(self))
+        first, end, step = index.indices(len(self))
         if first >= packed:
             return self._plain[first - packed : end - packed : step]
         found: list[str] = []
-        for number in range(first // BLOCK, min(-(-end // BLOCK), len(self._packed))):
+        for number in range(first // BLOCK, min(-(-end // BLOCK), len(self._blocks))):
             before = number * BLOCK
             found += self._block(number)[max(0, first - before) : end - before]
         return (found + self._plain[: max(0, end - packed)])[::step]
 
     def __iter__(self) -> Iterator[str]:
-        for number in range(len(self._packed)):
+        for number in range(len(self._blocks)):
             yield from self._block(number)
         yield from self._plain
 
     def __eq__(self, other: object) -> bool:
-        return list(self) == list(other) if isinstance(other, EventTexts) else NotImplemented
+        return list(self) == list(other) if isinstance(other, EventStore) else NotImplemented
 
     __hash__ = None  # type: ignore[assignment]
 
     def _block(self, number: int) -> list[str]:
         """Decompress a block and return its events. The most recent result is cached."""
-        if self._unpacked[0] != number:
-            if self._packed[number] is None:
+        if self._cached_block[0] != number:
+            if self._blocks[number] is None:
                 self._write(number)
-            block = self._packed[number]
+            block = self._blocks[number]
             if not isinstance(block, bytes):
-                assert self._shelf is not None and block is not None
-                block = self._shelf.get(block)
+                assert self._spill_file is not None and block is not None
+                block = self._spill_file.get(block)
             text = zlib.decompress(block).decode("ascii")
-            self._unpacked = number, text.split("\n")
-        return self._unpacked[1]
+            self._cached_block = number, text.split("\n")
+        return self._cached_block[1]
 
 
-def _pack(texts: Sequence[str]) -> bytes:
+def _compress(texts: Sequence[str]) -> bytes:
     return zlib.compress("\n".join(texts).encode("ascii"), 1)  # compact JSON has no line breaks

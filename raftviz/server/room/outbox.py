@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from raftviz.errors import Error
-from raftviz.server.core.errors import told
+from raftviz.server.core.errors import serialize_error
 from raftviz.server.core.rate_limit import TokenBucket
 from raftviz.server.room.branches import Branch, Branches
 from raftviz.server.room.playback import Playback
@@ -24,21 +24,21 @@ class RoomMessage:
 
     name: str
     payload: dict[str, Any]
-    steers: bool | None = None
+    for_controllers: bool | None = None
     """The audience: True for presenters and helpers, False for viewers, None for everyone."""
     since: float | None = None
     """For a frame, the time of its first event."""
 
 
-class RoomMessages:
+class Outbox:
     """A room's pending broadcasts. Events are batched into rate-limited frames."""
 
     def __init__(self, branches: Branches, playback: Playback) -> None:
         self._branches = branches
         self._playback = playback
         self._frames = TokenBucket(FRAMES_PER_SECOND, 3.0)
-        self._waiting: list[RoomMessage] = []
-        self._untold_since: float | None = None
+        self._pending: list[RoomMessage] = []
+        self._unsent_since: float | None = None
         self.time_passed = False
         """Whether virtual time has advanced since the last frame, even without events."""
 
@@ -46,48 +46,48 @@ class RoomMessages:
         """Remove and return the pending messages, adding a frame if there are updates and the frame
         rate allows.
         """
-        since = now if self._untold_since is None else self._untold_since
-        if self._has_news and self._frames.take(now):
+        since = now if self._unsent_since is None else self._unsent_since
+        if self._has_updates and self._frames.take(now):
             self._add_frame()
-        self._untold_since = since if self._has_news else None
-        out, self._waiting = self._waiting, []
+        self._unsent_since = since if self._has_updates else None
+        out, self._pending = self._pending, []
         return [replace(each, since=since) if each.name == "frame" else each for each in out]
 
     def wait(self, now: float) -> float | None:
         """Return the seconds until the next frame may be sent, or None if there are no updates."""
-        return self._frames.wait(now) if self._has_news else None
+        return self._frames.wait(now) if self._has_updates else None
 
     def flush(self) -> None:
         """Queue a frame of any unsent events, ignoring the frame rate, so that they precede later
         messages.
         """
-        if self._has_news:
+        if self._has_updates:
             self._add_frame()
 
-    def playing(self, **why: Any) -> None:
+    def queue_playback(self, **reason: Any) -> None:
         """Queue the playback state, with an optional reason for stopping."""
-        self._waiting.append(RoomMessage("playing", {**self._playback.to_json(), **why}))
+        self._pending.append(RoomMessage("playing", {**self._playback.to_json(), **reason}))
 
-    def branch(self, branch: Branch, gone: Branch | None = None) -> None:
+    def queue_branch(self, branch: Branch, removed: Branch | None = None) -> None:
         """Queue a branch update, with the id of the active branch and, optionally, of a removed
         one.
         """
         payload: dict[str, Any] = {"branch": branch.to_json(), "active": self._branches.active.id}
-        if gone is not None:
-            payload["gone"] = gone.id
-        self._waiting.append(RoomMessage("branch", payload))
+        if removed is not None:
+            payload["gone"] = removed.id
+        self._pending.append(RoomMessage("branch", payload))
 
-    def place(self, place: dict[str, Any]) -> None:
+    def queue_position(self, position: dict[str, Any]) -> None:
         """Queue the teacher's position, replacing any unsent one."""
-        self._waiting = [each for each in self._waiting if each.name != "place"]
-        self._waiting.append(RoomMessage("place", place))
+        self._pending = [each for each in self._pending if each.name != "place"]
+        self._pending.append(RoomMessage("place", position))
 
-    def notice(self, level: str, said: Error) -> None:
+    def queue_notice(self, level: str, error: Error) -> None:
         """Queue a notice to display to everyone in the room."""
-        self._waiting.append(RoomMessage("notice", {"level": level, **told(said)}))
+        self._pending.append(RoomMessage("notice", {"level": level, **serialize_error(error)}))
 
     @property
-    def _has_news(self) -> bool:
+    def _has_updates(self) -> bool:
         active = self._branches.active
         return self.time_passed or active.sent < active.last
 
@@ -101,8 +101,8 @@ class RoomMessages:
             "events": Encoded(branch.encoded[branch.sent :]),
             "now": branch.simulation.now_us,
             "playing": self._playback.to_json(),
-            "log": branch.tell(),
+            "log": branch.take_log_update(),
         }
         branch.sent = branch.last
         self.time_passed = False
-        self._waiting.append(RoomMessage("frame", payload))
+        self._pending.append(RoomMessage("frame", payload))

@@ -13,10 +13,10 @@ TICK = 1 / 25
 
 DEFAULT_RATE = 0.1
 
-LOOK_SECONDS = 1.0
+MEASURE_SECONDS = 1.0
 """Window for measuring the actual playback rate."""
 
-SLOWED = 0.85
+SLOW_THRESHOLD = 0.85
 """Clients are notified when the actual rate drops below this fraction of the requested rate."""
 
 
@@ -27,17 +27,17 @@ class Playback:
     which playback last started, changed rate or fell behind.
     """
 
-    __slots__ = ("_looked", "_real", "_virtual", "next_tick", "on", "rate", "reached")
+    __slots__ = ("_last_sample", "_real", "_virtual", "actual_rate", "next_tick", "on", "rate")
 
     def __init__(self, rate: float = DEFAULT_RATE) -> None:
         self.on = False
         self.rate = rate
         self.next_tick = 0.0
-        self.reached: float | None = None
+        self.actual_rate: float | None = None
         """The actual playback rate if it is well below `rate`, and None otherwise."""
         self._real = 0.0
         self._virtual = 0
-        self._looked = (0.0, 0)
+        self._last_sample = (0.0, 0)
 
     def start(self, now: float, virtual_us: int, rate: float | None = None) -> None:
         """Start playing from `virtual_us`, or change the rate if already playing."""
@@ -45,8 +45,8 @@ class Playback:
         if not self.on:
             self.next_tick = now
         self.on = True
-        self.reached = None
-        self._looked = now, virtual_us
+        self.actual_rate = None
+        self._last_sample = now, virtual_us
         self.anchor(now, virtual_us)
 
     def stop(self) -> None:
@@ -62,28 +62,32 @@ class Playback:
         """Return the virtual time, in microseconds, that playback should have reached at `now`."""
         return self._virtual + int(max(0.0, now - self._real) * self.rate * 1_000_000)
 
-    def due(self, now: float) -> bool:
+    def is_due(self, now: float) -> bool:
         """Return whether the next tick is due, with a tolerance of one microsecond."""
         return self.on and now >= self.next_tick - 1e-6
 
-    def ticked(self, now: float) -> None:
+    def schedule_tick(self, now: float) -> None:
         """Schedule the next tick. A late tick delays the following ones; missed ticks are not made
         up.
         """
         self.next_tick = max(self.next_tick + TICK, now + TICK / 2)
 
-    def look(self, now: float, virtual_us: int) -> None:
+    def measure_rate(self, now: float, virtual_us: int) -> None:
         """Measure the actual playback rate and update `reached`."""
-        since, before = self._looked
+        since, before = self._last_sample
         if virtual_us < before:  # The active branch has changed.
-            self._looked = now, virtual_us
-        if virtual_us < before or now - since < LOOK_SECONDS:
+            self._last_sample = now, virtual_us
+        if virtual_us < before or now - since < MEASURE_SECONDS:
             return
         reached = (virtual_us - before) / 1_000_000 / (now - since)
-        self.reached = round(reached, 2) if reached < SLOWED * self.rate else None
-        self._looked = now, virtual_us
+        self.actual_rate = round(reached, 2) if reached < SLOW_THRESHOLD * self.rate else None
+        self._last_sample = now, virtual_us
 
     def to_json(self) -> dict[str, Any]:
         """Serialize the playback state for the browser."""
-        told: dict[str, Any] = {"on": self.on, "rate": self.rate}
-        return told if self.reached is None or not self.on else {**told, "reached": self.reached}
+        state: dict[str, Any] = {"on": self.on, "rate": self.rate}
+        return (
+            state
+            if self.actual_rate is None or not self.on
+            else {**state, "reached": self.actual_rate}
+        )

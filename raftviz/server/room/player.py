@@ -7,18 +7,18 @@ from collections.abc import Callable, Collection
 from typing import Any
 
 from raftviz.errors import Error, Part
-from raftviz.server.core.errors import internal
-from raftviz.server.core.logs import about
+from raftviz.server.core.errors import internal_error
+from raftviz.server.core.logs import room_extra
 from raftviz.server.room.branches import Branch, Branches
-from raftviz.server.room.diagnosis import why_quiet
-from raftviz.server.room.outbox import RoomMessages
+from raftviz.server.room.diagnosis import explain_idle
+from raftviz.server.room.outbox import Outbox
 from raftviz.server.room.playback import Playback
 from raftviz.server.room.quota import RoomQuota
 
 SLICE_US = 5_000
 EVENTS_PER_SLICE = 20_000
 EVENTS_PER_TICK = 2_000
-SECONDS_PER_TURN = 0.010
+SECONDS_PER_SLICE = 0.010
 """Time slice that one room may use before yielding to the others."""
 SECONDS_UNWATCHED = 10.0
 
@@ -36,7 +36,7 @@ class RoomPlayer:
         branches: Branches,
         playback: Playback,
         quota: RoomQuota,
-        messages: RoomMessages,
+        outbox: Outbox,
         members: Collection[str],
         stopwatch: Callable[[], float],
     ) -> None:
@@ -44,7 +44,7 @@ class RoomPlayer:
         self._branches = branches
         self._playback = playback
         self._quota = quota
-        self._messages = messages
+        self._outbox = outbox
         self._members = members
         self._stopwatch = stopwatch
         self._unwatched_since: float | None = None
@@ -57,10 +57,10 @@ class RoomPlayer:
         Playback stops at once if nothing is pending, unless `beside` says that a side-by-side run
         still has work. Raises RequestError if the event quota is exhausted.
         """
-        self._quota.need()
+        self._quota.check_available()
         self._beside = beside
         active = self._branches.active
-        if self._is_over(active):
+        if self._is_idle(active):
             self._playback.rate = self._playback.rate if rate is None else rate
             self._stop("quiet")
         else:
@@ -70,7 +70,7 @@ class RoomPlayer:
                 self.switch_to(branch, now)
             self._playback.start(now, self._branches.active.simulation.now_us, rate)
             self._unwatched_since = None
-            self._messages.playing()
+            self._outbox.queue_playback()
         return {"ok": True, "playing": self._playback.to_json()}
 
     def pause(self) -> dict[str, Any]:
@@ -84,84 +84,84 @@ class RoomPlayer:
         """
         if branch is self._branches.active:
             return
-        self._messages.flush()
-        gone = self._branches.activate(branch)
-        self._messages.branch(branch, gone)
+        self._outbox.flush()
+        removed = self._branches.activate(branch)
+        self._outbox.queue_branch(branch, removed)
         if self._playback.on:
             self._playback.anchor(now, branch.simulation.now_us)
 
-    def acted(self, branch: Branch, broke: bool, now: float) -> None:
+    def after_command(self, branch: Branch, violated: bool, now: float) -> None:
         """Re-anchor playback after a command, and stop it if the command violated a safety
         property.
         """
         if self._playback.on:
             self._playback.anchor(now, branch.simulation.now_us)
-            if broke:
+            if violated:
                 self._stop("violation")
 
     def play(self, now: float, started: float) -> None:
         """Advance virtual time if a tick is due. On failure, stop playback and notify the clients."""
-        if not self._playback.due(now):
+        if not self._playback.is_due(now):
             return
         try:
             self._play(now, started)
         except Error as error:
             self._stop(None)
-            self._messages.notice("warn", Error(kind="stopped", why=error))
+            self._outbox.queue_notice("warn", Error(kind="stopped", why=error))
         except Exception:
-            _log.exception("playing failed", extra=about(self._room_id))
+            _log.exception("playing failed", extra=room_extra(self._room_id))
             self._stop(None)
-            self._messages.notice("error", internal())
+            self._outbox.queue_notice("error", internal_error())
 
     def _stop(self, why: str | None) -> None:
         """Stop playback, then queue a final frame and the reason for stopping."""
         self._playback.stop()
-        self._messages.flush()
+        self._outbox.flush()
         reason: dict[str, Any] = {} if why is None else {"why": why}
         if why == "quiet":
-            reason["say"] = why_quiet(self._branches.active.simulation)
-        self._messages.playing(**reason)
+            reason["say"] = explain_idle(self._branches.active.simulation)
+        self._outbox.queue_playback(**reason)
         if why == "limit":
-            self._messages.notice("warn", Error(kind="stopped.full", why=Part("full.server")))
+            self._outbox.queue_notice("warn", Error(kind="stopped.full", why=Part("full.server")))
 
     def _play(self, now: float, started: float) -> None:
-        self._playback.ticked(now)
-        if self._unwatched(now):
+        self._playback.schedule_tick(now)
+        if self._is_unwatched(now):
             self._stop(None)
             return
         branch = self._branches.active
         simulation = branch.simulation
         target = self._playback.target(now)
-        self._messages.time_passed = True
-        begun = branch.last
+        self._outbox.time_passed = True
+        start_seq = branch.last
         why: str | None = None
         while why is None and simulation.now_us < target:
-            if self._quota.left <= 0:
+            if self._quota.remaining <= 0:
                 why = "limit"
                 break
-            broken = len(simulation.violations)
+            violations_before = len(simulation.violations)
             simulation.run_to(min(target, simulation.now_us + SLICE_US), EVENTS_PER_SLICE)
             self._quota.collect(branch)
-            if len(simulation.violations) > broken:
+            if len(simulation.violations) > violations_before:
                 why = "violation"
-            elif self._is_over(branch):
+            elif self._is_idle(branch):
                 why = "quiet"
             if (
-                branch.last - begun >= EVENTS_PER_TICK
-                or self._stopwatch() - started > SECONDS_PER_TURN
+                branch.last - start_seq >= EVENTS_PER_TICK
+                or self._stopwatch() - started > SECONDS_PER_SLICE
             ):
                 break
         if simulation.now_us < target:
             self._playback.anchor(now, simulation.now_us)
-        self._playback.look(now, simulation.now_us)
+        self._playback.measure_rate(now, simulation.now_us)
         if why is not None:
             self._stop(why)
 
-    def _is_over(self, branch: Branch) -> bool:
+    def _is_idle(self, branch: Branch) -> bool:
         """Return whether nothing is pending, either on `branch` or in the side-by-side run."""
         return branch.simulation.nothing_pending and not self._beside
 
-    def _unwatched(self, now: float) -> bool:
+    def _is_unwatched(self, now: float) -> bool:
         """Return whether the room has been empty for longer than `SECONDS_UNWATCHED`."""
         if self._members:
             self._unwatched_since = None

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import ErrorCode, RequestError
 
 _FORMULA = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠")
 """Leading characters that make a spreadsheet treat a cell as a formula."""
@@ -28,7 +28,7 @@ class Question:
     votes: dict[str, int] = field(default_factory=dict)
     changes: int = 0
     """Number of votes cast, including changed votes."""
-    fresh: set[str] = field(default_factory=set)
+    unsaved_voters: set[str] = field(default_factory=set)
     """Voters whose votes have not been persisted yet."""
 
     @property
@@ -43,53 +43,53 @@ class Question:
         """Serialize the question for the browser. Include vote counts and the correct choice only
         if `results` is true.
         """
-        told = {"id": self.id, "open": self.open, **self.asked}
+        payload = {"id": self.id, "open": self.open, **self.asked}
         if not results:
-            told.pop("right", None)
-            return told
-        return {**told, "counts": self.counts}
+            payload.pop("right", None)
+            return payload
+        return {**payload, "counts": self.counts}
 
 
 class Questions:
     """All poll questions of a room, oldest first. At most one is open."""
 
     def __init__(self, asked: list[Question] | None = None) -> None:
-        self._asked = asked or []
+        self._questions = asked or []
 
     def __iter__(self) -> Iterator[Question]:
-        return iter(self._asked)
+        return iter(self._questions)
 
     @property
     def latest(self) -> Question | None:
         """The most recent question, which is the one displayed."""
-        return self._asked[-1] if self._asked else None
+        return self._questions[-1] if self._questions else None
 
     def ask(self, asked: dict[str, Any]) -> Question:
         """Open a new question, closing the previous one."""
         if self.latest:
             self.latest.open = False
         question = Question(self.latest.id + 1 if self.latest else 1, asked)
-        self._asked.append(question)
+        self._questions.append(question)
         return question
 
-    def vote(self, number: int, who: str, choice: int) -> Question:
+    def vote(self, number: int, voter: str, choice: int) -> Question:
         """Record a vote, replacing the voter's earlier one.
 
         Raises RequestError if the question is not open or the choice is invalid.
         """
         question = self.latest
         if question is None or question.id != number or not question.open:
-            raise Refusal(Code.COMMAND, kind="question.closed", where="reply.question")
+            raise RequestError(ErrorCode.COMMAND, kind="question.closed", where="reply.question")
         if choice >= len(question.asked["choices"]):
-            raise Refusal(
-                Code.BAD_REQUEST,
+            raise RequestError(
+                ErrorCode.BAD_REQUEST,
                 kind="question.choice",
                 where="reply.choice",
                 most=str(len(question.asked["choices"]) - 1),
             )
-        question.votes[who] = choice
+        question.votes[voter] = choice
         question.changes += 1
-        question.fresh.add(who)
+        question.unsaved_voters.add(voter)
         return question
 
     def close(self, number: int) -> Question:
@@ -98,29 +98,31 @@ class Questions:
         """
         question = self.latest
         if question is None or question.id != number:
-            raise Refusal(Code.COMMAND, kind="question.none", where="close.question")
+            raise RequestError(ErrorCode.COMMAND, kind="question.none", where="close.question")
         question.open = False
         return question
 
-    def table(self, heads: list[str]) -> str:
+    def to_csv(self, headings: list[str]) -> str:
         """Return all results as CSV text, one row per choice.
 
-        `heads` are the headings of the five columns: number, question, choice, votes and correct.
+        `headings` are the headings of the five columns: number, question, choice, votes and correct.
         """
         out = io.StringIO()
         writer = csv.writer(out, lineterminator="\r\n")
-        writer.writerow(heads)
-        for question in self._asked:
+        writer.writerow(headings)
+        for question in self._questions:
             asked = question.asked
-            for place, (choice, count) in enumerate(
+            for index, (choice, count) in enumerate(
                 zip(asked["choices"], question.counts, strict=True)
             ):
-                right = "x" if asked.get("right") == place else ""
-                writer.writerow([question.id, _cell(asked["text"]), _cell(choice), count, right])
+                right = "x" if asked.get("right") == index else ""
+                writer.writerow(
+                    [question.id, _escape_cell(asked["text"]), _escape_cell(choice), count, right]
+                )
         return "\ufeff" + out.getvalue()  # The BOM makes spreadsheets detect UTF-8.
 
 
-def _cell(text: str) -> str:
+def _escape_cell(text: str) -> str:
     """Escape text for a CSV cell so that spreadsheets do not evaluate it as a formula."""
     line = " ".join(text.split())
     return f"'{line}" if text.startswith(_FORMULA) or line.startswith(_FORMULA) else line

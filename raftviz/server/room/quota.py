@@ -4,7 +4,7 @@ to disk.
 
 from __future__ import annotations
 
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import ServerQuota
 from raftviz.server.room.branches import Branch, Branches
 
@@ -20,29 +20,29 @@ class RoomQuota:
     def collect(self, branch: Branch) -> None:
         """Serialize a branch's new events and charge them to the quota."""
         branch.collect()
-        new, branch.counted = branch.own - branch.counted, branch.own
+        new, branch.counted = branch.own_events - branch.counted, branch.own_events
         self.events += new
-        self._server_quota.kept += new
+        self._server_quota.used += new
 
-    def forget(self, branch: Branch) -> None:
+    def release_branch(self, branch: Branch) -> None:
         """Release a removed branch's events from the quota."""
         self.events -= branch.counted
-        self._server_quota.kept -= branch.counted
+        self._server_quota.used -= branch.counted
         branch.counted = 0
         for each in self._branches:  # its children have taken over part of its history
             self.collect(each)
 
-    def give_back(self) -> None:
+    def release_all(self) -> None:
         """Release all of the room's events from the quota when the room closes."""
-        self._server_quota.kept -= self.events
+        self._server_quota.used -= self.events
         self.events = 0
 
     @property
-    def left(self) -> int:
+    def remaining(self) -> int:
         """The number of additional events that the server has memory for."""
-        return self._server_quota.left
+        return self._server_quota.remaining
 
-    def need(self) -> None:
+    def check_available(self) -> None:
         """Raise RequestError if the server has no memory for another event."""
-        if self.left <= 0:
-            raise Refusal(Code.LIMIT, kind="full.server")
+        if self.remaining <= 0:
+            raise RequestError(ErrorCode.LIMIT, kind="full.server")

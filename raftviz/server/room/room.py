@@ -15,16 +15,18 @@ from typing import Any
 from raftviz.engine.core.commands import validate
 from raftviz.errors import Error
 from raftviz.server.core.auth import ClientRole, token_hash
-from raftviz.server.core.errors import Code, Refusal, internal
+from raftviz.server.core.errors import ErrorCode, RequestError, internal_error
 from raftviz.server.core.limits import Limits, ServerQuota, check_command_size, check_command_span
-from raftviz.server.core.logs import about
+from raftviz.server.core.logs import room_extra
 from raftviz.server.room.branches import Branch, Branches
-from raftviz.server.room.classroom import Classroom, carry_out
-from raftviz.server.room.outbox import RoomMessage, RoomMessages
+from raftviz.server.room.classroom import Classroom, apply_class_request
+from raftviz.server.room.outbox import Outbox, RoomMessage
 from raftviz.server.room.playback import Playback
-from raftviz.server.room.player import SECONDS_PER_TURN, RoomPlayer
+from raftviz.server.room.player import SECONDS_PER_SLICE, RoomPlayer
 from raftviz.server.room.quota import RoomQuota
 from raftviz.server.wire.messages import (
+    ClassRequest,
+    ControlRequest,
     Do,
     Drop,
     Fork,
@@ -33,9 +35,7 @@ from raftviz.server.wire.messages import (
     Play,
     Rename,
     Reply,
-    Steering,
     SwitchBranch,
-    Teaching,
 )
 from raftviz.session import Moment
 
@@ -52,7 +52,7 @@ class Room:
     slice. For a restored session, `others` are the additional branches and `active` is the id of
     the initial one. `key` is the token's hash, for when the token itself is unknown.
 
-    `keep` persists changes before they are broadcast. If it raises, the error is stored in `lost`,
+    `persist` persists changes before they are broadcast. If it raises, the error is stored in `save_error`,
     and the room must be reloaded from its last saved state.
     """
 
@@ -68,43 +68,43 @@ class Room:
         server_quota: ServerQuota,
         others: Sequence[Branch] = (),
         active: str | None = None,
-        made: int = 0,
+        fork_count: int = 0,
         key: str = "",
         classroom: Classroom | None = None,
-        keep: Callable[[Room], None] = lambda _: None,
+        persist: Callable[[Room], None] = lambda _: None,
     ) -> None:
         self.id = room_id
         self.token = token
         self.key = token_hash(token) if token else key
         self.classroom = classroom or Classroom(limits)
-        self.kept = True
+        self.persisted = True
         """Whether the room is persisted and survives a restart."""
-        self.lost: Error | None = None
+        self.save_error: Error | None = None
         self.resumes = False
         """Whether playback resumes as soon as a presenter or helper connects."""
         self.session = session
         self.members: dict[str, ClientRole] = {}
         self.playback = Playback()
-        self.branches = Branches(first, limits, others, active, made)
-        self._keep = keep
+        self.branches = Branches(first, limits, others, active, fork_count)
+        self._persist = persist
         self._limits = limits
         self._stopwatch = stopwatch
-        self._queue: deque[tuple[Steering, Callable[[RequestResult], None]]] = deque()
+        self._queue: deque[tuple[ControlRequest, Callable[[RequestResult], None]]] = deque()
         self.quota = RoomQuota(server_quota, self.branches)
-        self._messages = RoomMessages(self.branches, self.playback)
+        self._outbox = Outbox(self.branches, self.playback)
         self._player = RoomPlayer(
             room_id,
             self.branches,
             self.playback,
             self.quota,
-            self._messages,
+            self._outbox,
             self.members,
             stopwatch,
         )
         for branch in self.branches:
             self.quota.collect(branch)
             branch.sent = branch.last
-            branch.tell()
+            branch.take_log_update()
 
     # Reading
 
@@ -118,13 +118,13 @@ class Room:
         `have`.
         """
         known = have.seq if have is not None and have.branch == self.active.id else 0
-        answer = {
+        response = {
             "ok": True,
             "room": self.id,
-            "role": (ClientRole.PRESENTER if role.steers else role).value,
+            "role": (ClientRole.PRESENTER if role.can_control else role).value,
             "helper": role is ClientRole.HELPER,
-            "class": self.classroom.to_json(role.steers, self.people),
-            "place": self.classroom.place,
+            "class": self.classroom.to_json(role.can_control, self.viewers),
+            "place": self.classroom.position,
             "session": self.session,
             "branches": [branch.to_json() for branch in self.branches],
             "branch": self.active.id,
@@ -133,8 +133,8 @@ class Room:
             **self.active.since(known, self._limits),
         }
         if role is ClientRole.PRESENTER and self.token:
-            answer["token"] = self.token
-        return answer
+            response["token"] = self.token
+        return response
 
     def resync(self, branch_id: str, have: int, slow: bool = False) -> dict[str, Any]:
         """Return the events of a branch that a client is missing after event `have`.
@@ -157,26 +157,31 @@ class Room:
         """Return a response with the whole session in the saved-file format. Raises RequestError if
         `at` is invalid.
         """
-        branch, seq = self.place(at)
-        return {"ok": True, "session": self.branches.saved(self.session, Moment(branch.id, seq))}
+        branch, seq = self.resolve_point(at)
+        return {
+            "ok": True,
+            "session": self.branches.to_saved_session(self.session, Moment(branch.id, seq)),
+        }
 
     # Writing
 
-    def submit(self, request: Steering, answer: Callable[[RequestResult], None]) -> None:
-        """Queue a request. A later `update` calls `answer` once with the result.
+    def submit(self, request: ControlRequest, callback: Callable[[RequestResult], None]) -> None:
+        """Queue a request. A later `update` calls `callback` once with the result.
 
         Raises RequestError if the queue is full.
         """
-        if self.lost:
-            raise self.lost
-        many = self._limits.viewers if isinstance(request, Reply) else self._limits.commands_waiting
-        if len(self._queue) >= many:
-            raise Refusal(
-                Code.BUSY,
+        if self.save_error:
+            raise self.save_error
+        max_queued = (
+            self._limits.viewers if isinstance(request, Reply) else self._limits.queued_commands
+        )
+        if len(self._queue) >= max_queued:
+            raise RequestError(
+                ErrorCode.BUSY,
                 kind="waiting",
                 waiting=len(self._queue),
             )
-        self._queue.append((request, answer))
+        self._queue.append((request, callback))
 
     def update(self, now: float) -> list[RoomMessage]:
         """Run one time slice: process queued requests, advance playback and persist the changes.
@@ -184,21 +189,21 @@ class Room:
         Return the messages to broadcast, in order.
         """
         started = self._stopwatch()
-        results = self._carry_out_queue(now, started)
-        self._see_who_is_there(now)
+        results = self._process_queue(now, started)
+        self._check_presence(now)
         self._player.play(now, started)
-        messages = [*self._messages.take(now), *self.classroom.news(now, self.people)]
+        messages = [*self._outbox.take(now), *self.classroom.take_updates(now, self.viewers)]
         try:
-            self._keep(self)
+            self._persist(self)
         except Error as error:
-            self.lost = error
+            self.save_error = error
             self.playback.stop()
-            results = [(answer, error) for answer, _ in results]
-            results += [(answer, error) for _, answer in self._queue]
+            results = [(callback, error) for callback, _ in results]
+            results += [(callback, error) for _, callback in self._queue]
             self._queue.clear()
             messages = []
-        for answer, result in results:
-            answer(result)
+        for callback, result in results:
+            callback(result)
         return messages
 
     def wait(self, now: float) -> float | None:
@@ -207,19 +212,19 @@ class Room:
         """
         if self._queue:
             return 0.0
-        waits = (self._messages.wait(now), self.classroom.wait(now, self.people))
+        waits = (self._outbox.wait(now), self.classroom.wait(now, self.viewers))
         times = [each for each in waits if each is not None]
         if self.playback.on:
             times.append(max(0.0, self.playback.next_tick - now))
         return min(times) if times else None
 
     @property
-    def waiting(self) -> int:
+    def queued(self) -> int:
         """The number of queued requests."""
         return len(self._queue)
 
     @property
-    def people(self) -> int:
+    def viewers(self) -> int:
         """The number of viewers."""
         return len(self.members) - self.teachers
 
@@ -228,19 +233,19 @@ class Room:
         """The number of presenters and helpers."""
         return sum(role is not ClientRole.VIEWER for role in self.members.values())
 
-    def _see_who_is_there(self, now: float) -> None:
+    def _check_presence(self, now: float) -> None:
         """Pause playback when the teacher is away, and resume a reloaded room's playback when a
         teacher returns.
         """
         teachers = self.teachers
-        away = self.classroom.look(now, teachers, len(self.members) - teachers)
+        away = self.classroom.update_presence(now, teachers, len(self.members) - teachers)
         if away and self.playback.on:
             self._player.pause()
         if self.resumes and teachers:
             self.resumes = False
             self._player.start(None, now)
 
-    def _carry_out_queue(
+    def _process_queue(
         self, now: float, started: float
     ) -> list[tuple[Callable[[RequestResult], None], RequestResult]]:
         """Execute queued requests until the time slice ends, at least one. Return each callback
@@ -248,97 +253,101 @@ class Room:
         """
         results = []
         while self._queue:
-            request, answer = self._queue.popleft()
+            request, callback = self._queue.popleft()
             result: RequestResult
             try:
-                result = self._carry_out(request, now)
+                result = self._execute(request, now)
             except Error as error:
                 result = error
             except Exception:
-                _log.exception("%s failed", type(request).__name__, extra=about(self.id))
-                result = internal()
-            results.append((answer, result))
-            if self._stopwatch() - started > SECONDS_PER_TURN:
+                _log.exception("%s failed", type(request).__name__, extra=room_extra(self.id))
+                result = internal_error()
+            results.append((callback, result))
+            if self._stopwatch() - started > SECONDS_PER_SLICE:
                 break
         return results
 
-    def _carry_out(self, request: Steering, now: float) -> dict[str, Any]:
+    def _execute(self, request: ControlRequest, now: float) -> dict[str, Any]:
         if isinstance(request, Do):
-            return self._keeping_few(self._do(request, now))
+            return self._evict_branches(self._do(request, now))
         if isinstance(request, Play):
             return self._player.start(request.rate, now, request.beside)
         if isinstance(request, Pause):
             return self._player.pause()
         if isinstance(request, Fork):
-            return self._keeping_few(self._fork(request.at, now))
+            return self._evict_branches(self._fork(request.at, now))
         if isinstance(request, SwitchBranch):
             self._player.switch_to(self.branches.get(request.id), now)
             return self.resync(request.id, request.have)
         if isinstance(request, Rename):
             branch = self.branches.rename(request.branch, request.name)
-            self._messages.branch(branch)
+            self._outbox.queue_branch(branch)
             return {"ok": True, "branch": branch.id, "name": branch.name}
         if isinstance(request, Drop):
             return self._drop(request.branch, now)
-        if isinstance(request, Teaching):
-            return carry_out(request, self.classroom, self._messages, self._limits, self.active.id)
+        if isinstance(request, ClassRequest):
+            return apply_class_request(
+                request, self.classroom, self._outbox, self._limits, self.active.id
+            )
         raise TypeError(request)
 
     def _drop(self, branch_id: str, now: float) -> dict[str, Any]:
         """Remove a branch, first switching to its parent if it is active."""
         branch = self.branches.get(branch_id)
         if branch.parent is None:
-            raise Refusal(Code.COMMAND, kind="branch.first", where="drop.branch")
+            raise RequestError(ErrorCode.COMMAND, kind="branch.first", where="drop.branch")
         if branch is self.active:
             self._player.switch_to(self.branches.get(branch.parent), now)
         if branch in self.branches:
-            self._forget(branch)
+            self._remove_branch(branch)
         return {"ok": True, "branch": self.active.id}
 
-    def _forget(self, branch: Branch) -> None:
+    def _remove_branch(self, branch: Branch) -> None:
         """Remove a branch, free its memory, and announce the removal and its children's new parent."""
         for child in self.branches.remove(branch):
-            self._messages.branch(child)
-        self._messages.branch(self.active, branch)
-        self.quota.forget(branch)
+            self._outbox.queue_branch(child)
+        self._outbox.queue_branch(self.active, branch)
+        self.quota.release_branch(branch)
         branch.release()
 
-    def _keeping_few(self, answer: dict[str, Any]) -> dict[str, Any]:
-        """Evict unnamed branches while there are too many, and return `answer` unchanged."""
-        while (branch := self.branches.least_wanted()) is not None:
-            self._forget(branch)
-        return answer
+    def _evict_branches(self, response: dict[str, Any]) -> dict[str, Any]:
+        """Evict unnamed branches while there are too many, and return `response` unchanged."""
+        while (branch := self.branches.eviction_candidate()) is not None:
+            self._remove_branch(branch)
+        return response
 
     def _do(self, request: Do, now: float) -> dict[str, Any]:
         check_command_size(request.command, self._limits)
         validate(request.command)
         check_command_span(request.command, self._limits)
-        branch, at = self.place(request.at)
-        self.quota.need()
+        branch, at = self.resolve_point(request.at)
+        self.quota.check_available()
         forks = branch.lesson or at < branch.last
         if forks:
             branch = self.branches.fork(branch, at)
-        broken = len(branch.simulation.violations)
-        began = branch.did is None and branch.parent is not None
+        violations_before = len(branch.simulation.violations)
+        is_first_command = branch.first_command is None and branch.parent is not None
         events = branch.simulation.do(request.command)
         if forks:
             self.branches.add(branch)
         self.quota.collect(branch)
         if branch is not self.active:
             self._player.switch_to(branch, now)
-        elif began:
-            self._messages.branch(branch)
-        self._player.acted(branch, len(branch.simulation.violations) > broken, now)
+        elif is_first_command:
+            self._outbox.queue_branch(branch)
+        self._player.after_command(
+            branch, len(branch.simulation.violations) > violations_before, now
+        )
         return {"ok": True, "branch": branch.id, "first": events[0].seq, "last": events[-1].seq}
 
     def _fork(self, at: HistoryPoint, now: float) -> dict[str, Any]:
         """Create and activate a branch that forks from the point `at`."""
-        branch = self.branches.fork(*self.place(at))
+        branch = self.branches.fork(*self.resolve_point(at))
         self.branches.add(branch)
         self._player.switch_to(branch, now)
         return {"ok": True, "branch": branch.id, "last": branch.last}
 
-    def place(self, at: HistoryPoint | None) -> tuple[Branch, int]:
+    def resolve_point(self, at: HistoryPoint | None) -> tuple[Branch, int]:
         """Resolve a history point to a branch and event number, by default the end of the active
         branch.
 
@@ -349,8 +358,8 @@ class Room:
             return self.active, self.active.last
         branch = self.branches.get(at.branch)
         if at.seq > branch.last:
-            raise Refusal(
-                Code.BAD_REQUEST,
+            raise RequestError(
+                ErrorCode.BAD_REQUEST,
                 kind="later",
                 where="do.at.seq",
                 event=str(at.seq),
@@ -362,6 +371,6 @@ class Room:
     def close(self) -> None:
         """Stop playback and release the room's quota and memory."""
         self.playback.stop()
-        self.quota.give_back()
+        self.quota.release_all()
         for branch in self.branches:
             branch.release()

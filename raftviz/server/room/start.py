@@ -31,16 +31,16 @@ def copy_of(session: dict[str, Any], branch: Branch, seq: int, limits: Limits) -
     branch.
     """
     simulation = branch.simulation.fork(at=seq)
-    simulation.max_events = limits.events_at_once
+    simulation.max_events = limits.events_per_command
     own = Branch("main", "Main", simulation, encoded=branch.encoded.until(seq))
-    return RoomStart(describe("sandbox", session["title"], simulation), own)
+    return RoomStart(describe_session("sandbox", session["title"], simulation), own)
 
 
-def describe(kind: str, title: str, simulation: Simulation) -> dict[str, Any]:
+def describe_session(kind: str, title: str, simulation: Simulation) -> dict[str, Any]:
     """Return the session description for the browser: everything but the events. Times are in
     microseconds.
     """
-    promises = RULE_BOOKS[simulation.description.judged_by].promises
+    properties = RULE_BOOKS[simulation.description.check_suite].promises
     return {
         "kind": kind,
         "title": title,
@@ -51,7 +51,7 @@ def describe(kind: str, title: str, simulation: Simulation) -> dict[str, Any]:
         "options": dict(simulation.options),
         "cluster": cluster(simulation),
         "properties": [
-            {"name": each.name, "text": each.text, "source": each.source} for each in promises
+            {"name": each.name, "text": each.text, "source": each.source} for each in properties
         ],
     }
 

@@ -18,21 +18,21 @@ from raftviz.engine.core.events import Event
 from raftviz.engine.stats import Counter, Counts
 from raftviz.errors import LimitError
 from raftviz.protocols.description import Description
-from raftviz.server.core.errors import Code, Refusal, told
+from raftviz.server.core.errors import ErrorCode, RequestError, serialize_error
 from raftviz.server.core.limits import Limits
-from raftviz.server.core.time_slicing import in_turns
-from raftviz.server.room.branches import REMEMBERED, Branch
-from raftviz.server.room.event_store import EventTexts
+from raftviz.server.core.time_slicing import run_sliced
+from raftviz.server.room.branches import RETAINED_EVENTS, Branch
+from raftviz.server.room.event_store import EventStore
 from raftviz.server.wire.messages import Compare
 from raftviz.server.wire.serialize import Encoded, encode_event
 from raftviz.simulation import Simulation
 from raftviz.variants import Rerun, rule_set
 
 WAIT_SECONDS = 30.0
-PIECE = 200
+EVENTS_PER_YIELD = 200
 """Number of events to process between two yields."""
 
-PROTOCOL = "protocol:"
+PROTOCOL_PREFIX = "protocol:"
 """Prefix that marks a variant name as a protocol instead of a rule set."""
 
 _Key = tuple["weakref.ref[Simulation]", str]
@@ -41,7 +41,7 @@ Steps = Mapping[str, list[tuple[int, float | str | None]]]
 """For each statistic in `Counts`, its changes as (event number, new value) pairs."""
 
 
-class _Course:
+class _StatsHistory:
     """The history of a run's statistics, recorded as changes."""
 
     def __init__(self, protocol: Description) -> None:
@@ -61,7 +61,7 @@ class _Course:
                 if not steps or steps[-1][1] != value:
                     steps.append((event.seq, value))
             self.seen = event.seq
-            if event.seq % PIECE == 0:
+            if event.seq % EVENTS_PER_YIELD == 0:
                 yield
 
     def after(self, seq: int) -> Steps:
@@ -72,30 +72,30 @@ class _Course:
         }
 
 
-class _Kept:
+class _CachedVariant:
     """A cached, serialized variant. `reached` is the original's event count and time in µs at the
     last update.
     """
 
-    def __init__(self, original: Simulation, chosen: Mapping[str, Any]) -> None:
-        self._rerun = Rerun(original, **chosen, hold=True)
+    def __init__(self, original: Simulation, rerun_options: Mapping[str, Any]) -> None:
+        self._rerun = Rerun(original, **rerun_options, hold=True)
         self.reached = (0, 0)
-        self.events = EventTexts()
+        self.events = EventStore()
         self.now_us = 0
         self.quiet = False
         """Whether the variant has nothing pending."""
         self.skipped: list[dict[str, Any]] = []
         self.added: list[int] = []
         """Extra commands that accompany the preceding command."""
-        self.parts: list[tuple[int, Mapping[str, str]]] = []
+        self.node_mappings: list[tuple[int, Mapping[str, str]]] = []
         """Node mappings, each with the event of the original run from which it applies."""
-        self.here = _Course(original.description)
-        self.there = _Course(self._rerun.simulation.description)
+        self.original_stats = _StatsHistory(original.description)
+        self.variant_stats = _StatsHistory(self._rerun.simulation.description)
 
-    def go_on(self, original: Simulation, most: int) -> Generator[None, None, None]:
+    def catch_up(self, original: Simulation, max_events: int) -> Generator[None, None, None]:
         """Replay the commands that the original has run since the last update, yielding regularly."""
-        reached = _reached(original)
-        for _ in self._rerun.go_on(most):
+        reached = _progress(original)
+        for _ in self._rerun.go_on(max_events):
             yield
         simulation = self._rerun.simulation
         events = simulation.events
@@ -103,26 +103,28 @@ class _Kept:
         def lookup(seq: int) -> Event:
             return events[seq - 1]
 
-        fresh = events[len(self.events) :]
-        for event in fresh:
+        new_events = events[len(self.events) :]
+        for event in new_events:
             self.events.append(encode_event(event, lookup))
-            if event.seq % PIECE == 0:
+            if event.seq % EVENTS_PER_YIELD == 0:
                 yield
-        yield from self.there.observe(fresh)
-        yield from self.here.observe(original.events[self.here.seen : reached[0]])
+        yield from self.variant_stats.observe(new_events)
+        yield from self.original_stats.observe(
+            original.events[self.original_stats.seen : reached[0]]
+        )
         self.skipped += [
             {
                 "seq": each.seq,
                 "command": dict(each.command),
                 "reason": each.reason,
-                "error": told(each.error, remedied=False),
+                "error": serialize_error(each.error, with_hint=False),
                 "now": each.now_us,
             }
             for each in self._rerun.skipped[len(self.skipped) :]
         ]
         self.added = self._rerun.added.copy()
-        self.parts = [(each.seq, each.nodes) for each in self._rerun.parts]
-        simulation.forget(keeping=REMEMBERED)
+        self.node_mappings = [(each.seq, each.nodes) for each in self._rerun.parts]
+        simulation.forget(keeping=RETAINED_EVENTS)
         self.now_us = simulation.now_us
         self.quiet = simulation.nothing_pending
         self.reached = reached
@@ -132,7 +134,7 @@ class _Kept:
         self._rerun.simulation.release()
 
 
-class VariantAnswers:
+class VariantCache:
     """LRU cache that computes the variants for all rooms."""
 
     def __init__(
@@ -146,101 +148,111 @@ class VariantAnswers:
         self._clock = clock
         self._sleep = sleep
         self._make_event = make_event
-        self._kept: OrderedDict[_Key, _Kept] = OrderedDict()
-        self._under_way: dict[_Key, Any] = {}
+        self._cache: OrderedDict[_Key, _CachedVariant] = OrderedDict()
+        self._in_progress: dict[_Key, Any] = {}
 
-    def answer(self, branch: Branch, asked: Compare) -> dict[str, Any]:
+    def compare(self, branch: Branch, request: Compare) -> dict[str, Any]:
         """Return a response with the branch's run under the requested rule set or "protocol:NAME".
 
         Events and statistics that the client already has are omitted. Raises Error.
         """
-        chosen = _chosen(asked.rules)
-        key = (weakref.ref(branch.simulation), asked.rules)
-        while key in self._under_way:
-            self._under_way[key].wait(WAIT_SECONDS)
-        kept = self._kept.get(key)
-        follows = kept is not None and asked.upto > 0
+        rerun_options = _rerun_options(request.rules)
+        key = (weakref.ref(branch.simulation), request.rules)
+        while key in self._in_progress:
+            self._in_progress[key].wait(WAIT_SECONDS)
+        variant = self._cache.get(key)
+        follows = variant is not None and request.upto > 0
         if branch.last > self._limits.variant_events and not follows:
             raise self._too_long(self._limits.variant_events)
-        if kept is None or kept.reached != _reached(branch.simulation):
-            kept = self._go_on(key, kept, branch.simulation, chosen)
-        if key in self._kept:
-            self._kept.move_to_end(key)
+        if variant is None or variant.reached != _progress(branch.simulation):
+            variant = self._compute(key, variant, branch.simulation, rerun_options)
+        if key in self._cache:
+            self._cache.move_to_end(key)
         return {
             "ok": True,
             "branch": branch.id,
-            "rules": asked.rules,
-            "upto": kept.reached[0],
-            "until": kept.reached[1],
-            "now": kept.now_us,
-            "quiet": kept.quiet,
-            "skipped": kept.skipped.copy(),
-            "added": kept.added,
-            "parts": kept.parts,
-            "counts": {"here": kept.here.after(asked.upto), "there": kept.there.after(asked.have)},
-            "events": Encoded(kept.events[asked.have :]),
+            "rules": request.rules,
+            "upto": variant.reached[0],
+            "until": variant.reached[1],
+            "now": variant.now_us,
+            "quiet": variant.quiet,
+            "skipped": variant.skipped.copy(),
+            "added": variant.added,
+            "parts": variant.node_mappings,
+            "counts": {
+                "here": variant.original_stats.after(request.upto),
+                "there": variant.variant_stats.after(request.have),
+            },
+            "events": Encoded(variant.events[request.have :]),
         }
 
-    def _go_on(
-        self, key: _Key, kept: _Kept | None, simulation: Simulation, chosen: dict[str, Any]
-    ) -> _Kept:
+    def _compute(
+        self,
+        key: _Key,
+        variant: _CachedVariant | None,
+        simulation: Simulation,
+        rerun_options: dict[str, Any],
+    ) -> _CachedVariant:
         """Compute or extend a variant, while other requests for the same variant wait. Raises
         Error.
         """
-        if len(self._under_way) >= self._limits.variants_at_once:
-            raise Refusal(
-                Code.BUSY,
+        if len(self._in_progress) >= self._limits.concurrent_variants:
+            raise RequestError(
+                ErrorCode.BUSY,
                 kind="variant.busy",
                 where="variant",
             )
         limits = self._limits
-        most = limits.variant_events if kept is None else limits.variant_events_followed
-        done = self._under_way[key] = self._make_event()
-        self._kept.pop(key, None)  # A variant that fails cannot be resumed.
+        max_events = limits.variant_events if variant is None else limits.variant_events_followed
+        done = self._in_progress[key] = self._make_event()
+        self._cache.pop(key, None)  # A variant that fails cannot be resumed.
         try:
-            kept = kept or _Kept(simulation, chosen)
-            in_turns(
-                kept.go_on(simulation, most),
+            variant = variant or _CachedVariant(simulation, rerun_options)
+            run_sliced(
+                variant.catch_up(simulation, max_events),
                 limits.variant_seconds,
                 self._clock,
                 self._sleep,
-                lambda: self._too_long(most),
+                lambda: self._too_long(max_events),
             )
         except LimitError:
-            raise self._too_long(most) from None
+            raise self._too_long(max_events) from None
         finally:
-            del self._under_way[key]
+            del self._in_progress[key]
             done.set()
-        self._keep(key, kept)
-        return kept
+        self._store(key, variant)
+        return variant
 
-    def _keep(self, key: _Key, kept: _Kept) -> None:
+    def _store(self, key: _Key, variant: _CachedVariant) -> None:
         """Cache a variant, evicting those whose original is gone and, if over the limit, the least
         recently used.
         """
-        self._kept[key] = kept
-        for each in [each for each in self._kept if each[0]() is None]:
-            self._kept.pop(each).release()
-        while sum(len(each.events) for each in self._kept.values()) > self._limits.variants_kept:
-            self._kept.popitem(last=False)[1].release()
+        self._cache[key] = variant
+        for each in [each for each in self._cache if each[0]() is None]:
+            self._cache.pop(each).release()
+        while (
+            sum(len(each.events) for each in self._cache.values())
+            > self._limits.cached_variant_events
+        ):
+            self._cache.popitem(last=False)[1].release()
 
-    def _too_long(self, most: int) -> Refusal:
-        return Refusal(
-            Code.LIMIT,
+    def _too_long(self, max_events: int) -> RequestError:
+        return RequestError(
+            ErrorCode.LIMIT,
             kind="variant.long",
             where="variant",
-            most=most,
+            most=max_events,
         )
 
 
-def _chosen(rules: str) -> dict[str, Any]:
+def _rerun_options(rules: str) -> dict[str, Any]:
     """Translate a variant name into keyword arguments for `Rerun`. Raises OptionError for an
     unknown rule set.
     """
-    if rules.startswith(PROTOCOL):
-        return {"options": {}, "protocol": rules.removeprefix(PROTOCOL)}
+    if rules.startswith(PROTOCOL_PREFIX):
+        return {"options": {}, "protocol": rules.removeprefix(PROTOCOL_PREFIX)}
     return {"options": rule_set(rules).options}
 
 
-def _reached(simulation: Simulation) -> tuple[int, int]:
+def _progress(simulation: Simulation) -> tuple[int, int]:
     return len(simulation.events), simulation.now_us

@@ -8,15 +8,15 @@ from typing import Any
 from raftviz.server.room.outbox import RoomMessage
 from raftviz.server.room.room import Room
 
-LONGEST_WAIT = 1.0
+MAX_WAIT_SECONDS = 1.0
 """Maximum seconds that a task sleeps, as a safeguard against a lost wake-up."""
 
 
 class RoomTasks:
     """Runner of one background task per busy room. An idle room has no task.
 
-    `background` spawns a task, `event` creates a waitable event, and `tell` broadcasts a message to
-    a room. `lost` is called with a room whose changes could not be persisted.
+    `background` spawns a task, `event` creates a waitable event, and `broadcast` broadcasts a message to
+    a room. `on_save_error` is called with a room whose changes could not be persisted.
     """
 
     def __init__(
@@ -24,45 +24,45 @@ class RoomTasks:
         background: Callable[..., Any],
         event: Callable[[], Any],
         sleep: Callable[[float], None],
-        tell: Callable[[Room, RoomMessage], None],
+        broadcast: Callable[[Room, RoomMessage], None],
         clock: Callable[[], float],
-        lost: Callable[[Room], None],
+        on_save_error: Callable[[Room], None],
     ) -> None:
         self._background = background
         self._event = event
         self._sleep = sleep
-        self._tell = tell
+        self._broadcast = broadcast
         self._clock = clock
-        self._lost = lost
-        self._awake: dict[Room, Any] = {}
+        self._on_save_error = on_save_error
+        self._running: dict[Room, Any] = {}
 
     def wake(self, room: Room) -> None:
         """Wake the room's task, starting one if needed."""
-        event = self._awake.get(room)
+        event = self._running.get(room)
         if event is None:
-            self._awake[room] = self._event()
+            self._running[room] = self._event()
             self._background(self._run, room)
         else:
             event.set()
 
     def _run(self, room: Room) -> None:
         """Update the room until it has no more work."""
-        event = self._awake[room]
+        event = self._running[room]
         try:
-            while (wait := self._turn(room)) is not None:
+            while (wait := self._update_once(room)) is not None:
                 if wait > 0:
-                    event.wait(min(wait, LONGEST_WAIT))
+                    event.wait(min(wait, MAX_WAIT_SECONDS))
                     event.clear()
                 else:
                     self._sleep(0)
         finally:
-            del self._awake[room]
-        if room.lost:
-            self._lost(room)
+            del self._running[room]
+        if room.save_error:
+            self._on_save_error(room)
 
-    def _turn(self, room: Room) -> float | None:
+    def _update_once(self, room: Room) -> float | None:
         for message in room.update(self._clock()):
-            self._tell(room, message)
-        if room.lost:
+            self._broadcast(room, message)
+        if room.save_error:
             return None
         return room.wait(self._clock())

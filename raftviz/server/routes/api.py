@@ -17,17 +17,17 @@ from raftviz.lessons import beginning, lesson_schema
 from raftviz.lessons.exercises import exercise_file
 from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.lectures import find_exercise
-from raftviz.server.content.library import ServedLessons
-from raftviz.server.content.sandbox import FEWEST_NODES, MOST_NODES
-from raftviz.server.content.thumbnails import THEMES, LessonPictures
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.content.sandbox import MAX_NODES, MIN_NODES
+from raftviz.server.content.thumbnails import THEMES, Thumbnails
+from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.http import locale
 from raftviz.server.http.visitors import visitor
 from raftviz.server.wire.frames import FramePacker
-from raftviz.server.wire.messages import CATALOGUE, FASTEST, PROTOCOL, SLOWEST
+from raftviz.server.wire.messages import MAX_RATE, MESSAGE_KINDS, MIN_RATE, PROTOCOL
 from raftviz.server.wire.serialize import Encoded, Json
 
-KEPT_SECONDS = 60
+CACHE_SECONDS = 60
 """Browser cache lifetime for responses that do not change while the server runs."""
 
 FOREVER_SECONDS = 365 * 86_400
@@ -37,32 +37,36 @@ PHRASES = Path(i18n.__file__).parent / "narration"
 
 
 def blueprint(
-    served: ServedLessons, drafts: DraftRunner, frame_packer: FramePacker
+    lesson_library: LessonLibrary, drafts: DraftRunner, frame_packer: FramePacker
 ) -> flask.Blueprint:
     """Return the blueprint with the API routes."""
     api = flask.Blueprint("api", __name__)
-    pictures = LessonPictures(served)
+    thumbnails = Thumbnails(lesson_library)
 
-    def kept(answer: flask.Response, lesson_id: str) -> flask.Response:
+    def cacheable(response: flask.Response, lesson_id: str) -> flask.Response:
         """Add an ETag and a cache lifetime to a lesson response. The lifetime is 0 if the lesson
         file is watched.
         """
-        answer.add_etag()
-        answer.cache_control.max_age = KEPT_SECONDS if served.edition(lesson_id) is None else 0
-        answer.make_conditional(flask.request.environ)
-        return answer
+        response.add_etag()
+        response.cache_control.max_age = (
+            CACHE_SECONDS if lesson_library.edition(lesson_id) is None else 0
+        )
+        response.make_conditional(flask.request.environ)
+        return response
 
-    def json_of(told: dict[str, Any]) -> flask.Response:
-        text = Json.dumps(told, separators=(",", ":"))
+    def json_response(payload: dict[str, Any]) -> flask.Response:
+        text = Json.dumps(payload, separators=(",", ":"))
         return flask.Response(text, mimetype="application/json")
 
     @api.get("/api/phrases/<language>.json")
     def phrases(language: str) -> flask.Response:
         file = PHRASES / f"{language}.json"
         if not re.fullmatch(r"[a-z]{2}", language) or not file.is_file():
-            spoken = sorted(path.stem for path in PHRASES.glob("*.json"))
-            raise Refusal(Code.GONE, kind="phrases", lang=repr(language[:20]), known=spoken)
-        return flask.send_file(file, mimetype="application/json", max_age=KEPT_SECONDS)
+            available = sorted(path.stem for path in PHRASES.glob("*.json"))
+            raise RequestError(
+                ErrorCode.GONE, kind="phrases", lang=repr(language[:20]), known=available
+            )
+        return flask.send_file(file, mimetype="application/json", max_age=CACHE_SECONDS)
 
     @api.get("/api/commands.json")
     def commands() -> dict[str, Any]:
@@ -76,75 +80,79 @@ def blueprint(
                 for name, spec in COMMANDS.items()
             },
             "schema": json_schema(),
-            "messages": list(CATALOGUE),
+            "messages": list(MESSAGE_KINDS),
             "protocol": PROTOCOL,
-            "rates": [SLOWEST, FASTEST],
-            "nodes": [FEWEST_NODES, MOST_NODES],
+            "rates": [MIN_RATE, MAX_RATE],
+            "nodes": [MIN_NODES, MAX_NODES],
         }
 
     @api.get("/api/lessons.json")
     def lessons() -> dict[str, Any]:
-        return {"lessons": served.cards()}
+        return {"lessons": lesson_library.cards()}
 
     @api.get("/api/lessons/<lesson_id>.<language>.json")
     def texts(lesson_id: str, language: str) -> flask.Response:
-        return kept(flask.jsonify(served.texts(lesson_id, language)), lesson_id)
+        return cacheable(flask.jsonify(lesson_library.texts(lesson_id, language)), lesson_id)
 
     @api.get("/api/lessons/<lesson_id>/run.json")
     def run(lesson_id: str) -> flask.Response:
-        start = served.start(lesson_id)
-        told = {"session": start.session, "events": Encoded(start.branch.encoded)}
-        return kept(json_of(told), lesson_id)
+        start = lesson_library.start(lesson_id)
+        payload = {"session": start.session, "events": Encoded(start.branch.encoded)}
+        return cacheable(json_response(payload), lesson_id)
 
     @api.get("/api/lessons/<lesson_id>/outcome/<int:step>.json")
     def outcome(lesson_id: str, step: int) -> flask.Response:
-        return kept(json_of(served.outcome(lesson_id, step)), lesson_id)
+        return cacheable(json_response(lesson_library.outcome(lesson_id, step)), lesson_id)
 
     @api.get("/api/lessons/<lesson_id>/picture.svg")
     def picture(lesson_id: str) -> flask.Response:
         query = flask.request.args
         step = query.get("step")
         if step is not None and not (step.isascii() and step.isdigit() and len(step) < 6):
-            raise Refusal(Code.BAD_REQUEST, kind="picture.step", where="step", step=shown(step))
-        drawn = pictures.picture(
+            raise RequestError(
+                ErrorCode.BAD_REQUEST, kind="picture.step", where="step", step=shown(step)
+            )
+        drawn = thumbnails.render(
             lesson_id,
             None if step is None else int(step),
             query.get("moves") == "1",
             query.get("theme", THEMES[0]),
         )
-        return kept(flask.Response(drawn, mimetype="image/svg+xml"), lesson_id)
+        return cacheable(flask.Response(drawn, mimetype="image/svg+xml"), lesson_id)
 
     @api.get("/api/lessons/<lesson_id>.yaml")
     def source(lesson_id: str) -> flask.Response:
-        text = served.find(lesson_id).tree.text
+        text = lesson_library.find(lesson_id).tree.text
         return flask.Response(text, mimetype="application/yaml")
 
     @api.get("/api/exercises/<exercise_id>.yaml")
     def task(exercise_id: str) -> flask.Response:
-        text = exercise_file(find_exercise(exercise_id), locale.spoken())
+        text = exercise_file(find_exercise(exercise_id), locale.request_language())
         return flask.Response(text, mimetype="application/yaml")
 
     @api.get("/api/solutions/<exercise_id>.yaml")
     def solution(exercise_id: str) -> flask.Response:
-        text = exercise_file(find_exercise(exercise_id), locale.spoken(), solved=True)
+        text = exercise_file(find_exercise(exercise_id), locale.request_language(), solved=True)
         return flask.Response(text, mimetype="application/yaml")
 
     @api.get("/api/lesson-template.yaml")
     def template() -> flask.Response:
-        return flask.Response(beginning(lang=locale.spoken()), mimetype="application/yaml")
+        return flask.Response(
+            beginning(lang=locale.request_language()), mimetype="application/yaml"
+        )
 
     @api.get("/api/lesson-schema.json")
     def schema() -> flask.Response:
-        answer = flask.jsonify(lesson_schema())
-        answer.cache_control.max_age = KEPT_SECONDS
-        return answer
+        response = flask.jsonify(lesson_schema())
+        response.cache_control.max_age = CACHE_SECONDS
+        return response
 
     @api.post("/api/draft")
     def draft() -> flask.Response:
         # Cross-site forms cannot send this content type, which prevents CSRF.
         if flask.request.mimetype != "application/yaml":
-            raise Refusal(
-                Code.BAD_REQUEST,
+            raise RequestError(
+                ErrorCode.BAD_REQUEST,
                 kind="draft.type",
                 where="Content-Type",
                 type=shown(flask.request.mimetype),
@@ -152,21 +160,21 @@ def blueprint(
         try:
             text = flask.request.get_data().decode("utf-8")
         except UnicodeDecodeError:
-            raise Refusal(Code.BAD_REQUEST, kind="draft.encoding") from None
-        told = drafts.attempt(text, visitor())
-        body = Json.dumps(told, separators=(",", ":"))
-        answer = flask.Response(body, mimetype="application/json")
-        answer.cache_control.no_store = True
-        return answer
+            raise RequestError(ErrorCode.BAD_REQUEST, kind="draft.encoding") from None
+        payload = drafts.attempt(text, visitor())
+        body = Json.dumps(payload, separators=(",", ":"))
+        response = flask.Response(body, mimetype="application/json")
+        response.cache_control.no_store = True
+        return response
 
     @api.get("/api/frames/<dictionary_id>.txt")
     def frames(dictionary_id: str) -> flask.Response:
         if dictionary_id != frame_packer.id:
-            raise Refusal(Code.GONE, kind="frames", known=frame_packer.id)
-        answer = flask.Response(frame_packer.dictionary, mimetype="text/plain")
-        answer.add_etag()
-        answer.cache_control.max_age = FOREVER_SECONDS
-        answer.cache_control.immutable = True
-        return answer
+            raise RequestError(ErrorCode.GONE, kind="frames", known=frame_packer.id)
+        response = flask.Response(frame_packer.dictionary, mimetype="text/plain")
+        response.add_etag()
+        response.cache_control.max_age = FOREVER_SECONDS
+        response.cache_control.immutable = True
+        return response
 
     return api

@@ -7,15 +7,15 @@ from collections.abc import Sequence
 import flask
 
 from raftviz.errors import Error
-from raftviz.server.core.errors import Code, Refusal, failure
+from raftviz.server.core.errors import ErrorCode, RequestError, error_response
 from raftviz.server.core.proxy import IpNetwork, is_within
 from raftviz.server.manager.metrics import CONTENT_TYPE, Metrics
 from raftviz.server.manager.readiness import Readiness
-from raftviz.server.manager.registry import Rooms
+from raftviz.server.manager.registry import RoomRegistry
 
 
 def blueprint(
-    rooms: Rooms, readiness: Readiness, metrics: Metrics, readers: Sequence[IpNetwork]
+    rooms: RoomRegistry, readiness: Readiness, metrics: Metrics, readers: Sequence[IpNetwork]
 ) -> flask.Blueprint:
     """Return the blueprint for /healthz, /readyz and /metrics. Only the networks in `readers` may
     read the metrics.
@@ -23,12 +23,12 @@ def blueprint(
     health = flask.Blueprint("health", __name__)
 
     @health.after_request
-    def fresh(answer: flask.Response) -> flask.Response:
-        answer.cache_control.no_store = True
-        return answer
+    def disable_caching(response: flask.Response) -> flask.Response:
+        response.cache_control.no_store = True
+        return response
 
     @health.get("/healthz")
-    def well() -> flask.Response:
+    def liveness() -> flask.Response:
         return flask.jsonify(ok=True, rooms=len(rooms))
 
     @health.get("/readyz")
@@ -36,16 +36,16 @@ def blueprint(
         try:
             readiness.check()
         except Error as error:
-            return flask.jsonify(failure(error)), 503
+            return flask.jsonify(error_response(error)), 503
         return flask.jsonify(ok=True), 200
 
     @health.get("/metrics")
-    def figures() -> flask.Response:
+    def export_metrics() -> flask.Response:
         # Reject proxied requests. They cannot target one process among several, and an unconfigured
         # proxy would make every client appear to have the proxy's address.
         forwarded = "X-Forwarded-For" in flask.request.headers
         if forwarded or not is_within(flask.request.remote_addr or "", readers):
-            raise Refusal(Code.FORBIDDEN, kind="metrics")
+            raise RequestError(ErrorCode.FORBIDDEN, kind="metrics")
         return flask.Response(metrics.text(), content_type=CONTENT_TYPE)
 
     return health

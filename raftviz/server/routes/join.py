@@ -10,12 +10,12 @@ from typing import Any
 import flask
 import segno
 
-from raftviz.server.content.library import ServedLessons
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.proxy import Deployment, is_local
-from raftviz.server.http.visitors import Allowances, Rate, visitor
-from raftviz.server.manager.registry import Rooms, gone
+from raftviz.server.http.visitors import Rate, VisitorRateLimiter, visitor
+from raftviz.server.manager.registry import RoomRegistry, room_gone_error
 from raftviz.server.room.classroom import CODE_DIGITS
 
 QUIET_MODULES = 4
@@ -23,11 +23,14 @@ QUIET_MODULES = 4
 
 
 def blueprint(
-    served: ServedLessons, rooms: Rooms, limits: Limits, deployment: Deployment | None
+    lesson_library: LessonLibrary,
+    rooms: RoomRegistry,
+    limits: Limits,
+    deployment: Deployment | None,
 ) -> flask.Blueprint:
     """Return the blueprint for join codes, room QR codes and room summaries."""
     pages = flask.Blueprint("classes", __name__)
-    wrong = Allowances(
+    failed_attempts = VisitorRateLimiter(
         Rate(limits.codes_per_second, limits.codes_burst),
         Rate(limits.address_codes_per_second, limits.address_codes_burst),
     )
@@ -36,38 +39,40 @@ def blueprint(
     def join() -> Any:
         typed = flask.request.args.get("code", "")[:40]
         code = digits(typed)
-        if wrong.wait(visitor(), time.monotonic()):
-            raise Refusal(Code.LIMIT, kind="class.codes")
+        if failed_attempts.wait(visitor(), time.monotonic()):
+            raise RequestError(ErrorCode.LIMIT, kind="class.codes")
         room_id = rooms.by_code(code) if len(code) == CODE_DIGITS else None
         if room_id is None:
-            wrong.take(visitor(), time.monotonic())
-            raise Refusal(Code.GONE, kind="class.code", typed=typed, digits=str(CODE_DIGITS))
+            failed_attempts.take(visitor(), time.monotonic())
+            raise RequestError(
+                ErrorCode.GONE, kind="class.code", typed=typed, digits=str(CODE_DIGITS)
+            )
         return flask.redirect(flask.url_for("pages.watch", room_id=room_id), 303)
 
     @pages.get("/room/<room_id>/qr.svg")
     def picture(room_id: str) -> flask.Response:
         if rooms.session(room_id) is None:  # Generate QR codes only for existing rooms.
-            raise gone()
+            raise room_gone_error()
         request = flask.request
         home = request.host_url.rstrip("/")
         if deployment and deployment.shared and is_local(request.host):
             home = deployment.shared
         elif request.args.get("https") == "1":  # Proxies may not forward the browser's scheme.
             home = home.replace("http://", "https://", 1)
-        address = f"{home}{request.script_root}/room/{room_id}"
+        url = f"{home}{request.script_root}/room/{room_id}"
         out = io.BytesIO()
-        segno.make(address, micro=False, error="m").save(
+        segno.make(url, micro=False, error="m").save(
             out, "svg", border=QUIET_MODULES, light="#fff", xmldecl=False, omitsize=True
         )
-        answer = flask.Response(out.getvalue(), mimetype="image/svg+xml")
-        answer.cache_control.no_store = True
-        return answer
+        response = flask.Response(out.getvalue(), mimetype="image/svg+xml")
+        response.cache_control.no_store = True
+        return response
 
     @pages.get("/api/rooms/<room_id>.json")
     def room(room_id: str) -> dict[str, Any]:
         session = rooms.session(room_id)
         if session is None:
-            raise gone()
+            raise room_gone_error()
         return {"title": session["title"], "kind": session["kind"], "nodes": len(session["nodes"])}
 
     return pages

@@ -12,20 +12,20 @@ import flask
 
 from raftviz.engine.core.settings import DEFAULT_TIMING
 from raftviz.lessons import Lesson
-from raftviz.server.content.catalog import catalogue
-from raftviz.server.content.lectures import exercise_cards, find_exercise, told_plans
-from raftviz.server.content.library import ServedLessons, lesson_title
+from raftviz.server.content.catalog import build_catalog
+from raftviz.server.content.lectures import exercise_cards, find_exercise, translated_plans
+from raftviz.server.content.library import LessonLibrary, lesson_title
 from raftviz.server.content.sandbox import NODE_BOUNDS, start_sandbox
-from raftviz.server.content.worksheets import sheet
-from raftviz.server.core.errors import not_possible
+from raftviz.server.content.worksheets import build_worksheet
+from raftviz.server.core.errors import invalid_parameter
 from raftviz.server.core.limits import Limits
 from raftviz.server.http import locale
 from raftviz.server.http.middleware import EMBED
-from raftviz.server.manager.registry import Rooms, gone
-from raftviz.simulation import PROTOCOLS, USUAL
+from raftviz.server.manager.registry import RoomRegistry, room_gone_error
+from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
 
 _RANGE = re.compile(r"(\d{1,7})-(\d{1,7})")
-_WORDS = {"true": True, "1": True, "yes": True, "false": False, "0": False, "no": False}
+_BOOLEANS = {"true": True, "1": True, "yes": True, "false": False, "0": False, "no": False}
 
 _NUMBERS = ("nodes", "seed", "step", "event")
 
@@ -36,15 +36,17 @@ _THEMES = ("auto", "light", "dark")
 LEVELS = ("beginner", "intermediate", "advanced")
 
 
-def blueprint(served: ServedLessons, rooms: Rooms, limits: Limits) -> flask.Blueprint:
+def blueprint(
+    lesson_library: LessonLibrary, rooms: RoomRegistry, limits: Limits
+) -> flask.Blueprint:
     """Return the blueprint with the HTML pages."""
     pages = flask.Blueprint("pages", __name__)
 
     def room(kind: str, title: str, **more: Any) -> str:
-        usual = {"lesson": None, "step": None, "room": None, "config": None, "texts": ""}
-        context = {**usual, "edition": None, **more}
+        defaults = {"lesson": None, "step": None, "room": None, "config": None, "texts": ""}
+        context = {**defaults, "edition": None, **more}
         asked = flask.request.args.get("event")
-        event = None if asked is None else _whole("event", asked)
+        event = None if asked is None else _parse_int("event", asked)
         branch = flask.request.args.get("branch", "")[:40]
         return flask.render_template(
             "room.html", kind=kind, title=title, event=event, branch=branch, **context
@@ -54,114 +56,122 @@ def blueprint(served: ServedLessons, rooms: Rooms, limits: Limits) -> flask.Blue
         """Return the URL of the lesson's translation into the page's language, or "" if there is
         none.
         """
-        tongue = locale.spoken()
-        if lesson is None or tongue not in lesson.texts:
+        language = locale.request_language()
+        if lesson is None or language not in lesson.texts:
             return ""
-        return flask.url_for("api.texts", lesson_id=lesson.id, language=tongue)
+        return flask.url_for("api.texts", lesson_id=lesson.id, language=language)
 
     @pages.get("/")
     def home() -> str:
-        chapters = catalogue(served.lessons(), locale.spoken())
+        chapters = build_catalog(lesson_library.lessons(), locale.request_language())
         context = {
             "chapters": chapters,
             "protocols": list(PROTOCOLS),
-            "options": PROTOCOLS[USUAL].offered,
+            "options": PROTOCOLS[DEFAULT_PROTOCOL].offered_options,
             "levels": LEVELS,
         }
         return flask.render_template("home.html", title="raftviz", **context)
 
     @pages.get("/lesson/<lesson_id>", strict_slashes=False)
     def lesson(lesson_id: str) -> str:
-        found = served.find(lesson_id)
+        found = lesson_library.find(lesson_id)
         step = flask.request.args.get("step")
-        number = None if step is None else _whole("step", step)
-        title = lesson_title(found, locale.spoken())
+        number = None if step is None else _parse_int("step", step)
+        title = lesson_title(found, locale.request_language())
         return room(
             "lesson",
             title,
             lesson=found.id,
             step=number,
             texts=texts(found),
-            edition=served.edition(found.id),
+            edition=lesson_library.edition(found.id),
         )
 
     @pages.get("/lesson/<lesson_id>/sheet", strict_slashes=False)
     def paper(lesson_id: str) -> str:
-        found = sheet(served.run(lesson_id), locale.spoken())
+        found = build_worksheet(lesson_library.run(lesson_id), locale.request_language())
         return flask.render_template(
             "sheet.html", title=found.lesson.title, sheet=found, answers=_flag("answers")
         )
 
     @pages.get("/lectures", strict_slashes=False)
     def lectures() -> str:
-        language = locale.spoken()
+        language = locale.request_language()
         return flask.render_template(
             "lectures.html",
-            title=locale.word("lectures.title"),
-            plans=told_plans(served, language),
-            titles={card["id"]: card["title"] for card in served.cards(language)},
+            title=locale.translate("lectures.title"),
+            plans=translated_plans(lesson_library, language),
+            titles={card["id"]: card["title"] for card in lesson_library.cards(language)},
             exercises={card["id"]: card for card in exercise_cards(language)},
             answers=_flag("answers"),
         )
 
     @pages.get("/sandbox", strict_slashes=False)
     def sandbox() -> str:
-        wish = sandbox_wish(flask.request.args)
-        start = start_sandbox(wish, limits)
-        config = json.dumps(wish, separators=(",", ":"))
-        title = served.title(start.session, locale.spoken())
+        sandbox_config = parse_sandbox_query(flask.request.args)
+        start = start_sandbox(sandbox_config, limits)
+        config = json.dumps(sandbox_config, separators=(",", ":"))
+        title = lesson_library.title(start.session, locale.request_language())
         return room("sandbox", title, config=config)
 
     @pages.get("/room/<room_id>")
     def watch(room_id: str) -> str:
         session = rooms.session(room_id)
         if session is None:
-            raise gone()
-        told = session.get("lesson")
-        title = served.title(session, locale.spoken())
+            raise room_gone_error()
+        lesson_info = session.get("lesson")
+        title = lesson_library.title(session, locale.request_language())
         return room(
             "room",
             title,
             room=room_id,
-            texts=texts(served.find(told["id"]) if told and not session.get("draft") else None),
+            texts=texts(
+                lesson_library.find(lesson_info["id"])
+                if lesson_info and not session.get("draft")
+                else None
+            ),
         )
 
     @pages.get("/run")
     def run() -> str:
-        return room("run", locale.word("run.title"))
+        return room("run", locale.translate("run.title"))
 
     @pages.get("/draft")
     def draft() -> str:
-        return room("draft", locale.word("draft.title"))
+        return room("draft", locale.translate("draft.title"))
 
     @pages.get("/edit", strict_slashes=False)
     def edit() -> str:
         for asked in ("exercise", "solution"):
             if name := flask.request.args.get(asked):
                 find_exercise(name)
-        language = locale.spoken()
-        context = {"lessons": served.cards(language), "exercises": exercise_cards(language)}
-        return flask.render_template("edit.html", title=locale.word("edit.title"), **context)
+        language = locale.request_language()
+        context = {"lessons": lesson_library.cards(language), "exercises": exercise_cards(language)}
+        return flask.render_template("edit.html", title=locale.translate("edit.title"), **context)
 
     @pages.get(EMBED)
     def embed() -> str:
         query = flask.request.args
-        found = None if query.get("draft") == "1" else served.find(query.get("lesson", ""))
+        found = None if query.get("draft") == "1" else lesson_library.find(query.get("lesson", ""))
         numbers = {
-            name: None if query.get(name) is None else _whole(name, query[name])
+            name: None if query.get(name) is None else _parse_int(name, query[name])
             for name in ("step", "event")
         }
         theme = query.get("theme", _THEMES[0])
         if theme not in _THEMES:
-            raise not_possible("theme", theme, "choice", known=_THEMES)
+            raise invalid_parameter("theme", theme, "choice", known=_THEMES)
         context = {"theme": theme, "plays": _flag("autoplay"), "texts": texts(found), **numbers}
-        title = lesson_title(found, locale.spoken()) if found else locale.word("draft.title")
+        title = (
+            lesson_title(found, locale.request_language())
+            if found
+            else locale.translate("draft.title")
+        )
         return flask.render_template("embed.html", lesson=found, title=title, **context)
 
     return pages
 
 
-def sandbox_wish(query: Any) -> dict[str, Any]:
+def parse_sandbox_query(query: Any) -> dict[str, Any]:
     """Parse a sandbox configuration from a query string such as
     ?nodes=5&seed=7&latency=10-20&pre_vote=1.
 
@@ -171,20 +181,20 @@ def sandbox_wish(query: Any) -> dict[str, Any]:
 
     Raises RequestError for a malformed value. Protocol and option names are not checked here.
     """
-    wish: dict[str, Any] = {}
+    sandbox_config: dict[str, Any] = {}
     for name, value in query.items():
         if name in (locale.COOKIE, "compare", "play"):
             continue
         if name in ("nodes", "seed"):
-            wish[name] = _whole(name, value)
+            sandbox_config[name] = _parse_int(name, value)
         elif name == "protocol":
-            wish[name] = value
+            sandbox_config[name] = value
         elif name in DEFAULT_TIMING:
-            wish.setdefault("timing", {})[name] = _span(name, value)
+            sandbox_config.setdefault("timing", {})[name] = _parse_range(name, value)
         else:
-            options = wish.setdefault("options", {})
-            options[name] = value.split(",") if name == "bugs" else _option(value)
-    return wish
+            options = sandbox_config.setdefault("options", {})
+            options[name] = value.split(",") if name == "bugs" else _parse_option(value)
+    return sandbox_config
 
 
 def _flag(name: str) -> bool:
@@ -192,24 +202,24 @@ def _flag(name: str) -> bool:
     it is invalid.
     """
     asked = flask.request.args.get(name, "0")
-    value = _WORDS.get(asked.lower())
+    value = _BOOLEANS.get(asked.lower())
     if value is None:
-        raise not_possible(name, asked, "flag")
+        raise invalid_parameter(name, asked, "flag")
     return value
 
 
-def _whole(name: str, value: str) -> int:
+def _parse_int(name: str, value: str) -> int:
     if not value.isascii() or not value.isdigit() or len(value) > 15:
-        raise not_possible(name, value, name if name in _NUMBERS else "time", **NODE_BOUNDS)
+        raise invalid_parameter(name, value, name if name in _NUMBERS else "time", **NODE_BOUNDS)
     return int(value)
 
 
-def _span(name: str, value: str) -> int | list[int]:
+def _parse_range(name: str, value: str) -> int | list[int]:
     both = _RANGE.fullmatch(value)
-    return [int(both[1]), int(both[2])] if both else _whole(name, value)
+    return [int(both[1]), int(both[2])] if both else _parse_int(name, value)
 
 
-def _option(value: str) -> Any:
-    if value.lower() in _WORDS:
-        return _WORDS[value.lower()]
+def _parse_option(value: str) -> Any:
+    if value.lower() in _BOOLEANS:
+        return _BOOLEANS[value.lower()]
     return int(value) if value.isascii() and value.isdigit() and len(value) < 10 else value

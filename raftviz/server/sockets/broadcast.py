@@ -10,14 +10,14 @@ from functools import cache
 from typing import Any
 
 from raftviz.server.core.limits import Limits
-from raftviz.server.core.logs import about
+from raftviz.server.core.logs import room_extra
 from raftviz.server.manager.metrics import Metrics
 from raftviz.server.patches import end_connection, send_bytes, unread_packets
 from raftviz.server.room.outbox import RoomMessage
 from raftviz.server.room.room import Room
 from raftviz.server.sockets.client import ConnectedClient
 from raftviz.server.wire.frames import FramePacker
-from raftviz.server.wire.serialize import Encoded, written_bytes
+from raftviz.server.wire.serialize import Encoded, json_size
 
 
 class SlowClients:
@@ -29,7 +29,7 @@ class SlowClients:
         self._limits = limits
         self._since: dict[str, float] = {}
 
-    def judge(self, unread: Mapping[str, int], now: float) -> tuple[list[str], list[str]]:
+    def check(self, unread: Mapping[str, int], now: float) -> tuple[list[str], list[str]]:
         """Return the clients that should skip this frame, and those among them that have been
         behind for too long.
 
@@ -39,15 +39,15 @@ class SlowClients:
         if not self._since and max(unread.values(), default=0) <= self._limits.packets_unread:
             return [], []
         behind: list[str] = []
-        lost: list[str] = []
+        timed_out: list[str] = []
         for client, packets in unread.items():
             if packets <= self._limits.packets_unread:
                 self._since.pop(client, None)
                 continue
             behind.append(client)
             if now - self._since.setdefault(client, now) > self._limits.unread_seconds:
-                lost.append(client)
-        return behind, lost
+                timed_out.append(client)
+        return behind, timed_out
 
     def forget(self, client: str) -> None:
         """Stop tracking a client that has disconnected."""
@@ -57,7 +57,7 @@ class SlowClients:
 _log = logging.getLogger("raftviz.socket")
 
 
-class Broadcasts:
+class Broadcaster:
     """Sender of room messages. `clients` maps ids to all clients connected to this process."""
 
     def __init__(
@@ -73,87 +73,94 @@ class Broadcasts:
         self._clients = clients
         self._clock = clock
         self._frame_packer = frame_packer
-        self.send_on: Callable[[str, bytes], object] | None = None
+        self.relay_frame: Callable[[str, bytes], object] | None = None
         """Callback that relays a room's frame to the clients of other processes."""
         self._slow_clients = SlowClients(limits)
         self._metrics = metrics
 
-    def tell(self, room: Room, message: RoomMessage) -> None:
+    def broadcast(self, room: Room, message: RoomMessage) -> None:
         """Send a message to its audience in the room.
 
         Slow clients skip frames. They notice the gap when they read again, and request a resync.
         """
         if message.name == "frame":
-            self._tell_frame(room, message.payload)
+            self._broadcast_frame(room, message.payload)
             if message.since is not None:
-                self._metrics.delayed(self._clock() - message.since)
-        elif message.steers is None:
+                self._metrics.observe_delay(self._clock() - message.since)
+        elif message.for_controllers is None:
             self._io.emit(message.name, message.payload, to=room.id)
         else:
-            leaders = [sid for sid, role in room.members.items() if role.steers]
-            if message.steers:
-                for sid in leaders:
+            controllers = [sid for sid, role in room.members.items() if role.can_control]
+            if message.for_controllers:
+                for sid in controllers:
                     self._io.emit(message.name, message.payload, to=sid)
             else:
-                self._io.emit(message.name, message.payload, to=room.id, skip_sid=leaders)
+                self._io.emit(message.name, message.payload, to=room.id, skip_sid=controllers)
 
     def forget(self, sid: str) -> None:
         """Stop tracking a client that has disconnected."""
         self._slow_clients.forget(sid)
 
-    def _tell_frame(self, room: Room, frame: dict[str, Any]) -> None:
-        there = {sid: self._clients[sid] for sid in room.members if sid in self._clients}
+    def _broadcast_frame(self, room: Room, frame: dict[str, Any]) -> None:
+        recipients = {sid: self._clients[sid] for sid in room.members if sid in self._clients}
         packed = cache(lambda: self._frame_packer.pack(frame))
-        self.pass_on(room.id, there, packed, lambda: frame)
-        if self.send_on and len(there) < len(room.members):
-            self.send_on(room.id, packed())
+        self.send_frame(room.id, recipients, packed, lambda: frame)
+        if self.relay_frame and len(recipients) < len(room.members):
+            self.relay_frame(room.id, packed())
 
-    def pass_on(
+    def send_frame(
         self,
         room_id: str,
-        there: Mapping[str, ConnectedClient],
+        recipients: Mapping[str, ConnectedClient],
         packed_frame: Callable[[], bytes],
         frame: Callable[[], dict[str, Any]],
     ) -> None:
-        """Send a room's frame to the clients in `there`, compressed for those that support it,
+        """Send a room's frame to the clients in `recipients`, compressed for those that support it,
         skipping slow clients.
         """
-        behind = self._left_out(room_id, there)
+        behind = self._find_slow_clients(room_id, recipients)
         packed = [
             client.connection
-            for sid, client in there.items()
-            if client.unpacks and sid not in behind
+            for sid, client in recipients.items()
+            if client.packed_frames and sid not in behind
         ]
         if packed:
             data = packed_frame()
             send_bytes(self._io.server, packed, data)
-            self._metrics.sent(len(packed), len(data))
-        plain = [sid for sid, client in there.items() if not client.unpacks and sid not in behind]
+            self._metrics.count_frame(len(packed), len(data))
+        plain = [
+            sid
+            for sid, client in recipients.items()
+            if not client.packed_frames and sid not in behind
+        ]
         if plain:
             events = frame()["events"]
-            size = len(events.text()) if isinstance(events, Encoded) else written_bytes(events)
-            self._metrics.sent(len(plain), size)
+            size = len(events.text()) if isinstance(events, Encoded) else json_size(events)
+            self._metrics.count_frame(len(plain), size)
         if len(plain) > len(packed):  # Each skipped client costs one comparison per recipient.
-            others = [sid for sid in there if sid not in plain]
+            others = [sid for sid in recipients if sid not in plain]
             self._io.emit("frame", frame(), to=room_id, skip_sid=others, ignore_queue=True)
         else:
             for sid in plain:
                 self._io.emit("frame", frame(), to=sid, ignore_queue=True)
 
-    def _left_out(self, room_id: str, there: Mapping[str, ConnectedClient]) -> set[str]:
+    def _find_slow_clients(
+        self, room_id: str, recipients: Mapping[str, ConnectedClient]
+    ) -> set[str]:
         """Return the clients that have too many unread packets, and disconnect those that never
         catch up.
         """
-        connections = {sid: client.connection for sid, client in there.items()}
+        connections = {sid: client.connection for sid, client in recipients.items()}
         unread = unread_packets(self._io.server, connections)
         now = self._clock()
-        behind, lost = self._slow_clients.judge(unread, now)
+        behind, timed_out = self._slow_clients.check(unread, now)
         for sid in behind:
-            self._clients[sid].left_out = now
-        for sid in lost:
+            self._clients[sid].last_skipped = now
+        for sid in timed_out:
             client = self._clients[sid]
             _log.warning(
-                "disconnected a client that does not read what it is sent", extra=about(room_id)
+                "disconnected a client that does not read what it is sent",
+                extra=room_extra(room_id),
             )
             end_connection(self._io.server, client.connection)
         return set(behind)

@@ -21,21 +21,21 @@ class ConnectedClient:
     """Engine.IO connection id."""
     address: str
     visitor: Visitor
-    allowance: TokenBucket
-    acts: TokenBucket
+    message_limit: TokenBucket
+    command_limit: TokenBucket
     """Rate limit for the commands that this client runs as a student."""
-    packs: bool = False
+    packed_responses: bool = False
     """Whether the client accepts compressed responses."""
-    unpacks: bool = False
+    packed_frames: bool = False
     """Whether the client accepts compressed frames."""
-    left_out: float = -1e9
+    last_skipped: float = -1e9
     """Time when the client last skipped a frame because it was behind."""
-    told_until: float = 0.0
+    log_quiet_until: float = 0.0
     """Until this time, further rate-limited messages are rejected without logging."""
 
-    shown: str | None = None
+    hashed_token: str | None = None
     """Hash of the client's token, for a client of another process."""
-    fresh: str = ""
+    new_token_hash: str = ""
     """Hash of a new token that the client's own process generated, for requests that issue one."""
 
     def join(self, server: Any, room_id: str) -> None:
@@ -49,8 +49,8 @@ class ConnectedClient:
 
     def new_key(self) -> tuple[str | None, str]:
         """Return a new helper key and its hash. The key is None if another process generated it."""
-        if self.fresh:
-            return None, self.fresh
+        if self.new_token_hash:
+            return None, self.new_token_hash
         key = new_token()
         return key, token_hash(key)
 
@@ -59,16 +59,16 @@ class ConnectedClient:
         """The client's public id. Revealing the connection id itself would allow impersonation."""
         return hashlib.sha256(self.connection.encode()).hexdigest()[:12]
 
-    def in_room(self, room_id: str) -> str:
+    def voter_id(self, room_id: str) -> str:
         """Return an anonymous voter id for the client's browser, valid only in the given room."""
-        whose = self.visitor.browser or self.connection
-        return hashlib.sha256(f"{room_id} {whose}".encode()).hexdigest()[:20]
+        identity = self.visitor.browser or self.connection
+        return hashlib.sha256(f"{room_id} {identity}".encode()).hexdigest()[:20]
 
 
-class OtherProcesses(Protocol):
+class Peers(Protocol):
     """Interface to the other processes of a multi-process server."""
 
-    def answer(
+    def handle(
         self, client: ConnectedClient, name: str, arguments: tuple[Any, ...]
     ) -> dict[str, Any]:
         """Handle a local client's request in the process that owns its room. Raises RequestError."""
@@ -76,5 +76,5 @@ class OtherProcesses(Protocol):
     def leave(self, sid: str) -> None:
         """Remove a local client from its room in another process, if it is in one."""
 
-    def moved(self, room_id: str) -> None:
+    def release_room(self, room_id: str) -> None:
         """Release a room that another process has taken over, and make its clients reconnect."""

@@ -1,4 +1,4 @@
-"""Socket.IO dispatch: each message is rate limited, parsed, authorized and passed to `Answers`.
+"""Socket.IO dispatch: each message is rate limited, parsed, authorized and passed to `Handlers`.
 
 Every message gets exactly one response: `{"ok": true, …}`, or `{"ok": false, "error": …}` with
 nothing changed. Each client's messages are handled in order, so a flooding client slows down only
@@ -15,44 +15,44 @@ import flask
 import flask_socketio
 
 from raftviz.errors import Error
-from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core import errors
 from raftviz.server.core.auth import ClientRole
-from raftviz.server.core.errors import Code, ElsewhereError, Refusal
+from raftviz.server.core.errors import ErrorCode, RemoteRoomError, RequestError
 from raftviz.server.core.limits import Limits
-from raftviz.server.core.logs import about, why
+from raftviz.server.core.logs import describe_error, room_extra
 from raftviz.server.core.rate_limit import TokenBucket
 from raftviz.server.http.visitors import visitor
-from raftviz.server.manager.cleanup import Upkeep
-from raftviz.server.manager.loader import SleepingRooms
+from raftviz.server.manager.cleanup import Cleanup
+from raftviz.server.manager.loader import RoomLoader
 from raftviz.server.manager.metrics import Metrics
-from raftviz.server.manager.registry import Rooms, gone
+from raftviz.server.manager.registry import RoomRegistry, room_gone_error
 from raftviz.server.patches import OVERSIZE, connection_of, unread_packets
 from raftviz.server.room.room import Room
 from raftviz.server.room.worker import RoomTasks
-from raftviz.server.sockets.broadcast import Broadcasts
-from raftviz.server.sockets.client import ConnectedClient, OtherProcesses
-from raftviz.server.sockets.handlers import Answers
-from raftviz.server.sockets.permissions import as_one_of_the_class
+from raftviz.server.sockets.broadcast import Broadcaster
+from raftviz.server.sockets.client import ConnectedClient, Peers
+from raftviz.server.sockets.handlers import Handlers
+from raftviz.server.sockets.permissions import authorize_student_command
 from raftviz.server.wire import messages
 from raftviz.server.wire.frames import FramePacker
 from raftviz.server.wire.messages import Open
 from raftviz.server.wire.serialize import pack
 
-LONGEST_PENALTY = 1.0
-TOLD_SECONDS = 10.0
+MAX_PENALTY_SECONDS = 1.0
+LOG_QUIET_SECONDS = 10.0
 
 _log = logging.getLogger("raftviz.socket")
 
 
-class Sockets:
+class Dispatcher:
     """Dispatcher that registers and runs the handlers for all Socket.IO messages."""
 
     def __init__(
         self,
         socketio: Any,
-        rooms: Rooms,
-        served: ServedLessons,
+        rooms: RoomRegistry,
+        lesson_library: LessonLibrary,
         limits: Limits,
         clock: Callable[[], float],
         frame_packer: FramePacker,
@@ -65,43 +65,52 @@ class Sockets:
         self._clients: dict[str, ConnectedClient] = {}
         self._metrics = metrics
         metrics.unread = self._unread
-        self._broadcasts = Broadcasts(socketio, self._clients, limits, clock, frame_packer, metrics)
-        self.upkeep = Upkeep(socketio, rooms, served, clock, limits.days_kept)
+        self._broadcaster = Broadcaster(
+            socketio, self._clients, limits, clock, frame_packer, metrics
+        )
+        self.cleanup = Cleanup(socketio, rooms, lesson_library, clock, limits.retention_days)
         make_event = socketio.server.eio.create_event
-        self._sleeping = SleepingRooms(rooms, served, limits, clock, socketio.sleep, make_event)
+        self._loader = RoomLoader(rooms, lesson_library, limits, clock, socketio.sleep, make_event)
         self._room_tasks = RoomTasks(
             socketio.start_background_task,
             make_event,
             socketio.sleep,
-            self._broadcasts.tell,
+            self._broadcaster.broadcast,
             clock,
-            self._take_up_again,
+            self._reload_room,
         )
-        self._answers = Answers(
-            socketio, rooms, served, limits, clock, self._room_tasks, self._sleeping, self.upkeep
+        self._handlers = Handlers(
+            socketio,
+            rooms,
+            lesson_library,
+            limits,
+            clock,
+            self._room_tasks,
+            self._loader,
+            self.cleanup,
         )
-        self._neighbours = self._find_neighbours(frame_packer) if rooms.shared else None
+        self._peers = self._create_relay(frame_packer) if rooms.shared else None
         socketio.on_event("connect", self._connect)
         socketio.on_event("disconnect", self._disconnect)
         socketio.on_event(OVERSIZE, self._oversize)
-        for name in messages.CATALOGUE:
+        for name in messages.MESSAGE_KINDS:
             socketio.on_event(name, self._handler(name))
         socketio.on("*")(lambda name, *arguments: self._handle(str(name), arguments))
 
-    def _find_neighbours(self, frame_packer: FramePacker) -> OtherProcesses:
+    def _create_relay(self, frame_packer: FramePacker) -> Peers:
         """Create the relay to the other server processes. It is imported here so that Redis stays
         optional.
         """
-        from raftviz.server.sockets.relay import Neighbours
+        from raftviz.server.sockets.relay import Relay
 
-        return Neighbours(
+        return Relay(
             self._io,
             self._rooms,
             self._clients,
             self._limits,
-            self._broadcasts,
+            self._broadcaster,
             frame_packer,
-            self._answer,
+            self._handle_locally,
             self._leave,
         )
 
@@ -110,25 +119,29 @@ class Sockets:
     def _connect(self, _auth: Any = None) -> None:
         if len(self._clients) >= self._limits.clients:
             _log.warning("refused a connection: %d clients are here", len(self._clients))
-            full = Refusal(Code.BUSY, kind="full")
-            self._metrics.refused(full)
-            raise flask_socketio.ConnectionRefusedError(str(full), errors.told(full))
+            full = RequestError(ErrorCode.BUSY, kind="full")
+            self._metrics.count_rejection(full)
+            raise flask_socketio.ConnectionRefusedError(str(full), errors.serialize_error(full))
         sid = flask.request.sid  # type: ignore[attr-defined]
         self._clients[sid] = ConnectedClient(
             sid=sid,
             connection=connection_of(self._io.server, sid),
             address=flask.request.remote_addr or "unknown",
             visitor=visitor(),
-            allowance=TokenBucket(self._limits.messages_per_second, self._limits.messages_burst),
-            acts=TokenBucket(self._limits.acts_per_second, self._limits.acts_burst),
+            message_limit=TokenBucket(
+                self._limits.messages_per_second, self._limits.messages_burst
+            ),
+            command_limit=TokenBucket(
+                self._limits.student_commands_per_second, self._limits.student_commands_burst
+            ),
         )
 
     def _disconnect(self, _reason: Any = None) -> None:
         sid = flask.request.sid  # type: ignore[attr-defined]
         self._clients.pop(sid, None)
-        self._broadcasts.forget(sid)
-        if self._neighbours:
-            self._neighbours.leave(sid)
+        self._broadcaster.forget(sid)
+        if self._peers:
+            self._peers.leave(sid)
         self._leave(sid)
 
     def _leave(self, sid: str) -> None:
@@ -137,22 +150,24 @@ class Sockets:
         if room is not None and room.members:
             self._room_tasks.wake(room)
 
-    def _take_up_again(self, room: Room) -> None:
+    def _reload_room(self, room: Room) -> None:
         """Reload the room from its last saved state. Later changes were neither saved nor
         broadcast.
         """
-        why = room.lost
-        assert why is not None
+        save_error = room.save_error
+        assert save_error is not None
         try:
-            self._room_tasks.wake(self._sleeping.take_up(room.id))
-        except ElsewhereError:
-            assert self._neighbours
-            self._neighbours.moved(room.id)
+            self._room_tasks.wake(self._loader.load(room.id))
+        except RemoteRoomError:
+            assert self._peers
+            self._peers.release_room(room.id)
             return
         except Error as error:
-            self._io.emit("gone", errors.told(error), to=room.id)
+            self._io.emit("gone", errors.serialize_error(error), to=room.id)
         self._io.emit("playing", {**room.playback.to_json()}, to=room.id)
-        self._io.emit("notice", {"level": "error", **errors.told(why)}, to=room.id)
+        self._io.emit(
+            "notice", {"level": "error", **errors.serialize_error(save_error)}, to=room.id
+        )
 
     # Messages
 
@@ -164,50 +179,57 @@ class Sockets:
         sid = flask.request.sid  # type: ignore[attr-defined]
         client = self._clients.get(sid)
         if client is None:
-            return self._refuse(gone())
-        too_fast = self._charge(client, name)
+            return self._reject(room_gone_error())
+        too_fast = self._check_rate_limit(client, name)
         if too_fast is not None:
-            return self._refuse(too_fast)
+            return self._reject(too_fast)
         try:
-            answers = self._neighbours.answer if self._neighbours else self._answer
-            answer = answers(client, name, arguments)
-            return pack(answer) if client.packs and answer["ok"] else answer
-        except Refusal as error:  # The room belongs to another process, or its owner is unknown.
-            return errors.failure(error)
+            handler = self._peers.handle if self._peers else self._handle_locally
+            response = handler(client, name, arguments)
+            return pack(response) if client.packed_responses and response["ok"] else response
+        except (
+            RequestError
+        ) as error:  # The room belongs to another process, or its owner is unknown.
+            return errors.error_response(error)
 
-    def _answer(
+    def _handle_locally(
         self, client: ConnectedClient, name: str, arguments: tuple[Any, ...]
     ) -> dict[str, Any]:
         """Handle a message in this process, turning errors into responses.
 
-        Raises `ElsewhereError` if another process owns the room.
+        Raises `RemoteRoomError` if another process owns the room.
         """
         try:
-            return self._answer_request(client, name, arguments)
-        except ElsewhereError:
+            return self._dispatch(client, name, arguments)
+        except RemoteRoomError:
             raise
         except Error as error:
-            _log.warning("refused %s: %s", _known(name), why(error), extra=self._about(client.sid))
-            return self._refuse(error)
+            _log.warning(
+                "refused %s: %s",
+                _loggable_name(name),
+                describe_error(error),
+                extra=self._log_extra(client.sid),
+            )
+            return self._reject(error)
         except Exception:
-            _log.exception("%s failed", _known(name), extra=self._about(client.sid))
-            return self._refuse(errors.internal())
+            _log.exception("%s failed", _loggable_name(name), extra=self._log_extra(client.sid))
+            return self._reject(errors.internal_error())
 
-    def _refuse(self, error: Error) -> dict[str, Any]:
+    def _reject(self, error: Error) -> dict[str, Any]:
         """Count a rejected request and return its error response."""
-        self._metrics.refused(error)
-        return errors.failure(error)
+        self._metrics.count_rejection(error)
+        return errors.error_response(error)
 
-    def _about(self, sid: str) -> dict[str, Any]:
+    def _log_extra(self, sid: str) -> dict[str, Any]:
         """Return the logging `extra` that identifies the client's room."""
-        return about(self._rooms.where(sid))
+        return room_extra(self._rooms.room_id_of(sid))
 
     def _unread(self) -> Iterable[int]:
         """Return the number of unread packets for each connected client."""
         connections = {sid: client.connection for sid, client in self._clients.items()}
         return unread_packets(self._io.server, connections).values()
 
-    def _answer_request(
+    def _dispatch(
         self, client: ConnectedClient, name: str, arguments: tuple[Any, ...]
     ) -> dict[str, Any]:
         """Parse, authorize and handle a message. Raises Error if it is malformed, forbidden or
@@ -215,45 +237,51 @@ class Sockets:
         """
         request = messages.parse(name, arguments)
         if isinstance(request, Open):
-            client.packs, client.unpacks = request.packed, request.frames
-            return self._answers.open(client, request)
+            client.packed_responses, client.packed_frames = request.packed, request.frames
+            return self._handlers.open(client, request)
         sid = client.sid
-        self._sleeping.find(self._rooms.whereabouts(sid))
+        self._loader.find(self._rooms.require_room_id(sid))
         room, role = self._rooms.room_of(sid, self._clock())
-        who = messages.CATALOGUE[name].who
-        if who == "owner" and role is not ClientRole.PRESENTER:
-            raise Refusal(Code.FORBIDDEN, kind="helping" if role.steers else "watching", where=name)
-        if who == "presenter" and not role.steers:
-            request = as_one_of_the_class(request, name, room, client, self._clock())
-        return self._answers.answer(room, client, request)
+        required_role = messages.MESSAGE_KINDS[name].required_role
+        if required_role == "owner" and role is not ClientRole.PRESENTER:
+            raise RequestError(
+                ErrorCode.FORBIDDEN, kind="helping" if role.can_control else "watching", where=name
+            )
+        if required_role == "presenter" and not role.can_control:
+            request = authorize_student_command(request, name, room, client, self._clock())
+        return self._handlers.handle(room, client, request)
 
     def _oversize(self, size: Any = 0, *_more: Any) -> dict[str, Any]:
         """Return the error response for a message of `size` bytes that was discarded as too large."""
         size = size if isinstance(size, int) else 0
-        error = Refusal(Code.LIMIT, kind="long", bytes=size, most=self._limits.message_bytes)
+        error = RequestError(
+            ErrorCode.LIMIT, kind="long", bytes=size, most=self._limits.message_bytes
+        )
         _log.warning("refused a message of %d bytes", size)
-        return self._refuse(error)
+        return self._reject(error)
 
-    def _charge(self, client: ConnectedClient, name: str) -> Refusal | None:
+    def _check_rate_limit(self, client: ConnectedClient, name: str) -> RequestError | None:
         """Charge a message to the client's rate limit. If the limit is exceeded, delay and then
         return the error.
 
         A flood is logged only once, until it has stopped for a while.
         """
-        kind = messages.CATALOGUE.get(name)
+        kind = messages.MESSAGE_KINDS.get(name)
         cost = kind.cost if kind else 1.0
-        wait = client.allowance.wait(self._clock(), cost)
-        if client.allowance.take(self._clock(), cost):
+        wait = client.message_limit.wait(self._clock(), cost)
+        if client.message_limit.take(self._clock(), cost):
             return None
-        self._io.sleep(min(wait, LONGEST_PENALTY))
-        error = Refusal(Code.LIMIT, kind="fast", most=f"{self._limits.messages_per_second:g}")
+        self._io.sleep(min(wait, MAX_PENALTY_SECONDS))
+        error = RequestError(
+            ErrorCode.LIMIT, kind="fast", most=f"{self._limits.messages_per_second:g}"
+        )
         now = self._clock()
-        if now >= client.told_until:
-            _log.warning("refused messages: they come too fast", extra=self._about(client.sid))
-        client.told_until = now + TOLD_SECONDS
+        if now >= client.log_quiet_until:
+            _log.warning("refused messages: they come too fast", extra=self._log_extra(client.sid))
+        client.log_quiet_until = now + LOG_QUIET_SECONDS
         return error
 
 
-def _known(name: str) -> str:
+def _loggable_name(name: str) -> str:
     """Return a message name that is safe to log. Unknown names are user input and are replaced."""
-    return name if name in messages.CATALOGUE else "an unknown message"
+    return name if name in messages.MESSAGE_KINDS else "an unknown message"

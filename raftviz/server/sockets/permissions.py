@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.room.room import Room
 from raftviz.server.sockets.client import ConnectedClient
 from raftviz.server.wire.messages import Do, HistoryPoint, Request
 
 
-def as_one_of_the_class(
+def authorize_student_command(
     request: Request, name: str, room: Room, client: ConnectedClient, now: float
 ) -> Do:
     """Authorize a student's command and return it, retargeted to the teacher's position.
@@ -17,29 +17,32 @@ def as_one_of_the_class(
     exceeded.
     """
     classroom = room.classroom
-    if not isinstance(request, Do) or not classroom.acts:
-        raise Refusal(Code.FORBIDDEN, kind="watching", where=name)
-    if not set(request.command) <= set(classroom.acts):
-        raise Refusal(
-            Code.FORBIDDEN, kind="class.acts", where="do.command", known=list(classroom.acts)
+    if not isinstance(request, Do) or not classroom.allowed_commands:
+        raise RequestError(ErrorCode.FORBIDDEN, kind="watching", where=name)
+    if not set(request.command) <= set(classroom.allowed_commands):
+        raise RequestError(
+            ErrorCode.FORBIDDEN,
+            kind="class.acts",
+            where="do.command",
+            known=list(classroom.allowed_commands),
         )
     if classroom.away:
-        raise Refusal(Code.FORBIDDEN, kind="class.away", where=name)
-    if client.acts.wait(now):
-        raise Refusal(Code.LIMIT, kind="class.fast.own")
-    if classroom.allowance.wait(now):
-        raise Refusal(Code.LIMIT, kind="class.fast")
-    client.acts.take(now)
-    classroom.allowance.take(now)
-    return Do(request.command, _where_the_teacher_is(room))
+        raise RequestError(ErrorCode.FORBIDDEN, kind="class.away", where=name)
+    if client.command_limit.wait(now):
+        raise RequestError(ErrorCode.LIMIT, kind="class.fast.own")
+    if classroom.rate_limit.wait(now):
+        raise RequestError(ErrorCode.LIMIT, kind="class.fast")
+    client.command_limit.take(now)
+    classroom.rate_limit.take(now)
+    return Do(request.command, _teacher_position(room))
 
 
-def _where_the_teacher_is(room: Room) -> HistoryPoint | None:
+def _teacher_position(room: Room) -> HistoryPoint | None:
     """Return the teacher's position in the lesson, or None (the end of the branch) outside a
     lesson.
     """
-    place = room.classroom.place or {}
-    seq = place.get("seq")
-    if not room.active.lesson or place.get("branch") != room.active.id or type(seq) is not int:
+    position = room.classroom.position or {}
+    seq = position.get("seq")
+    if not room.active.lesson or position.get("branch") != room.active.id or type(seq) is not int:
         return None
     return HistoryPoint(room.active.id, min(max(seq, 1), room.active.last))

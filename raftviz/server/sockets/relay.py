@@ -17,41 +17,41 @@ from typing import Any
 from raftviz.errors import Error
 from raftviz.server.core import errors
 from raftviz.server.core.auth import new_token, token_hash
-from raftviz.server.core.errors import ElsewhereError, Refusal, UnansweredError
+from raftviz.server.core.errors import NoResponseError, RemoteRoomError, RequestError
 from raftviz.server.core.limits import Limits
-from raftviz.server.core.logs import about
+from raftviz.server.core.logs import room_extra
 from raftviz.server.core.rate_limit import TokenBucket
 from raftviz.server.http.visitors import Visitor
-from raftviz.server.manager.registry import Rooms
-from raftviz.server.sockets.broadcast import Broadcasts
+from raftviz.server.manager.registry import RoomRegistry
+from raftviz.server.sockets.broadcast import Broadcaster
 from raftviz.server.sockets.client import ConnectedClient
-from raftviz.server.sockets.rpc import Between
-from raftviz.server.storage.redis_rooms import RoomsInRedis
+from raftviz.server.sockets.rpc import RpcEndpoint
+from raftviz.server.storage.redis_rooms import RedisRoomStore
 from raftviz.server.wire.frames import FramePacker, unpack
 from raftviz.server.wire.serialize import pack
 
-LOOKS_A_LEASE = 4
-LOOK_SECONDS = 0.75
+CHECKS_PER_LEASE = 4
+CHECK_SECONDS = 0.75
 """Maximum interval between liveness checks."""
 ENTER_SECONDS = 12.0
 """How long a joining client waits for a room to get a new owner. This is longer than a lease."""
-AGAIN_SECONDS = 0.2
+RETRY_SECONDS = 0.2
 SILENT_SECONDS = 0.5
 """A process that has been unsubscribed this long is dead. A frozen one stays subscribed, so its
 lease must expire.
 """
 
-Answer = Callable[[ConnectedClient, str, tuple[Any, ...]], dict[str, Any]]
+Handler = Callable[[ConnectedClient, str, tuple[Any, ...]], dict[str, Any]]
 
 _log = logging.getLogger("raftviz.shared")
 
 
 @dataclass(slots=True, eq=False, kw_only=True)
-class _Guest(ConnectedClient):
+class _RemoteClient(ConnectedClient):
     """A client of another process that is in one of this process's rooms."""
 
     process: str
-    called: str
+    public_id: str
     """The client's public id."""
     voter: str
 
@@ -61,43 +61,43 @@ class _Guest(ConnectedClient):
     @property
     def name(self) -> str:
         """The client's public id."""
-        return self.called
+        return self.public_id
 
-    def in_room(self, _room_id: str) -> str:
+    def voter_id(self, _room_id: str) -> str:
         """Return the anonymous voter id that the client's own process computed."""
         return self.voter
 
 
 @dataclass(frozen=True, slots=True)
-class _Place:
+class _RemoteMembership:
     """The remote room that a local client is in, with the owning process and the client's token
     hash.
     """
 
     room: str
     process: str
-    shown: str | None
+    hashed_token: str | None
 
 
-class Neighbours:
+class Relay:
     """Relay between this process and its peers.
 
-    `answer` handles a message locally, and raises `ElsewhereError` if another process owns the
-    room. `left` is called with the id of a client that has left its room.
+    `handle_locally` handles a message locally, and raises `RemoteRoomError` if another process owns the
+    room. `on_leave` is called with the id of a client that has left its room.
     """
 
     def __init__(
         self,
         socketio: Any,
-        rooms: Rooms,
+        rooms: RoomRegistry,
         clients: Mapping[str, ConnectedClient],
         limits: Limits,
-        broadcasts: Broadcasts,
+        broadcaster: Broadcaster,
         frame_packer: FramePacker,
-        answer: Answer,
-        left: Callable[[str], None],
+        handle_locally: Handler,
+        on_leave: Callable[[str], None],
     ) -> None:
-        assert isinstance(rooms.disk, RoomsInRedis)
+        assert isinstance(rooms.disk, RedisRoomStore)
         self._io = socketio
         self._frames = socketio.server.manager
         self._rooms = rooms
@@ -105,270 +105,290 @@ class Neighbours:
         self._store = rooms.disk.store
         self._clients = clients
         self._limits = limits
-        self._broadcasts = broadcasts
+        self._broadcaster = broadcaster
         self._frame_packer = frame_packer
-        self._answer = answer
-        self._left = left
-        self._places: dict[str, _Place] = {}
-        self._guests: dict[str, _Guest] = {}
-        self._gone: list[tuple[str, str]] = []
+        self._handle_locally = handle_locally
+        self._on_leave = on_leave
+        self._memberships: dict[str, _RemoteMembership] = {}
+        self._remote_clients: dict[str, _RemoteClient] = {}
+        self._departures: list[tuple[str, str]] = []
         self._silent: dict[str, float] = {}
         """Time at which each peer was first found to be unsubscribed."""
-        self._sought: set[str] = set()
+        self._requested: set[str] = set()
         """Peers whose rooms were requested since the last liveness check."""
         self._missed = False
         """Whether local clients may have missed messages from peers."""
-        self._between = Between(
-            self._store, socketio.start_background_task, self._answer_guest, self._miss
+        self._rpc = RpcEndpoint(
+            self._store, socketio.start_background_task, self._handle_remote, self._mark_missed
         )
-        self._frames.take_frame = self._take_frame
-        broadcasts.send_on = self._frames.send_frame
-        socketio.start_background_task(self._between.listen)
+        self._frames.on_frame = self._on_frame
+        broadcaster.relay_frame = self._frames.send_frame
+        socketio.start_background_task(self._rpc.listen)
         socketio.start_background_task(self._watch)
 
     # Local clients in remote rooms
 
-    def answer(
+    def handle(
         self, client: ConnectedClient, name: str, arguments: tuple[Any, ...]
     ) -> dict[str, Any]:
         """Handle a local client's request in the process that owns its room. Raises RequestError."""
-        place = self._places.get(client.sid)
+        membership = self._memberships.get(client.sid)
         try:
             if name == "open":
                 return self._enter(client, arguments)
-            if place is None:
-                return self._answer_here(client, name, arguments)
-            return self._ask(client, place, name, arguments)
-        except ElsewhereError:
+            if membership is None:
+                return self._try_locally(client, name, arguments)
+            return self._forward(client, membership, name, arguments)
+        except RemoteRoomError:
             self._io.start_background_task(self._io.server.disconnect, client.sid)
             raise
 
-    def _answer_here(
+    def _try_locally(
         self, client: ConnectedClient, name: str, arguments: tuple[Any, ...]
     ) -> dict[str, Any]:
         try:
-            return self._answer(client, name, arguments)
-        except ElsewhereError as there:
-            if there.room in self._rooms:
-                self._io.start_background_task(self.moved, there.room)
+            return self._handle_locally(client, name, arguments)
+        except RemoteRoomError as error:
+            if error.room in self._rooms:
+                self._io.start_background_task(self.release_room, error.room)
             raise
 
     def _enter(self, client: ConnectedClient, arguments: tuple[Any, ...]) -> dict[str, Any]:
         """Join a client to a local or remote room. If the owner has died, retry until some process
         takes the room over.
         """
-        for _ in range(round(ENTER_SECONDS / AGAIN_SECONDS)):
+        for _ in range(round(ENTER_SECONDS / RETRY_SECONDS)):
             try:
-                answer = self._answer_here(client, "open", arguments)
+                response = self._try_locally(client, "open", arguments)
                 self.leave(client.sid)
-                return answer
-            except ElsewhereError as there:
-                found = there
+                return response
+            except RemoteRoomError as error:
+                found = error
             if found.process:
-                self._sought.add(found.process)
+                self._requested.add(found.process)
             if not self._missed:  # Otherwise the client would be disconnected again.
-                with suppress(ElsewhereError, UnansweredError):
-                    return self._enter_there(client, found.process, arguments[0])
-            self._io.sleep(AGAIN_SECONDS)
+                with suppress(RemoteRoomError, NoResponseError):
+                    return self._enter_remote(client, found.process, arguments[0])
+            self._io.sleep(RETRY_SECONDS)
         raise found
 
-    def _enter_there(
-        self, client: ConnectedClient, process: str, wish: dict[str, Any]
+    def _enter_remote(
+        self, client: ConnectedClient, process: str, request: dict[str, Any]
     ) -> dict[str, Any]:
-        self._left(client.sid)
+        self._on_leave(client.sid)
         self.leave(client.sid)
-        token = wish.get("token")
-        place = _Place(wish["room"], process, None if token is None else token_hash(token))
+        token = request.get("token")
+        membership = _RemoteMembership(
+            request["room"], process, None if token is None else token_hash(token)
+        )
         # Subscribe first, so that no broadcast is missed.
-        client.join(self._io.server, place.room)
-        told = {name: value for name, value in wish.items() if name != "token"}
+        client.join(self._io.server, membership.room)
+        forwarded = {name: value for name, value in request.items() if name != "token"}
         try:
-            answer = self._ask(client, place, "open", (told,))
-        except Refusal:
-            self._gone.append((process, client.sid))  # The join may have succeeded anyway.
+            response = self._forward(client, membership, "open", (forwarded,))
+        except RequestError:
+            self._departures.append((process, client.sid))  # The join may have succeeded anyway.
             raise
-        self._places[client.sid] = place
-        if not answer["ok"]:
-            self._io.server.leave_room(client.sid, place.room)
-        if not answer["ok"] or client.sid not in self._clients:
+        self._memberships[client.sid] = membership
+        if not response["ok"]:
+            self._io.server.leave_room(client.sid, membership.room)
+        if not response["ok"] or client.sid not in self._clients:
             self.leave(client.sid)
-        return answer
+        return response
 
-    def _ask(
-        self, client: ConnectedClient, place: _Place, name: str, arguments: tuple[Any, ...]
+    def _forward(
+        self,
+        client: ConnectedClient,
+        membership: _RemoteMembership,
+        name: str,
+        arguments: tuple[Any, ...],
     ) -> dict[str, Any]:
         """Forward a request to the owner of the client's room and return the response. Only token
         hashes are sent.
         """
-        fresh = new_token()
+        token = new_token()
         visitor = client.visitor
         guest = {
             "sid": client.sid,
             "called": client.name,
-            "voter": client.in_room(place.room),
-            "visitor": asdict(Visitor(visitor.address, visitor.browser and client.in_room(""))),
-            "packs": client.packs,
-            "shown": place.shown,
-            "fresh": token_hash(fresh),
+            "voter": client.voter_id(membership.room),
+            "visitor": asdict(Visitor(visitor.address, visitor.browser and client.voter_id(""))),
+            "packs": client.packed_responses,
+            "shown": membership.hashed_token,
+            "fresh": token_hash(token),
             "process": self._store.process,
         }
-        question = {"guest": guest, "name": name, "arguments": arguments}
-        answer = self._between.ask(place.process, question)
-        if "moved" in answer:
-            raise ElsewhereError
+        request = {"guest": guest, "name": name, "arguments": arguments}
+        response = self._rpc.call(membership.process, request)
+        if "moved" in response:
+            raise RemoteRoomError
         for given in ("token", "key"):
-            if given in answer and answer[given] is None:
-                answer[given] = fresh
-        return answer
+            if given in response and response[given] is None:
+                response[given] = token
+        return response
 
     def leave(self, sid: str) -> None:
         """Remove a local client from its room in another process, if it is in one."""
-        place = self._places.pop(sid, None)
-        if place is not None:
-            self._gone.append((place.process, sid))
+        membership = self._memberships.pop(sid, None)
+        if membership is not None:
+            self._departures.append((membership.process, sid))
 
-    def _take_frame(self, room_id: str, packed: bytes) -> None:
-        there = {
+    def _on_frame(self, room_id: str, packed: bytes) -> None:
+        recipients = {
             sid: self._clients[sid]
             for sid, _ in self._frames.get_participants("/", room_id)
             if sid in self._clients
         }
-        if there:
-            self._broadcasts.pass_on(
+        if recipients:
+            self._broadcaster.send_frame(
                 room_id,
-                there,
+                recipients,
                 lambda: packed,
                 lambda: unpack(packed, self._frame_packer.dictionary),
             )
 
     # Remote clients in local rooms
 
-    def _answer_guest(self, question: dict[str, Any]) -> dict[str, Any]:
-        if "left" in question:
-            for sid in question["left"]:
-                self._dismiss(sid)
+    def _handle_remote(self, request: dict[str, Any]) -> dict[str, Any]:
+        if "left" in request:
+            for sid in request["left"]:
+                self._remove_remote_client(sid)
             return {}
-        told = question["guest"]
-        guest = self._guests.get(told["sid"])
+        client_info = request["guest"]
+        guest = self._remote_clients.get(client_info["sid"])
         if guest is None:
-            if question["name"] != "open":
+            if request["name"] != "open":
                 return {"moved": True}
-            guest = self._guests[told["sid"]] = self._new_guest(told)
-        guest.shown, guest.fresh, guest.voter = told["shown"], told["fresh"], told["voter"]
+            guest = self._remote_clients[client_info["sid"]] = self._new_remote_client(client_info)
+        guest.hashed_token, guest.new_token_hash, guest.voter = (
+            client_info["shown"],
+            client_info["fresh"],
+            client_info["voter"],
+        )
         try:
-            answer = self._answer(guest, question["name"], tuple(question["arguments"]))
-        except ElsewhereError:
-            self._guests.pop(guest.sid, None)
+            response = self._handle_locally(guest, request["name"], tuple(request["arguments"]))
+        except RemoteRoomError:
+            self._remote_clients.pop(guest.sid, None)
             return {"moved": True}
-        if question["name"] == "open":
-            answer.pop("token", None)  # The client already has the token.
-        return pack(answer) if told["packs"] else answer
+        if request["name"] == "open":
+            response.pop("token", None)  # The client already has the token.
+        return pack(response) if client_info["packs"] else response
 
-    def _new_guest(self, told: dict[str, Any]) -> _Guest:
+    def _new_remote_client(self, client_info: dict[str, Any]) -> _RemoteClient:
         limits = self._limits
-        return _Guest(
-            sid=told["sid"],
+        return _RemoteClient(
+            sid=client_info["sid"],
             connection="",
             address="another process",
-            visitor=Visitor(**told["visitor"]),
-            allowance=TokenBucket(limits.messages_per_second, limits.messages_burst),
-            acts=TokenBucket(limits.acts_per_second, limits.acts_burst),
-            process=told["process"],
-            called=told["called"],
-            voter=told["voter"],
+            visitor=Visitor(**client_info["visitor"]),
+            message_limit=TokenBucket(limits.messages_per_second, limits.messages_burst),
+            command_limit=TokenBucket(
+                limits.student_commands_per_second, limits.student_commands_burst
+            ),
+            process=client_info["process"],
+            public_id=client_info["called"],
+            voter=client_info["voter"],
         )
 
-    def _dismiss(self, sid: str) -> None:
-        if self._guests.pop(sid, None):
-            self._left(sid)
+    def _remove_remote_client(self, sid: str) -> None:
+        if self._remote_clients.pop(sid, None):
+            self._on_leave(sid)
 
     # Liveness
 
-    def moved(self, room_id: str) -> None:
+    def release_room(self, room_id: str) -> None:
         """Release a room that another process has taken over, and make its clients reconnect."""
-        _log.warning("another process has taken over a room", extra=about(room_id))
-        for sid in self._rooms.let_go(room_id):
-            self._guests.pop(sid, None)
+        _log.warning("another process has taken over a room", extra=room_extra(room_id))
+        for sid in self._rooms.release(room_id):
+            self._remote_clients.pop(sid, None)
             self._io.server.disconnect(sid)
 
     def _watch(self) -> None:
         """Loop forever, renewing this process's lease and checking for dead peers."""
-        away, told = False, ""
+        redis_down, reported = False, ""
         while True:
             try:
-                self._look(away)
-                away = False
-            except Refusal:
-                if not away:
-                    self._miss()
-                self._between.give_up(self._between.waits_for())
-                away = True
+                self._check_peers(redis_down)
+                redis_down = False
+            except RequestError:
+                if not redis_down:
+                    self._mark_missed()
+                self._rpc.fail_pending(self._rpc.pending_processes())
+                redis_down = True
             except Exception:
                 _log.exception("looking after the other processes failed")
-            if self._store.trouble != told:
-                told = self._store.trouble
-                self._say_whether_rooms_stand_still(bool(told))
-            wait = AGAIN_SECONDS if self._silent else LOOK_SECONDS
-            self._io.sleep(min(wait, self._store.lease / LOOKS_A_LEASE))
+            if self._store.failure_kind != reported:
+                reported = self._store.failure_kind
+                self._announce_outage(bool(reported))
+            wait = RETRY_SECONDS if self._silent else CHECK_SECONDS
+            self._io.sleep(min(wait, self._store.lease / CHECKS_PER_LEASE))
 
-    def _say_whether_rooms_stand_still(self, still: bool) -> None:
+    def _announce_outage(self, stalled: bool) -> None:
         """Notify local clients that a Redis outage has started or ended. Browsers show the warning
         until it ends.
         """
-        said = self._store.refusal() if still else Error(kind="rooms.again")
-        notice = {"level": "warn" if still else "info", "lasts": still, **errors.told(said)}
+        error = self._store.outage_error() if stalled else Error(kind="rooms.again")
+        notice = {
+            "level": "warn" if stalled else "info",
+            "lasts": stalled,
+            **errors.serialize_error(error),
+        }
         self._io.emit("notice", notice, ignore_queue=True)
 
-    def _miss(self) -> None:
+    def _mark_missed(self) -> None:
         """Record that messages from peers may have been lost."""
-        self._frames.hears = self._between.hears = False
+        self._frames.receiving = self._rpc.receiving = False
         self._missed = True
 
-    def _look(self, was_away: bool) -> None:
+    def _check_peers(self, was_down: bool) -> None:
         self._store.renew()
         if self._store.lapsed:
-            for room_id in self._disk.lost():
-                self.moved(room_id)
+            for room_id in self._disk.lost_rooms():
+                self.release_room(room_id)
             self._store.lapsed = False
             self._missed = True
-        if was_away:
+        if was_down:
             return  # Give peers time to renew their leases before declaring them dead.
-        others = {place.process for place in self._places.values()} | self._between.waits_for()
-        dead = self._dead(
-            others | self._sought | {guest.process for guest in self._guests.values()}
+        others = {
+            membership.process for membership in self._memberships.values()
+        } | self._rpc.pending_processes()
+        dead = self._find_dead(
+            others | self._requested | {guest.process for guest in self._remote_clients.values()}
         )
         left = dead
-        if self._missed and self._frames.hears and self._between.hears:
+        if self._missed and self._frames.receiving and self._rpc.receiving:
             self._missed = False
             left = others
         elif self._missed:
-            self._frames.listen_for_myself()
-            self._between.listen_for_myself()
-        self._between.give_up(left)
-        for sid in [sid for sid, place in self._places.items() if place.process in left]:
+            self._frames.send_echo()
+            self._rpc.send_echo()
+        self._rpc.fail_pending(left)
+        for sid in [
+            sid for sid, membership in self._memberships.items() if membership.process in left
+        ]:
             self._io.server.disconnect(sid)
-        for sid in [sid for sid, guest in self._guests.items() if guest.process in dead]:
-            self._dismiss(sid)
-        self._tell_who_left(dead)
+        for sid in [sid for sid, guest in self._remote_clients.items() if guest.process in dead]:
+            self._remove_remote_client(sid)
+        self._report_departures(dead)
 
-    def _dead(self, processes: set[str]) -> set[str]:
+    def _find_dead(self, processes: set[str]) -> set[str]:
         """Return those of `processes` that have died or are frozen."""
-        now, silent = time.monotonic(), self._between.silent(processes)
+        now, silent = time.monotonic(), self._rpc.unsubscribed(processes)
         self._silent = {each: self._silent.get(each, now) for each in silent}
         for process, since in self._silent.items():
             if now - since >= SILENT_SECONDS:
                 self._store.end(process)
         dead = self._store.dead(processes)
-        self._sought &= silent - dead
+        self._requested &= silent - dead
         return dead
 
-    def _tell_who_left(self, dead: set[str]) -> None:
-        gone, self._gone = self._gone, []
-        for process in {process for process, _ in gone} - dead:
+    def _report_departures(self, dead: set[str]) -> None:
+        departures, self._departures = self._departures, []
+        for process in {process for process, _ in departures} - dead:
             left = [
                 sid
-                for there, sid in gone
-                if there == process
-                and (sid not in self._places or self._places[sid].process != there)
+                for owner, sid in departures
+                if owner == process
+                and (sid not in self._memberships or self._memberships[sid].process != owner)
             ]
-            self._between.tell(process, {"left": left})
+            self._rpc.notify(process, {"left": left})

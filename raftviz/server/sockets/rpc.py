@@ -14,56 +14,56 @@ from typing import Any
 
 import redis
 
-from raftviz.server.core.errors import ElsewhereError, Refusal, UnansweredError
-from raftviz.server.storage.redis import AGAIN_SECONDS, Store, lasting_connection
+from raftviz.server.core.errors import NoResponseError, RemoteRoomError, RequestError
+from raftviz.server.storage.redis import RETRY_SECONDS, RedisClient, subscriber_options
 from raftviz.server.wire.serialize import Json
 
 _log = logging.getLogger("raftviz.shared")
 
 CHANNEL = "raftviz:to:"
 
-LONGEST_SECONDS = 60.0
+TIMEOUT_SECONDS = 60.0
 """Timeout for a call. Browsers wait no longer than this for a response."""
 
 
 @dataclass(slots=True)
-class _Asked:
+class _PendingCall:
     """A call that is waiting for its response."""
 
     process: str
-    answered: threading.Event = field(default_factory=threading.Event)
-    answer: dict[str, Any] | None = None
+    done: threading.Event = field(default_factory=threading.Event)
+    response: dict[str, Any] | None = None
 
-    def settle(self, answer: dict[str, Any] | None) -> None:
+    def resolve(self, response: dict[str, Any] | None) -> None:
         """Store the response and wake the caller. None means that no response will arrive."""
-        self.answer = answer
-        self.answered.set()
+        self.response = response
+        self.done.set()
 
 
-class Between:
+class RpcEndpoint:
     """One process's RPC endpoint.
 
-    `answer` handles each incoming call in a task that `start` spawns. `missed` is called after
+    `handler` handles each incoming call in a task that `start` spawns. `on_subscribe` is called after
     every subscription, because Redis does not buffer messages for disconnected subscribers.
     """
 
     def __init__(
         self,
-        store: Store,
+        store: RedisClient,
         start: Callable[..., Any],
-        answer: Callable[[dict[str, Any]], dict[str, Any]],
-        missed: Callable[[], object],
+        handler: Callable[[dict[str, Any]], dict[str, Any]],
+        on_subscribe: Callable[[], object],
     ) -> None:
         self._store = store
         self._start = start
-        self._answer = answer
-        self._missed = missed
-        self.hears = False
+        self._handler = handler
+        self._on_subscribe = on_subscribe
+        self.receiving = False
         """Whether calls and responses are known to arrive."""
-        self._deaf = ""
+        self._last_error = ""
         """The last subscription error that was logged."""
         self._numbers = itertools.count(1)
-        self._asked: dict[int, _Asked] = {}
+        self._pending: dict[int, _PendingCall] = {}
 
     def listen(self) -> None:
         """Receive messages from other processes forever, reconnecting after Redis errors."""
@@ -71,89 +71,93 @@ class Between:
             try:
                 self._listen()
             except redis.RedisError as error:
-                why = type(error).__name__
-                if why != self._deaf:
-                    _log.warning("nothing can be heard of other processes: %s", why)
-                self._deaf = why
-                time.sleep(AGAIN_SECONDS)
+                reason = type(error).__name__
+                if reason != self._last_error:
+                    _log.warning("nothing can be heard of other processes: %s", reason)
+                self._last_error = reason
+                time.sleep(RETRY_SECONDS)
 
     def _listen(self) -> None:
-        connection: Any = redis.Redis.from_url(self._store.url, **lasting_connection())
+        connection: Any = redis.Redis.from_url(self._store.url, **subscriber_options())
         channel = connection.pubsub()
         channel.subscribe(CHANNEL + self._store.process)
         for message in channel.listen():
             if message["type"] != "message":
-                self._begin_to_listen()
+                self._subscribed()
                 continue
-            told = json.loads(message["data"])
-            if "echo" in told:
-                self.hears = True
-            elif "question" in told:
-                self._start(self._reply, told)
-            elif told["number"] in self._asked:
-                self._asked.pop(told["number"]).settle(told["answer"])
+            payload = json.loads(message["data"])
+            if "echo" in payload:
+                self.receiving = True
+            elif "question" in payload:
+                self._start(self._reply, payload)
+            elif payload["number"] in self._pending:
+                self._pending.pop(payload["number"]).resolve(payload["answer"])
 
-    def _begin_to_listen(self) -> None:
+    def _subscribed(self) -> None:
         """Fail all pending calls after subscribing, because even a brief disconnection may have
         lost their messages.
         """
-        self._deaf = ""
-        self.give_up(self.waits_for())
-        self._missed()
+        self._last_error = ""
+        self.fail_pending(self.pending_processes())
+        self._on_subscribe()
 
-    def listen_for_myself(self) -> None:
+    def send_echo(self) -> None:
         """Publish an echo to this process, to confirm that the subscription works after an outage."""
         self._send(self._store.process, {"echo": True})
 
-    def tell(self, process: str, question: dict[str, Any]) -> None:
+    def notify(self, process: str, request: dict[str, Any]) -> None:
         """Send a request to another process without waiting for a response."""
-        self._send(process, {"number": 0, "from": self._store.process, "question": question})
+        self._send(process, {"number": 0, "from": self._store.process, "question": request})
 
-    def ask(self, process: str, question: dict[str, Any]) -> dict[str, Any]:
+    def call(self, process: str, request: dict[str, Any]) -> dict[str, Any]:
         """Send a request to another process and return its response.
 
-        Raises `ElsewhereError` if the process is not listening, and `UnansweredError` if the
+        Raises `RemoteRoomError` if the process is not listening, and `NoResponseError` if the
         outcome is unknown.
         """
         number = next(self._numbers)
-        asked = self._asked[number] = _Asked(process)
-        told = {"number": number, "from": self._store.process, "question": question}
+        pending = self._pending[number] = _PendingCall(process)
+        payload = {"number": number, "from": self._store.process, "question": request}
         try:
-            if not self._send(process, told):
-                raise ElsewhereError
-            asked.answered.wait(LONGEST_SECONDS)
+            if not self._send(process, payload):
+                raise RemoteRoomError
+            pending.done.wait(TIMEOUT_SECONDS)
         finally:
-            self._asked.pop(number, None)
-        if asked.answer is None:
-            raise UnansweredError
-        return asked.answer
+            self._pending.pop(number, None)
+        if pending.response is None:
+            raise NoResponseError
+        return pending.response
 
-    def silent(self, processes: Collection[str]) -> set[str]:
+    def unsubscribed(self, processes: Collection[str]) -> set[str]:
         """Return those of `processes` that are not subscribed to their channel, as happens when a
         process dies.
         """
-        heard = self._store.listeners(*(CHANNEL + each for each in processes)) if processes else []
-        return {each for each, number in zip(processes, heard, strict=True) if number == 0}
+        subscribers = (
+            self._store.subscriber_counts(*(CHANNEL + each for each in processes))
+            if processes
+            else []
+        )
+        return {each for each, number in zip(processes, subscribers, strict=True) if number == 0}
 
-    def waits_for(self) -> set[str]:
+    def pending_processes(self) -> set[str]:
         """Return the processes with pending calls."""
-        return {asked.process for asked in self._asked.values()}
+        return {pending.process for pending in self._pending.values()}
 
-    def give_up(self, processes: set[str]) -> None:
+    def fail_pending(self, processes: set[str]) -> None:
         """Fail the pending calls to `processes`, which are dead or unreachable."""
-        for asked in [*self._asked.values()]:
-            if asked.process in processes:
-                asked.settle(None)
+        for pending in [*self._pending.values()]:
+            if pending.process in processes:
+                pending.resolve(None)
 
-    def _send(self, process: str, told: dict[str, Any]) -> bool:
+    def _send(self, process: str, payload: dict[str, Any]) -> bool:
         """Publish a message to a process, and return whether the process was subscribed."""
-        text = Json.dumps(told, separators=(",", ":"))
-        return bool(self._store.do("PUBLISH", CHANNEL + process, text))
+        text = Json.dumps(payload, separators=(",", ":"))
+        return bool(self._store.execute("PUBLISH", CHANNEL + process, text))
 
-    def _reply(self, told: dict[str, Any]) -> None:
-        answer = {"number": told["number"], "answer": self._answer(told["question"])}
+    def _reply(self, payload: dict[str, Any]) -> None:
+        response = {"number": payload["number"], "answer": self._handler(payload["question"])}
         while True:
-            with suppress(Refusal):
-                self._send(told["from"], answer)
+            with suppress(RequestError):
+                self._send(payload["from"], response)
                 return
-            time.sleep(AGAIN_SECONDS)
+            time.sleep(RETRY_SECONDS)

@@ -18,20 +18,20 @@ from redis.backoff import ConstantBackoff, NoBackoff
 from redis.retry import Retry
 
 from raftviz.errors import Error
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.storage import redis_scripts
 from raftviz.server.storage.redis_scripts import PROCESS
 
-PATIENCE_SECONDS = 2.0
+TIMEOUT_SECONDS = 2.0
 """Timeout for a Redis command."""
 
-CONNECTIONS = 32
+MAX_CONNECTIONS = 32
 """Size of the connection pool, which all playing rooms share."""
 
-AGAIN_SECONDS = 0.2
+RETRY_SECONDS = 0.2
 """Delay before retrying a lost connection."""
 
-_AWAY = "rooms.away"
+_UNREACHABLE = "rooms.away"
 
 _KINDS = (
     (redis.OutOfMemoryError, "redis.full"),
@@ -46,7 +46,7 @@ _DATABASE = re.compile(r"/?|/[0-9]+")
 _log = logging.getLogger("raftviz.shared")
 
 
-class Store:
+class RedisClient:
     """Client for the Redis server at `url`. Failures raise RequestError and are logged once per
     outage.
     """
@@ -55,25 +55,25 @@ class Store:
         self.process = secrets.token_hex(8)
         self.url = url
         self.lease = lease
-        self.trouble = ""
+        self.failure_kind = ""
         """The error kind that currently prevents writes, or "" if Redis is healthy."""
         self._error = ""
         self.lapsed = False
         """Whether the lease has expired and the rooms lost as a result have not been identified
         yet.
         """
-        self._lasts_until = 0.0
+        self._lease_expiry = 0.0
         try:
-            place = urlsplit(url)
-            if place.scheme not in ("redis", "rediss") or not _DATABASE.fullmatch(place.path):
+            parts = urlsplit(url)
+            if parts.scheme not in ("redis", "rediss") or not _DATABASE.fullmatch(parts.path):
                 raise ValueError
-            self._place = f"{place.hostname or 'localhost'}:{place.port or 6379}"
+            self._endpoint = f"{parts.hostname or 'localhost'}:{parts.port or 6379}"
             connections = redis.BlockingConnectionPool.from_url(
                 url,
-                max_connections=CONNECTIONS,
-                timeout=PATIENCE_SECONDS,
-                socket_timeout=PATIENCE_SECONDS,
-                socket_connect_timeout=PATIENCE_SECONDS,
+                max_connections=MAX_CONNECTIONS,
+                timeout=TIMEOUT_SECONDS,
+                socket_timeout=TIMEOUT_SECONDS,
+                socket_connect_timeout=TIMEOUT_SECONDS,
                 retry=Retry(NoBackoff(), 0),
             )
         except ValueError:
@@ -87,82 +87,82 @@ class Store:
 
     def run(self, script: str, keys: Sequence[str], *values: Any) -> Any:
         """Run a Lua script from `redis_scripts` and return its result. Raises RequestError."""
-        return self._ask(self._scripts[script], keys, values)
+        return self._call(self._scripts[script], keys, values)
 
-    def do(self, *command: Any) -> Any:
+    def execute(self, *command: Any) -> Any:
         """Execute a Redis command and return its result. Raises RequestError."""
-        return self._ask(self._redis.execute_command, *command)
+        return self._call(self._redis.execute_command, *command)
 
-    def _ask(self, ask: Any, *arguments: Any) -> Any:
+    def _call(self, function: Any, *arguments: Any) -> Any:
         try:
-            answer = ask(*arguments)
+            result = function(*arguments)
         except redis.RedisError as error:
-            kind = next((kind for known, kind in _KINDS if isinstance(error, known)), _AWAY)
+            kind = next((kind for known, kind in _KINDS if isinstance(error, known)), _UNREACHABLE)
             if kind == "redis.refuses" and "DB index" in str(error):
                 kind = "redis.database"
-            new = kind != self.trouble
-            self.trouble, self._error = kind, type(error).__name__
+            new = kind != self.failure_kind
+            self.failure_kind, self._error = kind, type(error).__name__
             if new:
-                _log.warning("Redis at %s: %s", self._place, self.refusal().message)
-            raise self.refusal() from None
-        if self.trouble == _AWAY:
+                _log.warning("Redis at %s: %s", self._endpoint, self.outage_error().message)
+            raise self.outage_error() from None
+        if self.failure_kind == _UNREACHABLE:
             self._recover()
-        return answer
+        return result
 
-    def refusal(self) -> Refusal:
+    def outage_error(self) -> RequestError:
         """Return the error that describes the current Redis outage."""
-        return Refusal(Code.BUSY, kind=self.trouble or _AWAY, why=self._error)
+        return RequestError(ErrorCode.BUSY, kind=self.failure_kind or _UNREACHABLE, why=self._error)
 
     def _recover(self) -> None:
-        if self.trouble:
-            _log.warning("Redis at %s: all goes on again", self._place)
-        self.trouble = ""
+        if self.failure_kind:
+            _log.warning("Redis at %s: all goes on again", self._endpoint)
+        self.failure_kind = ""
 
     def _try_writing(self) -> None:
         """Test Redis with a write that allocates memory, because a full Redis still accepts many
         other commands.
         """
-        self.do("SET", PROCESS + self.process, 1, "PX", round(self.lease * 1000))
+        self.execute("SET", PROCESS + self.process, 1, "PX", round(self.lease * 1000))
         self._recover()
 
     @property
-    def lasts(self) -> bool:
+    def has_lease(self) -> bool:
         """Whether this process's lease is still valid."""
-        return time.monotonic() < self._lasts_until
+        return time.monotonic() < self._lease_expiry
 
     def renew(self) -> None:
         """Renew this process's lease. Raises RequestError."""
-        begun = time.monotonic()
+        started = time.monotonic()
         span = round(self.lease * 1000)
-        if not self.do("PEXPIRE", PROCESS + self.process, span):
+        if not self.execute("PEXPIRE", PROCESS + self.process, span):
             self.lapsed = True
-            self.do("SET", PROCESS + self.process, 1, "PX", span)
-        self._lasts_until = begun + self.lease
-        with suppress(Refusal):  # The lease has been renewed regardless.
+            self.execute("SET", PROCESS + self.process, 1, "PX", span)
+        self._lease_expiry = started + self.lease
+        with suppress(RequestError):  # The lease has been renewed regardless.
             self._try_writing()
 
     def dead(self, processes: Iterable[str]) -> set[str]:
         """Return those of `processes` whose lease has expired."""
-        return {each for each in processes if not self.do("EXISTS", PROCESS + each)}
+        return {each for each in processes if not self.execute("EXISTS", PROCESS + each)}
 
-    def listeners(self, *channels: str) -> list[int]:
+    def subscriber_counts(self, *channels: str) -> list[int]:
         """Return the number of subscribers to each channel. Raises RequestError."""
-        return [number for _, number in self._ask(self._redis.pubsub_numsub, *channels)]
+        return [number for _, number in self._call(self._redis.pubsub_numsub, *channels)]
 
     def end(self, process: str) -> None:
         """Revoke the lease of a dead or stopping process, so that peers need not wait for it to
         expire.
         """
-        self.do("DEL", PROCESS + process)
+        self.execute("DEL", PROCESS + process)
 
 
-def lasting_connection() -> dict[str, Any]:
+def subscriber_options() -> dict[str, Any]:
     """Return the connection options for a subscriber that blocks indefinitely and always
     reconnects.
     """
     return {
         "socket_timeout": None,
-        "socket_connect_timeout": PATIENCE_SECONDS,
+        "socket_connect_timeout": TIMEOUT_SECONDS,
         "socket_keepalive": True,
-        "retry": Retry(ConstantBackoff(AGAIN_SECONDS), -1),
+        "retry": Retry(ConstantBackoff(RETRY_SECONDS), -1),
     }

@@ -9,14 +9,14 @@ ROOM = "raftviz:room:"
 """Hash with a room's owner, fencing token and metadata."""
 LOG = "raftviz:log:"
 """Stream with one entry for each user action in a room."""
-BEGINS = "raftviz:begins:"
+INITIAL_STATE = "raftviz:begins:"
 """A room's initial state, by digest. Rooms with the same initial state share one key."""
 CODE = "raftviz:code:"
 """The room id for a join code."""
 PROCESS = "raftviz:process:"
 """A process's lease. The key exists while the process is alive."""
 
-MAKE = """
+CREATE = """
 redis.call('HSET', KEYS[1], 'fence', 1, 'owner', ARGV[1], 'begins', ARGV[2], 'new', ARGV[3])
 redis.call('EXPIRE', KEYS[1], ARGV[4])
 if redis.call('EXISTS', KEYS[2]) == 0 then
@@ -43,7 +43,7 @@ return {{'ours', tostring(redis.call('HINCRBY', KEYS[1], 'fence', 1))}}
 owner continues.
 """
 
-KEEP = f"""
+SAVE = f"""
 if redis.call('HGET', KEYS[1], 'fence') ~= ARGV[1] then return 'elsewhere' end
 redis.call('HSET', KEYS[1], 'events', ARGV[3])
 if ARGV[7] == '0' then redis.call('DEL', KEYS[2]) end
@@ -73,7 +73,7 @@ owner missed the acknowledgment of its last write. Missing entries mean that Red
 after a power failure.
 """
 
-REST = """
+RELEASE = """
 if redis.call('HGET', KEYS[1], 'fence') == ARGV[1] then redis.call('HDEL', KEYS[1], 'owner') end
 """
 
@@ -88,15 +88,15 @@ if redis.call('HGET', KEYS[1], 'fence') ~= ARGV[1] then return 0 end
 {_DELETE}
 """
 
-_ASLEEP = f"""
+_IS_UNOWNED = f"""
 local function asleep(key)
   local owner = redis.call('HGET', key, 'owner')
   return not owner or redis.call('EXISTS', '{PROCESS}' .. owner) == 0
 end
 """
 
-DELETE_ASLEEP = f"""
-{_ASLEEP}
+DELETE_UNOWNED = f"""
+{_IS_UNOWNED}
 if not asleep(KEYS[1]) then return 0 end
 {_DELETE}
 """
@@ -111,8 +111,8 @@ return {tonumber(told:match('used_memory:(%d+)')), tonumber(told:match('maxmemor
 permitted.
 """
 
-SLEEPERS = f"""
-{_ASLEEP}
+SCAN_UNOWNED = f"""
+{_IS_UNOWNED}
 local found = redis.call('SCAN', ARGV[1], 'MATCH', '{ROOM}*', 'COUNT', 1000)
 local rooms = {{}}
 for _, key in ipairs(found[2]) do
@@ -125,7 +125,7 @@ return {{found[1], rooms}}
 VISITED = f"""
 local code = redis.call('HGET', KEYS[1], 'code') or ''
 local begins = redis.call('HGET', KEYS[1], 'begins') or ''
-for _, key in ipairs({{KEYS[1], KEYS[2], '{CODE}' .. code, '{BEGINS}' .. begins}}) do
+for _, key in ipairs({{KEYS[1], KEYS[2], '{CODE}' .. code, '{INITIAL_STATE}' .. begins}}) do
   redis.call('EXPIRE', key, ARGV[1])
 end
 """

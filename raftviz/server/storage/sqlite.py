@@ -13,12 +13,12 @@ from pathlib import Path
 from typing import Any
 
 from raftviz.errors import Error
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.logs import one_line
 
-FORMAT = 1
+SCHEMA_VERSION = 1
 
-_FORMAT_1 = """
+_SCHEMA_1 = """
 -- Initial room states. Rooms of the same lesson share one row.
 CREATE TABLE beginnings (
     digest TEXT PRIMARY KEY,
@@ -78,7 +78,7 @@ CREATE TABLE answers (
 ) WITHOUT ROWID;
 """
 
-STEPS = {1: _FORMAT_1}
+MIGRATIONS = {1: _SCHEMA_1}
 """Migration script for each schema version, applied to the previous version. An empty file has
 version 0.
 """
@@ -114,7 +114,7 @@ _log = logging.getLogger("raftviz.rooms")
 
 
 class Database:
-    """A SQLite room database, created if it does not exist. `most_bytes` limits the file size.
+    """A SQLite room database, created if it does not exist. `max_bytes` limits the file size.
 
     SQLite rolls back incomplete writes after a crash. Raises Error if the file cannot be opened or
     another server has locked it.
@@ -123,12 +123,12 @@ class Database:
     def __init__(
         self,
         path: str | Path,
-        most_bytes: int,
-        steps: Mapping[int, str] = STEPS,
-        newest: int = FORMAT,
+        max_bytes: int,
+        migrations: Mapping[int, str] = MIGRATIONS,
+        newest: int = SCHEMA_VERSION,
     ) -> None:
         self.path = str(path)
-        self.most_bytes = most_bytes
+        self.max_bytes = max_bytes
         try:
             if self.path != ":memory:":
                 os.makedirs(os.path.dirname(self.path), mode=0o700, exist_ok=True)
@@ -137,14 +137,14 @@ class Database:
         except (OSError, sqlite3.OperationalError) as error:
             raise Error(kind="rooms.file", where=self.path, why=one_line(error)) from None
         except sqlite3.DatabaseError as error:
-            self._put_aside(error)
+            self._quarantine(error)
         try:
-            self._migrate(steps, newest)
+            self._migrate(migrations, newest)
         except BaseException:
             self.close()
             raise
-        most = most_bytes // PAGE_BYTES + SPARE_PAGES
-        self._connection.execute(f"PRAGMA max_page_count = {most}")
+        max_pages = max_bytes // PAGE_BYTES + SPARE_PAGES
+        self._connection.execute(f"PRAGMA max_page_count = {max_pages}")
 
     def _open(self) -> sqlite3.Connection:
         connection = sqlite3.connect(self.path, timeout=0, isolation_level=None)
@@ -168,7 +168,7 @@ class Database:
         if found != "ok":
             raise sqlite3.DatabaseError(found)
 
-    def _put_aside(self, error: Exception) -> None:
+    def _quarantine(self, error: Exception) -> None:
         """Rename a corrupt database file for later recovery, and open a new one."""
         number = 1
         while os.path.exists(aside := f"{self.path}.damaged-{number}"):
@@ -180,7 +180,7 @@ class Database:
                 os.replace(self.path + ending, aside + ending)
         self._connection = self._open()
 
-    def _migrate(self, steps: Mapping[int, str], newest: int) -> None:
+    def _migrate(self, migrations: Mapping[int, str], newest: int) -> None:
         """Migrate the file to schema version `newest`, one transaction per step. Raises Error if
         the file is newer.
         """
@@ -189,19 +189,19 @@ class Database:
             raise Error(kind="rooms.newer", where=self.path, format=str(known), ours=str(newest))
         for number in range(known + 1, newest + 1):
             with self.write():
-                for statement in _statements(steps[number]):
+                for statement in _statements(migrations[number]):
                     self._connection.execute(statement)
                 self._connection.execute(f"PRAGMA user_version = {number}")
 
     @contextmanager
-    def write(self, outlasts_power: bool = True) -> Iterator[sqlite3.Connection]:
+    def write(self, durable: bool = True) -> Iterator[sqlite3.Connection]:
         """Run the enclosed statements in one transaction.
 
-        A commit always survives a process crash. With `outlasts_power` it also survives a power
+        A commit always survives a process crash. With `durable` it also survives a power
         failure, which is slower. Raises RequestError if the disk is full or failing.
         """
         connection = self._connection
-        connection.execute(f"PRAGMA synchronous = {'FULL' if outlasts_power else 'NORMAL'}")
+        connection.execute(f"PRAGMA synchronous = {'FULL' if durable else 'NORMAL'}")
         try:
             connection.execute("BEGIN IMMEDIATE")
             yield connection
@@ -211,7 +211,7 @@ class Database:
                 connection.execute("ROLLBACK")
             if isinstance(error, sqlite3.OperationalError):
                 _log.error("nothing can be written to %s: %s", self.path, one_line(error))
-                raise Refusal(Code.BUSY, kind="rooms.full", why=one_line(error)) from None
+                raise RequestError(ErrorCode.BUSY, kind="rooms.full", why=one_line(error)) from None
             raise
 
     def try_writing(self) -> None:
@@ -219,7 +219,7 @@ class Database:
         if it is not.
         """
         ((known,),) = self.read("PRAGMA user_version")
-        with self.write(outlasts_power=False) as connection:
+        with self.write(durable=False) as connection:
             connection.execute(f"PRAGMA user_version = {known}")
 
     def read(self, query: str, *values: Any) -> list[tuple[Any, ...]]:

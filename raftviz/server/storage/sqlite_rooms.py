@@ -14,24 +14,24 @@ from collections.abc import Callable, Generator, Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from raftviz.server.content.library import ServedLessons
-from raftviz.server.content.saved_session import collecting
-from raftviz.server.core.errors import Refusal
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.content.saved_session import branch_collector
+from raftviz.server.core.errors import RequestError
 from raftviz.server.core.limits import Limits
-from raftviz.server.core.logs import about
+from raftviz.server.core.logs import room_extra
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.classroom import Classroom
 from raftviz.server.room.polls import Question, Questions
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import RoomStart
-from raftviz.server.storage.changes import Changes, Written
+from raftviz.server.storage.changes import Changes, SavedState
 from raftviz.server.storage.sqlite import ROWS, Database
 from raftviz.session import Line, redo
 
-BEGINNINGS_KNOWN = 200
+DIGEST_CACHE_SIZE = 200
 """Number of initial-state digests to cache."""
 
-FULL, FREED = 0.9, 0.75
+HIGH_WATERMARK, LOW_WATERMARK = 0.9, 0.75
 """Old rooms are deleted once storage use exceeds the first fraction of the limit, until it is down
 to the second.
 """
@@ -40,19 +40,19 @@ _log = logging.getLogger("raftviz.rooms")
 
 
 @dataclass(frozen=True, slots=True)
-class KeptRoom:
+class StoredRoom:
     """A room's state as loaded from storage."""
 
     id: str
     key: str
     start: RoomStart
     classroom: Classroom
-    made: int
+    fork_count: int
     """Number of forks ever created in the room."""
     playing: dict[str, Any]
 
 
-class RoomsOnDisk:
+class RoomStore:
     """Room store backed by a SQLite `database`. `date` returns the Unix time."""
 
     shared = False
@@ -64,8 +64,8 @@ class RoomsOnDisk:
         self.date = date
         self.database = database
         self._limits = limits
-        self._written: dict[str, Written] = {}
-        self._beginnings: dict[int, tuple[Any, str]] = {}
+        self._saved: dict[str, SavedState] = {}
+        self._digests: dict[int, tuple[Any, str]] = {}
 
     # Writing
 
@@ -73,95 +73,95 @@ class RoomsOnDisk:
         """Save a new room, and return whether that succeeded. On failure, the room lives only in
         memory.
         """
-        self._written[room.id] = Written()
+        self._saved[room.id] = SavedState()
         try:
-            with self.database.write(outlasts_power=False) as connection:
-                begins = self._begin(connection, room)
+            with self.database.write(durable=False) as connection:
+                begins = self._save_initial_state(connection, room)
                 new = ("new", room.id, begins, room.key, room.active.id, self.date())
                 write_rows(connection, [new])
-            self.keep(room)
-        except Refusal:
-            self.rest(room.id)
+            self.save(room)
+        except RequestError:
+            self.unload(room.id)
             return False
         return True
 
-    def _begin(self, connection: sqlite3.Connection, room: Room) -> str:
+    def _save_initial_state(self, connection: sqlite3.Connection, room: Room) -> str:
         """Save a room's initial state unless it is already stored, and return its digest."""
         session, first = room.session, next(iter(room.branches))
         digest = self._digest(session, first)
         if not self.database.read("SELECT 1 FROM beginnings WHERE digest = ?", digest):
-            write_rows(connection, [("begins", digest, *packed_beginning(session, first))])
+            write_rows(connection, [("begins", digest, *compress_initial_state(session, first))])
         return digest
 
     def _digest(self, session: dict[str, Any], first: Branch) -> str:
         """Return the digest that identifies a room's initial state. Digests of lessons are cached."""
-        known = self._beginnings.get(id(session))
+        known = self._digests.get(id(session))
         if known is not None:
             return known[1]
-        told, log = _beginning(session, first)
-        digest = hashlib.sha256(told + b"\n" + (log or b"")).hexdigest()
+        session_json, log = _serialize_initial_state(session, first)
+        digest = hashlib.sha256(session_json + b"\n" + (log or b"")).hexdigest()
         if first.lesson:
-            self._beginnings[id(session)] = session, digest
-            if len(self._beginnings) > BEGINNINGS_KNOWN:
-                del self._beginnings[next(iter(self._beginnings))]
+            self._digests[id(session)] = session, digest
+            if len(self._digests) > DIGEST_CACHE_SIZE:
+                del self._digests[next(iter(self._digests))]
         return digest
 
-    def keep(self, room: Room) -> None:
+    def save(self, room: Room) -> None:
         """Save a room's changes. Raises RequestError, and writes nothing, if the disk is full."""
-        written = self._written.get(room.id)
-        if written is None:
+        saved_state = self._saved.get(room.id)
+        if saved_state is None:
             return
-        changes = Changes(room, written)
+        changes = Changes(room, saved_state)
         if not changes.any:
             return
-        with self.database.write(outlasts_power=changes.by_people) as connection:
+        with self.database.write(durable=changes.user_initiated) as connection:
             write_rows(connection, changes.rows())
-        changes.done()
+        changes.mark_saved()
 
     def check(self) -> None:
         """Raise RequestError if the database is not currently writable."""
         self.database.try_writing()
 
-    def visited(self, *room_ids: str) -> None:
+    def touch(self, *room_ids: str) -> None:
         """Mark rooms as visited, which restarts their retention period."""
-        with self.database.write(outlasts_power=False) as connection:
+        with self.database.write(durable=False) as connection:
             connection.executemany(
                 "UPDATE rooms SET visited = ? WHERE id = ?",
                 [(self.date(), room_id) for room_id in room_ids],
             )
 
-    def rest(self, room_id: str) -> None:
+    def unload(self, room_id: str) -> None:
         """Stop tracking changes for a room that has been unloaded."""
-        self._written.pop(room_id, None)
+        self._saved.pop(room_id, None)
 
     def delete(self, *room_ids: str) -> None:
         """Delete rooms from the database and reclaim their space."""
         with self.database.write() as connection:
             for room_id in room_ids:
-                self._written.pop(room_id, None)
+                self._saved.pop(room_id, None)
                 connection.execute("DELETE FROM rooms WHERE id = ?", (room_id,))
             connection.execute(
                 "DELETE FROM beginnings WHERE digest NOT IN (SELECT beginning FROM rooms)"
             )
         self.database.shrink()
 
-    def old(self, before: float, here: set[str]) -> list[str]:
-        """Return the ids of the rooms to delete, excluding those in `here`, which are in memory.
+    def rooms_to_delete(self, before: float, loaded: set[str]) -> list[str]:
+        """Return the ids of the rooms to delete, excluding those in `loaded`, which are in memory.
 
         These are the rooms not visited since `before` and, if the file is nearly full, the least
         recently visited ones.
         """
         rows = self.database.read("SELECT id, visited FROM rooms ORDER BY visited")
-        absent = [(room, visited) for room, visited in rows if room not in here]
+        absent = [(room, visited) for room, visited in rows if room not in loaded]
         found = [room for room, visited in absent if visited < before]
         size = self.database.bytes
-        if size > FULL * self.database.most_bytes and rows:
-            too_much = size - FREED * self.database.most_bytes
-            spare = round(len(rows) * too_much / size)  # assumes rooms of equal size
-            found = [room for room, _ in absent[: max(spare, len(found), 1)]]
+        if size > HIGH_WATERMARK * self.database.max_bytes and rows:
+            too_much = size - LOW_WATERMARK * self.database.max_bytes
+            excess = round(len(rows) * too_much / size)  # assumes rooms of equal size
+            found = [room for room, _ in absent[: max(excess, len(found), 1)]]
         return found
 
-    def holds(self, _room_id: str) -> bool:
+    def owns(self, _room_id: str) -> bool:
         """Return whether this process still owns a room. This is always true, because the file is
         not shared.
         """
@@ -181,7 +181,7 @@ class RoomsOnDisk:
         rows = self.database.read(
             "SELECT session FROM rooms JOIN beginnings ON digest = beginning WHERE id = ?", room_id
         )
-        return unpacked(rows[0][0]) if rows else None
+        return decompress_json(rows[0][0]) if rows else None
 
     def events(self, room_id: str) -> int:
         """Return the number of events that must be replayed to load a room."""
@@ -195,27 +195,29 @@ class RoomsOnDisk:
         rows = self.database.read("SELECT id FROM rooms WHERE code = ?", code)
         return rows[0][0] if rows else None
 
-    def load(self, room_id: str, served: ServedLessons) -> Generator[None, None, KeptRoom | None]:
+    def load(
+        self, room_id: str, lesson_library: LessonLibrary
+    ) -> Generator[None, None, StoredRoom | None]:
         """Replay a room's saved commands, yielding regularly. Return its state, or None if it does
         not exist.
         """
         rows = self.database.read("SELECT * FROM rooms WHERE id = ?", room_id)
         if not rows:
             return None
-        _, beginning, key, code, active, made, playing, told_class, _ = rows[0]
+        _, initial_digest, key, code, active, fork_count, playing, class_json, _ = rows[0]
         packed, log = self.database.read(
-            "SELECT session, log FROM beginnings WHERE digest = ?", beginning
+            "SELECT session, log FROM beginnings WHERE digest = ?", initial_digest
         )[0]
-        session = unpacked(packed)
+        session = decompress_json(packed)
         saved = [
             {
                 "id": name,
-                "name": called,
+                "name": title,
                 **({} if parent is None else {"parent": parent, "at": at}),
                 "log": self._log_of(room_id, name),
                 "events": events,
             }
-            for name, called, parent, at, events in self.database.read(
+            for name, title, parent, at, events in self.database.read(
                 "SELECT id, name, parent, at, events FROM branches WHERE room = ? ORDER BY place",
                 room_id,
             )
@@ -223,19 +225,21 @@ class RoomsOnDisk:
         branches: dict[str, Branch] = {}
         known: list[Line] = []
         if log is not None:
-            shared = self._shared(session, beginning, served)
+            shared = self._shared_lesson_start(session, initial_digest, lesson_library)
             if shared is not None:
                 session, branches["main"] = shared.session, shared.branch
                 shared.branch.name = saved[0]["name"]
                 known = [shared.branch.line()]
                 saved = saved[1:]
             else:
-                saved[0]["log"] = unpacked(log)
-        later = {each["id"]: each["events"] - self._limits.events_sent_whole for each in saved}
-        follow = collecting(branches, self._limits, later)
+                saved[0]["log"] = decompress_json(log)
+        lazy_counts = {
+            each["id"]: each["events"] - self._limits.events_sent_whole for each in saved
+        }
+        follow = branch_collector(branches, self._limits, lazy_counts)
         work = redo(
             {"cluster": session["cluster"], "branches": saved},
-            max_events=self._limits.events_at_once,
+            max_events=self._limits.events_per_command,
             follow=follow,
             known=known,
         )
@@ -249,34 +253,36 @@ class RoomsOnDisk:
         for branch in branches.values():
             branch.collect()  # The replay may have fewer events than were saved.
         if differs:
-            _log.error("it goes differently by now on %s", ", ".join(differs), extra=about(room_id))
+            _log.error(
+                "it goes differently by now on %s", ", ".join(differs), extra=room_extra(room_id)
+            )
         first, *others = branches.values()
         first.lesson = log is not None
         start = RoomStart(session, first, tuple(others), active if active in branches else None)
         classroom = Classroom(
-            self._limits, {**json.loads(told_class), "code": code}, self._questions(room_id)
+            self._limits, {**json.loads(class_json), "code": code}, self._questions(room_id)
         )
-        return KeptRoom(room_id, key, start, classroom, made, json.loads(playing))
+        return StoredRoom(room_id, key, start, classroom, fork_count, json.loads(playing))
 
-    def taken_up(self, room: Room) -> None:
+    def mark_loaded(self, room: Room) -> None:
         """Start tracking changes for a room that has just been loaded, treating its current state
         as saved.
         """
-        written = self._written[room.id] = Written()
-        changes = Changes(room, written)
-        changes.done()
+        saved_state = self._saved[room.id] = SavedState()
+        changes = Changes(room, saved_state)
+        changes.mark_saved()
 
-    def _shared(
-        self, session: dict[str, Any], beginning: str, served: ServedLessons
+    def _shared_lesson_start(
+        self, session: dict[str, Any], initial_digest: str, lesson_library: LessonLibrary
     ) -> RoomStart | None:
         """Return the library lesson's shared initial state if it is identical to the room's, and
         None otherwise.
         """
         lesson = session.get("lesson")
-        if not lesson or lesson["id"] not in [each.id for each in served.lessons()]:
+        if not lesson or lesson["id"] not in [each.id for each in lesson_library.lessons()]:
             return None
-        start = served.start(lesson["id"])
-        return start if self._digest(start.session, start.branch) == beginning else None
+        start = lesson_library.start(lesson["id"])
+        return start if self._digest(start.session, start.branch) == initial_digest else None
 
     def _log_of(self, room_id: str, branch: str) -> list[dict[str, Any]]:
         rows = self.database.read(
@@ -292,26 +298,26 @@ class RoomsOnDisk:
             votes = self.database.read(
                 "SELECT who, choice FROM answers WHERE room = ? AND question = ?", room_id, number
             )
-            told = json.loads(asked)
-            found.append(Question(number, told["asked"], told["open"], dict(votes)))
+            stored = json.loads(asked)
+            found.append(Question(number, stored["asked"], stored["open"], dict(votes)))
         return Questions(found)
 
 
-def _beginning(session: dict[str, Any], first: Branch) -> tuple[bytes, bytes | None]:
+def _serialize_initial_state(session: dict[str, Any], first: Branch) -> tuple[bytes, bytes | None]:
     """Serialize a room's initial state as JSON: the session description and, for a lesson, its
     command log.
     """
-    told = json.dumps(session, separators=(",", ":")).encode()
+    session_json = json.dumps(session, separators=(",", ":")).encode()
     log = json.dumps(first.simulation.command_log).encode() if first.lesson else None
-    return told, log
+    return session_json, log
 
 
-def packed_beginning(session: dict[str, Any], first: Branch) -> tuple[bytes, bytes | None]:
+def compress_initial_state(session: dict[str, Any], first: Branch) -> tuple[bytes, bytes | None]:
     """Return a room's session description and lesson command log as compressed JSON, ready to
     store.
     """
-    told, log = _beginning(session, first)
-    return zlib.compress(told, 6), log and zlib.compress(log, 6)
+    session_json, log = _serialize_initial_state(session, first)
+    return zlib.compress(session_json, 6), log and zlib.compress(log, 6)
 
 
 def write_rows(connection: sqlite3.Connection, rows: Iterable[Sequence[Any]]) -> None:
@@ -320,6 +326,6 @@ def write_rows(connection: sqlite3.Connection, rows: Iterable[Sequence[Any]]) ->
         connection.execute(ROWS[name], values)
 
 
-def unpacked(packed: bytes) -> Any:
+def decompress_json(packed: bytes) -> Any:
     """Decompress and parse zlib-compressed JSON."""
     return json.loads(zlib.decompress(packed))

@@ -41,7 +41,7 @@ class FramePacker:
         simulation.run_to(simulation.now_us + 260_000)
         events = simulation.events
         texts = [encode_event(event, lambda seq: events[seq - 1]) for event in events]
-        return _json(short(map(json.loads, texts)))[-WINDOW:]
+        return _json(delta_encode(map(json.loads, texts)))[-WINDOW:]
 
     @cached_property
     def id(self) -> str:
@@ -51,21 +51,21 @@ class FramePacker:
     def pack(self, frame: dict[str, Any]) -> bytes:
         """Compress a frame and prefix it with the dictionary id."""
         events = frame["events"]
-        told = {
+        payload = {
             **frame,
-            "events": short(events.decode() if isinstance(events, Encoded) else events),
+            "events": delta_encode(events.decode() if isinstance(events, Encoded) else events),
         }
         packer = zlib.compressobj(6, zlib.DEFLATED, -zlib.MAX_WBITS, 8, zdict=self.dictionary)
-        return bytes.fromhex(self.id) + packer.compress(_json(told)) + packer.flush()
+        return bytes.fromhex(self.id) + packer.compress(_json(payload)) + packer.flush()
 
 
-def short(events: Iterable[dict[str, Any]]) -> list[list[Any]]:
+def delta_encode(events: Iterable[dict[str, Any]]) -> list[list[Any]]:
     """Delta-encode events as positional lists, which compress well.
 
     Each list is [µs since the previous event, kind, node, events since the cause, data, changes,
     narration]. Sequence numbers are implied by the frame.
     """
-    told = []
+    encoded = []
     time = 0
     for event in events:
         cause = event["cause"]
@@ -78,27 +78,29 @@ def short(events: Iterable[dict[str, Any]]) -> list[list[Any]]:
             event["changes"],
         ]
         time = event["time"]
-        told.append([*parts, event["say"]] if "say" in event else parts)
-    return told
+        encoded.append([*parts, event["say"]] if "say" in event else parts)
+    return encoded
 
 
-def whole(events: Iterable[list[Any]], first: int) -> list[dict[str, Any]]:
+def delta_decode(events: Iterable[list[Any]], first: int) -> list[dict[str, Any]]:
     """Expand delta-encoded events back into dicts, numbering them from `first`."""
-    told = []
+    decoded = []
     time = 0
     for seq, (since, kind, node, back, data, changes, *say) in enumerate(events, first):
         time += since
         cause = None if back is None else seq - back
         event = {"seq": seq, "time": time, "kind": kind, "node": node, "cause": cause}
-        told.append({**event, "data": data, "changes": changes, **({"say": say[0]} if say else {})})
-    return told
+        decoded.append(
+            {**event, "data": data, "changes": changes, **({"say": say[0]} if say else {})}
+        )
+    return decoded
 
 
 def unpack(packed: bytes, dictionary: bytes) -> dict[str, Any]:
     """Decompress a frame produced by `FramePacker.pack`."""
     text = zlib.decompressobj(-zlib.MAX_WBITS, zdict=dictionary).decompress(packed[ID_BYTES:])
     frame = dict(json.loads(text))
-    return {**frame, "events": whole(frame["events"], frame["first"])}
+    return {**frame, "events": delta_decode(frame["events"], frame["first"])}
 
 
 def _json(value: object) -> bytes:

@@ -13,7 +13,7 @@ from typing import Any, Literal
 
 from raftviz.engine.core.commands import COMMANDS
 from raftviz.errors import Part, meant, shown
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.validation import (
     Problem,
@@ -21,24 +21,24 @@ from raftviz.validation import (
     any_fields,
     choice,
     exactly,
+    expected_text,
     fields,
     find_problem,
     flag,
+    integer,
     list_of,
     long_text,
     number,
     text,
-    wanted,
-    whole,
 )
 
 PROTOCOL = 1
 """Wire protocol version. A browser with a different version is asked to reload."""
 
-SLOWEST, FASTEST = 0.01, 10.0
+MIN_RATE, MAX_RATE = 0.01, 10.0
 """Playback rate limits, in virtual seconds per real second."""
 
-LONGEST_DRAFT = 60_000
+MAX_DRAFT_CHARACTERS = 60_000
 """Maximum length of a draft lesson, in characters."""
 
 
@@ -213,7 +213,7 @@ class Show:
 class Allow:
     """Request to set the commands that students may run. An empty tuple revokes them all."""
 
-    acts: tuple[str, ...]
+    commands: tuple[str, ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -241,9 +241,9 @@ class Close:
 
 @dataclass(frozen=True, slots=True)
 class Results:
-    """Request for all poll results as CSV. `heads` are the column headings."""
+    """Request for all poll results as CSV. `headings` are the column headings."""
 
-    heads: tuple[str, ...]
+    headings: tuple[str, ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -294,20 +294,20 @@ Request = (
     | Dismiss
     | Delete
 )
-Teaching = Teach | Show | Allow | Ask | Reply | Close | Invite | Dismiss
+ClassRequest = Teach | Show | Allow | Ask | Reply | Close | Invite | Dismiss
 """Requests that change a room's classroom state."""
-Steering = Do | Play | Pause | Fork | SwitchBranch | Rename | Drop | Teaching
+ControlRequest = Do | Play | Pause | Fork | SwitchBranch | Rename | Drop | ClassRequest
 """Requests that change a room and therefore go through its queue."""
 
 
 _BRANCH = text(Part("message.branch"))
-_SEQ = whole(0, words=Part("message.seq"))
-_HAVE = whole(0, words=Part("message.have"))
-_POINT = fields({"branch": _BRANCH, "seq": _SEQ}, words=Part("message.point"))
-_COMMAND = any_fields(Part("message.command"), most=1)
+_SEQ = integer(0, expected=Part("message.seq"))
+_HAVE = integer(0, expected=Part("message.have"))
+_POINT = fields({"branch": _BRANCH, "seq": _SEQ}, expected=Part("message.point"))
+_COMMAND = any_fields(Part("message.command"), max_fields=1)
 _LANGUAGE = text(Part("message.language"), 40)
-_NUMBER = whole(0, words=Part("message.number"))
-_ASKED = fields(
+_NUMBER = integer(0, expected=Part("message.number"))
+_QUESTION = fields(
     {
         "text": text(Part("message.question"), 500),
         "choices": list_of(text(Part("message.choice"), 300), 2, 12),
@@ -316,8 +316,8 @@ _ASKED = fields(
 )
 
 
-def _anything(words: str) -> Schema:
-    return any_fields(words, least=0, most=100_000)
+def _anything(description: str) -> Schema:
+    return any_fields(description, min_fields=0, max_fields=100_000)
 
 
 @dataclass(frozen=True, slots=True)
@@ -326,9 +326,9 @@ class MessageKind:
     cost.
     """
 
-    shape: Schema
+    schema: Schema
     request: Callable[[Mapping[str, Any]], Request]
-    who: Literal["anyone", "presenter", "owner"]
+    required_role: Literal["anyone", "presenter", "owner"]
     """Required role. Helpers may send "presenter" messages, but not "owner" messages."""
     cost: float
 
@@ -345,68 +345,68 @@ _OPEN = fields(
         "frames": flag(),
         "session": _anything(Part("message.session")),
         "deflated": long_text(Part("message.session"), Limits().message_bytes),
-        "draft": long_text(Part("message.draft"), LONGEST_DRAFT),
+        "draft": long_text(Part("message.draft"), MAX_DRAFT_CHARACTERS),
     },
 )
 
 
-def _open(given: Mapping[str, Any]) -> Open:
-    made_of = ("lesson", "sandbox", "session", "deflated", "draft")
-    if "room" not in given and sum(name in given for name in made_of) != 1:
-        raise Refusal(Code.BAD_REQUEST, kind="message.open", where="open")
+def _open(data: Mapping[str, Any]) -> Open:
+    sources = ("lesson", "sandbox", "session", "deflated", "draft")
+    if "room" not in data and sum(name in data for name in sources) != 1:
+        raise RequestError(ErrorCode.BAD_REQUEST, kind="message.open", where="open")
     return Open(
-        room=given.get("room"),
-        token=given.get("token"),
-        lesson=given.get("lesson"),
-        sandbox=given.get("sandbox"),
-        have=_point(given.get("have")),
-        packed=given.get("packed", False),
-        frames=given.get("frames", False),
-        session=given.get("session"),
-        deflated=given.get("deflated"),
-        draft=given.get("draft"),
+        room=data.get("room"),
+        token=data.get("token"),
+        lesson=data.get("lesson"),
+        sandbox=data.get("sandbox"),
+        have=_point(data.get("have")),
+        packed=data.get("packed", False),
+        frames=data.get("frames", False),
+        session=data.get("session"),
+        deflated=data.get("deflated"),
+        draft=data.get("draft"),
     )
 
 
-def _point(given: Mapping[str, Any] | None) -> HistoryPoint | None:
-    return None if given is None else HistoryPoint(**given)
+def _point(data: Mapping[str, Any] | None) -> HistoryPoint | None:
+    return None if data is None else HistoryPoint(**data)
 
 
-CATALOGUE: dict[str, MessageKind] = {
+MESSAGE_KINDS: dict[str, MessageKind] = {
     "open": MessageKind(_OPEN, _open, "anyone", 4.0),
     "do": MessageKind(
         fields({"command": _COMMAND}, {"at": _POINT}),
-        lambda given: Do(given["command"], _point(given.get("at"))),
+        lambda data: Do(data["command"], _point(data.get("at"))),
         "presenter",
         1.0,
     ),
     "play": MessageKind(
-        fields({}, {"rate": number(SLOWEST, FASTEST, "message.rate"), "beside": flag()}),
-        lambda given: Play(
-            float(given["rate"]) if "rate" in given else None, given.get("beside", False)
+        fields({}, {"rate": number(MIN_RATE, MAX_RATE, "message.rate"), "beside": flag()}),
+        lambda data: Play(
+            float(data["rate"]) if "rate" in data else None, data.get("beside", False)
         ),
         "presenter",
         1.0,
     ),
     "pause": MessageKind(fields({}), lambda _: Pause(), "presenter", 1.0),
     "fork": MessageKind(
-        fields({"at": _POINT}), lambda given: Fork(HistoryPoint(**given["at"])), "presenter", 2.0
+        fields({"at": _POINT}), lambda data: Fork(HistoryPoint(**data["at"])), "presenter", 2.0
     ),
     "branch": MessageKind(
         fields({"id": _BRANCH}, {"have": _HAVE}),
-        lambda given: SwitchBranch(given["id"], given.get("have", 0)),
+        lambda data: SwitchBranch(data["id"], data.get("have", 0)),
         "presenter",
         2.0,
     ),
     "resync": MessageKind(
-        fields({"branch": _BRANCH, "have": _HAVE}), lambda given: Resync(**given), "anyone", 2.0
+        fields({"branch": _BRANCH, "have": _HAVE}), lambda data: Resync(**data), "anyone", 2.0
     ),
     "earlier": MessageKind(
-        fields({"branch": _BRANCH, "before": _HAVE}), lambda given: Earlier(**given), "anyone", 4.0
+        fields({"branch": _BRANCH, "before": _HAVE}), lambda data: Earlier(**data), "anyone", 4.0
     ),
     "save": MessageKind(
         fields({}, {"moment": _POINT}),
-        lambda given: Save(_point(given.get("moment"))),
+        lambda data: Save(_point(data.get("moment"))),
         "anyone",
         3.0,
     ),
@@ -415,51 +415,49 @@ CATALOGUE: dict[str, MessageKind] = {
             {"branch": _BRANCH},
             {"title": text(Part("message.title", most=120), 120), "lang": _LANGUAGE},
         ),
-        lambda given: Record(given["branch"], given.get("title", ""), given.get("lang", "en")),
+        lambda data: Record(data["branch"], data.get("title", ""), data.get("lang", "en")),
         "anyone",
         10.0,
     ),
-    "notes": MessageKind(
-        fields({"language": _LANGUAGE}), lambda given: Notes(**given), "owner", 2.0
-    ),
+    "notes": MessageKind(fields({"language": _LANGUAGE}), lambda data: Notes(**data), "owner", 2.0),
     "rename": MessageKind(
         fields({"branch": _BRANCH, "name": text(Part("message.name", most=60), 60)}),
-        lambda given: Rename(**given),
+        lambda data: Rename(**data),
         "presenter",
         1.0,
     ),
-    "drop": MessageKind(fields({"branch": _BRANCH}), lambda given: Drop(**given), "presenter", 2.0),
+    "drop": MessageKind(fields({"branch": _BRANCH}), lambda data: Drop(**data), "presenter", 2.0),
     "copy": MessageKind(
-        fields({"at": _POINT}), lambda given: Copy(HistoryPoint(**given["at"])), "anyone", 4.0
+        fields({"at": _POINT}), lambda data: Copy(HistoryPoint(**data["at"])), "anyone", 4.0
     ),
-    "teach": MessageKind(fields({"on": flag()}), lambda given: Teach(**given), "presenter", 2.0),
+    "teach": MessageKind(fields({"on": flag()}), lambda data: Teach(**data), "presenter", 2.0),
     "show": MessageKind(
-        fields({"place": any_fields(Part("message.place"), least=0, most=40)}),
-        lambda given: Show(**given),
+        fields({"place": any_fields(Part("message.place"), min_fields=0, max_fields=40)}),
+        lambda data: Show(**data),
         "presenter",
         0.5,
     ),
     "allow": MessageKind(
         fields({"acts": list_of(choice(*COMMANDS), 0, len(COMMANDS))}),
-        lambda given: Allow(tuple(given["acts"])),
+        lambda data: Allow(tuple(data["acts"])),
         "presenter",
         1.0,
     ),
     "ask": MessageKind(
-        fields({"question": _ASKED}), lambda given: Ask(given["question"]), "presenter", 2.0
+        fields({"question": _QUESTION}), lambda data: Ask(data["question"]), "presenter", 2.0
     ),
     "reply": MessageKind(
         fields({"question": _NUMBER, "choice": _NUMBER}),
-        lambda given: Reply(**given),
+        lambda data: Reply(**data),
         "anyone",
         2.0,
     ),
     "close": MessageKind(
-        fields({"question": _NUMBER}), lambda given: Close(**given), "presenter", 1.0
+        fields({"question": _NUMBER}), lambda data: Close(**data), "presenter", 1.0
     ),
     "results": MessageKind(
         fields({"heads": list_of(text(Part("message.head"), 60), 5, 5)}),
-        lambda given: Results(tuple(given["heads"])),
+        lambda data: Results(tuple(data["heads"])),
         "presenter",
         2.0,
     ),
@@ -471,12 +469,12 @@ CATALOGUE: dict[str, MessageKind] = {
             {"branch": _BRANCH, "rules": text(Part("message.rules"), 40)},
             {"have": _HAVE, "upto": _HAVE},
         ),
-        lambda given: Compare(**given),
+        lambda data: Compare(**data),
         "anyone",
         4.0,
     ),
     "why": MessageKind(
-        fields({"branch": _BRANCH, "seq": _SEQ}), lambda given: Why(**given), "anyone", 4.0
+        fields({"branch": _BRANCH, "seq": _SEQ}), lambda data: Why(**data), "anyone", 4.0
     ),
 }
 
@@ -485,56 +483,66 @@ def parse(name: str, arguments: tuple[Any, ...]) -> Request:
     """Validate the message `name` and its arguments, and return the request object. Raises
     RequestError.
     """
-    kind = CATALOGUE.get(name)
+    kind = MESSAGE_KINDS.get(name)
     if kind is None:
-        raise Refusal(Code.BAD_REQUEST, kind="message", name=shown(name), **meant(name, CATALOGUE))
+        raise RequestError(
+            ErrorCode.BAD_REQUEST, kind="message", name=shown(name), **meant(name, MESSAGE_KINDS)
+        )
     if len(arguments) > 1:
-        raise Refusal(Code.BAD_REQUEST, kind="message.values", where=name, count=len(arguments))
-    given = arguments[0] if arguments and arguments[0] is not None else {}
-    return kind.request(read(name, given, kind.shape))
+        raise RequestError(
+            ErrorCode.BAD_REQUEST, kind="message.values", where=name, count=len(arguments)
+        )
+    data = arguments[0] if arguments and arguments[0] is not None else {}
+    return kind.request(validate_fields(name, data, kind.schema))
 
 
-def read(name: str, given: Any, shape: Schema) -> dict[str, Any]:
+def validate_fields(name: str, data: Any, schema: Schema) -> dict[str, Any]:
     """Validate a message's fields against a schema, and return them without null values.
 
     Raises RequestError for the first invalid field.
     """
-    if not isinstance(given, dict):
-        kind = Part(f"message.{_type(given)}")
-        raise Refusal(Code.BAD_REQUEST, kind="message.shape", where=name, what=kind)
-    fields_given = {field: value for field, value in given.items() if value is not None}
-    problem = find_problem(fields_given, shape)
+    if not isinstance(data, dict):
+        kind = Part(f"message.{_type_name(data)}")
+        raise RequestError(ErrorCode.BAD_REQUEST, kind="message.shape", where=name, what=kind)
+    present = {field: value for field, value in data.items() if value is not None}
+    problem = find_problem(present, schema)
     if problem is None:
-        return fields_given
-    raise _wrong(name, fields_given, shape, problem)
+        return present
+    raise _validation_error(name, present, schema, problem)
 
 
-def _wrong(name: str, given: dict[str, Any], shape: Schema, problem: Problem) -> Refusal:
+def _validation_error(
+    name: str, data: dict[str, Any], schema: Schema, problem: Problem
+) -> RequestError:
     """Return the error for a validation problem, attributed to the message's top-level field."""
-    field = problem.facts["key"] if problem.kind == "missing" else str(problem.path[0])
-    known = shape["properties"]
+    field = problem.params["key"] if problem.kind == "missing" else str(problem.path[0])
+    known = schema["properties"]
     if field not in known:
-        return Refusal(
-            Code.BAD_REQUEST,
+        return RequestError(
+            ErrorCode.BAD_REQUEST,
             kind="message.field",
             where=name,
             name=shown(field),
             **meant(field, known),
         )
-    where, value = f"{name}.{field}", given.get(field)
+    where, value = f"{name}.{field}", data.get(field)
     # the wire version, not the consensus protocol
     if field == "protocol" and "const" in known[field]:
         ours = str(PROTOCOL)
-        return Refusal(
-            Code.BAD_REQUEST, kind="version", where=where, theirs=shown(value), ours=ours
+        return RequestError(
+            ErrorCode.BAD_REQUEST, kind="version", where=where, theirs=shown(value), ours=ours
         )
-    kind = "message.value" if field in given else "message.missing"
-    return Refusal(
-        Code.BAD_REQUEST, kind=kind, where=where, value=shown(value), wanted=wanted(known[field])
+    kind = "message.value" if field in data else "message.missing"
+    return RequestError(
+        ErrorCode.BAD_REQUEST,
+        kind=kind,
+        where=where,
+        value=shown(value),
+        wanted=expected_text(known[field]),
     )
 
 
-def _type(value: Any) -> str:
+def _type_name(value: Any) -> str:
     """Return the catalog name for a value's type, for use in an error message."""
     names = {bool: "flag", int: "number", float: "number", str: "text", list: "list"}
     return names.get(type(value), "binary")

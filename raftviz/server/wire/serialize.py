@@ -18,16 +18,16 @@ from raftviz.engine.core.events import Event
 from raftviz.lessons import Failure, Lesson, Run, StepResult, template
 from raftviz.lessons.model import Screen
 from raftviz.narrate import say, wire
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import ErrorCode, RequestError
 
-_MARK = secrets.token_hex(16)
+_PLACEHOLDER = secrets.token_hex(16)
 """Unguessable placeholder for pre-encoded arrays while the surrounding message is encoded."""
 
 
-WORTH_PACKING = 8 * 1024
+MIN_PACK_CHARACTERS = 8 * 1024
 """Responses are compressed if their events have at least this many characters."""
 
-_FAST_FROM = 1024 * 1024
+_FAST_PACK_CHARACTERS = 1024 * 1024
 """Above this many characters, compression favors speed over size."""
 
 
@@ -51,7 +51,7 @@ class Encoded:
         return list(json.loads(self.text()))
 
 
-def written_bytes(value: object) -> int:
+def json_size(value: object) -> int:
     """Return the size in bytes of a value as compact UTF-8 JSON, plus one for a list separator."""
     text = json.dumps(value, ensure_ascii=False, separators=(",", ":"))
     return len(text.encode("utf-8", "backslashreplace")) + 1
@@ -63,12 +63,12 @@ def wire_event(event: Event, lookup: Callable[[int], Event]) -> dict[str, Any]:
 
     `lookup` returns an event by sequence number, so that the narrator can inspect causes.
     """
-    told = event.to_json()
-    told["changes"] = [[path, new] for path, _, new in told["changes"]]
+    payload = event.to_json()
+    payload["changes"] = [[path, new] for path, _, new in payload["changes"]]
     sentence = say(event, lookup)
     if sentence is not None:
-        told["say"] = wire(sentence)
-    return told
+        payload["say"] = wire(sentence)
+    return payload
 
 
 def encode_event(event: Event, lookup: Callable[[int], Event]) -> str:
@@ -89,55 +89,57 @@ class Json:
         def set_aside(part: Any) -> str:
             if isinstance(part, Encoded):
                 encoded.append(part)
-                return f"{_MARK}{len(encoded)}"
+                return f"{_PLACEHOLDER}{len(encoded)}"
             raise TypeError(f"{type(part).__name__} does not go over the wire")
 
         text = json.dumps(value, default=set_aside, allow_nan=False, **options)
         for number, part in enumerate(encoded, start=1):
-            text = text.replace(f'"{_MARK}{number}"', part.text(), 1)
+            text = text.replace(f'"{_PLACEHOLDER}{number}"', part.text(), 1)
         return text
 
     @staticmethod
     def loads(text: str | bytes, **options: Any) -> Any:
         """Decode JSON. Raises ValueError for NaN and infinities."""
-        return json.loads(text, parse_constant=_refuse_constant, **options)
+        return json.loads(text, parse_constant=_reject_constant, **options)
 
 
-def pack(answer: dict[str, Any]) -> dict[str, Any]:
+def pack(response: dict[str, Any]) -> dict[str, Any]:
     """Compress a response with many events into `{"ok": True, "packed": text}`. Return others
     unchanged.
 
     `text` is the response as base64-encoded, zlib-compressed JSON. WebSocket compression is
     disabled because it would let clients send decompression bombs.
     """
-    events = answer.get("events")
-    if not isinstance(events, Encoded) or sum(map(len, events.items)) < WORTH_PACKING:
-        return answer
-    text = Json.dumps(answer, separators=(",", ":")).encode()
-    packed = zlib.compress(text, 1 if len(text) > _FAST_FROM else 6)
+    events = response.get("events")
+    if not isinstance(events, Encoded) or sum(map(len, events.items)) < MIN_PACK_CHARACTERS:
+        return response
+    text = Json.dumps(response, separators=(",", ":")).encode()
+    packed = zlib.compress(text, 1 if len(text) > _FAST_PACK_CHARACTERS else 6)
     return {"ok": True, "packed": base64.b64encode(packed).decode("ascii")}
 
 
-def inflated(text: str, most: int) -> Any:
+def inflate_json(text: str, max_bytes: int) -> Any:
     """Decode base64-encoded, zlib-compressed JSON.
 
-    Raises RequestError if the data is corrupt or expands to more than `most` bytes.
+    Raises RequestError if the data is corrupt or expands to more than `max_bytes` bytes.
     """
     try:
         unpacker = zlib.decompressobj()
-        whole = unpacker.decompress(base64.b64decode(text, validate=True), most)
+        data = unpacker.decompress(base64.b64decode(text, validate=True), max_bytes)
         if unpacker.unconsumed_tail:
-            raise Refusal(Code.LIMIT, kind="session.inflated", where="session", most=most)
-        return Json.loads(whole)
+            raise RequestError(
+                ErrorCode.LIMIT, kind="session.inflated", where="session", most=max_bytes
+            )
+        return Json.loads(data)
     except (ValueError, zlib.error):
-        raise Refusal(Code.BAD_REQUEST, kind="session.damaged", where="session") from None
+        raise RequestError(ErrorCode.BAD_REQUEST, kind="session.damaged", where="session") from None
 
 
-def _refuse_constant(name: str) -> Any:
+def _reject_constant(name: str) -> Any:
     raise ValueError(f"{name} is not JSON")
 
 
-def ends(lesson: Lesson) -> dict[str, str]:
+def closing_texts(lesson: Lesson) -> dict[str, str]:
     """Return a lesson's closing texts as HTML: the recap and the suggestions to try."""
     return {
         "recap": template.html(lesson.recap),
@@ -203,7 +205,7 @@ def wire_failure(failure: Failure) -> dict[str, Any]:
 
 def _screen(screen: Screen) -> dict[str, Any]:
     """Serialize a step's display settings, omitting those that are unset."""
-    wishes: dict[str, Any] = {
+    settings: dict[str, Any] = {
         "shows": None if screen.shows is None else list(screen.shows),
         "hides": list(screen.hides) or None,
         "focus": screen.focus,
@@ -211,7 +213,7 @@ def _screen(screen: Screen) -> dict[str, Any]:
         "mark": list(screen.mark) or None,
         "beside": screen.beside,
     }
-    return {name: wish for name, wish in wishes.items() if wish is not None}
+    return {name: value for name, value in settings.items() if value is not None}
 
 
 def outcome(run: Run, step: int) -> dict[str, Any] | None:
@@ -232,5 +234,5 @@ def outcome(run: Run, step: int) -> dict[str, Any] | None:
     def lookup(seq: int) -> Event:
         return events[seq - 1]
 
-    told = [encode_event(event, lookup) for event in events[start:]]
-    return {"events": Encoded(told), "now": fork.now_us}
+    encoded = [encode_event(event, lookup) for event in events[start:]]
+    return {"events": Encoded(encoded), "now": fork.now_us}

@@ -13,19 +13,19 @@ from raftviz.protocols.waits import Situation, Wait
 from raftviz.zab.node import ZabNode
 from raftviz.zab.state import NodeState
 from raftviz.zab.waiting import clients, history, leaders
-from raftviz.zab.waiting.cluster_view import Picture
+from raftviz.zab.waiting.cluster_view import ClusterView
 
 
 def waits(resume: Callable[[NodeId, NodeState], ZabNode], situation: Situation) -> Iterator[Wait]:
     """Yield everything that is blocked in a ZAB cluster. `resume` creates a node from a state."""
-    picture = Picture(resume, situation)
-    nobody = leaders.outlook(picture) if picture.leader is None else None
+    cluster = ClusterView(resume, situation)
+    no_leader = leaders.explain_no_leader(cluster) if cluster.leader is None else None
     parts = (
-        (leaders.of_the_cluster(picture, nobody),),
-        clients.of_clients(picture, nobody),
-        leaders.of_servers(picture, nobody),
-        history.of_servers(picture, nobody),
+        (leaders.cluster_wait(cluster, no_leader),),
+        clients.client_waits(cluster, no_leader),
+        leaders.node_waits(cluster, no_leader),
+        history.transaction_waits(cluster, no_leader),
     )
     for each in (wait for part in parts for wait in part):
-        ways = (*each.reason.ways, picture.rescue()) if each.reason.ways else ()
+        ways = (*each.reason.ways, cluster.last_resort_commands()) if each.reason.ways else ()
         yield replace(each, reason=replace(each.reason, ways=ways))

@@ -5,23 +5,27 @@ from __future__ import annotations
 from collections.abc import Callable, Collection
 
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import Connections, beat, lacking
-from raftviz.protocols.waits import Count, Said, Situation, Way
+from raftviz.protocols.connections import Connections, heartbeat_command, missing_members
+from raftviz.protocols.waits import CommandSequence, Situation, Tally, WaitPhrase
 from raftviz.zab.history import Index
 from raftviz.zab.node import ZabNode
 from raftviz.zab.state import NodeState, Phase, Role
 
 
-class Picture(Connections):
+class ClusterView(Connections):
     """A `Situation` with a ZAB node for each state, and the queries that all diagnoses share."""
 
     def __init__(
         self, resume: Callable[[NodeId, NodeState], ZabNode], situation: Situation
     ) -> None:
         super().__init__(situation)
-        self.nodes = {server: resume(server, state) for server, state in situation.states.items()}
+        self.nodes = {
+            node_id: resume(node_id, state) for node_id, state in situation.states.items()
+        }
         up = [node for node in self.nodes.values() if self.is_up(node.id)]
-        self.leader = max((node for node in up if leads(node.state)), key=epoch_of, default=None)
+        self.leader = max(
+            (node for node in up if is_leader(node.state)), key=epoch_of, default=None
+        )
         """The leader with the latest epoch among the nodes that are up, or None."""
         self.elected = next((node for node in up if node.state.leadership is not None), None)
         """A node that has won a majority of votes, or None. Used while there is no leader."""
@@ -33,62 +37,83 @@ class Picture(Connections):
         follows.
         """
         vote = node.state.search.vote
-        own = node if leads(node.state) or vote is None else self.nodes[vote.node]
+        own = node if is_leader(node.state) or vote is None else self.nodes[vote.node]
         leader = self.leader
-        if leader is None or not (leads(own.state) and self.is_up(own.id)):
+        if leader is None or not (is_leader(own.state) and self.is_up(own.id)):
             return leader
         return own if epoch_of(own) == epoch_of(leader) else leader
 
-    def refusal(self, asker: NodeId, peer: NodeId) -> str:
-        """Return "zab.epoch" if `peer` accepted a later epoch than `asker`'s, else "silent"."""
+    def rejection_reason(self, sender_id: NodeId, peer: NodeId) -> str:
+        """Return "zab.epoch" if `peer` accepted a later epoch than `sender_id`'s, else "silent"."""
         accepted = self.nodes[peer].state.persistent.accepted_epoch
-        asking = self.nodes[asker].state
-        has_epoch = asking.leadership is not None and asking.search.phase is not Phase.DISCOVERY
-        return "zab.epoch" if has_epoch and accepted > epoch_of(self.nodes[asker]) else "silent"
+        sender_state = self.nodes[sender_id].state
+        has_epoch = (
+            sender_state.leadership is not None and sender_state.search.phase is not Phase.DISCOVERY
+        )
+        return "zab.epoch" if has_epoch and accepted > epoch_of(self.nodes[sender_id]) else "silent"
 
-    def between(self, server: NodeId) -> tuple[Said, ...]:
+    def explain_unreachable(self, node_id: NodeId) -> tuple[WaitPhrase, ...]:
         """Return phrases that explain which peers a node cannot reach, and why.
 
         If the node itself is stalled, they list all stalled nodes.
         """
-        if server in self.situation.still:
-            return self.obstacles("", self.situation.still)
-        return self.obstacles(server, [peer for peer in self.nodes if self.repairs(server, peer)])
+        if node_id in self.situation.still:
+            return self.explain_obstacles("", self.situation.still)
+        return self.explain_obstacles(
+            node_id, [peer for peer in self.nodes if self.reconnect_commands(node_id, peer)]
+        )
 
-    def awaited(self, leader: NodeId, peers: Collection[NodeId]) -> tuple[Said, ...]:
+    def explain_awaited(self, leader: NodeId, peers: Collection[NodeId]) -> tuple[WaitPhrase, ...]:
         """Return phrases that explain why the leader is still waiting for each peer.
 
         If some peers need only another heartbeat, also say when it is due.
         """
         others = [peer for peer in peers if peer != leader]
         silent = any(self.obstacle(leader, peer) == "silent" for peer in others)
-        return (*self.obstacles(leader, others), *(self.next_heartbeat(leader) if silent else ()))
+        return (
+            *self.explain_obstacles(leader, others),
+            *(self.explain_next_heartbeat(leader) if silent else ()),
+        )
 
-    def missing(self, server: NodeId, counted: Count) -> tuple[Said, ...]:
+    def explain_missing(self, node_id: NodeId, tally: Tally) -> tuple[WaitPhrase, ...]:
         """Return phrases that explain why a node has not heard from the uncounted members."""
-        return self.obstacles(server, lacking((counted,), "counted"))
+        return self.explain_obstacles(node_id, missing_members((tally,), "counted"))
 
-    def together(self, server: NodeId) -> Way:
+    def majority_commands(self, node_id: NodeId) -> CommandSequence:
         """Return the commands that let a node communicate with a majority."""
-        return self.reunion(server, (count(self.nodes[server], (server,)),), "counted")
+        return self.quorum_commands(
+            node_id, (quorum_tally(self.nodes[node_id], (node_id,)),), "counted"
+        )
 
-    def taught(self, leader: NodeId, peer: NodeId) -> Way:
+    def catch_up_commands(self, leader: NodeId, peer: NodeId) -> CommandSequence:
         """Return the commands that make a leader send a peer its commit index and missing history."""
-        return (*self.repairs(leader, peer), beat(leader), beat(leader))
+        return (
+            *self.reconnect_commands(leader, peer),
+            heartbeat_command(leader),
+            heartbeat_command(leader),
+        )
 
-    def election(self) -> Way:
+    def election_commands(self) -> CommandSequence:
         """Return the commands that make each node in turn start an election."""
-        return tuple({"timeout": server} for server in self.nodes)
+        return tuple({"timeout": node_id} for node_id in self.nodes)
 
-    def rescue(self) -> Way:
+    def last_resort_commands(self) -> CommandSequence:
         """Return last-resort commands that revive all nodes, heal all links and elect a leader."""
-        revivals = (each for server in self.nodes for each in self.revival(server))
-        healed: Way = ({"heal": True},) if self.situation.cuts else ()
-        beats = tuple(beat(server) for server in self.nodes)
-        return (*revivals, *healed, *beats, *self.election(), self.write(), *beats, *beats)
+        revivals = (each for node_id in self.nodes for each in self.revive_commands(node_id))
+        healed: CommandSequence = ({"heal": True},) if self.situation.cuts else ()
+        heartbeats = tuple(heartbeat_command(node_id) for node_id in self.nodes)
+        return (
+            *revivals,
+            *healed,
+            *heartbeats,
+            *self.election_commands(),
+            self.write_command(),
+            *heartbeats,
+            *heartbeats,
+        )
 
 
-def leads(state: NodeState) -> bool:
+def is_leader(state: NodeState) -> bool:
     """Return whether a node considers itself the leader."""
     return state.role is Role.LEADER
 
@@ -98,13 +123,13 @@ def epoch_of(node: ZabNode) -> int:
     return node.state.persistent.current_epoch
 
 
-def knows(node: ZabNode, index: Index) -> bool:
+def knows_committed(node: ZabNode, index: Index) -> bool:
     """Return whether a node knows that all transactions up to `index` are committed."""
     return node.state.volatile.commit_index >= index
 
 
-def count(node: ZabNode, counted: Collection[NodeId]) -> Count:
+def quorum_tally(node: ZabNode, counted: Collection[NodeId]) -> Tally:
     """Return a quorum tally in which the given members are "counted" and the rest are "none"."""
-    return Count(
-        node.needed, {each: "counted" if each in counted else "none" for each in node.members}
+    return Tally(
+        node.quorum_size, {each: "counted" if each in counted else "none" for each in node.members}
     )

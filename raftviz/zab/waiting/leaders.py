@@ -5,165 +5,198 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import beat, has_arrived, have
-from raftviz.protocols.waits import Count, Fact, Reason, Said, Situation, Wait, Way, said
+from raftviz.protocols.connections import all_delivered, count_with_status, heartbeat_command
+from raftviz.protocols.waits import (
+    CommandSequence,
+    PhraseParam,
+    Reason,
+    Situation,
+    Tally,
+    Wait,
+    WaitPhrase,
+    phrase,
+)
 from raftviz.zab.node import ZabNode
 from raftviz.zab.state import Phase
-from raftviz.zab.waiting.cluster_view import Picture, count, epoch_of, knows, leads
+from raftviz.zab.waiting.cluster_view import (
+    ClusterView,
+    epoch_of,
+    is_leader,
+    knows_committed,
+    quorum_tally,
+)
 
 
-def outlook(picture: Picture) -> Reason:
+def explain_no_leader(cluster: ClusterView) -> Reason:
     """Explain, for a cluster without a leader, which node could become one and what that requires."""
-    running = [server for server in picture.nodes if server not in picture.situation.still]
-    best = min(running or picture.nodes, key=lambda each: len(picture.together(each)))
-    together = picture.together(best)
-    ways: tuple[Way, ...] = ((*together, *picture.election()),)
-    if together:
-        members = picture.nodes[best].members
-        told = said("zab.waits.leader.majority", members=members)
-        return Reason((told, *picture.between(best)), ways)
-    if picture.elected is not None:
-        why = _of_the_elected(picture, picture.elected)
+    running = [node_id for node_id in cluster.nodes if node_id not in cluster.situation.still]
+    best = min(running or cluster.nodes, key=lambda each: len(cluster.majority_commands(each)))
+    reconnect = cluster.majority_commands(best)
+    ways: tuple[CommandSequence, ...] = ((*reconnect, *cluster.election_commands()),)
+    if reconnect:
+        members = cluster.nodes[best].members
+        explanation = phrase("zab.waits.leader.majority", members=members)
+        return Reason((explanation, *cluster.explain_unreachable(best)), ways)
+    if cluster.elected is not None:
+        why = _explain_prospective_leader(cluster, cluster.elected)
         return Reason(why.said, ways, why.counts)
-    told = said("zab.waits.leader.timer")
-    return Reason((told, *picture.next_election()), ways)
+    explanation = phrase("zab.waits.leader.timer")
+    return Reason((explanation, *cluster.explain_next_election()), ways)
 
 
-def _of_the_elected(picture: Picture, node: ZabNode) -> Reason:
+def _explain_prospective_leader(cluster: ClusterView, node: ZabNode) -> Reason:
     """Explain which replies a prospective leader still needs after winning the vote."""
     agreed = node.state.search.agreed
-    counted = count(node, agreed)
-    facts: dict[str, Fact] = {
+    tally = quorum_tally(node, agreed)
+    params: dict[str, PhraseParam] = {
         "node": node.id,
-        "have": max(1, have(counted, "counted")),
-        "needed": node.needed,
+        "have": max(1, count_with_status(tally, "counted")),
+        "needed": node.quorum_size,
     }
-    told = said(f"zab.waits.answers.{node.phase.value}", **facts)
-    return Reason((told, *picture.missing(node.id, counted)), (), (counted,))
+    explanation = phrase(f"zab.waits.answers.{node.phase.value}", **params)
+    return Reason((explanation, *cluster.explain_missing(node.id, tally)), (), (tally,))
 
 
-def of_the_cluster(picture: Picture, nobody: Reason | None) -> Wait:
+def cluster_wait(cluster: ClusterView, no_leader: Reason | None) -> Wait:
     """Return the cluster-wide `Wait`: the cluster has no leader, or its leader is blocked or idle."""
-    leader = picture.leader
+    leader = cluster.leader
     if leader is None:
-        assert nobody is not None
-        told = (said("zab.waits.leader"), *nobody.said)
-        return Wait(("cluster",), Reason(told, nobody.ways), _somebody_leads, main=True)
-    facts: dict[str, Fact] = {"node": leader.id, "epoch": epoch_of(leader)}
-    together, still = picture.together(leader.id), picture.still(leader.id)
-    lacking = [peer for peer in leader.peers if picture.repairs(leader.id, peer)]
-    refusing = [peer for peer in leader.peers if picture.obstacle(leader.id, peer) == "zab.epoch"]
-    arriving = not together and picture.is_under_way
-    if still is not None:
-        reason = [said(f"zab.waits.leader.{still}", **facts)]
-    elif len(lacking) + len(refusing) > len(leader.members) - leader.needed:
-        others = picture.obstacles(leader.id, refusing)
-        reason = [said("zab.waits.leader.alone", **facts), *picture.between(leader.id), *others]
+        assert no_leader is not None
+        explanation = (phrase("zab.waits.leader"), *no_leader.said)
+        return Wait(
+            ("cluster",), Reason(explanation, no_leader.ways), _has_running_leader, main=True
+        )
+    params: dict[str, PhraseParam] = {"node": leader.id, "epoch": epoch_of(leader)}
+    reconnect, stalled = cluster.majority_commands(leader.id), cluster.stall_reason(leader.id)
+    unreachable = [peer for peer in leader.peers if cluster.reconnect_commands(leader.id, peer)]
+    rejecting = [peer for peer in leader.peers if cluster.obstacle(leader.id, peer) == "zab.epoch"]
+    arriving = not reconnect and cluster.has_in_flight
+    if stalled is not None:
+        reason = [phrase(f"zab.waits.leader.{stalled}", **params)]
+    elif len(unreachable) + len(rejecting) > len(leader.members) - leader.quorum_size:
+        others = cluster.explain_obstacles(leader.id, rejecting)
+        reason = [
+            phrase("zab.waits.leader.alone", **params),
+            *cluster.explain_unreachable(leader.id),
+            *others,
+        ]
     else:
-        reason = [said("zab.waits.messages" if arriving else "zab.waits.idle", **facts)]
-    index = max(node.state.volatile.commit_index for node in picture.nodes.values())
-    over = has_arrived if arriving else _commits_more(index)
-    ways = ((*together, beat(leader.id)), (*together, picture.write()))
+        reason = [phrase("zab.waits.messages" if arriving else "zab.waits.idle", **params)]
+    index = max(node.state.volatile.commit_index for node in cluster.nodes.values())
+    over = all_delivered if arriving else _commits_past_predicate(index)
+    ways = ((*reconnect, heartbeat_command(leader.id)), (*reconnect, cluster.write_command()))
     return Wait(("cluster",), Reason(tuple(reason), ways), over, main=True)
 
 
-def _somebody_leads(then: Situation) -> bool:
-    return any(leads(state) and each not in then.still for each, state in then.states.items())
+def _has_running_leader(later: Situation) -> bool:
+    return any(is_leader(state) and each not in later.still for each, state in later.states.items())
 
 
-def _commits_more(index: int) -> Callable[[Situation], bool]:
-    return lambda then: any(state.volatile.commit_index > index for state in then.states.values())
+def _commits_past_predicate(index: int) -> Callable[[Situation], bool]:
+    return lambda later: any(state.volatile.commit_index > index for state in later.states.values())
 
 
-def of_servers(picture: Picture, nobody: Reason | None) -> Iterator[Wait]:
+def node_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
     """Yield a `Wait` for each running node."""
-    for server, node in picture.nodes.items():
-        if server not in picture.situation.still:
+    for node_id, node in cluster.nodes.items():
+        if node_id not in cluster.situation.still:
             yield (
-                _under(picture, node)
-                if leads(node.state)
-                else _of_a_follower(picture, node, nobody)
+                _leader_wait(cluster, node)
+                if is_leader(node.state)
+                else _follower_wait(cluster, node, no_leader)
             )
 
 
-def _under(picture: Picture, node: ZabNode) -> Wait:
+def _leader_wait(cluster: ClusterView, node: ZabNode) -> Wait:
     """Return the `Wait` for a leader, which is either idle or superseded by a newer leader."""
-    leader = picture.leader_of(node)
+    leader = cluster.leader_of(node)
     assert leader is not None
-    about = ("node", node.id)
+    topic = ("node", node.id)
     if leader is node:
-        hand = (said("timer.hand"),) if picture.situation.by_hand else ()
-        told = said("zab.waits.leader.idle", node=node.id)
-        return Wait(about, Reason((told, *hand)), lambda _: False)
+        manual = (phrase("timer.hand"),) if cluster.situation.by_hand else ()
+        explanation = phrase("zab.waits.leader.idle", node=node.id)
+        return Wait(topic, Reason((explanation, *manual)), lambda _: False)
     epochs = {"own": epoch_of(node), "epoch": epoch_of(leader)}
-    told = said("zab.waits.leader.old", node=node.id, leader=leader.id, **epochs)
+    explanation = phrase("zab.waits.leader.old", node=node.id, leader=leader.id, **epochs)
     reason = Reason(
-        (told, *picture.awaited(leader.id, [node.id])), (picture.taught(leader.id, node.id),)
+        (explanation, *cluster.explain_awaited(leader.id, [node.id])),
+        (cluster.catch_up_commands(leader.id, node.id),),
     )
-    return Wait(about, reason, lambda then: not leads(then.states[node.id]))
+    return Wait(topic, reason, lambda later: not is_leader(later.states[node.id]))
 
 
-def _of_a_follower(picture: Picture, node: ZabNode, nobody: Reason | None) -> Wait:
+def _follower_wait(cluster: ClusterView, node: ZabNode, no_leader: Reason | None) -> Wait:
     """Return the `Wait` for a node that is not an established leader, according to its phase."""
-    server, leader = node.id, picture.leader_of(node)
-    about = ("node", server)
-    ways: tuple[Way, ...] = nobody.ways if nobody else ()
+    node_id, leader = node.id, cluster.leader_of(node)
+    topic = ("node", node_id)
+    ways: tuple[CommandSequence, ...] = no_leader.ways if no_leader else ()
     if leader is not None:
-        ways = (picture.taught(leader.id, server), ({"timeout": server},))
+        ways = (cluster.catch_up_commands(leader.id, node_id), ({"timeout": node_id},))
     search = node.state.search
-    counts: tuple[Count, ...] = ()
-    told: tuple[Said, ...]
+    counts: tuple[Tally, ...] = ()
+    explanation: tuple[WaitPhrase, ...]
     vote = search.vote.node if search.vote else ""
     if node.state.leadership is not None:
-        why = _of_the_elected(picture, node)
-        return Wait(about, Reason(why.said, ways, why.counts), _has_a_leader(server), main=True)
+        why = _explain_prospective_leader(cluster, node)
+        return Wait(
+            topic, Reason(why.said, ways, why.counts), _has_leader_predicate(node_id), main=True
+        )
     if search.phase is Phase.ELECTION:
-        counted = count(node, search.agreed)
-        facts: dict[str, Fact] = {
-            "node": server,
-            "have": have(counted, "counted"),
-            "needed": node.needed,
+        tally = quorum_tally(node, search.agreed)
+        params: dict[str, PhraseParam] = {
+            "node": node_id,
+            "have": count_with_status(tally, "counted"),
+            "needed": node.quorum_size,
         }
-        told = (said("zab.waits.fresh", node=server),)
+        explanation = (phrase("zab.waits.fresh", node=node_id),)
         if vote:
-            key = "zab.waits.votes.self" if vote == server else "zab.waits.votes"
-            told = (said(key, vote=vote, **facts), *picture.missing(server, counted))
-            counts = (counted,)
+            key = "zab.waits.votes.self" if vote == node_id else "zab.waits.votes"
+            explanation = (
+                phrase(key, vote=vote, **params),
+                *cluster.explain_missing(node_id, tally),
+            )
+            counts = (tally,)
     elif search.phase is not Phase.BROADCAST:
         key = f"zab.waits.follower.{search.phase.value}"
-        told = (said(key, node=server, leader=vote), *picture.obstacles(server, [vote]))
+        explanation = (
+            phrase(key, node=node_id, leader=vote),
+            *cluster.explain_obstacles(node_id, [vote]),
+        )
     elif leader is None or vote != leader.id:
-        key = "zab.waits.fresh" if vote == server else "zab.waits.follower.lost"
-        told = (said(key, node=server, leader=vote),)
+        key = "zab.waits.fresh" if vote == node_id else "zab.waits.follower.lost"
+        explanation = (phrase(key, node=node_id, leader=vote),)
     else:
-        return _in_the_broadcast(picture, node, leader)
-    reason = Reason((*told, *picture.next_election()), ways, counts)
-    return Wait(about, reason, _has_a_leader(server), main=bool(counts))
+        return _broadcast_phase_wait(cluster, node, leader)
+    reason = Reason((*explanation, *cluster.explain_next_election()), ways, counts)
+    return Wait(topic, reason, _has_leader_predicate(node_id), main=bool(counts))
 
 
-def _in_the_broadcast(picture: Picture, node: ZabNode, leader: ZabNode) -> Wait:
-    server, last = node.id, leader.state.volatile.commit_index
-    facts: dict[str, Fact] = {"node": server, "leader": leader.id}
-    if knows(node, last):
-        hand = (said("timer.hand"),) if picture.situation.by_hand else ()
-        told = said("zab.waits.follower.idle", **facts)
-        return Wait(("node", server), Reason((told, *hand)), lambda _: False)
+def _broadcast_phase_wait(cluster: ClusterView, node: ZabNode, leader: ZabNode) -> Wait:
+    node_id, last = node.id, leader.state.volatile.commit_index
+    params: dict[str, PhraseParam] = {"node": node_id, "leader": leader.id}
+    if knows_committed(node, last):
+        manual = (phrase("timer.hand"),) if cluster.situation.by_hand else ()
+        explanation = phrase("zab.waits.follower.idle", **params)
+        return Wait(("node", node_id), Reason((explanation, *manual)), lambda _: False)
     held = node.state.volatile.commit_index
     key = "zab.waits.follower.behind" if held else "zab.waits.follower.new"
-    told = said(key, have=held, last=last, **facts)
+    explanation = phrase(key, have=held, last=last, **params)
     reason = Reason(
-        (told, *picture.awaited(leader.id, [server])), (picture.taught(leader.id, server),)
+        (explanation, *cluster.explain_awaited(leader.id, [node_id])),
+        (cluster.catch_up_commands(leader.id, node_id),),
     )
     return Wait(
-        ("node", server), reason, lambda then: then.states[server].volatile.commit_index >= last
+        ("node", node_id), reason, lambda later: later.states[node_id].volatile.commit_index >= last
     )
 
 
-def _has_a_leader(server: NodeId) -> Callable[[Situation], bool]:
+def _has_leader_predicate(node_id: NodeId) -> Callable[[Situation], bool]:
     """Return a predicate that tests whether a node is, or follows, a running leader."""
 
-    def over(then: Situation) -> bool:
-        leader = then.states[server].volatile.leader_id
-        return leader in then.states and leader not in then.still and leads(then.states[leader])
+    def over(later: Situation) -> bool:
+        leader = later.states[node_id].volatile.leader_id
+        return (
+            leader in later.states and leader not in later.still and is_leader(later.states[leader])
+        )
 
     return over

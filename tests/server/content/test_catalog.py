@@ -9,25 +9,25 @@ import requests
 
 from raftviz import lessons
 from raftviz.lessons.loader import CHAPTERS, ORDER
-from raftviz.server.content.catalog import OWN, catalogue
-from raftviz.server.http.locale import catalogues
+from raftviz.server.content.catalog import CUSTOM_CHAPTER, build_catalog
+from raftviz.server.http.locale import ui_catalogs
 from tests.server.process import DEADLINE, Server
 
 LIBRARY = lessons.library()
 
 
 def test_every_lesson_is_shown_once_by_chapters() -> None:
-    chapters = catalogue(LIBRARY, "en")
+    chapters = build_catalog(LIBRARY, "en")
     told = {each["name"]: [card["id"] for card in each["lessons"]] for each in chapters}
     assert told == {name: list(names) for name, names in CHAPTERS.items()}
     cards = [card for each in chapters for card in each["lessons"]]
     assert [card["number"] for card in cards] == list(range(1, len(ORDER) + 1))
-    for words in catalogues().values():
-        assert all(f"chapter.{name}" in words for name in (*told, OWN))
+    for words in ui_catalogs().values():
+        assert all(f"chapter.{name}" in words for name in (*told, CUSTOM_CHAPTER))
 
 
 def test_a_card_tells_what_one_chooses_a_lesson_by() -> None:
-    cards = {card["id"]: card for each in catalogue(LIBRARY, "zh") for card in each["lessons"]}
+    cards = {card["id"]: card for each in build_catalog(LIBRARY, "zh") for card in each["lessons"]}
     card, lesson = cards["election"], lessons.find("election")
     assert card["title"] == lesson.texts["zh"].title
     assert (card["steps"], card["minutes"], card["level"]) == (8, lesson.minutes, "beginner")
@@ -43,10 +43,10 @@ def test_a_card_tells_what_one_chooses_a_lesson_by() -> None:
 
 def test_lessons_of_ones_own_have_a_chapter_of_their_own() -> None:
     own = lessons.loads(lessons.beginning(), "mine.yaml")
-    chapters = catalogue([*LIBRARY, own], "en")
-    assert chapters[-1]["name"] == OWN
+    chapters = build_catalog([*LIBRARY, own], "en")
+    assert chapters[-1]["name"] == CUSTOM_CHAPTER
     assert [card["id"] for card in chapters[-1]["lessons"]] == [own.id]
-    (alone,) = catalogue([own], "en")
+    (alone,) = build_catalog([own], "en")
     assert alone["lessons"][0]["number"] == 1
 
 

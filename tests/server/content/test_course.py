@@ -9,8 +9,8 @@ import pytest
 import requests
 
 from raftviz import lessons
-from raftviz.server.content.library import ServedLessons
-from raftviz.server.core.errors import Refusal
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.core.errors import RequestError
 from raftviz.server.wire.messages import Notes, parse
 from raftviz.server.wire.serialize import wire_event
 from tests.server.process import DEADLINE, Client, Server
@@ -31,16 +31,16 @@ next: [nowhere, elsewhere]
 
 
 @pytest.fixture(scope="module")
-def served() -> ServedLessons:
-    return ServedLessons()
+def served() -> LessonLibrary:
+    return LessonLibrary()
 
 
-def told(served: ServedLessons, name: str) -> dict[str, Any]:
+def told(served: LessonLibrary, name: str) -> dict[str, Any]:
     card: dict[str, Any] = served.start(name).session["lesson"]
     return card
 
 
-def test_a_room_knows_the_ends_of_its_lesson(served: ServedLessons) -> None:
+def test_a_room_knows_the_ends_of_its_lesson(served: LessonLibrary) -> None:
     card, own = told(served, "prevote"), lessons.find("prevote")
     assert (card["goal"], card["minutes"]) == (own.goal, own.minutes)
     assert card["recap"].startswith("<ul>") and "<strong>PreVote</strong>" in card["recap"]
@@ -51,13 +51,13 @@ def test_a_room_knows_the_ends_of_its_lesson(served: ServedLessons) -> None:
 
 def test_a_lesson_that_names_none_leads_to_the_one_after_it() -> None:
     first, second = lessons.loads(BROKEN, "broken.yaml"), lessons.find("election")
-    served = ServedLessons([first, second])
+    served = LessonLibrary([first, second])
     assert told(served, "broken")["leads"] == [{"id": "election", "title": second.title}]
     assert told(served, "election")["leads"] == []
 
 
 def test_what_an_author_expected_in_vain_is_told() -> None:
-    (step,) = told(ServedLessons([lessons.loads(BROKEN, "broken.yaml")]), "broken")["steps"]
+    (step,) = told(LessonLibrary([lessons.loads(BROKEN, "broken.yaml")]), "broken")["steps"]
     (failure,) = step["failures"]
     line = 1 + next(i for i, text in enumerate(BROKEN.splitlines()) if "expect:" in text)
     assert (failure["file"], failure["line"]) == ("broken.yaml", line)
@@ -69,7 +69,7 @@ def test_what_an_author_expected_in_vain_is_told() -> None:
     }
 
 
-def test_an_outcome_is_what_happens_if_the_lesson_goes_on_so(served: ServedLessons) -> None:
+def test_an_outcome_is_what_happens_if_the_lesson_goes_on_so(served: LessonLibrary) -> None:
     own = lessons.find("election")
     run = lessons.run(own)
     step = next(each for each in run.steps if each.predict)
@@ -84,7 +84,7 @@ def test_an_outcome_is_what_happens_if_the_lesson_goes_on_so(served: ServedLesso
     assert len(served.start("election").branch.simulation.events) == len(run.simulation.events)
 
 
-def test_an_outcome_is_there_for_each_prediction_of_the_library(served: ServedLessons) -> None:
+def test_an_outcome_is_there_for_each_prediction_of_the_library(served: LessonLibrary) -> None:
     for own in lessons.library():
         for step in told(served, own.id)["steps"]:
             if step["predict"]:
@@ -93,8 +93,10 @@ def test_an_outcome_is_there_for_each_prediction_of_the_library(served: ServedLe
 
 
 @pytest.mark.parametrize("step", [0, 1, 99])
-def test_no_outcome_without_a_prediction(served: ServedLessons, step: int) -> None:
-    with pytest.raises(Refusal, match=f"step {step} of the lesson election asks for no prediction"):
+def test_no_outcome_without_a_prediction(served: LessonLibrary, step: int) -> None:
+    with pytest.raises(
+        RequestError, match=f"step {step} of the lesson election asks for no prediction"
+    ):
         served.outcome("election", step)
 
 
@@ -110,7 +112,7 @@ def test_outcomes_over_http(server: Server) -> None:
 
 def test_how_notes_are_asked_for() -> None:
     assert parse("notes", ({"language": "zh"},)) == Notes("zh")
-    with pytest.raises(Refusal, match="is missing"):
+    with pytest.raises(RequestError, match="is missing"):
         parse("notes", ({},))
 
 

@@ -148,7 +148,7 @@ def test_few_drafts_are_run_at_once() -> None:
             refused.append("waiting")
             refused[0] = runner.attempt(LESSON, Visitor("a"))["error"]["kind"]
 
-    limits = Limits(drafts_at_once=1, draft_seconds=1e9)
+    limits = Limits(concurrent_drafts=1, draft_seconds=1e9)
     runner = DraftRunner(limits, lambda: float(next(times)), others)
     assert runner.attempt(LESSON, Visitor("a"))["ok"]
     assert refused == ["drafts.busy"]

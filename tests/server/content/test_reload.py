@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 import requests
 
-from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.reload import LessonFiles
 from tests.server.process import Client, Server
 
@@ -24,7 +24,7 @@ def file(tmp_path: Path) -> Path:
 
 
 def test_a_lesson_is_as_its_file_is_now(file: Path, caplog: pytest.LogCaptureFixture) -> None:
-    served = ServedLessons(files=LessonFiles([str(file)]))
+    served = LessonLibrary(files=LessonFiles([str(file)]))
     first = served.edition("mine")
     assert served.refresh() == []
     assert served.start("mine").session["title"] == "My lesson"
@@ -44,7 +44,7 @@ def test_a_lesson_is_as_its_file_is_now(file: Path, caplog: pytest.LogCaptureFix
 def test_a_lesson_stays_while_its_file_is_wrong(
     broken: str, file: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
-    served = ServedLessons(files=LessonFiles([str(file)]))
+    served = LessonLibrary(files=LessonFiles([str(file)]))
     file.write_text(broken, "utf-8")
     with caplog.at_level(logging.INFO, "raftviz.lessons"):
         assert served.refresh() == []
@@ -59,7 +59,7 @@ def test_a_lesson_stays_while_its_file_is_wrong(
 
 
 def test_a_lesson_may_change_its_id(file: Path) -> None:
-    served = ServedLessons(files=LessonFiles([str(file)]))
+    served = LessonLibrary(files=LessonFiles([str(file)]))
     count = len(served.lessons())
     file.write_text(LESSON.replace("id: mine", "id: other"), "utf-8")
     assert served.refresh() == ["mine", "other"]

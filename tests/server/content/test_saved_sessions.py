@@ -12,15 +12,15 @@ import pytest
 import requests
 
 from raftviz import lessons, session
-from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core.auth import ClientRole
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits, ServerQuota
-from raftviz.server.core.time_slicing import TURN_SECONDS
-from raftviz.server.manager.registry import Rooms
+from raftviz.server.core.time_slicing import SLICE_SECONDS
+from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.room import Room
-from raftviz.server.sockets.handlers import Answers
+from raftviz.server.sockets.handlers import Handlers
 from raftviz.server.wire.messages import Fork, HistoryPoint, Pause, Play, Save, parse
 from raftviz.server.wire.serialize import wire_event
 from raftviz.simulation import PROTOCOLS, Simulation
@@ -31,12 +31,12 @@ Join = Callable[..., Client]
 
 
 @pytest.fixture(scope="module")
-def served() -> ServedLessons:
-    return ServedLessons()
+def served() -> LessonLibrary:
+    return LessonLibrary()
 
 
 def begin(
-    file: dict[str, Any], served: ServedLessons, limits: Limits | None = None, spare: int = 10**9
+    file: dict[str, Any], served: LessonLibrary, limits: Limits | None = None, spare: int = 10**9
 ) -> Any:
     """Carry a file out as a server does, at once."""
     work = start_saved(file, served, limits or Limits(), spare)
@@ -48,7 +48,7 @@ def begin(
 
 
 def test_a_lesson_with_a_branch_of_ones_own_comes_back_as_that_lesson(
-    served: ServedLessons,
+    served: LessonLibrary,
 ) -> None:
     first = lesson(served, "partition")
     middle = first.room.active.last // 2
@@ -67,7 +67,7 @@ def test_a_lesson_with_a_branch_of_ones_own_comes_back_as_that_lesson(
 
 
 def test_a_lesson_that_an_earlier_version_saved_comes_back_as_that_lesson(
-    served: ServedLessons, root: Path
+    served: LessonLibrary, root: Path
 ) -> None:
     """It goes on by the rules of then, is saved, and comes back once more."""
     text = (root / "tests/fixtures/sessions/format-1/lesson.json").read_text("utf-8")
@@ -87,7 +87,7 @@ def test_a_lesson_that_an_earlier_version_saved_comes_back_as_that_lesson(
 
 
 @pytest.mark.parametrize("name", ["figure-8", "check-quorum"])
-def test_a_lesson_is_known_again_by_the_rules_of_before(served: ServedLessons, name: str) -> None:
+def test_a_lesson_is_known_again_by_the_rules_of_before(served: LessonLibrary, name: str) -> None:
     """One whose steps turn mistakes on and off, and one that goes differently by now."""
     now = served.start(name).branch.simulation
     then = session.save(session.Session.of(now, lesson=name))
@@ -96,7 +96,7 @@ def test_a_lesson_is_known_again_by_the_rules_of_before(served: ServedLessons, n
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)
-def test_a_run_comes_back_under_its_own_protocol(served: ServedLessons, protocol: str) -> None:
+def test_a_run_comes_back_under_its_own_protocol(served: LessonLibrary, protocol: str) -> None:
     simulation = Simulation(protocol=protocol, timers="auto")
     for command in ({"advance": 1000}, {"write": {"key": "a", "value": 1}}, {"advance": 1000}):
         simulation.do(command)
@@ -106,7 +106,7 @@ def test_a_run_comes_back_under_its_own_protocol(served: ServedLessons, protocol
     assert simulation.state("node1")["stateMachine"] == {"a": 1}
 
 
-def test_a_browser_is_told_all_that_a_file_holds(served: ServedLessons) -> None:
+def test_a_browser_is_told_all_that_a_file_holds(served: LessonLibrary) -> None:
     """The page keeps the run by what it was told, however often the room is told on."""
     for steered in (lesson(served, "election"), sandbox()):
         steered.do({"advance": 400})
@@ -162,7 +162,7 @@ def _hold(steered: SteeredRoom, branch: str) -> None:
     assert len(held) == len(list(steered.room.branches)) >= 3
 
 
-def test_what_is_done_in_a_room_that_came_back_is_saved_with_it(served: ServedLessons) -> None:
+def test_what_is_done_in_a_room_that_came_back_is_saved_with_it(served: LessonLibrary) -> None:
     first = lesson(served, "election")
     first.do({"crash": "node1"}, "main", 20)
     start = begin(first.room.save(None)["session"], served)
@@ -189,24 +189,24 @@ def test_what_is_done_in_a_room_that_came_back_is_saved_with_it(served: ServedLe
     ]
 
 
-def test_a_lesson_that_is_another_one_here_is_a_run_without_steps(served: ServedLessons) -> None:
+def test_a_lesson_that_is_another_one_here_is_a_run_without_steps(served: LessonLibrary) -> None:
     file = session.save(session.Session.of(lessons.run(lessons.find("election")).simulation))
     start = begin({**file, "lesson": "partition", "title": "<b>"}, served)
     assert (start.session["kind"], start.session["title"]) == ("sandbox", "<b>")
     assert not start.branch.lesson
 
 
-def test_more_than_a_room_holds_is_refused(served: ServedLessons) -> None:
+def test_more_than_a_room_holds_is_refused(served: LessonLibrary) -> None:
     sim = Simulation(nodes=5, seed=1, timers="auto")
     sim.run_to(2_000_000)
     file = session.save(session.Session.of(sim))
-    for limits, spare, most in ((Limits(events_saved=500), 10**9, 500), (Limits(), 0, 0)):
-        with pytest.raises(Refusal, match=f"more than {most} events") as refused:
+    for limits, spare, most in ((Limits(session_events=500), 10**9, 500), (Limits(), 0, 0)):
+        with pytest.raises(RequestError, match=f"more than {most} events") as refused:
             begin(file, served, limits, spare)
-        assert refused.value.code is Code.LIMIT
+        assert refused.value.code is ErrorCode.LIMIT
     branch = {**file["branches"][0], "parent": "main", "at": 1}
     many = [file["branches"][0], *({**branch, "id": f"b{n}"} for n in range(30))]
-    with pytest.raises(Refusal, match="31 branches"):
+    with pytest.raises(RequestError, match="31 branches"):
         begin({**file, "branches": many}, served)
     long = {"command": {"write": {"key": "k", "value": "x" * 5_000}}}
     file["branches"][0]["log"] = [long]
@@ -215,11 +215,11 @@ def test_more_than_a_room_holds_is_refused(served: ServedLessons) -> None:
     assert "session.branches[0].log[0]" in str(wrong.value)
 
 
-def test_a_place_that_is_not_there_cannot_be_saved(served: ServedLessons) -> None:
+def test_a_place_that_is_not_there_cannot_be_saved(served: LessonLibrary) -> None:
     room = lesson(served, "election").room
     request = parse("save", ({"moment": {"branch": "main", "seq": 10**6}},))
     assert isinstance(request, Save)
-    with pytest.raises(Refusal, match="has not happened"):
+    with pytest.raises(RequestError, match="has not happened"):
         room.save(request.moment)
 
 
@@ -257,7 +257,7 @@ def test_a_wrong_file_is_refused(join: Join, file: Any, where: str, remedy: str)
     assert remedy in error["remedy"]
 
 
-def replaying(served: ServedLessons, limits: Limits, tick: float) -> tuple[Answers, list[float]]:
+def replaying(served: LessonLibrary, limits: Limits, tick: float) -> tuple[Handlers, list[float]]:
     """A server's answers, without a network, whose clock goes on by `tick` at each look; and the turns of others."""
     turns: list[float] = []
     now = 0.0
@@ -268,24 +268,31 @@ def replaying(served: ServedLessons, limits: Limits, tick: float) -> tuple[Answe
         return now
 
     socketio = MagicMock(sleep=turns.append)
-    return Answers(
-        socketio, Rooms(limits, clock), served, limits, clock, MagicMock(), MagicMock(), MagicMock()
+    return Handlers(
+        socketio,
+        RoomRegistry(limits, clock),
+        served,
+        limits,
+        clock,
+        MagicMock(),
+        MagicMock(),
+        MagicMock(),
     ), turns
 
 
-def test_others_have_their_turn_while_a_long_run_is_carried_out(served: ServedLessons) -> None:
+def test_others_have_their_turn_while_a_long_run_is_carried_out(served: LessonLibrary) -> None:
     sim = Simulation(nodes=5, seed=1, timers="auto")
     sim.run_to(3_000_000)
     file = session.save(session.Session.of(sim))
-    answers, turns = replaying(served, Limits(), TURN_SECONDS * 0.6)
+    answers, turns = replaying(served, Limits(), SLICE_SECONDS * 0.6)
     start = answers.start_saved(file)
     assert len(start.branch.simulation.events) == len(sim.events)
     assert len(turns) >= 5
     assert set(turns) == {0}
-    answers, turns = replaying(served, Limits(replay_seconds=0.1), TURN_SECONDS * 1.1)
-    with pytest.raises(Refusal, match=r"longer than 0\.1 seconds") as refused:
+    answers, turns = replaying(served, Limits(replay_seconds=0.1), SLICE_SECONDS * 1.1)
+    with pytest.raises(RequestError, match=r"longer than 0\.1 seconds") as refused:
         answers.start_saved(file)
-    assert refused.value.code is Code.LIMIT
+    assert refused.value.code is ErrorCode.LIMIT
     assert len(turns) >= 5
 
 

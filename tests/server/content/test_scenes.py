@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation
-from raftviz.server.content.worksheets import COLUMNS, Scene, scene
+from raftviz.server.content.worksheets import MAX_COLUMNS, Scene, scene
 
 
 def shown(simulation: Simulation, language: str = "en") -> Scene:
@@ -28,7 +28,7 @@ def cluster(**logs: int) -> Simulation:
     [
         ({"a": 0, "b": 0}, []),
         ({"a": 12, "b": 4}, range(1, 13)),
-        ({"a": 100, "b": 4, "c": 50}, [4, 50, *range(103 - COLUMNS, 101)]),
+        ({"a": 100, "b": 4, "c": 50}, [4, 50, *range(103 - MAX_COLUMNS, 101)]),
     ],
 )
 def test_a_log_is_whole_or_has_its_end_and_the_last_entries(

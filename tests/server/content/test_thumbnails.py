@@ -9,7 +9,7 @@ import pytest
 import requests
 
 from raftviz import lessons
-from raftviz.server.content.thumbnails import FRAMES, draw
+from raftviz.server.content.thumbnails import MAX_FRAMES, draw
 from tests.server.process import DEADLINE, Server
 
 SVG = "{http://www.w3.org/2000/svg}"
@@ -45,9 +45,9 @@ def test_a_lesson_has_a_picture_with_something_to_see(lesson: str) -> None:
     seen = classes(frame)
     assert seen.count("picture-disc") >= min(3, len(run.simulation.node_ids))
     assert {"picture-request", "picture-reply", "picture-cross", "picture-crashed"} & set(seen)
-    moving = draw(run, moves=True)
+    moving = draw(run, animated=True)
     assert shown(moving) == shown(still)
-    assert 3 <= len(frames(moving)) <= FRAMES
+    assert 3 <= len(frames(moving)) <= MAX_FRAMES
     assert list(frames(moving)) == sorted(frames(moving))
     assert len(moving) < 40_000
 
@@ -76,7 +76,7 @@ def test_pictures_over_http(server: Server) -> None:
     answer = get(server, "election/picture.svg?moves=1")
     assert answer.headers["Content-Type"].startswith("image/svg+xml")
     assert answer.headers["Content-Encoding"] == "br"
-    assert frames(answer.text).keys() == frames(draw(run_of("election"), moves=True)).keys()
+    assert frames(answer.text).keys() == frames(draw(run_of("election"), animated=True)).keys()
     again = get(server, "election/picture.svg?moves=1", **{"If-None-Match": answer.headers["ETag"]})
     assert (again.status_code, again.content) == (304, b"")
     other = get(server, "election/picture.svg?step=3")

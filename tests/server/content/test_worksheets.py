@@ -10,7 +10,7 @@ import requests
 
 from raftviz import lessons
 from raftviz.lessons.translations import told_in
-from raftviz.server.content.worksheets import sheet
+from raftviz.server.content.worksheets import build_worksheet
 from tests.server.process import DEADLINE, Server
 
 
@@ -44,7 +44,7 @@ def test_a_question_has_the_text_of_its_step_which_keeps_the_answer_before_it(
 ) -> None:
     run = told_in(lessons.run(lessons.find(lesson)), language)
     before = None
-    for item, step in zip(sheet(run, language).items, run.steps, strict=True):
+    for item, step in zip(build_worksheet(run, language).items, run.steps, strict=True):
         assert item.said == step.say_html
         (answer,) = (choice.text for choice in item.choices if choice.right)
         if before and not before.isdecimal():  # A number may stand there for something else.
@@ -55,7 +55,7 @@ def test_a_question_has_the_text_of_its_step_which_keeps_the_answer_before_it(
 
 def test_a_sheet_shows_the_other_protocol_of_a_step() -> None:
     lesson = lessons.loads(BESIDE, "beside.yaml")
-    (item,) = sheet(lessons.run(lesson), "en").items
+    (item,) = build_worksheet(lessons.run(lesson), "en").items
     assert item.beside == "multipaxos"
     assert item.scene and item.other
     assert [item.scene.rows[0].role, item.other.rows[0].role] == [

@@ -15,22 +15,22 @@ from unittest.mock import MagicMock, patch
 import flask
 import flask_socketio
 
-from raftviz.engine.actions.clients import CLIENTS_MAX
+from raftviz.engine.actions.clients import MAX_CLIENTS
 from raftviz.errors import Error
 from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.lectures import find_exercise
-from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core import errors
 from raftviz.server.core.limits import Limits
 from raftviz.server.http.visitors import Visitor
 from raftviz.server.manager.metrics import Metrics
-from raftviz.server.manager.registry import Rooms, gone
+from raftviz.server.manager.registry import RoomRegistry, room_gone_error
 from raftviz.server.patches import guard_packets
 from raftviz.server.room import player
-from raftviz.server.room.variants import VariantAnswers
-from raftviz.server.sockets.dispatch import Sockets
+from raftviz.server.room.variants import VariantCache
+from raftviz.server.sockets.dispatch import Dispatcher
 from raftviz.server.wire.frames import FramePacker
 from raftviz.server.wire.messages import (
     Compare,
@@ -120,7 +120,7 @@ def opened(limits: Limits) -> Cause:
         steered.do({"crash": "node1"})
         steered.do({"crash": "node2"}, branch="main", seq=1)
         value = steered.room.save(None)["session"]
-        return caught(lambda: list(start_saved(value, ServedLessons(), limits, 10**9)))
+        return caught(lambda: list(start_saved(value, LessonLibrary(), limits, 10**9)))
 
     return cause
 
@@ -140,7 +140,7 @@ def asked(*requests: Any, limits: Limits | None = None, **wish: Any) -> Cause:
 
 
 def waiting() -> Error:
-    steered = room_helpers.sandbox(Limits(commands_waiting=0))
+    steered = room_helpers.sandbox(Limits(queued_commands=0))
     return caught(lambda: steered.room.submit(Pause(), lambda _: None))
 
 
@@ -152,29 +152,29 @@ def stopped(limits: Limits, spare: int = 10**9) -> Mapping[str, Any]:
     return steered.told("notice")[0]
 
 
-def with_rooms(limits: Limits, act: Callable[[Rooms], object]) -> Cause:
-    return lambda: caught(lambda: act(Rooms(limits, lambda: 0.0)))
+def with_rooms(limits: Limits, act: Callable[[RoomRegistry], object]) -> Cause:
+    return lambda: caught(lambda: act(RoomRegistry(limits, lambda: 0.0)))
 
 
-def crowd(all_rooms: Rooms) -> None:
+def crowd(all_rooms: RoomRegistry) -> None:
     start = start_sandbox({"nodes": 3}, Limits())
-    made = all_rooms.make(start, "here", 0.0)
+    made = all_rooms.create(start, "here", 0.0)
     for each in ("one", "two"):
         all_rooms.enter(each, made, None, 0.0)
 
 
-def rooms_of(all_rooms: Rooms) -> None:
+def rooms_of(all_rooms: RoomRegistry) -> None:
     for _ in range(2):
-        all_rooms.make(start_sandbox({"nodes": 3}, Limits()), "here", 0.0, "mine")
+        all_rooms.create(start_sandbox({"nodes": 3}, Limits()), "here", 0.0, "mine")
 
 
 def variant(limits: Limits, rules: str = "paper") -> Cause:
     """A room's run cannot be compared so."""
 
     def cause() -> Error:
-        variants = VariantAnswers(limits, lambda: 0.0, lambda _: None, threading.Event)
+        variants = VariantCache(limits, lambda: 0.0, lambda _: None, threading.Event)
         branch = room_helpers.sandbox().room.active
-        return caught(lambda: variants.answer(branch, Compare("main", rules)))
+        return caught(lambda: variants.compare(branch, Compare("main", rules)))
 
     return cause
 
@@ -212,11 +212,11 @@ class Wire:
     def __init__(self, limits: Limits | None = None) -> None:
         limits = limits or Limits()
         ticks = itertools.count()
-        self.rooms = Rooms(limits, lambda: 0.0)
-        self.sockets = Sockets(
+        self.rooms = RoomRegistry(limits, lambda: 0.0)
+        self.sockets = Dispatcher(
             MagicMock(),
             self.rooms,
-            ServedLessons(),
+            LessonLibrary(),
             limits,
             lambda: float(next(ticks)),
             FramePacker(),
@@ -233,7 +233,7 @@ class Wire:
             flask.request.sid = "me"  # type: ignore[attr-defined]
             self.sockets._connect()
             if role:
-                made = self.rooms.make(start_sandbox({"nodes": 3}, Limits()), "here", 0.0)
+                made = self.rooms.create(start_sandbox({"nodes": 3}, Limits()), "here", 0.0)
                 token = made.token if role == "presenter" else None
                 self.rooms.enter("me", made, token, 0.0)
                 for command in done:
@@ -319,7 +319,7 @@ CAUSES: dict[str, Callable[[], Error | Mapping[str, Any]]] = {
     "a read by lease without leases": after(*ELECT, {"read": {"key": "x", "mode": "lease"}}),
     "a client too many": after(
         *ELECT,
-        *({"write": {"key": "x", "value": 1, "client": f"c{i}"}} for i in range(CLIENTS_MAX + 1)),
+        *({"write": {"key": "x", "value": 1, "client": f"c{i}"}} for i in range(MAX_CLIENTS + 1)),
     ),
     "a retry of nothing": after({"retry": {}}),
     "a retry of another client": after(*ELECT, WRITE, {"retry": {"client": "clint"}}),
@@ -402,11 +402,11 @@ CAUSES: dict[str, Callable[[], Error | Mapping[str, Any]]] = {
     "playing more than may be": patch.object(player, "EVENTS_PER_SLICE", 1)(
         lambda: stopped(Limits())
     ),
-    "a room that is no more": gone,
-    "a fault of ours": errors.internal,
-    "a lesson that there is not": lambda: caught(lambda: ServedLessons().find("partitio")),
+    "a room that is no more": room_gone_error,
+    "a fault of ours": errors.internal_error,
+    "a lesson that there is not": lambda: caught(lambda: LessonLibrary().find("partitio")),
     "an exercise that there is not": lambda: caught(lambda: find_exercise("two-leader")),
-    "a lesson of no name": lambda: caught(lambda: ServedLessons().find("")),
+    "a lesson of no name": lambda: caught(lambda: LessonLibrary().find("")),
     "a room full of people": with_rooms(Limits(viewers=1), crowd),
     "an address with many rooms": with_rooms(Limits(rooms_per_address=1), rooms_of),
     "a browser with many rooms": with_rooms(Limits(rooms_per_browser=1), rooms_of),
@@ -435,12 +435,12 @@ CAUSES: dict[str, Callable[[], Error | Mapping[str, Any]]] = {
     "an act in a lesson": lambda: tries(Limits(), LESSON.replace("timeout", "heartbeat")),
     "a lesson that takes too long": lambda: tries(Limits(draft_seconds=0.0), LESSON),
     "a lesson of many events": lambda: tries(Limits(draft_events=1), LESSON),
-    "a lesson while many are tried": lambda: tries(Limits(drafts_at_once=0), LESSON),
+    "a lesson while many are tried": lambda: tries(Limits(concurrent_drafts=0), LESSON),
     "too many tries": lambda: tries(Limits(drafts_burst=0.0)),
     # Comparing.
     "rules that there are not": variant(Limits(), "papers"),
     "a comparison too long": variant(Limits(variant_events=0)),
-    "a comparison while others do": variant(Limits(variants_at_once=0)),
+    "a comparison while others do": variant(Limits(concurrent_variants=0)),
     "a comparison that grows": too_long_a_variant,
     "rules for the whole run": the_whole_run_has_its_rules,
     # Files.
@@ -500,7 +500,7 @@ CAUSES: dict[str, Callable[[], Error | Mapping[str, Any]]] = {
     **error_cases_given.CAUSES,
     **error_cases_typed.CAUSES,
     "a file of many branches": opened(Limits(branches=1)),
-    "a file of many events": opened(Limits(events_saved=0, events_at_once=1)),
+    "a file of many events": opened(Limits(session_events=0, events_per_command=1)),
 }
 
 
@@ -512,6 +512,6 @@ def _refused(result: object) -> Error:
 def wire(name: str) -> Mapping[str, Any]:
     """Return what a page is told where that was refused."""
     caused = CAUSES[name]()
-    told = errors.told(caused) if isinstance(caused, Error) else caused
+    told = errors.serialize_error(caused) if isinstance(caused, Error) else caused
     plain: Mapping[str, Any] = json.loads(json.dumps(told))
     return plain

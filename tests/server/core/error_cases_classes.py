@@ -9,25 +9,25 @@ from unittest.mock import MagicMock
 from raftviz.errors import Error
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.rate_limit import TokenBucket
-from raftviz.server.sockets.permissions import as_one_of_the_class
+from raftviz.server.sockets.permissions import authorize_student_command
 from raftviz.server.wire.messages import (
     Allow,
     Ask,
     Close,
+    ControlRequest,
     Do,
     Drop,
     Invite,
     Reply,
     Request,
     Show,
-    Steering,
 )
 from tests.server import room_helpers
 
 WHO = {"text": "who leads?", "choices": ["node1", "node2"]}
 
 
-def asked(*requests: Steering, limits: Limits | None = None) -> Callable[[], Error]:
+def asked(*requests: ControlRequest, limits: Limits | None = None) -> Callable[[], Error]:
     """The answer to the last of these requests to a room."""
 
     def cause() -> Error:
@@ -51,7 +51,7 @@ def in_class(request: Request, away: bool = False, often: int = 1) -> Callable[[
         client = MagicMock(acts=TokenBucket(0.1, 1.0))
         try:
             for _ in range(often):
-                as_one_of_the_class(request, "do", room, client, 0.0)
+                authorize_student_command(request, "do", room, client, 0.0)
         except Error as error:
             return error
         raise AssertionError("it was allowed")

@@ -7,7 +7,7 @@ from typing import Any
 
 from raftviz.errors import Error
 from raftviz.server.content.drafts import DraftRunner
-from raftviz.server.content.reload import news
+from raftviz.server.content.reload import changed_notice
 from raftviz.server.core.limits import Limits
 from raftviz.server.http.visitors import Visitor
 from raftviz.simulation import Simulation
@@ -50,7 +50,7 @@ def commanded(command: Mapping[str, Any]) -> Callable[[], Error]:
 
 CAUSES: dict[str, Callable[[], Error | Mapping[str, Any]]] = {
     "a leader where nobody leads": commanded({"crash": "leader"}),
-    "a lesson whose file has changed": news,
+    "a lesson whose file has changed": changed_notice,
     "a colon of a Chinese keyboard": typed("title: One", "title：One"),
     "a comma of a Chinese keyboard": typed("{nodes: 3}", "{nodes: 3，seed: 1}"),
     "a list comma of a Chinese keyboard": typed(

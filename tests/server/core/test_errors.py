@@ -9,7 +9,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.errors import Error
-from raftviz.i18n.errors import error_texts
+from raftviz.i18n.errors import error_catalog
 from raftviz.server.core import errors
 from tests.server.core.error_cases import CAUSES, wire
 
@@ -56,13 +56,13 @@ def test_a_sentence_that_stands_alone_begins_with_a_capital_or_a_name_and_ends()
     ):
         with pytest.raises(Error) as caught:
             Simulation(nodes=3).do(command)
-        said = errors.told(caught.value)["said"]
+        said = errors.serialize_error(caught.value)["said"]
         assert said["en"].startswith(begins)
         assert (said["en"][-1], said["zh"][-1]) == (".", "。")
 
 
 def test_in_chinese_nothing_is_left_in_english(told: dict[str, Any]) -> None:
-    said, texts = told["said"]["zh"], error_texts("zh")[told["kind"]]
+    said, texts = told["said"]["zh"], error_catalog("zh")[told["kind"]]
     assert HAN.search(said)
     assert "; " not in said
     known = held(told["facts"]) + str(texts.get("remedy")) + str(told["where"])

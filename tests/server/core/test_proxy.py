@@ -8,7 +8,13 @@ import pytest
 import requests
 
 from raftviz.errors import Error
-from raftviz.server.core.proxy import Deployment, folder, is_own_page, networks_of, prefix_of
+from raftviz.server.core.proxy import (
+    Deployment,
+    is_same_origin,
+    normalize_prefix,
+    parse_networks,
+    parse_prefix,
+)
 from tests.server.process import DEADLINE, Server
 
 PROXIES = "127.0.0.1, 10.0.0.0/8 ::1"
@@ -33,10 +39,10 @@ def test_only_a_trusted_proxy_says_whose_a_request_is(
     peer: str, forwarded: str, sender: str
 ) -> None:
     environ = {"REMOTE_ADDR": peer, "HTTP_X_FORWARDED_FOR": forwarded, "PATH_INFO": "/"}
-    Deployment(proxies=networks_of(PROXIES, "RAFTVIZ_PROXIES")).settle(environ)
+    Deployment(proxies=parse_networks(PROXIES, "RAFTVIZ_PROXIES")).apply(environ)
     assert environ["REMOTE_ADDR"] == sender
     environ["REMOTE_ADDR"] = peer
-    Deployment().settle(environ)
+    Deployment().apply(environ)
     assert environ["REMOTE_ADDR"] == peer
 
 
@@ -59,7 +65,7 @@ def test_the_folder_is_taken_off_the_path(
     setting: str, header: str, path: str, found: tuple[str, str]
 ) -> None:
     environ = {"PATH_INFO": path, "HTTP_X_FORWARDED_PREFIX": header, "SCRIPT_NAME": ""}
-    Deployment(prefix=prefix_of(setting)).settle(environ)
+    Deployment(prefix=parse_prefix(setting)).apply(environ)
     assert (environ["SCRIPT_NAME"], environ["PATH_INFO"]) == found
 
 
@@ -88,17 +94,22 @@ def test_pages_of_other_sites_may_not_connect(
     origin: str | None, host: str, forwarded: str, ours: bool
 ) -> None:
     environ = {"HTTP_HOST": host, "HTTP_X_FORWARDED_HOST": forwarded}
-    assert is_own_page(origin, environ) is ours
+    assert is_same_origin(origin, environ) is ours
     for said, accepted in (("same-origin", True), ("same-site", ours), ("cross-site", ours)):
-        assert is_own_page(origin, {**environ, "HTTP_SEC_FETCH_SITE": said}) is accepted
+        assert is_same_origin(origin, {**environ, "HTTP_SEC_FETCH_SITE": said}) is accepted
 
 
 def test_settings_that_make_no_sense() -> None:
-    assert [folder(text) for text in ("", "/", "/raft/", "/a/b")] == ["", "", "/raft", "/a/b"]
+    assert [normalize_prefix(text) for text in ("", "/", "/raft/", "/a/b")] == [
+        "",
+        "",
+        "/raft",
+        "/a/b",
+    ]
     with pytest.raises(Error, match=r"RAFTVIZ_PREFIX: 'raft' is no path; use one such as /raft"):
-        prefix_of("raft")
+        parse_prefix("raft")
     with pytest.raises(Error, match=r"RAFTVIZ_PROXIES: 'nginx' is no address or network"):
-        networks_of("127.0.0.1,nginx", "RAFTVIZ_PROXIES")
+        parse_networks("127.0.0.1,nginx", "RAFTVIZ_PROXIES")
 
 
 def test_every_address_on_a_page_lies_in_the_folder(server: Server) -> None:

@@ -16,13 +16,13 @@ from raftviz.server.core.settings import Settings
 
 
 def test_without_settings_it_is_as_usual() -> None:
-    settings = Settings.of({"RAFTVIZ_PORT": "", "CI": "1"})
+    settings = Settings.from_environment({"RAFTVIZ_PORT": "", "CI": "1"})
     data = user_data_path("raftviz", appauthor=False)
     assert settings == Settings("127.0.0.1", 5000, False, [], Deployment(), data)
 
 
 def test_each_setting_is_read(tmp_path: Path) -> None:
-    settings = Settings.of(
+    settings = Settings.from_environment(
         {
             "RAFTVIZ_HOST": "::1",
             "RAFTVIZ_PORT": "0",
@@ -34,11 +34,11 @@ def test_each_setting_is_read(tmp_path: Path) -> None:
             "RAFTVIZ_DAYS": "7",
         }
     )
-    assert (settings.host, settings.port, settings.opens) == ("::1", 0, True)
+    assert (settings.host, settings.port, settings.open_browser) == ("::1", 0, True)
     assert settings.deployment.prefix == "/raft"
     assert settings.data == Path.home() / "rooms"
     assert (settings.data_bytes, settings.days) == (20_000_000, 7)
-    assert Settings.of({"RAFTVIZ_DATA": "None"}).data is None
+    assert Settings.from_environment({"RAFTVIZ_DATA": "None"}).data is None
     assert settings.deployment.proxies == (ip_network("10.0.0.0/8"), ip_network("127.0.0.1"))
 
 
@@ -53,7 +53,7 @@ def test_lesson_files_are_separated_as_in_path_or_a_list_of_json(tmp_path: Path)
         (os.pathsep.join(("a.yaml", "b.yaml")), ["a.yaml", "b.yaml"]),
         ('["a:b.yaml", "[c].yaml"]', ["a:b.yaml", "[c].yaml"]),
     ):
-        assert Settings.of({"RAFTVIZ_LESSONS": text}).lesson_files == files
+        assert Settings.from_environment({"RAFTVIZ_LESSONS": text}).lesson_files == files
 
 
 @pytest.mark.parametrize(
@@ -72,6 +72,6 @@ def test_lesson_files_are_separated_as_in_path_or_a_list_of_json(tmp_path: Path)
 )
 def test_what_makes_no_sense_is_said(name: str, value: str, said: str, in_chinese: str) -> None:
     with pytest.raises(Error) as wrong:
-        Settings.of({f"RAFTVIZ_{name}": value})
+        Settings.from_environment({f"RAFTVIZ_{name}": value})
     assert str(wrong.value) == f"RAFTVIZ_{name}: {said}"
     assert in_chinese in wrong.value.said("zh")

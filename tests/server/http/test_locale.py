@@ -66,7 +66,7 @@ def test_the_other_language_is_one_click_away_at_the_same_place(server: Server, 
 
 def test_a_count_chooses_the_form() -> None:
     told = [
-        locale.word("header.sandbox", tongue, count=count, seed=7)
+        locale.translate("header.sandbox", tongue, count=count, seed=7)
         for tongue, count in (("en", 1), ("en", 3), ("zh", 1))
     ]
     assert told == ["1 node · seed 7", "3 nodes · seed 7", "1 个节点 · 种子 7"]

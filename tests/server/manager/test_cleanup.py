@@ -7,8 +7,8 @@ from unittest.mock import MagicMock
 
 import pytest
 
-from raftviz.server.content.library import ServedLessons
-from raftviz.server.manager.cleanup import DAY, TIDY_SECONDS, Upkeep
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.manager.cleanup import DAY, PURGE_SECONDS, Cleanup
 from tests.server.storage.test_sqlite_rooms import sandbox
 from tests.server.storage_helpers import KeptRooms
 
@@ -19,15 +19,15 @@ from tests.server.storage_helpers import KeptRooms
     ids=["as it should", "a year ahead", "a year back"],
 )
 def test_a_clock_that_jumps_deletes_nothing(tmp_path: Path, jump: float, stays: bool) -> None:
-    kept = KeptRooms(tmp_path, ServedLessons([]))
+    kept = KeptRooms(tmp_path, LessonLibrary([]))
     old = sandbox(kept).id
     kept.rooms._close(kept.rooms._entries[old])
     kept.date += 31 * DAY
     now = 0.0
-    upkeep = Upkeep(MagicMock(), kept.rooms, ServedLessons([]), lambda: now, 30)
-    upkeep.tidy()
+    upkeep = Cleanup(MagicMock(), kept.rooms, LessonLibrary([]), lambda: now, 30)
+    upkeep.purge_expired()
     assert old in kept.disk, "nothing is deleted before the clock was right for an hour"
-    now += TIDY_SECONDS
-    kept.date += TIDY_SECONDS + jump
-    upkeep.tidy()
+    now += PURGE_SECONDS
+    kept.date += PURGE_SECONDS + jump
+    upkeep.purge_expired()
     assert (old in kept.disk) is stays

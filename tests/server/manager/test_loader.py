@@ -11,11 +11,11 @@ from unittest.mock import Mock, patch
 import greenlet
 import pytest
 
-from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
-from raftviz.server.core.errors import ElsewhereError
+from raftviz.server.core.errors import RemoteRoomError
 from raftviz.server.core.limits import Limits
-from raftviz.server.manager.loader import SleepingRooms
+from raftviz.server.manager.loader import RoomLoader
 from raftviz.server.wire.messages import Do
 from tests.server.storage_helpers import WRITE, KeptRooms, story
 
@@ -59,13 +59,13 @@ def all_at_once(ask: Callable[[], Any]) -> list[Any]:
     return got
 
 
-def deleted(_room_id: str, _served: ServedLessons) -> Generator[None, None, None]:
+def deleted(_room_id: str, _served: LessonLibrary) -> Generator[None, None, None]:
     yield
 
 
-def elsewhere(_room_id: str, _served: ServedLessons) -> Generator[None, None, None]:
+def elsewhere(_room_id: str, _served: LessonLibrary) -> Generator[None, None, None]:
     yield
-    raise ElsewhereError("another process")
+    raise RemoteRoomError("another process")
 
 
 @pytest.mark.parametrize(
@@ -74,14 +74,14 @@ def elsewhere(_room_id: str, _served: ServedLessons) -> Generator[None, None, No
 def test_who_wants_a_room_while_it_is_taken_up_shares_what_comes_of_it(
     work: Any, refused: str | None, tmp_path: Path
 ) -> None:
-    before = KeptRooms(tmp_path / "before", ServedLessons())
-    room = before.rooms.make(start_sandbox({"nodes": 3}, before.limits), "a", 0.0)
+    before = KeptRooms(tmp_path / "before", LessonLibrary())
+    room = before.rooms.create(start_sandbox({"nodes": 3}, before.limits), "a", 0.0)
     before.ask(room, Do(WRITE, None))
     kept = before.killed(tmp_path / "after")
     load = Mock(side_effect=work or kept.disk.load)
     seconds = itertools.count()  # Each piece of work takes one, so the others have their turn.
-    limits = Limits(wake_seconds=1_000_000)
-    sleeping = SleepingRooms(kept.rooms, kept.served, limits, lambda: next(seconds), pause, Turn)
+    limits = Limits(load_seconds=1_000_000)
+    sleeping = RoomLoader(kept.rooms, kept.served, limits, lambda: next(seconds), pause, Turn)
     with patch.object(kept.disk, "load", load):
         got = all_at_once(lambda: sleeping.find(room.id))
     assert got == [got[0]] * PEOPLE

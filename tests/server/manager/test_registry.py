@@ -9,23 +9,23 @@ import pytest
 from raftviz.engine.core.cluster import Cluster
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.auth import ClientRole
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
-from raftviz.server.manager.registry import Rooms
+from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.room import Room
 from raftviz.server.wire.messages import Do, HistoryPoint
 
 
-def rooms_within(**limits: float) -> Rooms:
-    return Rooms(Limits(**limits), stopwatch=lambda: 0.0)  # type: ignore[arg-type]
+def rooms_within(**limits: float) -> RoomRegistry:
+    return RoomRegistry(Limits(**limits), stopwatch=lambda: 0.0)  # type: ignore[arg-type]
 
 
-def make(server_rooms: Rooms, address: str = "a", now: float = 0.0) -> Room:
-    return server_rooms.make(start_sandbox({"nodes": 3}, Limits()), address, now)
+def make(server_rooms: RoomRegistry, address: str = "a", now: float = 0.0) -> Room:
+    return server_rooms.create(start_sandbox({"nodes": 3}, Limits()), address, now)
 
 
-def code_of_making(server_rooms: Rooms, address: str, now: float) -> Code:
-    with pytest.raises(Refusal) as refused:
+def code_of_making(server_rooms: RoomRegistry, address: str, now: float) -> ErrorCode:
+    with pytest.raises(RequestError) as refused:
         make(server_rooms, address, now)
     assert refused.value.remedy
     return refused.value.code
@@ -37,9 +37,9 @@ def test_a_room_is_found_until_it_is_over() -> None:
     assert server_rooms.find(room.id) is room
     assert server_rooms.sweep(60.0) == []
     assert server_rooms.sweep(61.0) == [room]
-    with pytest.raises(Refusal) as refused:
+    with pytest.raises(RequestError) as refused:
         server_rooms.find(room.id)
-    assert refused.value.code is Code.GONE
+    assert refused.value.code is ErrorCode.GONE
 
 
 def test_a_room_with_somebody_in_it_stays() -> None:
@@ -59,9 +59,9 @@ def test_a_room_in_which_nothing_is_said_for_hours_is_over() -> None:
     server_rooms.room_of("c", 900.0)
     assert server_rooms.sweep(1500.0) == []
     assert server_rooms.sweep(1901.0) == [room]
-    with pytest.raises(Refusal) as refused:
+    with pytest.raises(RequestError) as refused:
         server_rooms.room_of("c", 1902.0)
-    assert refused.value.code is Code.GONE
+    assert refused.value.code is ErrorCode.GONE
 
 
 def test_roles() -> None:
@@ -71,7 +71,7 @@ def test_roles() -> None:
     assert server_rooms.enter("v", room, None, 0.0) is ClientRole.VIEWER
     assert server_rooms.room_of("p", 0.0) == (room, ClientRole.PRESENTER)
     assert server_rooms.room_of("v", 0.0) == (room, ClientRole.VIEWER)
-    with pytest.raises(Refusal):
+    with pytest.raises(RequestError):
         server_rooms.room_of("stranger", 0.0)
 
 
@@ -89,9 +89,9 @@ def test_a_room_holds_so_many() -> None:
     room = make(server_rooms)
     server_rooms.enter("c", room, None, 0.0)
     server_rooms.enter("c", room, None, 0.0)
-    with pytest.raises(Refusal) as refused:
+    with pytest.raises(RequestError) as refused:
         server_rooms.enter("d", room, None, 0.0)
-    assert refused.value.code is Code.LIMIT
+    assert refused.value.code is ErrorCode.LIMIT
     assert list(room.members) == ["c"]
 
 
@@ -99,21 +99,21 @@ def test_rooms_of_one_address_are_bounded() -> None:
     server_rooms = rooms_within(rooms_per_address=2)
     for client in ("c", "d"):
         server_rooms.enter(client, make(server_rooms, "a"), None, 0.0)
-    assert code_of_making(server_rooms, "a", 1000.0) is Code.LIMIT
+    assert code_of_making(server_rooms, "a", 1000.0) is ErrorCode.LIMIT
     make(server_rooms, "b", 1000.0)
 
 
 def test_rooms_of_a_browser_are_bounded_and_leave_the_others_of_its_address_theirs() -> None:
     server_rooms = rooms_within(rooms_per_browser=2, rooms_per_address=3, spared_seconds=30.0)
     start = start_sandbox({"nodes": 3}, Limits())
-    of_ann = [server_rooms.make(start, "school", now, "ann") for now in (0.0, 1.0)]
-    of_ben = server_rooms.make(start, "school", 0.5, "ben")
-    server_rooms.make(start, "school", 100.0, "ann")
+    of_ann = [server_rooms.create(start, "school", now, "ann") for now in (0.0, 1.0)]
+    of_ben = server_rooms.create(start, "school", 0.5, "ben")
+    server_rooms.create(start, "school", 100.0, "ann")
     assert server_rooms.find(of_ben.id) is of_ben and server_rooms.find(of_ann[1].id) is of_ann[1]
-    with pytest.raises(Refusal):
+    with pytest.raises(RequestError):
         server_rooms.find(of_ann[0].id)
-    server_rooms.make(start, "school", 100.0, "cleo")
-    with pytest.raises(Refusal):
+    server_rooms.create(start, "school", 100.0, "cleo")
+    with pytest.raises(RequestError):
         server_rooms.find(of_ben.id)
 
 
@@ -121,17 +121,17 @@ def test_rooms_of_the_server_are_bounded() -> None:
     server_rooms = rooms_within(rooms=2)
     for address in ("a", "b"):
         server_rooms.enter(address, make(server_rooms, address), None, 0.0)
-    assert code_of_making(server_rooms, "c", 1000.0) is Code.LIMIT
+    assert code_of_making(server_rooms, "c", 1000.0) is ErrorCode.LIMIT
 
 
 def test_the_room_left_alone_longest_makes_place() -> None:
     server_rooms = rooms_within(rooms=2, spared_seconds=30.0)
     older, newer = make(server_rooms, "a", 0.0), make(server_rooms, "b", 20.0)
-    assert code_of_making(server_rooms, "c", 25.0) is Code.LIMIT
+    assert code_of_making(server_rooms, "c", 25.0) is ErrorCode.LIMIT
     room = make(server_rooms, "c", 40.0)
     assert server_rooms.find(room.id) is room
     assert server_rooms.find(newer.id) is newer
-    with pytest.raises(Refusal):
+    with pytest.raises(RequestError):
         server_rooms.find(older.id)
 
 
@@ -139,15 +139,15 @@ def test_events_of_all_rooms_count_until_they_close() -> None:
     server_rooms = rooms_within(events_in_all=100, left_alone_seconds=60.0)
     one, other = make(server_rooms), make(server_rooms)
     begun = one.quota.events
-    assert server_rooms.server_quota.left == 100 - 2 * begun
+    assert server_rooms.server_quota.remaining == 100 - 2 * begun
     one.submit(Do({"crash": "node1"}, None), lambda _: None)
     one.submit(Do({"crash": "node2"}, HistoryPoint("main", begun)), lambda _: None)
     one.update(0.0)
     assert one.quota.events > begun
-    assert server_rooms.server_quota.left == 100 - one.quota.events - other.quota.events
+    assert server_rooms.server_quota.remaining == 100 - one.quota.events - other.quota.events
     server_rooms.enter("c", other, None, 50.0)
     assert server_rooms.sweep(61.0) == [one]
-    assert server_rooms.server_quota.left == 100 - other.quota.events
+    assert server_rooms.server_quota.remaining == 100 - other.quota.events
 
 
 def test_a_closed_room_leaves_the_memory_at_once() -> None:

@@ -8,16 +8,16 @@ import pytest
 
 from raftviz import session
 from raftviz.errors import Error
-from raftviz.server.content.library import ServedLessons
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.content.library import LessonLibrary
+from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.wire.messages import Do, Drop, Fork, HistoryPoint, Rename, SwitchBranch
 from tests.server.room_helpers import lesson, manual, room_do, screen_of, wire
 
 
 @pytest.fixture(scope="module")
-def served() -> ServedLessons:
-    return ServedLessons()
+def served() -> LessonLibrary:
+    return LessonLibrary()
 
 
 def test_acting_in_the_past_forks_and_keeps_the_old_branch() -> None:
@@ -106,8 +106,8 @@ def test_branches_that_nobody_named_make_way_for_new_ones() -> None:
 
     steered.ask(Rename("b31", "also to keep"))
     error = steered.refused({"timeout": "node2"}, "main", 4)
-    assert isinstance(error, Refusal)
-    assert error.code is Code.LIMIT
+    assert isinstance(error, RequestError)
+    assert error.code is ErrorCode.LIMIT
     assert "3 branches" in str(error)
     steered.ask(Drop("b1"))
     steered.do({"timeout": "node2"}, "main", 4)
@@ -125,8 +125,8 @@ def test_a_branch_keeps_its_past_when_the_one_that_it_left_goes() -> None:
     (main, child) = steered.room.branches
     assert (child.id, child.parent, child.at) == (second["branch"], "main", 2)
     assert list(child.encoded) == told
-    assert child.done_after(0) == log[len(main.simulation.command_log) - 1 :]
-    assert child.did[0] == "command.timeout", "what was done first after they left"
+    assert child.commands_after(0) == log[len(main.simulation.command_log) - 1 :]
+    assert child.first_command[0] == "command.timeout", "what was done first after they left"
     assert isinstance(steered.ask(Drop("main")), Error)
     saved = steered.room.save(None)["session"]
     (_, again) = session.load(saved).lines
@@ -191,7 +191,7 @@ def test_a_branch_leaves_the_one_whose_own_the_past_is() -> None:
     )
 
 
-def test_a_lessons_own_branch_never_changes(served: ServedLessons) -> None:
+def test_a_lessons_own_branch_never_changes(served: LessonLibrary) -> None:
     steered = lesson(served, "election")
     other = lesson(served, "election")
     before = steered.room.active.last
@@ -203,7 +203,7 @@ def test_a_lessons_own_branch_never_changes(served: ServedLessons) -> None:
     assert steered.room.branches.get("main").to_json()["lesson"] is True
 
 
-def test_a_lesson_comes_with_its_steps(served: ServedLessons) -> None:
+def test_a_lesson_comes_with_its_steps(served: LessonLibrary) -> None:
     session = lesson(served, "partition").room.session
     steps = session["lesson"]["steps"]
     assert [step["index"] for step in steps] == list(range(len(steps)))

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from raftviz.server.room.branches import Branch
-from raftviz.server.room.diagnosis import KEPT_MAX, WaitAnswers, told
+from raftviz.server.room.diagnosis import CACHE_SIZE, DiagnosisCache, serialize_wait
 from raftviz.simulation import Simulation
 from tests.server.process import Client
 
@@ -30,23 +30,23 @@ def asked() -> Branch:
 
 def test_the_answer_is_what_the_simulation_says_and_is_worked_out_once() -> None:
     branch, slept = asked(), []
-    waits = WaitAnswers(lambda: 0.0, slept.append)
+    waits = DiagnosisCache(lambda: 0.0, slept.append)
     last = len(branch.simulation.events)
-    answer = waits.answer(branch, last)
-    assert answer["waits"] == [told(each) for each in branch.simulation.waiting()]
+    answer = waits.explain(branch, last)
+    assert answer["waits"] == [serialize_wait(each) for each in branch.simulation.waiting()]
     (ben,) = (each for each in answer["waits"] if each["about"] == ["client", "ben"])
     assert ben["say"][0] == "help.sentences"
     assert ben["sources"] == ["dissertation §6.4"]
     assert ben["helps"] == [{"write": {"key": "more", "value": 1}}]
-    assert waits.answer(branch, last)["waits"] is answer["waits"]
+    assert waits.explain(branch, last)["waits"] is answer["waits"]
     branch.simulation.do({"write": {"key": "x", "value": 1}})
     branch.simulation.do({"settle": True})
-    assert waits.answer(branch, last)["waits"] == answer["waits"], "the past stays as it was"
-    now = waits.answer(branch, len(branch.simulation.events))["waits"]
+    assert waits.explain(branch, last)["waits"] == answer["waits"], "the past stays as it was"
+    now = waits.explain(branch, len(branch.simulation.events))["waits"]
     assert ["client", "ben"] not in [each["about"] for each in now]
     for seq in range(1, last):
-        waits.answer(branch, seq)
-    assert len(waits._kept) <= KEPT_MAX
+        waits.explain(branch, seq)
+    assert len(waits._cache) <= CACHE_SIZE
 
 
 def test_a_viewer_may_ask_and_nobody_else_is_told(join: Join) -> None:

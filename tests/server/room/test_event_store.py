@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from raftviz.server.room import event_store
-from raftviz.server.room.event_store import EventTexts
+from raftviz.server.room.event_store import EventStore
 
 
 @pytest.fixture(autouse=True)
@@ -21,7 +21,7 @@ def texts(count: int) -> list[str]:
 @pytest.mark.parametrize("count", [0, 9, 24, 25, 26, 107])
 def test_it_reads_like_a_list(count: int) -> None:
     all_of_them = texts(count)
-    kept = EventTexts(all_of_them)
+    kept = EventStore(all_of_them)
     assert len(kept) == count
     assert list(kept) == all_of_them
     assert [kept[at] for at in range(-count, count)] == all_of_them * 2
@@ -34,7 +34,7 @@ def test_it_reads_like_a_list(count: int) -> None:
 
 @pytest.mark.parametrize("at", [0, 1, 10, 34, 90, 99, 107])
 def test_a_fork_has_what_was_before_it_and_goes_on_by_itself(at: int) -> None:
-    parent = EventTexts(texts(107))
+    parent = EventStore(texts(107))
     fork = parent.until(at)
     assert list(fork) == texts(at)
     for text in texts(30):
@@ -50,7 +50,7 @@ def test_texts_that_were_left_out_are_written_when_somebody_reads_them(
     before: int, count: int
 ) -> None:
     whole = texts(107)
-    kept = EventTexts(whole[:before])
+    kept = EventStore(whole[:before])
     written: list[int] = []
 
     def write(first: int, end: int) -> list[str]:
@@ -58,7 +58,7 @@ def test_texts_that_were_left_out_are_written_when_somebody_reads_them(
         return whole[first:end]
 
     kept.write = write
-    kept.leave_out(count)
+    kept.skip_to(count)
     for text in whole[len(kept) :]:
         kept.append(text)
     assert kept[count:] == whole[count:]
@@ -69,4 +69,4 @@ def test_texts_that_were_left_out_are_written_when_somebody_reads_them(
     assert len([*kept.fill(0, 20)]) <= 2
     assert not [*kept.fill(0, 20)]
     assert list(kept) == whole
-    assert kept.whole
+    assert kept.complete

@@ -58,7 +58,7 @@ def test_the_page_sends_what_the_server_takes() -> None:
 
 
 def test_the_page_knows_how_many_earlier_events_come_at_once() -> None:
-    assert constant("compare/other_run.js", "EARLIER_EVENTS") == LIMITS.events_earlier
+    assert constant("compare/other_run.js", "EARLIER_EVENTS") == LIMITS.events_per_page
 
 
 def test_a_long_session_is_opened_again(join: Callable[..., Client]) -> None:

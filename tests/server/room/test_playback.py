@@ -37,9 +37,9 @@ def test_ticks_come_evenly() -> None:
     times = []
     for i in range(1, 2001):
         now = i * 0.001
-        if playback.due(now):
+        if playback.is_due(now):
             times.append(now)
-            playback.ticked(now)
+            playback.schedule_tick(now)
     assert len(times) == pytest.approx(2 / TICK, abs=2)
     assert all(later - earlier < 2 * TICK for earlier, later in zip(times, times[1:]))
 
@@ -47,24 +47,24 @@ def test_ticks_come_evenly() -> None:
 def test_late_ticks_are_not_made_up_for() -> None:
     playback = Playback()
     playback.start(0.0, 0, 1.0)
-    playback.ticked(100.0)
-    assert not playback.due(100.0)
-    assert playback.due(100.0 + TICK)
+    playback.schedule_tick(100.0)
+    assert not playback.is_due(100.0)
+    assert playback.is_due(100.0 + TICK)
 
 
 def test_a_pause_is_never_due() -> None:
     playback = Playback()
-    assert not playback.due(1e9)
+    assert not playback.is_due(1e9)
 
 
 def test_it_says_how_fast_it_plays_where_that_is_less_than_was_asked_for() -> None:
     playback = Playback()
     playback.start(10.0, 0, rate=2.0)
     for tick in range(1, 30):
-        playback.look(10 + tick / 10, tick * 190_000)
+        playback.measure_rate(10 + tick / 10, tick * 190_000)
         assert "reached" not in playback.to_json()
     for tick in range(30, 60):
-        playback.look(10 + tick / 10, 29 * 190_000 + (tick - 29) * 50_000)
+        playback.measure_rate(10 + tick / 10, 29 * 190_000 + (tick - 29) * 50_000)
     assert playback.to_json()["reached"] == 0.5
     playback.start(20.0, 0, rate=0.5)
     assert "reached" not in playback.to_json()

@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 
 from raftviz.errors import CommandError, Error
-from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.auth import ClientRole
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.room import player
 from raftviz.server.room.room import Room
@@ -22,8 +22,8 @@ from tests.server.room_helpers import steered as around
 
 
 @pytest.fixture(scope="module")
-def served() -> ServedLessons:
-    return ServedLessons()
+def served() -> LessonLibrary:
+    return LessonLibrary()
 
 
 # Commands
@@ -61,13 +61,13 @@ def test_the_room_tells_what_the_same_commands_do_in_a_simulation() -> None:
 
 def test_where_a_room_cannot_be_written_everybody_who_waits_is_told() -> None:
     room = manual().room
-    away = Refusal(Code.BUSY, kind="rooms.away")
+    away = RequestError(ErrorCode.BUSY, kind="rooms.away")
 
     def keep(_room: Room) -> None:
         raise away
 
     seconds = itertools.count()
-    room._keep, room._stopwatch = keep, lambda: float(next(seconds))  # One request takes a turn.
+    room._persist, room._stopwatch = keep, lambda: float(next(seconds))  # One request takes a turn.
     results: list[Any] = []
     for number in range(3):
         room.submit(room_do(number), results.append)
@@ -86,12 +86,12 @@ def test_a_command_that_cannot_be_done_changes_nothing() -> None:
 
 
 def test_a_full_queue_refuses() -> None:
-    steered = manual(Limits(commands_waiting=2))
+    steered = manual(Limits(queued_commands=2))
     steered.room.submit(Pause(), lambda _: None)
     steered.room.submit(Pause(), lambda _: None)
-    with pytest.raises(Refusal) as refused:
+    with pytest.raises(RequestError) as refused:
         steered.room.submit(Pause(), lambda _: None)
-    assert refused.value.code is Code.BUSY
+    assert refused.value.code is ErrorCode.BUSY
 
 
 def test_our_own_failure_is_answered_without_details(
@@ -104,8 +104,8 @@ def test_our_own_failure_is_answered_without_details(
 
     monkeypatch.setattr(steered.room.active.simulation, "do", broken)
     error = steered.refused({"timeout": "node1"})
-    assert isinstance(error, Refusal)
-    assert error.code is Code.INTERNAL
+    assert isinstance(error, RequestError)
+    assert error.code is ErrorCode.INTERNAL
     assert "secret" not in str(error)
     assert "secret" in caplog.text
 
@@ -126,8 +126,8 @@ def test_our_own_failure_is_answered_without_details(
 def test_a_command_out_of_proportion_is_refused(command: dict[str, Any], where: str) -> None:
     steered = manual()
     error = steered.refused(command)
-    assert isinstance(error, Refusal)
-    assert (error.code, error.where) == (Code.LIMIT, where)
+    assert isinstance(error, RequestError)
+    assert (error.code, error.where) == (ErrorCode.LIMIT, where)
     assert error.remedy
 
 
@@ -273,8 +273,8 @@ def test_playing_stops_where_the_memory_of_the_server_has_an_end() -> None:
     assert steered.told("playing")[-1]["why"] == "limit"
     assert "as many events as it can" in steered.told("notice")[-1]["message"]
     error = steered.refused({"crash": "node1"})
-    assert isinstance(error, Refusal)
-    assert error.code is Code.LIMIT
+    assert isinstance(error, RequestError)
+    assert error.code is ErrorCode.LIMIT
     assert isinstance(steered.ask(Play(1)), Error)
 
 
@@ -390,7 +390,7 @@ def test_options_of_a_sandbox_are_told() -> None:
 
 
 def test_what_came_before_is_sent_in_parts() -> None:
-    limits = Limits(events_sent_whole=200, events_after_snapshot=50, events_earlier=150)
+    limits = Limits(events_sent_whole=200, events_after_snapshot=50, events_per_page=150)
     steered = sandbox(limits)
     steered.ask(Play(10))
     steered.play_until(lambda: steered.room.active.last > 400)

@@ -13,11 +13,11 @@ from typing import Any
 import pytest
 
 from raftviz.errors import OptionError
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
-from raftviz.server.core.time_slicing import TURN_SECONDS
+from raftviz.server.core.time_slicing import SLICE_SECONDS
 from raftviz.server.room.branches import Branch
-from raftviz.server.room.variants import VariantAnswers
+from raftviz.server.room.variants import VariantCache
 from raftviz.server.wire.messages import Compare
 from raftviz.server.wire.serialize import wire_event
 from raftviz.simulation import Simulation
@@ -37,7 +37,7 @@ class Event:
         """It came about."""
 
 
-def variants(limits: Limits | None = None, tick: float = 0.0) -> tuple[VariantAnswers, list[float]]:
+def variants(limits: Limits | None = None, tick: float = 0.0) -> tuple[VariantCache, list[float]]:
     """Variants whose clock goes on by `tick` seconds whenever it is looked at, and who slept."""
     now, slept = [0.0], []
 
@@ -45,7 +45,7 @@ def variants(limits: Limits | None = None, tick: float = 0.0) -> tuple[VariantAn
         now[0] += tick
         return now[0]
 
-    return VariantAnswers(limits or Limits(), clock, slept.append, Event), slept
+    return VariantCache(limits or Limits(), clock, slept.append, Event), slept
 
 
 def branch_of(seconds: float = 0.8, **made: Any) -> Branch:
@@ -55,8 +55,8 @@ def branch_of(seconds: float = 0.8, **made: Any) -> Branch:
     return branch
 
 
-def ask(made: VariantAnswers, branch: Branch, rules: str, **held: int) -> dict[str, Any]:
-    return made.answer(branch, Compare(branch.id, rules, **held))
+def ask(made: VariantCache, branch: Branch, rules: str, **held: int) -> dict[str, Any]:
+    return made.compare(branch, Compare(branch.id, rules, **held))
 
 
 def test_a_variant_is_what_python_makes_of_the_same_run() -> None:
@@ -107,7 +107,7 @@ def test_it_is_made_once_and_goes_on_with_its_run() -> None:
     made, _ = variants()
     branch = branch_of(0.3)
     first = last = ask(made, branch, "protocol:zab")
-    kept = next(iter(made._kept.values()))
+    kept = next(iter(made._cache.values()))
     told = first["events"].decode()
     counts: dict[str, dict[str, list[Any]]] = first["counts"]
     for command in ({"write": {"key": "x", "value": 1}}, {"crash": "node1"}, {"restart": "node1"}):
@@ -121,7 +121,7 @@ def test_it_is_made_once_and_goes_on_with_its_run() -> None:
         for side, steps in last["counts"].items():
             for name, more in steps.items():
                 counts[side][name] = counts[side][name] + more
-    assert list(made._kept.values()) == [kept]
+    assert list(made._cache.values()) == [kept]
     whole = ask(variants()[0], branch, "protocol:zab")
     assert whole["events"].decode() == told
     assert (whole["counts"], whole["skipped"]) == (counts, last["skipped"])
@@ -131,10 +131,10 @@ def test_it_is_made_once_and_goes_on_with_its_run() -> None:
 def test_what_is_kept_is_bounded_and_does_not_outlive_its_run() -> None:
     branch, other = branch_of(), branch_of(seed=4)
     size = len(ask(variants()[0], branch, "paper")["events"])
-    made, _ = variants(Limits(variants_kept=int(size * 2.5)))
+    made, _ = variants(Limits(cached_variant_events=int(size * 2.5)))
 
     def kept() -> list[str]:
-        return [rules for _, rules in made._kept]
+        return [rules for _, rules in made._cache]
 
     for rules in ("paper", "document", "paper"):
         ask(made, branch, rules)
@@ -144,7 +144,7 @@ def test_what_is_kept_is_bounded_and_does_not_outlive_its_run() -> None:
     del branch
     gc.collect()
     ask(made, other, "paper")
-    assert len(made._kept) == 1
+    assert len(made._cache) == 1
 
 
 def test_who_follows_slowly_still_gets_all_that_is_new() -> None:
@@ -162,33 +162,33 @@ def test_one_that_is_followed_may_become_longer_than_one_that_is_asked_for_at_on
     branch = branch_of(0.5)
     made, _ = variants(Limits(variant_events=branch.last + 50, variant_events_followed=800))
     held = {"have": 0, "upto": 0}
-    with pytest.raises(Refusal, match="800 events"):
+    with pytest.raises(RequestError, match="800 events"):
         while True:
             answer = ask(made, branch, "prevote", **held)
             held = {"have": held["have"] + len(answer["events"]), "upto": answer["upto"]}
             branch.simulation.run_to(branch.simulation.now_us + 50_000)
             branch.collect()
     assert held["upto"] > made._limits.variant_events
-    with pytest.raises(Refusal, match=f"{made._limits.variant_events} events"):
+    with pytest.raises(RequestError, match=f"{made._limits.variant_events} events"):
         ask(made, branch, "prevote")
 
 
 def test_long_work_lets_others_have_their_turn_and_is_bounded() -> None:
     branch = branch_of(3.0)
-    made, slept = variants(tick=TURN_SECONDS * 1.1)
+    made, slept = variants(tick=SLICE_SECONDS * 1.1)
     ask(made, branch, "careful")
     assert len(slept) >= 5
     assert set(slept) == {0}
     for limits in (Limits(variant_seconds=0.05), Limits(variant_events=100)):
-        made, _ = variants(limits, tick=TURN_SECONDS * 1.1)
+        made, _ = variants(limits, tick=SLICE_SECONDS * 1.1)
         for _ in range(2):  # nothing is left under way
-            with pytest.raises(Refusal, match="too long to be carried out") as refused:
+            with pytest.raises(RequestError, match="too long to be carried out") as refused:
                 ask(made, branch, "careful")
-            assert refused.value.code is Code.LIMIT
-    made, _ = variants(Limits(variants_at_once=0))
-    with pytest.raises(Refusal) as refused:
+            assert refused.value.code is ErrorCode.LIMIT
+    made, _ = variants(Limits(concurrent_variants=0))
+    with pytest.raises(RequestError) as refused:
         ask(made, branch, "careful")
-    assert refused.value.code is Code.BUSY
+    assert refused.value.code is ErrorCode.BUSY
     with pytest.raises(OptionError, match="there are no rules"):
         ask(made, branch, "strict")
 

@@ -11,10 +11,10 @@ import requests
 from raftviz.lessons.loader import ORDER
 from raftviz.raft.bugs import BUGS
 from raftviz.raft.options import Options
-from raftviz.server.app import pages_alone
-from raftviz.server.content.library import ServedLessons
+from raftviz.server.app import create_http_app
+from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.limits import Limits
-from raftviz.server.manager.registry import Rooms
+from raftviz.server.manager.registry import RoomRegistry
 from raftviz.simulation import PROTOCOLS
 from tests.server.process import DEADLINE, Server
 
@@ -171,7 +171,7 @@ def test_the_lessons_that_there_are_can_be_opened(
 
 def test_a_mistake_of_our_own_is_told_in_the_page_s_language() -> None:
     limits = Limits()
-    app = pages_alone(ServedLessons([]), Rooms(limits, lambda: 0.0), limits)
+    app = create_http_app(LessonLibrary([]), RoomRegistry(limits, lambda: 0.0), limits)
     app.add_url_rule("/broken", view_func=lambda: str(1 // 0))
     answer = app.test_client().get("/broken?lang=zh", headers={"Accept": "text/html"})
     assert answer.status_code == 500

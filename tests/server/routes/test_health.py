@@ -13,30 +13,30 @@ import requests
 from werkzeug.test import TestResponse
 
 from raftviz.server.core.limits import Limits
-from raftviz.server.core.proxy import networks_of
+from raftviz.server.core.proxy import parse_networks
 from raftviz.server.manager.metrics import Metrics
 from raftviz.server.manager.readiness import Readiness
-from raftviz.server.manager.registry import Rooms
+from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.routes import errors, health
-from raftviz.server.storage import Database, RoomsOnDisk
+from raftviz.server.storage import Database, RoomStore
 from tests.server.process import DEADLINE, Client, Raw, Server
 
 TYPED = "zanzibar"
 
 
 def answer_of(
-    path: str, rooms: Rooms, readiness: Readiness, readers: str = "", **request: object
+    path: str, rooms: RoomRegistry, readiness: Readiness, readers: str = "", **request: object
 ) -> TestResponse:
     app = flask.Flask(__name__)
     metrics = Metrics(rooms)
     errors.install(app, metrics)
     app.register_blueprint(
-        health.blueprint(rooms, readiness, metrics, networks_of(readers, "RAFTVIZ_METRICS"))
+        health.blueprint(rooms, readiness, metrics, parse_networks(readers, "RAFTVIZ_METRICS"))
     )
     return app.test_client().get(path, **request)  # type: ignore[arg-type]
 
 
-def broken(disk: RoomsOnDisk) -> None:
+def broken(disk: RoomStore) -> None:
     """The file cannot be written to from now on."""
     disk.database.read("PRAGMA query_only = ON")
 
@@ -52,13 +52,13 @@ def broken(disk: RoomsOnDisk) -> None:
     ],
 )
 def test_a_server_is_ready_while_it_can_take_people(
-    happens: Callable[[Readiness, RoomsOnDisk], object], disk: bool, why: str | None, tmp_path: Path
+    happens: Callable[[Readiness, RoomStore], object], disk: bool, why: str | None, tmp_path: Path
 ) -> None:
     limits = Limits()
-    kept = RoomsOnDisk(Database(tmp_path / "rooms.sqlite3", 10**7), limits)
-    rooms = Rooms(limits, lambda: 0.0, kept if disk else None)
+    kept = RoomStore(Database(tmp_path / "rooms.sqlite3", 10**7), limits)
+    rooms = RoomRegistry(limits, lambda: 0.0, kept if disk else None)
     readiness = Readiness(rooms)
-    readiness.to_be_kept = True
+    readiness.requires_storage = True
     happens(readiness, kept)
     answer = answer_of("/readyz", rooms, readiness)
     told = answer.get_json()
@@ -80,7 +80,7 @@ def test_a_server_is_ready_while_it_can_take_people(
 def test_only_those_who_are_named_read_the_figures(
     readers: str, address: str, through: str | None, status: int
 ) -> None:
-    rooms = Rooms(Limits(), lambda: 0.0)
+    rooms = RoomRegistry(Limits(), lambda: 0.0)
     answer = answer_of(
         "/metrics",
         rooms,

@@ -255,7 +255,7 @@ def test_a_teacher_whose_computer_sleeps_is_away(join: Join) -> None:
     """A connection that is open at one end only: nothing comes over it any more, and nobody has closed it."""
     quick = (
         "import app, raftviz.server.app as a, raftviz.server.room.classroom as c;"
-        "a.PING_SECONDS, a.PING_PATIENCE_SECONDS, c.AWAY_SECONDS = 0.5, 1, 0.5;"
+        "a.PING_SECONDS, a.PING_TIMEOUT_SECONDS, c.AWAY_SECONDS = 0.5, 1, 0.5;"
         "app.run(app.wsgi.server)"
     )
     server = Server(["-c", quick], port=5640)

@@ -11,9 +11,9 @@ from typing import Any
 import pytest
 import requests
 
-from raftviz.server.core.errors import UnansweredError
-from raftviz.server.sockets.rpc import CHANNEL, Between
-from raftviz.server.storage.redis import Store
+from raftviz.server.core.errors import NoResponseError
+from raftviz.server.sockets.rpc import CHANNEL, RpcEndpoint
+from raftviz.server.storage.redis import RedisClient
 from tests.server.process import DEADLINE, Client, Server
 from tests.server.redis_helpers import LEASE, Page, RedisServer
 
@@ -239,12 +239,12 @@ def test_an_answer_that_was_lost_on_its_way_is_not_waited_for(store: RedisServer
     def missed() -> None:
         raise EOFError
 
-    here = Between(Store(store.url, LEASE), _nothing, _nothing, missed)
+    here = RpcEndpoint(RedisClient(store.url, LEASE), _nothing, _nothing, missed)
     with ThreadPoolExecutor() as pool:
-        asked = pool.submit(here.ask, "silent", {})
+        asked = pool.submit(here.call, "silent", {})
         assert next(each for each in silent.listen() if each["type"] == "message")
         listening = pool.submit(here.listen)  # Its connection is made after the question.
-        with pytest.raises(UnansweredError):
+        with pytest.raises(NoResponseError):
             asked.result(DEADLINE / 2)
         assert isinstance(listening.exception(), EOFError)
     silent.close()

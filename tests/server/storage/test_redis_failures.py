@@ -10,10 +10,10 @@ import pytest
 import redis
 
 from raftviz.errors import Error
-from raftviz.server.core.errors import Refusal
+from raftviz.server.core.errors import RequestError
 from raftviz.server.core.limits import Limits
-from raftviz.server.storage.redis import Store
-from raftviz.server.storage.redis_rooms import RoomsInRedis
+from raftviz.server.storage.redis import RedisClient
+from raftviz.server.storage.redis_rooms import RedisRoomStore
 
 EVERYTHING = ("SET", "PEXPIRE", "GET", "HGET")
 TAKES_MEMORY = ("SET",)
@@ -54,21 +54,21 @@ def test_each_trouble_has_one_sentence(
 
     monkeypatch.setattr(redis.Redis, "execute_command", execute)
     monkeypatch.setattr(logging.getLogger("raftviz"), "propagate", True)
-    rooms = RoomsInRedis(Store("redis://somebody:secret@redis.example:7000/0", 3), Limits())
+    rooms = RedisRoomStore(RedisClient("redis://somebody:secret@redis.example:7000/0", 3), Limits())
     said = set()
     for _ in range(3):
-        for ask in (rooms.check, lambda: rooms.holds("room")):
-            with pytest.raises(Refusal) as refused:
+        for ask in (rooms.check, lambda: rooms.owns("room")):
+            with pytest.raises(RequestError) as refused:
                 ask()
             assert refused.value.kind == kind
             said.add(refused.value.message)
-        with suppress(Refusal):
+        with suppress(RequestError):
             rooms.by_code("abc")  # That Redis can be read does not mean that all is well.
     (sentence,) = said
     assert caplog.messages == [f"Redis at redis.example:7000: {sentence}"]
     failing.clear()
     rooms.check()
-    assert not rooms.holds("room")
+    assert not rooms.owns("room")
     assert caplog.messages[1:] == ["Redis at redis.example:7000: all goes on again"]
 
 
@@ -87,7 +87,7 @@ def test_each_trouble_has_one_sentence(
 )
 def test_what_is_no_address_of_a_redis_is_refused(url: str, right: bool) -> None:
     try:
-        Store(url, 3)
+        RedisClient(url, 3)
     except Error as error:
         assert (error.kind, right) == ("setting.redis", False)
     else:

@@ -8,14 +8,14 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from raftviz.errors import Error
-from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
-from raftviz.server.core.errors import ElsewhereError
+from raftviz.server.core.errors import RemoteRoomError
 from raftviz.server.core.limits import Limits
-from raftviz.server.manager.registry import Rooms
+from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.storage import redis_rooms
-from raftviz.server.storage.redis import Store
-from raftviz.server.storage.redis_rooms import RoomsInRedis
+from raftviz.server.storage.redis import RedisClient
+from raftviz.server.storage.redis_rooms import RedisRoomStore
 from raftviz.server.wire.messages import Ask, Do, Play, Reply
 from tests.server.redis_helpers import RedisServer
 from tests.server.storage_helpers import KeptRooms, a_request, story
@@ -31,20 +31,20 @@ def redis_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RedisServ
 class Process(KeptRooms):
     """The rooms of one of several processes."""
 
-    def __init__(self, url: str, served: ServedLessons) -> None:
+    def __init__(self, url: str, served: LessonLibrary) -> None:
         self.served = served
-        self.disk = RoomsInRedis(Store(url, lease=60), Limits())
-        self.rooms = Rooms(Limits(), lambda: 0.0, self.disk)
+        self.disk = RedisRoomStore(RedisClient(url, lease=60), Limits())
+        self.rooms = RoomRegistry(Limits(), lambda: 0.0, self.disk)
         self.now = 100.0
 
 
 @pytest.fixture(scope="module")
-def served() -> ServedLessons:
-    return ServedLessons()
+def served() -> LessonLibrary:
+    return LessonLibrary()
 
 
 @pytest.fixture
-def process(redis_server: RedisServer, served: ServedLessons) -> Callable[[], Process]:
+def process(redis_server: RedisServer, served: LessonLibrary) -> Callable[[], Process]:
     return lambda: Process(redis_server.url, served)
 
 
@@ -58,12 +58,12 @@ def test_the_next_owner_finds_all_that_anybody_was_told(
     process: Callable[[], Process],
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(redis_rooms, "MOST_ENTRIES", longest)
+    monkeypatch.setattr(redis_rooms, "MAX_LOG_ENTRIES", longest)
     chance = random.Random(f"{begins} {seed}")
     owner = process()
     sandbox = start_sandbox({"nodes": 3, "seed": seed}, Limits())
     start = sandbox if begins == "sandbox" else owner.served.start("partition")
-    room = owner.rooms.make(start, "a", 0.0)
+    room = owner.rooms.create(start, "a", 0.0)
     for _ in range(3):
         for _ in range(chance.randint(1, 12)):
             owner.ask(room, a_request(chance, room))
@@ -71,14 +71,14 @@ def test_the_next_owner_finds_all_that_anybody_was_told(
                 owner.now += 0.05
                 room.update(owner.now)
         before = owner
-        with pytest.raises(ElsewhereError):
+        with pytest.raises(RemoteRoomError):
             process().take_up(room.id)
         before.disk.close()
         owner = process()
         again = owner.take_up(room.id)
         assert story(again) == story(room)
         result = before.ask(room, Do({"advance": 100}, None))
-        assert isinstance(result, ElsewhereError), "it is not the owner any more"
+        assert isinstance(result, RemoteRoomError), "it is not the owner any more"
         room = again
 
 
@@ -86,7 +86,7 @@ def test_what_redis_has_lost_is_written_once_more(
     process: Callable[[], Process], redis_server: RedisServer
 ) -> None:
     owner = process()
-    room = owner.rooms.make(start_sandbox({"nodes": 3}, Limits()), "a", 0.0)
+    room = owner.rooms.create(start_sandbox({"nodes": 3}, Limits()), "a", 0.0)
     for request in (Ask({"text": "?", "choices": ["a", "b"]}), Reply(1, 1, "somebody")):
         assert not isinstance(owner.ask(room, request), Error)
     entries = redis_server.client.xrange(f"raftviz:log:{room.id}")
@@ -100,7 +100,7 @@ def test_time_that_passes_does_not_make_the_log_longer(
     process: Callable[[], Process], redis_server: RedisServer
 ) -> None:
     owner = process()
-    room = owner.rooms.make(start_sandbox({"nodes": 3}, Limits()), "a", 0.0)
+    room = owner.rooms.create(start_sandbox({"nodes": 3}, Limits()), "a", 0.0)
     owner.ask(room, Play(1.0))
     length = redis_server.client.xlen(f"raftviz:log:{room.id}")
     for _ in range(50):
@@ -119,18 +119,18 @@ def test_where_redis_is_nearly_full_the_rooms_go_that_were_visited_longest_ago(
     redis.flushall()
     left, here = process(), process()
     rooms = [
-        left.rooms.make(start_sandbox({"nodes": 3, "seed": seed}, Limits()), "a", 0.0).id
+        left.rooms.create(start_sandbox({"nodes": 3, "seed": seed}, Limits()), "a", 0.0).id
         for seed in range(20)
     ]
     for days, room in enumerate(rooms):
         redis.expire(f"raftviz:room:{room}", 1000 * (days + 1))
     left.disk.store.end(left.disk.store.process)
-    ours = here.rooms.make(start_sandbox({"nodes": 3}, Limits()), "a", 0.0).id
+    ours = here.rooms.create(start_sandbox({"nodes": 3}, Limits()), "a", 0.0).id
     redis.expire(f"raftviz:room:{ours}", 1)
-    assert here.disk.old(0, set()) == [], "there is no limit"
+    assert here.disk.rooms_to_delete(0, set()) == [], "there is no limit"
     try:
         redis.config_set("maxmemory", round(redis.info("memory")["used_memory"] / 0.95))
-        old = here.disk.old(0, set())
+        old = here.disk.rooms_to_delete(0, set())
         assert old == rooms[: len(old)]
         assert 3 <= len(old) <= 5, "a quarter of the limit is to be free"
         here.disk.delete(*old)
@@ -139,6 +139,6 @@ def test_where_redis_is_nearly_full_the_rooms_go_that_were_visited_longest_ago(
             True,
             True,
         ]
-        assert here.disk.old(0, set()) == [], "what else is there may not be ours"
+        assert here.disk.rooms_to_delete(0, set()) == [], "what else is there may not be ours"
     finally:
         redis.config_set("maxmemory", 0)

@@ -13,13 +13,13 @@ import pytest
 
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error
-from raftviz.server.content.library import ServedLessons
+from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.limits import Limits
 from raftviz.server.room import branches, event_store
 from raftviz.server.room.room import Room
 from raftviz.server.storage import Database
-from raftviz.server.storage.sqlite import FORMAT
+from raftviz.server.storage.sqlite import SCHEMA_VERSION
 from raftviz.server.wire.messages import Do, Fork, HistoryPoint
 from raftviz.server.wire.serialize import encode_event
 from tests.conventions.files import ROOT
@@ -27,18 +27,18 @@ from tests.server.storage_helpers import MEGABYTES, WRITE, KeptRooms, a_request,
 
 
 @pytest.fixture(scope="module")
-def served() -> ServedLessons:
-    return ServedLessons()
+def served() -> LessonLibrary:
+    return LessonLibrary()
 
 
 @pytest.fixture
-def kept(tmp_path: Path, served: ServedLessons) -> KeptRooms:
+def kept(tmp_path: Path, served: LessonLibrary) -> KeptRooms:
     return KeptRooms(tmp_path / "first", served)
 
 
 def sandbox(kept: KeptRooms, address: str = "a", **wish: Any) -> Room:
     start = start_sandbox({"nodes": 3, "seed": 7, **wish}, Limits())
-    return kept.rooms.make(start, address, kept.now)
+    return kept.rooms.create(start, address, kept.now)
 
 
 SAMPLES = ROOT / "tests" / "fixtures" / "rooms"
@@ -52,7 +52,7 @@ def test_a_killed_server_finds_all_that_anybody_was_told(
 ) -> None:
     chance = random.Random(f"{begins} {seed}")
     lesson = kept.served.start("partition")
-    room = sandbox(kept, seed=seed) if begins == "sandbox" else kept.rooms.make(lesson, "a", 0.0)
+    room = sandbox(kept, seed=seed) if begins == "sandbox" else kept.rooms.create(lesson, "a", 0.0)
     for number in range(4):
         for _ in range(chance.randint(1, 12)):
             kept.ask(room, a_request(chance, room))
@@ -94,7 +94,10 @@ def test_old_events_of_a_long_run_are_written_when_somebody_asks_for_them(
     for branch in room.branches:
         same = again.branches.get(branch.id)
         assert list(same.encoded) == list(branch.encoded)
-        assert (same.did, same.did_at) == (branch.did, branch.did_at)
+        assert (same.first_command, same.first_command_seq) == (
+            branch.first_command,
+            branch.first_command_seq,
+        )
 
 
 def test_a_record_that_was_half_written_is_dropped_and_all_before_it_stay(
@@ -130,7 +133,7 @@ def test_where_the_disk_is_full_nothing_is_done_or_told(kept: KeptRooms) -> None
             break
         before = story(room)
     assert isinstance(result, Error) and result.kind == "rooms.full"
-    assert room.lost is result
+    assert room.save_error is result
     assert "free some space" in str(result)
     again = kept.take_up(room.id)
     assert story(again) == before
@@ -142,23 +145,23 @@ def test_rooms_that_nobody_visits_are_deleted_after_a_while(kept: KeptRooms) -> 
     old = sandbox(kept)
     kept.date += 29 * 86_400
     new = sandbox(kept)
-    assert kept.disk.old(kept.date - 30 * 86_400, set()) == []
+    assert kept.disk.rooms_to_delete(kept.date - 30 * 86_400, set()) == []
     kept.date += 2 * 86_400
-    assert kept.disk.old(kept.date - 30 * 86_400, set()) == [old.id]
-    assert kept.disk.old(kept.date - 30 * 86_400, {old.id}) == []
+    assert kept.disk.rooms_to_delete(kept.date - 30 * 86_400, set()) == [old.id]
+    assert kept.disk.rooms_to_delete(kept.date - 30 * 86_400, {old.id}) == []
     kept.disk.delete(old.id)
     assert old.id not in kept.disk and new.id in kept.disk
     assert kept.disk.database.read("SELECT count(*) FROM beginnings") == [(1,)]
 
 
-def test_the_disk_is_used_within_a_limit(tmp_path: Path, served: ServedLessons) -> None:
+def test_the_disk_is_used_within_a_limit(tmp_path: Path, served: LessonLibrary) -> None:
     kept = KeptRooms(tmp_path, served, most_bytes=MEGABYTES // 4)
     made = []
     while kept.disk.database.bytes < 0.95 * kept.most_bytes:
         kept.date += 1
         made.append(sandbox(kept, f"address {len(made)}").id)
     gone: list[str] = []
-    while found := kept.disk.old(0, {made[0]}):
+    while found := kept.disk.rooms_to_delete(0, {made[0]}):
         kept.disk.delete(*found)
         gone += found
     assert gone == made[1 : 1 + len(gone)], "the room that is in memory stays"
@@ -201,23 +204,23 @@ def test_a_file_of_an_earlier_format_is_brought_up_to_date(tmp_path: Path) -> No
 
 
 def test_the_format_has_a_number(kept: KeptRooms) -> None:
-    assert kept.disk.database.read("PRAGMA user_version") == [(FORMAT,)]
+    assert kept.disk.database.read("PRAGMA user_version") == [(SCHEMA_VERSION,)]
 
 
 @pytest.mark.parametrize("sample", sorted(SAMPLES.glob("format-*.sql")), ids=lambda path: path.stem)
 def test_rooms_of_every_format_open_whole(
-    sample: Path, tmp_path: Path, served: ServedLessons, caplog: pytest.LogCaptureFixture
+    sample: Path, tmp_path: Path, served: LessonLibrary, caplog: pytest.LogCaptureFixture
 ) -> None:
     connection = sqlite3.connect(tmp_path / "rooms.sqlite3")
     connection.executescript(sample.read_text("utf-8"))
     connection.close()
     kept = KeptRooms(tmp_path, served)
-    assert kept.disk.database.read("PRAGMA user_version") == [(FORMAT,)]
+    assert kept.disk.database.read("PRAGMA user_version") == [(SCHEMA_VERSION,)]
     ((room_id,),) = kept.disk.database.read("SELECT id FROM rooms")
     room = kept.take_up(room_id)
     assert {branch.name: branch.last for branch in room.branches} == {"Main": 53, "a cut": 24}
     assert room.active.name == "a cut"
-    assert (room.classroom.code, room.classroom.acts) == ("1234567", ("cut", "heal"))
+    assert (room.classroom.code, room.classroom.allowed_commands) == ("1234567", ("cut", "heal"))
     (question,) = room.classroom.questions
     assert (question.open, question.counts) == (True, [0, 1])
     assert caplog.text == "", "nothing goes differently by now"
@@ -228,11 +231,11 @@ def test_a_lesson_that_has_changed_since_is_kept_beside_the_old_one(
     kept: KeptRooms, tmp_path: Path
 ) -> None:
     lesson = kept.served.start("partition")
-    room = kept.rooms.make(lesson, "a", kept.now)
+    room = kept.rooms.create(lesson, "a", kept.now)
     after = kept.killed(tmp_path / "second", _as_if_lessons_had_changed)
     assert list(after.take_up(room.id).active.encoded) == list(room.active.encoded)
-    new = after.rooms.make(lesson, "b", after.now)
-    assert new.kept
+    new = after.rooms.create(lesson, "b", after.now)
+    assert new.persisted
     assert after.disk.session(new.id) == new.session
 
 
@@ -253,4 +256,6 @@ def test_it_is_known_how_long_a_room_takes_to_come_back(kept: KeptRooms) -> None
 
 
 def test_there_is_a_sample_of_each_format() -> None:
-    assert [path.stem for path in SAMPLES.iterdir()] == [f"format-{n + 1}" for n in range(FORMAT)]
+    assert [path.stem for path in SAMPLES.iterdir()] == [
+        f"format-{n + 1}" for n in range(SCHEMA_VERSION)
+    ]

@@ -6,7 +6,7 @@ import json
 
 import pytest
 
-from raftviz.server.wire.frames import WINDOW, FramePacker, short, unpack, whole
+from raftviz.server.wire.frames import WINDOW, FramePacker, delta_decode, delta_encode, unpack
 from raftviz.server.wire.serialize import Encoded
 from raftviz.simulation import Simulation
 from tests.server.room_helpers import wire
@@ -19,7 +19,7 @@ def test_a_packed_frame_says_the_same_in_few_bytes(nodes: int, seed: int) -> Non
     simulation = Simulation(nodes=nodes, seed=seed, timers="auto")
     simulation.run_to(3_000_000)
     events = json.loads(json.dumps(wire(simulation)))
-    assert whole(short(events), 1) == events
+    assert delta_decode(delta_encode(events), 1) == events
     last = events[-40:]
     frame = {
         "branch": "main",

@@ -10,7 +10,7 @@ import pytest
 from raftviz.errors import CommandError, LessonError, Part, UnknownCommandError
 from raftviz.server.core import errors
 from raftviz.server.core.auth import ClientRole, new_room_id, new_token, role_of, token_hash
-from raftviz.server.core.errors import Code, Refusal
+from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits, check_command_size
 from raftviz.server.core.rate_limit import TokenBucket
 from raftviz.server.sockets.broadcast import SlowClients
@@ -100,17 +100,17 @@ WRONG: list[tuple[str, tuple[Any, ...], str, str]] = [
 def test_a_wrong_message_is_told_what_would_be_right(
     name: str, arguments: tuple[Any, ...], where: str, remedy: str
 ) -> None:
-    with pytest.raises(Refusal) as refused:
+    with pytest.raises(RequestError) as refused:
         parse(name, arguments)
     error = refused.value
-    assert error.code is Code.BAD_REQUEST
+    assert error.code is ErrorCode.BAD_REQUEST
     assert str(error.where) == where
     assert remedy in (error.remedy or "")
     assert len(str(error)) < 400
 
 
 def test_errors_carry_their_code() -> None:
-    assert errors.failure(CommandError("no", where="w", remedy="r")) == {
+    assert errors.error_response(CommandError("no", where="w", remedy="r")) == {
         "ok": False,
         "error": {
             "message": "no",
@@ -120,16 +120,16 @@ def test_errors_carry_their_code() -> None:
             "said": {"en": "no; r", "zh": "no；r"},
         },
     }
-    assert errors.code_of(UnknownCommandError("x")) is Code.UNKNOWN_COMMAND
-    assert errors.code_of(LessonError("x")) is Code.LESSON
-    assert errors.code_of(Refusal(Code.GONE, "x")) is Code.GONE
+    assert errors.code_of(UnknownCommandError("x")) is ErrorCode.UNKNOWN_COMMAND
+    assert errors.code_of(LessonError("x")) is ErrorCode.LESSON
+    assert errors.code_of(RequestError(ErrorCode.GONE, "x")) is ErrorCode.GONE
 
 
 def test_facts_go_over_the_wire_within_bounds() -> None:
     deep: Any = "x"
     for _ in range(100):
         deep = [deep]
-    told = errors.told(
+    told = errors.serialize_error(
         CommandError(
             "no",
             kind="k",
@@ -187,18 +187,18 @@ def test_an_allowance_does_not_mind_a_clock_that_stands() -> None:
 
 def test_who_does_not_read_is_left_out_then_given_up() -> None:
     backlog = SlowClients(Limits(packets_unread=10, unread_seconds=5.0))
-    assert backlog.judge({"a": 10, "b": 11}, 0.0) == (["b"], [])
-    assert backlog.judge({"a": 0, "b": 500}, 5.0) == (["b"], [])
-    assert backlog.judge({"a": 0, "b": 500}, 5.1) == (["b"], ["b"])
+    assert backlog.check({"a": 10, "b": 11}, 0.0) == (["b"], [])
+    assert backlog.check({"a": 0, "b": 500}, 5.0) == (["b"], [])
+    assert backlog.check({"a": 0, "b": 500}, 5.1) == (["b"], ["b"])
     backlog.forget("b")
-    assert backlog.judge({"b": 500}, 9.0) == (["b"], [])
+    assert backlog.check({"b": 500}, 9.0) == (["b"], [])
 
 
 def test_who_catches_up_is_forgiven() -> None:
     backlog = SlowClients(Limits(packets_unread=10, unread_seconds=5.0))
-    backlog.judge({"b": 11}, 0.0)
-    assert backlog.judge({"b": 3}, 4.0) == ([], [])
-    assert backlog.judge({"b": 11}, 6.0) == (["b"], [])
+    backlog.check({"b": 11}, 0.0)
+    assert backlog.check({"b": 3}, 4.0) == ([], [])
+    assert backlog.check({"b": 11}, 6.0) == (["b"], [])
 
 
 # Roles

@@ -15,7 +15,7 @@ from raftviz.server.core.logs import one_line
 from raftviz.server.patches import WirePacket
 from raftviz.server.patches.websockets import bounded, unmask
 from raftviz.server.wire.serialize import (
-    WORTH_PACKING,
+    MIN_PACK_CHARACTERS,
     Encoded,
     Json,
     encode_event,
@@ -64,7 +64,7 @@ def test_encoded_arrays_are_put_in_as_they_are() -> None:
     assert text == '{"a":[{"x":1},"</script>"],"b":[],"c":[1]}'
 
 
-@pytest.mark.parametrize("count", [WORTH_PACKING // 8, 300_000], ids=["well", "fast"])
+@pytest.mark.parametrize("count", [MIN_PACK_CHARACTERS // 8, 300_000], ids=["well", "fast"])
 def test_a_long_answer_is_packed_whole(count: int) -> None:
     answer = {"ok": True, "from": 1, "events": Encoded(['{"x":1}', '"…é"'] * count)}
     packed = pack(answer)
@@ -78,7 +78,7 @@ def test_a_long_answer_is_packed_whole(count: int) -> None:
     "answer",
     [
         {"ok": True},
-        {"ok": False, "error": {"message": "x" * WORTH_PACKING}},
+        {"ok": False, "error": {"message": "x" * MIN_PACK_CHARACTERS}},
         {"ok": True, "events": Encoded(['{"x":1}'] * 10)},
     ],
 )
