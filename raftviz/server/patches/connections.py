@@ -51,7 +51,7 @@ def guard_closed_sessions(server: Any) -> None:
 
     def handle_request(environ: dict[str, Any], start_response: Callable[..., Any]) -> Any:
         for sid in parse_qs(environ.get("QUERY_STRING", "")).get("sid", ()):
-            if sid in engine.sockets and engine.sockets[sid].stale_ballot:
+            if sid in engine.sockets and engine.sockets[sid].closed:
                 del engine.sockets[sid]
         return handle(environ, start_response)
 
