@@ -13,7 +13,7 @@ from typing import Any
 
 from raftviz.engine.actions import ACTIONS, RUNS_ALL, RUNS_MESSAGES_ONLY, run_to
 from raftviz.engine.core.cluster import NEVER, Cluster, StopReached
-from raftviz.engine.core.commands import Command
+from raftviz.engine.core.commands import ValidCommand
 from raftviz.engine.core.events import Event
 from raftviz.engine.core.loop import run_next, run_next_message
 
@@ -44,7 +44,7 @@ class CommandLogEntry:
     short by a fork or a property violation, `stop` is the event after which it ended.
     """
 
-    command: Command | None
+    command: ValidCommand | None
     run_to_us: int = 0
     end_seq: int = 0
     end_us: int = 0

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from raftviz.engine.core.cluster import Cluster
-from raftviz.engine.core.commands import COMMANDS, MESSAGE, NODE, ROLES, Command
+from raftviz.engine.core.commands import COMMANDS, MESSAGE, NODE, ROLES, ValidCommand
 from raftviz.errors import CommandError
 from raftviz.protocols import description
 from raftviz.protocols.base import NodeId
@@ -48,15 +48,15 @@ def split_groups(cluster: Cluster, sizes: list[int]) -> list[list[NodeId]]:
     return [ring[:first], ring[first:]]
 
 
-def resolve_aliases(cluster: Cluster, command: Command) -> Command:
+def resolve_aliases(cluster: Cluster, command: ValidCommand) -> ValidCommand:
     """Return the command with concrete node names, so that its log entry is unambiguous.
 
     The alias `leader` becomes the current leader, unless a node has or is being given that name. A
     `split` becomes a `partition`. Raise CommandError if the alias is used and there is no leader.
     """
     if command.name == "split":
-        return Command("partition", split_groups(cluster, command.argument))
-    if LEADER in cluster.nodes or command == Command("add_node", LEADER):
+        return ValidCommand("partition", split_groups(cluster, command.argument))
+    if LEADER in cluster.nodes or command == ValidCommand("add_node", LEADER):
         return command
 
     def named(name: NodeId, where: str) -> NodeId:
@@ -71,7 +71,9 @@ def resolve_aliases(cluster: Cluster, command: Command) -> Command:
         return found
 
     schema = COMMANDS[command.name].argument
-    return Command(command.name, _map_node_names(schema, command.argument, command.name, named))
+    return ValidCommand(
+        command.name, _map_node_names(schema, command.argument, command.name, named)
+    )
 
 
 def _map_node_names(

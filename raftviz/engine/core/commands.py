@@ -238,7 +238,7 @@ COMMANDS: dict[str, Spec] = {
 
 
 @dataclass(frozen=True, slots=True)
-class Command:
+class ValidCommand:
     """A command that has passed schema validation."""
 
     name: str
@@ -249,7 +249,7 @@ class Command:
         return {self.name: self.argument}
 
 
-def validate(command: Any) -> Command:
+def validate(command: Any) -> ValidCommand:
     """Validate and normalize a command.
 
     Raise UnknownCommandError if its name is unknown, and CommandError if it is malformed.
@@ -267,7 +267,7 @@ def validate(command: Any) -> Command:
             name=shown(name),
             **meant(name, COMMANDS),
         )
-    return Command(name, check(to_builtin(argument), spec.argument, name))
+    return ValidCommand(name, check(to_builtin(argument), spec.argument, name))
 
 
 def json_schema() -> Schema:
