@@ -17,7 +17,7 @@ from raftviz.paxos.slots import Entry
 from raftviz.paxos.state import PendingRequest, Role
 from raftviz.protocols.base import ClientRequest, Effect, NodeId
 from raftviz.protocols.machine import ClientSession, execute, to_command
-from raftviz.protocols.server import ELECTION, HEARTBEAT
+from raftviz.protocols.node import ELECTION, HEARTBEAT
 
 SLOT = 1
 """Index of the log's only slot."""

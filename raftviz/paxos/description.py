@@ -15,7 +15,7 @@ from raftviz.protocols.description import (
     Role,
     RoleKind,
 )
-from raftviz.protocols.server import ELECTION, HEARTBEAT
+from raftviz.protocols.node import ELECTION, HEARTBEAT
 
 MESSAGES = {"Prepare": Purpose.CAMPAIGN, "Accept": Purpose.REPLICATE, "Learn": Purpose.CATCH_UP}
 READ_MODES = ("linearizable", "local")

@@ -14,7 +14,7 @@ from raftviz.paxos.slots import Command, Entry, Index
 from raftviz.paxos.state import Role
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.machine import Noop
-from raftviz.protocols.server import ELECTION
+from raftviz.protocols.node import ELECTION
 
 
 def become_leader(node: Core) -> None:

@@ -13,7 +13,7 @@ from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.state import PendingRequest, Role
 from raftviz.protocols.base import ClientRequest, Effect, NodeId
 from raftviz.protocols.machine import Noop, to_command
-from raftviz.protocols.server import ELECTION, HEARTBEAT
+from raftviz.protocols.node import ELECTION, HEARTBEAT
 
 ADMIN_COMMANDS: Mapping[str, Callable[[Core], None]] = {"snapshot": compacting.take_snapshot}
 

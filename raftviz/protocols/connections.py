@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any
 
 from raftviz.protocols.base import Effect, Node, NodeId, Send
-from raftviz.protocols.server import ELECTION, HEARTBEAT
+from raftviz.protocols.node import ELECTION, HEARTBEAT
 from raftviz.protocols.waits import (
     CommandSequence,
     LastRequest,

@@ -12,8 +12,8 @@ from raftviz.protocols.bugs import OPTION
 from raftviz.protocols.description import Timing
 from raftviz.protocols.fields import Holds
 from raftviz.protocols.machine import ClientSession, execute, same_value
+from raftviz.protocols.node import BaseNode
 from raftviz.protocols.options import Options
-from raftviz.protocols.server import BaseNode
 from raftviz.protocols.table import Path, Row
 from raftviz.utils.immutable import immutable
 

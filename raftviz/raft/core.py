@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from raftviz.protocols.base import CancelTimer, NodeId, Send, SetTimer, Value
-from raftviz.protocols.server import HEARTBEAT, BaseNode
+from raftviz.protocols.node import HEARTBEAT, BaseNode
 from raftviz.raft import bugs
 from raftviz.raft.options import Options, Timing
 from raftviz.raft.quorum import Configuration

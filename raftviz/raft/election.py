@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.server import ELECTION
+from raftviz.protocols.node import ELECTION
 from raftviz.raft import appending, bugs, commitment, lease, sending
 from raftviz.raft.core import Core
 from raftviz.raft.messages import PreVote, RequestVote, RequestVoteReply

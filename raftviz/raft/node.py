@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 
 from raftviz.protocols.base import ClientRequest, Effect, NodeId
-from raftviz.protocols.server import ELECTION, HEARTBEAT
+from raftviz.protocols.node import ELECTION, HEARTBEAT
 from raftviz.raft import (
     client,
     election,

@@ -8,7 +8,7 @@ from typing import Any
 
 from raftviz.protocols.base import Change, ClientRequest, Effect, NodeId, Note, Persist
 from raftviz.protocols.fields import Field
-from raftviz.protocols.server import ELECTION, HEARTBEAT
+from raftviz.protocols.node import ELECTION, HEARTBEAT
 from raftviz.protocols.waits import Situation, Wait
 from raftviz.raft import consistent_states, membership, reading, waiting, wire
 from raftviz.raft import given as givens

@@ -9,9 +9,9 @@ from typing import Any, TypeVar
 
 from raftviz.protocols.base import NodeId, SetTimer
 from raftviz.protocols.description import Timing
+from raftviz.protocols.node import HEARTBEAT
 from raftviz.protocols.options import Options
 from raftviz.protocols.replica import Replica
-from raftviz.protocols.server import HEARTBEAT
 from raftviz.zab import bugs
 from raftviz.zab.history import Epoch, History, Index, Transaction, Zxid
 from raftviz.zab.messages import Stored, Vote

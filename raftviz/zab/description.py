@@ -10,7 +10,7 @@ from raftviz.protocols.description import (
     Role,
     RoleKind,
 )
-from raftviz.protocols.server import ELECTION, HEARTBEAT
+from raftviz.protocols.node import ELECTION, HEARTBEAT
 from raftviz.zab import view
 from raftviz.zab.core import CHECK_QUORUM
 from raftviz.zab.node import ADMIN_COMMANDS

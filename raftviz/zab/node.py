@@ -8,7 +8,7 @@ from typing import Any
 
 from raftviz.protocols.base import ClientRequest, Effect, NodeId
 from raftviz.protocols.machine import Noop, to_command
-from raftviz.protocols.server import ELECTION, HEARTBEAT
+from raftviz.protocols.node import ELECTION, HEARTBEAT
 from raftviz.zab import broadcasting, bugs, compacting, discovering, electing, synchronizing
 from raftviz.zab.core import CHECK_QUORUM, MORE_VOTES, Core
 from raftviz.zab.messages import (

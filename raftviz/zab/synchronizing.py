@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.server import ELECTION
+from raftviz.protocols.node import ELECTION
 from raftviz.zab import broadcasting, bugs
 from raftviz.zab.core import Core
 from raftviz.zab.history import Epoch, History, Index, Snapshot

@@ -17,7 +17,7 @@ from raftviz.engine.core.loop import run_next_message
 from raftviz.errors import CommandError
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.description import LEADER, Purpose
-from raftviz.protocols.server import ELECTION
+from raftviz.protocols.node import ELECTION
 
 TURNS = 4
 CLIENTS = ("ann", "bob")

@@ -12,7 +12,7 @@ from raftviz.protocols.connections import (
     sent_messages,
     simulate_exchange,
 )
-from raftviz.protocols.server import HEARTBEAT
+from raftviz.protocols.node import HEARTBEAT
 from raftviz.protocols.waits import CommandSequence, Situation, Tally, WaitPhrase
 from raftviz.raft.core import LEADER_CONTACT, Core
 from raftviz.raft.log import Log

@@ -17,7 +17,7 @@ from raftviz.protocols.connections import (
     sent_messages,
     simulate_exchange,
 )
-from raftviz.protocols.server import ELECTION
+from raftviz.protocols.node import ELECTION
 from raftviz.protocols.waits import (
     CommandSequence,
     Reason,
