@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bench.report import Better, Measurement
-from raftviz.explore import Aim, promises_of, search
+from raftviz.explore import SearchConfig, properties_violated_by, search
 from raftviz.simulation import PROTOCOLS
 
 EVENTS = 1_000_000
@@ -13,7 +13,9 @@ SEARCHED = ("multipaxos", "paxos")
 
 
 def _finds(protocol: str, bug: str) -> bool:
-    aim = Aim(options={"bugs": [bug]}, properties=promises_of(bug, protocol), protocol=protocol)
+    aim = SearchConfig(
+        options={"bugs": [bug]}, properties=properties_violated_by(bug, protocol), protocol=protocol
+    )
     return search(aim, EVENTS).finding is not None
 
 

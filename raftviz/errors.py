@@ -7,57 +7,69 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from difflib import get_close_matches
+from operator import attrgetter
 from typing import Any, Self
 
 from raftviz.i18n.errors import NOTHING, error_catalog, format_error, format_hint, join_error
 
 
+def _attribute_alias(name: str) -> property:
+    """Return a property that reads and writes the attribute `name`."""
+    return property(attrgetter(name), lambda self, value: setattr(self, name, value))
+
+
 class Part(str):
-    """A translatable message fragment. The string value is English; `said` translates it."""
+    """A translatable message fragment. The string value is English; `localize` translates it."""
 
     kind: str
-    facts: Mapping[str, Any]
+    params: Mapping[str, Any]
 
-    def __new__(cls, kind: str, **facts: Any) -> Self:
-        """Create the fragment from the catalog entry `kind`, filling its placeholders from `facts`."""
-        part = super().__new__(cls, format_error(kind, facts))
-        part.kind, part.facts = kind, facts
+    def __new__(cls, kind: str, **params: Any) -> Self:
+        """Create the fragment from the catalog entry `kind`, filling its placeholders from `params`."""
+        part = super().__new__(cls, format_error(kind, params))
+        part.kind, part.params = kind, params
         return part
 
     def __reduce__(self) -> Any:
-        return _part, (self.kind, dict(self.facts))
+        return _part, (self.kind, dict(self.params))
 
-    def said(self, lang: str) -> str:
+    def localize(self, lang: str) -> str:
         """Return the fragment translated into `lang`."""
-        return format_error(self.kind, self.facts, lang)
+        return format_error(self.kind, self.params, lang)
+
+    # Backward-compatible aliases.
+    said = localize
+    facts = _attribute_alias("params")
 
 
-def _part(kind: str, facts: dict[str, Any]) -> Part:
-    return Part(kind, **facts)
+def _part(kind: str, params: dict[str, Any]) -> Part:
+    return Part(kind, **params)
 
 
-class Remedy(Part):
+class Hint(Part):
     """The hint for an error kind, as a fragment to embed in another message."""
 
-    def __new__(cls, kind: str, **facts: Any) -> Self:
-        """Create the hint of the catalog entry `kind`, filling its placeholders from `facts`."""
-        part = str.__new__(cls, format_hint(kind, facts) or "")
-        part.kind, part.facts = kind, facts
+    def __new__(cls, kind: str, **params: Any) -> Self:
+        """Create the hint of the catalog entry `kind`, filling its placeholders from `params`."""
+        part = str.__new__(cls, format_hint(kind, params) or "")
+        part.kind, part.params = kind, params
         return part
 
     def __reduce__(self) -> Any:
-        return _remedy, (self.kind, dict(self.facts))
+        return _hint, (self.kind, dict(self.params))
 
-    def said(self, lang: str) -> str:
+    def localize(self, lang: str) -> str:
         """Return the hint translated into `lang`."""
-        return format_hint(self.kind, self.facts, lang) or ""
+        return format_hint(self.kind, self.params, lang) or ""
+
+    said = localize  # Backward-compatible alias.
 
 
-def _remedy(kind: str, facts: dict[str, Any]) -> Remedy:
-    return Remedy(kind, **facts)
+def _hint(kind: str, params: dict[str, Any]) -> Hint:
+    return Hint(kind, **params)
 
 
-def named(stem: str, name: str) -> str:
+def translatable_name(stem: str, name: str) -> str:
     """Return a translatable fragment for the key `stem.name`, or `name` if the key is unknown."""
     kind = f"{stem}.{name}"
     return Part(kind) if kind in error_catalog() else name
@@ -66,9 +78,9 @@ def named(stem: str, name: str) -> str:
 class Error(Exception):
     """Base class for user errors. The failed operation has changed nothing.
 
-    `kind` is a key in the error catalog of `raftviz.i18n`. `facts` holds the values for its
+    `kind` is a key in the error catalog of `raftviz.i18n`. `params` holds the values for its
     placeholders: strings, counts, lists, a `Part` or another error. `where` is the location, such
-    as a key, a node, or a file and line. `str(error)` is the English message, and `said(lang)`
+    as a key, a node, or a file and line. `str(error)` is the English message, and `localize(lang)`
     translates it.
 
     Custom rules can pass `message` and `remedy` (a hint) instead. These are shown untranslated.
@@ -81,30 +93,35 @@ class Error(Exception):
         where: str | None = None,
         remedy: str | None = None,
         kind: str = "",
-        **facts: Any,
+        **params: Any,
     ) -> None:
         self.where = where
         self.kind = kind
-        self.facts = facts
-        self.message = message or format_error(kind, facts)
-        self.remedy = remedy if message or remedy else format_hint(kind, facts)
-        super().__init__(join_error(where, self.message, self.remedy))
+        self.params = params
+        self.message = message or format_error(kind, params)
+        self.hint = remedy if message or remedy else format_hint(kind, params)
+        super().__init__(join_error(where, self.message, self.hint))
 
     @classmethod
     def of(cls, error: Error, where: str | None = None, **place: Any) -> Self:
         """Convert `error` to this class, replacing its location with `where`."""
         if error.kind:
-            return cls(kind=error.kind, where=where, **place, **error.facts)
-        return cls(message=error.message, where=where, remedy=error.remedy, **place)
+            return cls(kind=error.kind, where=where, **place, **error.params)
+        return cls(message=error.message, where=where, remedy=error.hint, **place)
 
-    def said(self, lang: str, with_place: bool = True, with_remedy: bool = True) -> str:
+    def localize(self, lang: str, with_place: bool = True, with_remedy: bool = True) -> str:
         """Return the message in `lang`. Errors that have no catalog entry are not translated."""
-        message, remedy = self.message, self.remedy
+        message, remedy = self.message, self.hint
         if self.kind in error_catalog():
-            message = format_error(self.kind, self.facts, lang)
-            remedy = format_hint(self.kind, self.facts, lang)
+            message = format_error(self.kind, self.params, lang)
+            remedy = format_hint(self.kind, self.params, lang)
         where = self.where if with_place else None
         return join_error(where, message, remedy if with_remedy else None, lang)
+
+    # Backward-compatible aliases.
+    said = localize
+    facts = _attribute_alias("params")
+    remedy = _attribute_alias("hint")
 
 
 class CommandError(Error):
@@ -147,7 +164,7 @@ class LessonError(Error):
         where: str | None = None,
         remedy: str | None = None,
         kind: str = "",
-        **facts: Any,
+        **params: Any,
     ) -> None:
         self.file = file
         self.line = line
@@ -157,11 +174,11 @@ class LessonError(Error):
             where=": ".join(part for part in parts if part) or None,
             remedy=remedy,
             kind=kind,
-            **facts,
+            **params,
         )
 
 
-def meant(word: object, names: Iterable[str]) -> dict[str, Any]:
+def suggestion_params(word: object, names: Iterable[str]) -> dict[str, Any]:
     """Return the error parameters for a "did you mean" hint: the valid names and the closest one."""
     known = list(names)
     return {"known": known, "near": nearest(word, known)}
@@ -174,7 +191,7 @@ def nearest(word: object, names: Iterable[str]) -> str:
     return next(iter(same or get_close_matches(str(word), known, n=1)), "")
 
 
-def shown(value: object, limit: int = 60) -> str:
+def format_user_value(value: object, limit: int = 60) -> str:
     """Format a user's value for an error message, quoting strings and truncating to `limit`."""
     if value is None:
         return Part(NOTHING)
@@ -193,3 +210,10 @@ def _format_yaml(value: object, max_depth: int = 4) -> str:
     if isinstance(value, list | tuple):
         return f"[{', '.join(_format_yaml(each, max_depth - 1) for each in value)}]"
     return value if isinstance(value, str) and value.isidentifier() else repr(value)
+
+
+# Backward-compatible aliases.
+Remedy = Hint
+meant = suggestion_params
+named = translatable_name
+shown = format_user_value

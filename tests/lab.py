@@ -6,7 +6,7 @@ import contextlib
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
-from raftviz.checks import RULE_BOOKS, Monitor, Violation
+from raftviz.checks import CHECK_SUITES, Monitor, Violation
 from raftviz.engine.core.events import Event, InFlightMessage
 from raftviz.engine.core.settings import ORDINALS
 from raftviz.errors import CommandError
@@ -55,7 +55,7 @@ class Network:
         """After how many more writes to its disk a node crashes."""
         self.sent = 0
         self.seq = 0
-        self.monitor = Monitor(self.names, RULE_BOOKS[protocol.check_suite])
+        self.monitor = Monitor(self.names, CHECK_SUITES[protocol.check_suite])
         self.broken: list[Violation] = []
         self.nodes: dict[int, Any] = {number: self._node(number) for number in self.numbers}
         for number in self.numbers:

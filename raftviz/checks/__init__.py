@@ -1,7 +1,7 @@
 """Correctness checks for a run, based only on its events.
 
 A `Monitor` checks safety properties after every event and records which coverage goals are reached.
-`eventually` checks liveness once all faults are healed. `judge` runs the slower linearizability
+`eventually` checks liveness once all faults are healed. `check_linearizability` runs the slower linearizability
 check on the client history.
 """
 
@@ -10,8 +10,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from raftviz.checks.common.base import Expectation, Property, Violation
-from raftviz.checks.common.suite import RuleBook
-from raftviz.checks.linearizability import LINEARIZABILITY, Verdict, judge
+from raftviz.checks.common.suite import CheckSuite
+from raftviz.checks.linearizability import LINEARIZABILITY, Verdict, check_linearizability
 from raftviz.checks.linearizability.client_history import ClientHistory, Operation
 from raftviz.checks.liveness import eventually
 from raftviz.checks.monitor import Monitor
@@ -21,15 +21,22 @@ from raftviz.checks.raft.goals import GOALS
 from raftviz.checks.raft.suite import PROPERTIES, RAFT
 from raftviz.checks.zab.suite import ZAB
 
-RULE_BOOKS: Mapping[str, RuleBook] = {"raft": RAFT, "paxos": PAXOS, "zab": ZAB}
+CHECK_SUITES: Mapping[str, CheckSuite] = {"raft": RAFT, "paxos": PAXOS, "zab": ZAB}
 """Check suites, keyed by the `judged_by` name in a protocol's description."""
 
+# Backward-compatible aliases.
+RULE_BOOKS = CHECK_SUITES
+RuleBook = CheckSuite
+judge = check_linearizability
+
 __all__ = [
+    "CHECK_SUITES",
     "GOALS",
     "LINEARIZABILITY",
     "PROGRESS",
     "PROPERTIES",
     "RULE_BOOKS",
+    "CheckSuite",
     "ClientHistory",
     "Expectation",
     "Monitor",
@@ -38,6 +45,7 @@ __all__ = [
     "RuleBook",
     "Verdict",
     "Violation",
+    "check_linearizability",
     "eventually",
     "judge",
     "uncounted_majority",

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from raftviz.checks.common.base import Violation
 from raftviz.checks.common.rule import Data
-from raftviz.checks.common.suite import PendingGoals, RuleBook
+from raftviz.checks.common.suite import CheckSuite, PendingGoals
 from raftviz.checks.raft.suite import RAFT
 from raftviz.engine.core.events import Event
 
@@ -41,7 +41,7 @@ class Monitor:
 
     __slots__ = ("_history", "_pending_goals", "_sent", "_steps", "_suite", "reached")
 
-    def __init__(self, node_ids: Iterable[str], book: RuleBook = RAFT) -> None:
+    def __init__(self, node_ids: Iterable[str], book: CheckSuite = RAFT) -> None:
         self._suite = book
         self._sent, self._steps = book.sent, book.steps  # Cached for the hot path.
         self._history: Any = book.history(node_ids)
@@ -118,7 +118,7 @@ class Monitor:
 class MonitorSnapshot(NamedTuple):
     """A snapshot of a monitor's state."""
 
-    book: RuleBook
+    book: CheckSuite
     history: Any
     pursued: Mapping[str, PendingGoals[Any]]
     reached: Mapping[str, int]

@@ -56,7 +56,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     except KeyboardInterrupt:
         return 130
     except Error as error:
-        print(f"raftviz: {error.said(diagnostic_language(arguments))}", file=sys.stderr)
+        print(f"raftviz: {error.localize(diagnostic_language(arguments))}", file=sys.stderr)
         return USAGE
     return code
 

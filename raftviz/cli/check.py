@@ -41,7 +41,7 @@ def _check_all(paths: Sequence[str], lang: str) -> int:
     code = OK
     for file in lesson_files(paths):
         lesson = lessons.load(file)
-        run, error = lessons.run_as_far_as_it_goes(lesson)
+        run, error = lessons.run_until_error(lesson)
         if run.ok and not error:
             _print_success(run, file, lang)
         else:
@@ -49,7 +49,7 @@ def _check_all(paths: Sequence[str], lang: str) -> int:
             _print_legacy_hint(lesson, file, lang)
             code = FAILED
         for warning in lesson.warnings:
-            print(f"warn {warning.said(lang)}")
+            print(f"warn {warning.localize(lang)}")
         if error:
             raise error
     return code
@@ -57,7 +57,7 @@ def _check_all(paths: Sequence[str], lang: str) -> int:
 
 def _print_legacy_hint(lesson: lessons.Lesson, file: str, lang: str) -> None:
     """Print the `bugs` option to add if a lesson passes only with the behavior of earlier versions."""
-    if bugs := lessons.held_with(lesson):
+    if bugs := lessons.required_legacy_bugs(lesson):
         option = f"options: {{bugs: [{', '.join(bugs)}]}}"
         print(console_text("check.older", lang, file=files.display_name(file), option=option))
 
@@ -68,7 +68,7 @@ def _print_success(run: lessons.Run, file: str, lang: str) -> None:
     where = files.display_name(file)
     print(console_text("check.lesson", lang, lesson=lesson.id, steps=len(run.steps), file=where))
     for other, texts in lesson.texts.items():
-        lessons.told_in(run, other)
+        lessons.translate_run(run, other)
         params = {"lesson": lesson.id, "other": other, "steps": len(texts.steps)}
         print(console_text("check.texts", lang, **params, file=texts.file))
 
@@ -78,7 +78,7 @@ def _watch(paths: Sequence[str], lang: str) -> int:
     for name in paths:
         if name == files.STDIO:
             raise LessonError(kind="watch.input")
-        if lessons.is_shipped(name):
+        if lessons.is_builtin(name):
             raise LessonError(kind="watch.shipped", name=name)
         if not Path(name).exists():
             raise LessonError(kind="file.none", file=name, right=Part("file.path"))
@@ -95,7 +95,7 @@ def _check_reporting_errors(paths: Sequence[str], lang: str) -> int:
     try:
         code = _check_all(paths, lang)
     except Error as error:
-        print(error.said(lang))
+        print(error.localize(lang))
         code = FAILED
     return code
 

@@ -19,7 +19,7 @@ from raftviz.cli.plain_output import (
     still_waiting,
 )
 from raftviz.cli.side_by_side import ProtocolRun, protocol_name, runs_by_protocol
-from raftviz.drawing import letters
+from raftviz.drawing import text_art
 from raftviz.drawing.letters import WIDTH as DRAWING
 from raftviz.engine.changes import View
 from raftviz.lessons import Ask, Prediction, Run, StepResult
@@ -97,7 +97,7 @@ def draw_cluster(view: View, protocol: Description | None = None) -> Text:
     """Return a drawing of a cluster view as colored Rich text."""
     lines = [
         Text.assemble(*((each.text, STYLES.get(each.ink, "")) for each in line))
-        for line in letters(view, protocol)
+        for line in text_art(view, protocol)
     ]
     while lines and not lines[-1].plain.strip():
         lines.pop()

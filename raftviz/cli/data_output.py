@@ -27,4 +27,4 @@ def print_trace(simulation: Simulation, _lang: str) -> None:
 
 def print_document(simulation: Simulation, _lang: str) -> None:
     """Print the current cluster state as lines of state notation."""
-    print("\n".join(simulation.document_lines()))
+    print("\n".join(simulation.state_lines()))

@@ -14,8 +14,8 @@ import yaml
 
 from raftviz import explore, narrate
 from raftviz.cli.progress import ProgressLine
-from raftviz.errors import Error, OptionError, meant, shown
-from raftviz.explore import Aim, Report
+from raftviz.errors import Error, OptionError, format_user_value, suggestion_params
+from raftviz.explore import Report, SearchConfig
 from raftviz.i18n.console import console_text
 from raftviz.i18n.locale import system_language
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS, Simulation
@@ -112,7 +112,7 @@ def run(arguments: argparse.Namespace) -> int:
     output, stream = arguments.output, files.status_stream(arguments.output)
     folder = Path(output).parent
     if not folder.is_dir():
-        raise Error(kind="folder", where="--output", name=shown(str(folder)))
+        raise Error(kind="folder", where="--output", name=format_user_value(str(folder)))
     files.check_overwrite(output, arguments.force, _is_own_output)
     started, lang = time.monotonic(), system_language()
     progress = ProgressLine()
@@ -142,7 +142,7 @@ def _is_own_output(text: str) -> bool:
     return files.has_valid_checksum(text, "explore")
 
 
-def _aim(arguments: argparse.Namespace) -> Aim:
+def _aim(arguments: argparse.Namespace) -> SearchConfig:
     options = _options(arguments.options)
     bugs = [name for name in arguments.bugs.split(",") if name]
     if bugs:
@@ -153,22 +153,27 @@ def _aim(arguments: argparse.Namespace) -> Aim:
     )  # Raises for unknown options or bugs.
     properties: tuple[str, ...] = (arguments.property,) if arguments.property else ()
     if not properties and len(bugs) == 1:
-        properties = explore.promises_of(bugs[0], protocol)
-    known_properties = explore.promises(protocol)
+        properties = explore.properties_violated_by(bugs[0], protocol)
+    known_properties = explore.property_names(protocol)
     for name in properties:
         if name not in known_properties:
             raise Error(
                 kind="property",
                 where="--property",
-                name=shown(name),
-                **meant(name, known_properties),
+                name=format_user_value(name),
+                **suggestion_params(name, known_properties),
             )
     faults = tuple(name for name in arguments.faults.split(",") if name)
     known = explore.faults(protocol)
     for name in faults:
         if name not in known:
-            raise Error(kind="fault", where="--faults", name=shown(name), **meant(name, known))
-    return Aim(arguments.seed, arguments.nodes, options, properties, faults, protocol)
+            raise Error(
+                kind="fault",
+                where="--faults",
+                name=format_user_value(name),
+                **suggestion_params(name, known),
+            )
+    return SearchConfig(arguments.seed, arguments.nodes, options, properties, faults, protocol)
 
 
 def _options(text: str) -> dict[str, Any]:
@@ -176,7 +181,9 @@ def _options(text: str) -> dict[str, Any]:
     for pair in filter(None, text.split(",")):
         name, equals, value = pair.partition("=")
         if not equals:
-            raise OptionError(kind="option.pair", where="--options", pair=shown(pair), name=name)
+            raise OptionError(
+                kind="option.pair", where="--options", pair=format_user_value(pair), name=name
+            )
         options[name.strip()] = yaml.safe_load(value)
     return options
 

@@ -40,7 +40,7 @@ def page(source: str, lang: str, step: int | None = None) -> tuple[str, str]:
     """
     from raftviz.server import export as offline
 
-    lang = narrate.spoken(lang)
+    lang = narrate.require_language(lang)
     piped = read_session(source) if source == files.STDIO else ""
     if source.lower().endswith(".json") or lessons.is_session(piped):
         if step is not None:

@@ -24,7 +24,7 @@ def output_language(arguments: argparse.Namespace, human_readable: bool = True) 
     language, so that machine-readable output is the same on every system.
     """
     if arguments.lang is not None:
-        return narrate.spoken(arguments.lang)
+        return narrate.require_language(arguments.lang)
     return system_language() if human_readable else DEFAULT_LANGUAGE
 
 

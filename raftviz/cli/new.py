@@ -39,7 +39,7 @@ def _new(arguments: argparse.Namespace) -> int:
             f"raftviz: {console_text('new.shipped', system_language(), name=name)}", file=sys.stderr
         )
     title = name.replace("-", " ").capitalize()
-    files.write(path, lessons.beginning(name, title, lang), arguments.force)
+    files.write(path, lessons.starter_lesson(name, title, lang), arguments.force)
     if path != files.STDIO:
         params = {"path": path, "margin": " " * len(path), "program": program_name()}
         for key in ("new.run", "new.check", "new.serve"):

@@ -58,7 +58,7 @@ def skipped_lines(skipped: Sequence[Skipped], lang: str) -> Iterator[str]:
     """Yield a line that explains each lesson command skipped under another protocol."""
     for each in skipped:
         yield lesson_text(
-            "left_out", lang, why=each.error.said(lang, with_place=False, with_remedy=False)
+            "left_out", lang, why=each.error.localize(lang, with_place=False, with_remedy=False)
         )
 
 

@@ -53,17 +53,17 @@ def _run(arguments: argparse.Namespace) -> int:
         "trace": lambda run, lang: print_trace(run.simulation, lang),
         "session": _print_session,
     }
-    run, error = lessons.run_as_far_as_it_goes(lessons.find(arguments.lesson))
+    run, error = lessons.run_until_error(lessons.find(arguments.lesson))
     if error and arguments.format == "session":
         raise error  # A partial session would look like a complete one.
-    show[arguments.format](lessons.told_in(run, lang), lang)
+    show[arguments.format](lessons.translate_run(run, lang), lang)
     if arguments.format != "told" and (others := other_protocols(run)):
         message_lang = diagnostic_language(arguments)
         names = [protocol_name(each, message_lang) for each in (run.simulation.protocol, *others)]
         message = console_text("run.others", message_lang, own=names[0], others=names[1:])
         print(f"raftviz: {message}", file=sys.stderr)
     for warning in run.lesson.warnings:
-        print(f"raftviz: {warning.said(diagnostic_language(arguments))}", file=sys.stderr)
+        print(f"raftviz: {warning.localize(diagnostic_language(arguments))}", file=sys.stderr)
     for failure in run.failures:
         print(f"raftviz: {failure}", file=sys.stderr)
     if error:

@@ -34,6 +34,6 @@ def _schema(arguments: argparse.Namespace) -> int:
     if arguments.of == "session":
         schema = session_shape.session_schema()
     else:
-        schema = lessons.texts_schema() if arguments.texts else lessons.lesson_schema()
+        schema = lessons.translation_file_schema() if arguments.texts else lessons.lesson_schema()
     print(json.dumps(schema, indent=2, ensure_ascii=False))
     return OK

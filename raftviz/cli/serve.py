@@ -41,7 +41,7 @@ def _serve(arguments: argparse.Namespace) -> int:
             raise LessonError(kind="serve.input")
         # Load the lesson here to report errors before the server starts.
         for warning in lessons.load(file).warnings:
-            print(f"raftviz: {warning.said(diagnostic_language(arguments))}", file=sys.stderr)
+            print(f"raftviz: {warning.localize(diagnostic_language(arguments))}", file=sys.stderr)
     # Built-in lessons are always served.
-    files = [file for file in arguments.lesson if not lessons.is_shipped(file)]
+    files = [file for file in arguments.lesson if not lessons.is_builtin(file)]
     serve(host=arguments.host, port=arguments.port, lesson_files=files)

@@ -63,7 +63,9 @@ def _moments(arguments: argparse.Namespace) -> Iterator[tuple[str, Simulation, i
         )
         yield "", line.simulation, arguments.event
         return
-    run = lessons.told_in(lessons.run(lessons.find(arguments.what)), output_language(arguments))
+    run = lessons.translate_run(
+        lessons.run(lessons.find(arguments.what)), output_language(arguments)
+    )
     if arguments.event is not None:
         yield "", run.simulation, arguments.event
         return

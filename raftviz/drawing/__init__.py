@@ -1,19 +1,20 @@
 """Drawings of a cluster view: SVG for notebooks and lesson cards, and text art for terminals.
 
-from raftviz.drawing import Frame, card, letters, svg
+from raftviz.drawing import Frame, card, svg, text_art
 
 svg(simulation.view())  # a self-contained <svg>
 card([Frame(1, simulation.view())], 1, "Three nodes")  # a thumbnail in the page's colors
-letters(simulation.view())  # a Drawing: lines of text spans, each with a color name
+text_art(simulation.view())  # a Drawing: lines of text spans, each with a color name
 """
 
 from __future__ import annotations
 
 from raftviz.drawing.card import Frame, card
-from raftviz.drawing.letters import Drawing, InkedText, letters
+from raftviz.drawing.letters import Drawing, InkedText, text_art
 from raftviz.drawing.picture import svg
 
+# Backward-compatible aliases.
 Piece = InkedText
-"""Backward-compatible alias of `InkedText`."""
+letters = text_art
 
-__all__ = ["Drawing", "Frame", "InkedText", "Piece", "card", "letters", "svg"]
+__all__ = ["Drawing", "Frame", "InkedText", "Piece", "card", "letters", "svg", "text_art"]

@@ -37,7 +37,7 @@ Drawing = tuple[tuple[InkedText, ...], ...]
 """Lines from top to bottom, each made of spans from left to right."""
 
 
-def letters(view: Mapping[str, Any], protocol: Description | None = None) -> Drawing:
+def text_art(view: Mapping[str, Any], protocol: Description | None = None) -> Drawing:
     """Draw a cluster view (`Simulation.view()`) as text art of at most 13 lines and 44 columns.
 
     `protocol` is the description of the protocol that the cluster runs.

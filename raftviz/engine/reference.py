@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from raftviz.engine.core.commands import COMMANDS, Spec
-from raftviz.errors import UnknownCommandError, meant, shown
+from raftviz.errors import UnknownCommandError, format_user_value, suggestion_params
 from raftviz.validation import Schema, expected_text
 
 HEAD = """\
@@ -37,7 +37,9 @@ def reference(name: str | None = None) -> str:
         parts = [HEAD, f"| command | what happens |\n|---|---|\n{index}\n"]
         return "\n".join(parts + [_section(each, spec) for each, spec in COMMANDS.items()])
     if name not in COMMANDS:
-        raise UnknownCommandError(kind="command", name=shown(name), **meant(name, COMMANDS))
+        raise UnknownCommandError(
+            kind="command", name=format_user_value(name), **suggestion_params(name, COMMANDS)
+        )
     return _section(name, COMMANDS[name])
 
 

@@ -12,26 +12,36 @@ failing schedule, and writes it as a lesson. It follows three rules:
 from __future__ import annotations
 
 from raftviz.explore.lesson import text as lesson_text
-from raftviz.explore.properties import promises, promises_of
-from raftviz.explore.schedule import Aim, Schedule, Trial, play
+from raftviz.explore.properties import properties_violated_by, property_names
+from raftviz.explore.schedule import Schedule, SearchConfig, Trial, play
 from raftviz.explore.search import Finding, Report, search
 from raftviz.explore.swarm import FAULTS, faults
 
-PROMISES = promises()
+PROPERTIES = property_names()
 """The names of the properties that the search can find violated under Raft."""
+
+# Backward-compatible aliases.
+PROMISES = PROPERTIES
+Aim = SearchConfig
+promises = property_names
+promises_of = properties_violated_by
 
 __all__ = [
     "FAULTS",
     "PROMISES",
+    "PROPERTIES",
     "Aim",
     "Finding",
     "Report",
     "Schedule",
+    "SearchConfig",
     "Trial",
     "faults",
     "lesson_text",
     "play",
     "promises",
     "promises_of",
+    "properties_violated_by",
+    "property_names",
     "search",
 ]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from raftviz.checks import LINEARIZABILITY, RULE_BOOKS, Property, liveness, progress
+from raftviz.checks import CHECK_SUITES, LINEARIZABILITY, Property, liveness, progress
 from raftviz.checks.raft import figure3
 from raftviz.explore.recovery import liveness_properties
 from raftviz.raft.bugs import ACCEPT_STALE_TERM, COMMIT_OLD_TERMS, WAIT_FOR_LOST_PROBE
@@ -18,14 +18,14 @@ _ALSO_VIOLATED: Mapping[str, tuple[Property, ...]] = {
 """Bugs that can violate one of several properties, depending on the run."""
 
 
-def promises_of(bug: str, protocol: str = DEFAULT_PROTOCOL) -> tuple[str, ...]:
+def properties_violated_by(bug: str, protocol: str = DEFAULT_PROTOCOL) -> tuple[str, ...]:
     """Return the names of the properties that `bug` can violate. Raise KeyError for an unknown bug."""
     breaks, _ = PROTOCOLS[protocol].bugs[bug]
     also = [promise.name for promise in _ALSO_VIOLATED.get(bug, ())]
     return tuple(dict.fromkeys((breaks, *also)))
 
 
-def promises(protocol: str = DEFAULT_PROTOCOL) -> tuple[str, ...]:
+def property_names(protocol: str = DEFAULT_PROTOCOL) -> tuple[str, ...]:
     """Return the names of the safety and liveness properties that the search checks for `protocol`."""
-    always = (*RULE_BOOKS[PROTOCOLS[protocol].check_suite].promises, LINEARIZABILITY)
+    always = (*CHECK_SUITES[PROTOCOLS[protocol].check_suite].promises, LINEARIZABILITY)
     return (*(promise.name for promise in always), *liveness_properties(protocol))

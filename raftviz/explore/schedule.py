@@ -30,7 +30,7 @@ LIVENESS_INTERVAL = 5
 
 
 @dataclass(frozen=True, slots=True)
-class Aim:
+class SearchConfig:
     """Search parameters: the properties to violate and the clusters to try.
 
     `nodes` and `options` are fixed if given, and otherwise drawn for each schedule. An empty
@@ -84,7 +84,7 @@ class Trial:
     """Details of the liveness violation, if the cluster stalled."""
 
 
-def explore(number: int, aim: Aim) -> Trial:
+def explore(number: int, aim: SearchConfig) -> Trial:
     """Generate and run schedule `number`, deterministically for a given `aim`."""
     stream = rng.stream(aim.seed, f"schedule {number}")
     if number % TREE_INTERVAL == 0 and _suits_tree_search(aim):
@@ -104,7 +104,7 @@ def explore(number: int, aim: Aim) -> Trial:
     return _execute(config.cluster, commands(), state, aim.properties, with_liveness)
 
 
-def _suits_tree_search(aim: Aim) -> bool:
+def _suits_tree_search(aim: SearchConfig) -> bool:
     """Return whether `aim` suits a tree search, which has manual timers and no reads or faults."""
     return (
         not aim.faults
@@ -114,7 +114,7 @@ def _suits_tree_search(aim: Aim) -> bool:
     )
 
 
-def _run_tree_search(number: int, aim: Aim, stream: Stream) -> Trial:
+def _run_tree_search(number: int, aim: SearchConfig, stream: Stream) -> Trial:
     """Run a tree search, and return its last branch with the event count of the whole tree."""
     cluster: dict[str, Any] = {
         "nodes": aim.nodes or 3, "seed": number, "timers": "manual", "options": dict(aim.options),

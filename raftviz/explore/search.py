@@ -13,9 +13,9 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 
-from raftviz.checks import RULE_BOOKS
+from raftviz.checks import CHECK_SUITES
 from raftviz.explore.recovery import Stall
-from raftviz.explore.schedule import Aim, Schedule, ScheduleViolation, Trial, explore, play
+from raftviz.explore.schedule import Schedule, ScheduleViolation, SearchConfig, Trial, explore, play
 from raftviz.explore.shrink import shrink
 from raftviz.simulation import PROTOCOLS
 
@@ -62,7 +62,7 @@ class _Batch:
 
 
 def search(
-    aim: Aim,
+    aim: SearchConfig,
     events: int,
     workers: int = 1,
     progress: Callable[[Report], None] = lambda report: None,
@@ -72,7 +72,7 @@ def search(
     `events` is the event budget for all schedules together. `progress` is called with the report
     after each batch, in order.
     """
-    goals = RULE_BOOKS[PROTOCOLS[aim.protocol].check_suite].goals
+    goals = CHECK_SUITES[PROTOCOLS[aim.protocol].check_suite].goals
     report = Report(reached={goal.name: 0 for goal in goals})
     with _batches(aim, workers, events) as batches:
         for batch in batches:
@@ -99,7 +99,7 @@ def _add(report: Report, batch: _Batch, max_events: int) -> bool:
     return True
 
 
-def _shrink_to_finding(trial: Trial, number: int, aim: Aim) -> Finding:
+def _shrink_to_finding(trial: Trial, number: int, aim: SearchConfig) -> Finding:
     assert trial.found is not None
     best = shrink(trial, trial.found.property, tuple(aim.options), aim.faults)
     assert best.found is not None
@@ -128,7 +128,7 @@ def _required_bugs(schedule: Schedule, property: str) -> tuple[str, ...]:
 
 
 @contextmanager
-def _batches(aim: Aim, workers: int, max_events: int) -> Iterator[Iterator[_Batch]]:
+def _batches(aim: SearchConfig, workers: int, max_events: int) -> Iterator[Iterator[_Batch]]:
     """Provide an endless iterator of batch results in order, using a process pool if `workers` > 1."""
     tasks = ((aim, first, max_events) for first in _batch_starts())
     if workers <= 1:
@@ -166,7 +166,7 @@ def _ignore_sigint() -> None:
 
 def _in_order(
     start: Callable[..., multiprocessing.pool.AsyncResult[_Batch]],
-    tasks: Iterator[tuple[Aim, int, int]],
+    tasks: Iterator[tuple[SearchConfig, int, int]],
     ahead: int,
 ) -> Iterator[_Batch]:
     """Yield batch results in submission order, keeping at most `ahead` batches pending."""
@@ -184,7 +184,7 @@ def _batch_starts() -> Iterator[int]:
         first += BATCH_SIZE
 
 
-def _run_batch(task: tuple[Aim, int, int]) -> _Batch:
+def _run_batch(task: tuple[SearchConfig, int, int]) -> _Batch:
     """Run one batch of schedules, stopping at a target violation or at the event budget."""
     aim, first, max_events = task
     trials: list[tuple[int, tuple[str, ...]]] = []

@@ -35,7 +35,7 @@ class ErrorEntry(TypedDict, total=False):
 class Translatable(Protocol):
     """A placeholder value that can translate itself."""
 
-    def said(self, lang: str) -> str:
+    def localize(self, lang: str) -> str:
         """Return the value translated into `lang`."""
         ...
 
@@ -108,7 +108,7 @@ def fill_placeholders(text: str, params: Mapping[str, Any], lang: str) -> str:
 def _format_param(value: Any, lang: str) -> str:
     """Format a placeholder value: translate fragments, group digits and join lists with commas."""
     if isinstance(value, Translatable):
-        return value.said(lang)
+        return value.localize(lang)
     if isinstance(value, int) and not isinstance(value, bool):
         return f"{value:,}"
     if isinstance(value, list | tuple):

@@ -48,7 +48,7 @@ Params = Mapping[str, Value]
 
 
 @functools.cache
-def catalogue(lang: str = "en") -> dict[str, Phrase]:
+def catalog(lang: str = "en") -> dict[str, Phrase]:
     """Load the narration catalog for `lang`. Raise KeyError if the language is unsupported."""
     if lang not in languages():
         raise KeyError(lang)
@@ -68,7 +68,7 @@ def languages() -> tuple[str, ...]:
 @functools.cache
 def placeholders(key: str) -> tuple[str, ...]:
     """Return the placeholder names in the English text of `key`. Translations use no others."""
-    return tuple(dict.fromkeys(PLACEHOLDER.findall(catalogue()[key]["text"])))
+    return tuple(dict.fromkeys(PLACEHOLDER.findall(catalog()[key]["text"])))
 
 
 def language(tag: str) -> str | None:
@@ -80,7 +80,7 @@ def language(tag: str) -> str | None:
 def sentence(key: str, /, **params: Value) -> Sentence:
     """Build the `Sentence` for `key`, dropping any `params` that its text does not use."""
     kept = {placeholder: params[placeholder] for placeholder in placeholders(key)}
-    return Sentence(key, kept, catalogue()[key]["tone"])
+    return Sentence(key, kept, catalog()[key]["tone"])
 
 
 def chained(key: str, parts: Sequence[Value]) -> Value:
@@ -97,7 +97,7 @@ def chained(key: str, parts: Sequence[Value]) -> Value:
 def first_known_key(stem: str, *endings: str) -> str:
     """Return the first key `stem.ending` that exists in the catalog, or `stem.other`."""
     for ending in endings:
-        if f"{stem}.{ending}" in catalogue():
+        if f"{stem}.{ending}" in catalog():
             return f"{stem}.{ending}"
     return f"{stem}.other"
 
@@ -111,7 +111,7 @@ def text(sentence: Sentence, lang: str = "en") -> str:
 
 
 def _fill(key: str, values: Mapping[str, str], lang: str) -> str:
-    return PLACEHOLDER.sub(lambda placeholder: values[placeholder[1]], catalogue(lang)[key]["text"])
+    return PLACEHOLDER.sub(lambda placeholder: values[placeholder[1]], catalog(lang)[key]["text"])
 
 
 def wire(sentence: Sentence) -> list[Any]:
@@ -145,4 +145,4 @@ def _render_value(value: Value, lang: str) -> str:
 
 def sources(key: str) -> list[str]:
     """Return the citations, such as sections and figures, for the catalog entry `key`."""
-    return list(catalogue()[key]["sources"])
+    return list(catalog()[key]["sources"])

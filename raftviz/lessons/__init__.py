@@ -5,18 +5,18 @@ from raftviz import lessons
 lesson = lessons.load("my-lesson.yaml")  # LessonError gives the file, line and a hint
 run = lessons.run(lesson)
 run.ok, run.failures, run.simulation, run.steps
-lessons.told_in(run, "zh")  # the same run with its Chinese translation, if there is one
+lessons.translate_run(run, "zh")  # the same run with its Chinese translation, if there is one
 """
 
 from __future__ import annotations
 
-from raftviz.lessons.legacy_rules import held_with, with_mistakes
+from raftviz.lessons.legacy_rules import required_legacy_bugs, with_bugs
 from raftviz.lessons.loader import (
     ORDER,
     find,
+    is_builtin,
     is_lesson_file,
     is_session,
-    is_shipped,
     lesson_of,
     library,
     load,
@@ -32,14 +32,24 @@ from raftviz.lessons.model import (
     Run,
     Step,
     StepResult,
-    Texts,
+    Translation,
 )
 from raftviz.lessons.record import id_of, recorded, recording, title_of
-from raftviz.lessons.runner import run, run_as_far_as_it_goes, running
+from raftviz.lessons.runner import run, run_until_error, running
 from raftviz.lessons.schema import lesson_schema
-from raftviz.lessons.starter import beginning
-from raftviz.lessons.translation_schema import texts_schema
-from raftviz.lessons.translations import told_in
+from raftviz.lessons.starter import starter_lesson
+from raftviz.lessons.translation_schema import translation_file_schema
+from raftviz.lessons.translations import translate_run
+
+# Backward-compatible aliases.
+Texts = Translation
+beginning = starter_lesson
+held_with = required_legacy_bugs
+is_shipped = is_builtin
+run_as_far_as_it_goes = run_until_error
+texts_schema = translation_file_schema
+told_in = translate_run
+with_mistakes = with_bugs
 
 __all__ = [
     "ORDER",
@@ -53,10 +63,12 @@ __all__ = [
     "Step",
     "StepResult",
     "Texts",
+    "Translation",
     "beginning",
     "find",
     "held_with",
     "id_of",
+    "is_builtin",
     "is_lesson_file",
     "is_session",
     "is_shipped",
@@ -67,11 +79,17 @@ __all__ = [
     "loads",
     "recorded",
     "recording",
+    "required_legacy_bugs",
     "run",
     "run_as_far_as_it_goes",
+    "run_until_error",
     "running",
+    "starter_lesson",
     "texts_schema",
     "title_of",
     "told_in",
+    "translate_run",
+    "translation_file_schema",
+    "with_bugs",
     "with_mistakes",
 ]

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from raftviz.engine.actions.leader import LEADER
-from raftviz.errors import LessonError, Part, Remedy
+from raftviz.errors import Hint, LessonError, Part
 from raftviz.lessons import template, typos
 from raftviz.lessons.schema_parts import node_schema_for, protocol_of
 from raftviz.lessons.yaml_tree import Path, Tree
@@ -119,8 +119,8 @@ class Checker:
             params = {
                 "first": Part(kind, **params),
                 "then": Part(cut.kind, **cut.params),
-                "right": Remedy(kind, **params),
-                "also": Remedy(cut.kind, **cut.params),
+                "right": Hint(kind, **params),
+                "also": Hint(cut.kind, **cut.params),
             }
             kind = "lesson.and"
         return LessonError(kind=kind, file=self.file, line=self.tree.line(path), **params)

@@ -114,7 +114,7 @@ def counts_local_reads(expected: Mapping[str, Any]) -> bool:
 
 def property_names(protocol: Description = PROTOCOLS[DEFAULT_PROTOCOL]) -> list[str]:
     """Return the names of the safety properties that a lesson for `protocol` may refer to."""
-    properties = checks.RULE_BOOKS[protocol.check_suite].promises
+    properties = checks.CHECK_SUITES[protocol.check_suite].promises
     return list(dict.fromkeys([*(promise.name for promise in properties), LINEARIZABILITY]))
 
 

@@ -7,12 +7,12 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from raftviz.lessons.model import Lesson
-from raftviz.lessons.runner import run_as_far_as_it_goes
+from raftviz.lessons.runner import run_until_error
 from raftviz.session.migrations import enable_bugs
 from raftviz.simulation import CORRECTED, DEFAULT_PROTOCOL
 
 
-def with_mistakes(lesson: Lesson, mistakes: Sequence[str]) -> Lesson:
+def with_bugs(lesson: Lesson, mistakes: Sequence[str]) -> Lesson:
     """Return a copy of `lesson` with the bugs in `mistakes` injected for the whole run."""
     cluster = copy.deepcopy(lesson.cluster)
     steps = tuple(replace(step, do=copy.deepcopy(step.do)) for step in lesson.steps)
@@ -24,12 +24,12 @@ def with_mistakes(lesson: Lesson, mistakes: Sequence[str]) -> Lesson:
     return replace(lesson, cluster=cluster, steps=steps)
 
 
-def held_with(lesson: Lesson) -> Sequence[str]:
+def required_legacy_bugs(lesson: Lesson) -> Sequence[str]:
     """Return the `bugs` option that makes `lesson` pass as it did in earlier versions.
 
     Return an empty sequence if the lesson fails with those bugs as well.
     """
-    legacy = with_mistakes(lesson, CORRECTED[lesson.cluster.get("protocol", DEFAULT_PROTOCOL)])
-    run, error = run_as_far_as_it_goes(legacy)
+    legacy = with_bugs(lesson, CORRECTED[lesson.cluster.get("protocol", DEFAULT_PROTOCOL)])
+    run, error = run_until_error(legacy)
     bugs: Sequence[str] = legacy.cluster["options"]["bugs"]
     return bugs if run.ok and error is None else ()

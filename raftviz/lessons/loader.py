@@ -86,7 +86,7 @@ def load(path: str | pathlib.Path) -> Lesson:
     `path` may also be "-" for standard input, or the id of a built-in lesson if no file has that
     name. Raise LessonError, with the file, line and a hint, if the lesson is invalid.
     """
-    if is_shipped(str(path)):
+    if is_builtin(str(path)):
         return _from_library(str(path))
     if str(path) == text_files.STDIO:
         return loads(_read_file(path), text_files.display_name(text_files.STDIO))
@@ -107,7 +107,7 @@ def load(path: str | pathlib.Path) -> Lesson:
     return with_translations(lesson, siblings) if siblings else lesson
 
 
-def is_shipped(name: str) -> bool:
+def is_builtin(name: str) -> bool:
     """Return whether `name` is the id of a built-in lesson and not an existing path."""
     return name in ORDER and not pathlib.Path(name).exists()
 
@@ -138,7 +138,7 @@ def _read_file(path: str | pathlib.Path) -> str:
     except OSError as error:
         raise LessonError(kind="lesson.unread", file=file, why=error.strerror) from None
     except text_files.FileError as error:
-        if error.remedy is None:
+        if error.hint is None:
             raise LessonError(
                 kind="lesson.large", file=file, most=MAX_FILE_BYTES, program=program_name()
             ) from None

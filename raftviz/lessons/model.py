@@ -116,7 +116,7 @@ class StepTranslation:
 
 
 @dataclass(frozen=True, slots=True)
-class Texts:
+class Translation:
     """The translation of a lesson, loaded from `file`, with one entry in `steps` per lesson step."""
 
     title: str
@@ -157,7 +157,7 @@ class Lesson:
     follow: tuple[str, ...] = ()
     needs: tuple[str, ...] | None = None
     picture: int | None = None
-    texts: dict[str, Texts] = field(default_factory=dict, repr=False, compare=False)
+    texts: dict[str, Translation] = field(default_factory=dict, repr=False, compare=False)
     warnings: tuple[LessonError, ...] = field(default=(), repr=False, compare=False)
 
     def start(self) -> Simulation:

@@ -17,7 +17,7 @@ import yaml
 from raftviz import narrate
 from raftviz.engine.core.events import Event
 from raftviz.errors import LessonError
-from raftviz.lessons.model import Lesson, Texts
+from raftviz.lessons.model import Lesson, Translation
 from raftviz.lessons.schema_parts import GAP
 from raftviz.protocols.description import LEADER
 from raftviz.protocols.fields import Holds
@@ -280,7 +280,7 @@ def title_of(command: Mapping[str, Any], lang: str = "en") -> str:
     return capitalized.removesuffix(".").removesuffix("。")[:_MAX_TITLE_LENGTH]
 
 
-def _translation_of(script: Lesson, lang: str) -> Lesson | Texts:
+def _translation_of(script: Lesson, lang: str) -> Lesson | Translation:
     return script.texts.get(lang) or script
 
 

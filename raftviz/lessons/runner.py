@@ -43,7 +43,7 @@ def run(lesson: Lesson, on_step: Callable[[StepResult], object] | None = None) -
     return finish(running(lesson, lesson.start()), notify)
 
 
-def run_as_far_as_it_goes(lesson: Lesson) -> tuple[Run, LessonError | None]:
+def run_until_error(lesson: Lesson) -> tuple[Run, LessonError | None]:
     """Run `lesson` until it ends or a step raises, and return the run and the error, if any.
 
     After an error, the last step result has `whole` set to false and no explanatory text. Raise

@@ -89,7 +89,7 @@ try: |
 _TEXTS = {"en": (_TEXT, "My lesson"), "zh": (_TEXT_ZH, "我的课程")}
 
 
-def beginning(lesson_id: str = "my-lesson", title: str | None = None, lang: str = "en") -> str:
+def starter_lesson(lesson_id: str = "my-lesson", title: str | None = None, lang: str = "en") -> str:
     """Return the YAML of a working three-step starter lesson in `lang`, including one prediction."""
     text, untitled = _TEXTS[lang]
     return text.format(id=lesson_id, title=title or untitled)

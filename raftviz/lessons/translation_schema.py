@@ -11,7 +11,7 @@ from raftviz.errors import Part
 from raftviz.lessons.schema import lesson_schema
 
 
-def texts_schema() -> dict[str, Any]:
+def translation_file_schema() -> dict[str, Any]:
     """Return the self-contained JSON Schema (2020-12) of a lesson translation file.
 
     Which fields are required depends on the lesson, so `translations.py` checks that.

@@ -26,12 +26,12 @@ from raftviz.lessons.model import (
     Run,
     StepResult,
     StepTranslation,
-    Texts,
+    Translation,
 )
 from raftviz.lessons.runner import read_field
 from raftviz.lessons.schema_errors import schema_error
 from raftviz.lessons.spelling import normalize_spelling
-from raftviz.lessons.translation_schema import texts_schema
+from raftviz.lessons.translation_schema import translation_file_schema
 from raftviz.lessons.warnings import find_warnings
 from raftviz.lessons.yaml_tree import Path, Tree, parse
 from raftviz.validation import find_problem
@@ -59,7 +59,7 @@ def with_translations(
 
     Raise LessonError if a translation is invalid or a language appears twice.
     """
-    found: dict[str, Texts] = {}
+    found: dict[str, Translation] = {}
     warnings = lesson.warnings
     for language, file, text in siblings:
         if language in found:
@@ -74,7 +74,7 @@ def with_translations(
     return replace(lesson, texts=found, warnings=warnings)
 
 
-def told_in(run: Run, language: str) -> Run:
+def translate_run(run: Run, language: str) -> Run:
     """Return `run` with its lesson text translated into `language`, if a translation exists."""
     texts = run.lesson.texts.get(language)
     if texts is None:
@@ -100,16 +100,16 @@ def told_in(run: Run, language: str) -> Run:
 def localize_sources(sources: Iterable[str], language: str) -> tuple[str, ...]:
     """Localize the name of the Raft dissertation in citations that have no explicit translation."""
     known = Part("source.dissertation")
-    localized = known.said(language if language in narrate.languages() else "en")
+    localized = known.localize(language if language in narrate.languages() else "en")
     return tuple(source.replace(known, localized) for source in sources)
 
 
 @functools.cache
 def _schema() -> dict[str, Any]:
-    return texts_schema()
+    return translation_file_schema()
 
 
-def _read(tree: Tree, name: str, lesson: Lesson, language: str) -> Texts:
+def _read(tree: Tree, name: str, lesson: Lesson, language: str) -> Translation:
     checker = _Reader(tree, name, lesson, language)
     problem = find_problem(tree.value, _schema())
     if problem:
@@ -125,8 +125,8 @@ class _Reader(Checker):
         self.lesson = lesson
         self.language = language
 
-    def read(self) -> Texts:
-        """Validate the translation and return it as `Texts`."""
+    def read(self) -> Translation:
+        """Validate the translation and return it as `Translation`."""
         value, lesson = self.tree.value, self.lesson
         written, wanted = value["steps"], lesson.tree.value["steps"]
         if len(written) != len(wanted):
@@ -142,7 +142,7 @@ class _Reader(Checker):
             self._step(step, source_item, ("steps", i))
             for i, (step, source_item) in enumerate(zip(written, wanted, strict=True))
         )
-        return Texts(
+        return Translation(
             title=value["title"],
             summary=value["summary"],
             goal=value.get("goal", ""),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from raftviz.i18n.narration import Sentence, Value, catalogue, chained, sentence
+from raftviz.i18n.narration import Sentence, Value, catalog, chained, sentence
 from raftviz.narrate.formatting import (
     clip,
     format_names,
@@ -26,7 +26,7 @@ def say_command(command: Mapping[str, Any]) -> Sentence:
     narrator = _NARRATORS.get(name)
     if narrator is not None:
         return narrator(argument)
-    if f"command.{name}" not in catalogue():
+    if f"command.{name}" not in catalog():
         return sentence("command.other", name=clip(f"{name} {format_value(argument)}"))
     params = argument if isinstance(argument, Mapping) else {"node": argument}
     return sentence(

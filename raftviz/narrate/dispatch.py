@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from raftviz.engine.core.events import Event
-from raftviz.i18n.narration import Sentence, Value, catalogue, first_known_key, sentence
+from raftviz.i18n.narration import Sentence, Value, catalog, first_known_key, sentence
 from raftviz.narrate import clients, context, logs, messages, paxos, verdicts, votes, zab
 from raftviz.narrate.commands import say_command
 from raftviz.narrate.context import Lookup
@@ -30,8 +30,8 @@ def say(event: Event, lookup: Lookup) -> Sentence | None:
     phrase = overrides.get(event.kind, narrator)(event, event.data, lookup)
     if phrase is None:
         return None
-    key = f"{prefix}{phrase.key}" if f"{prefix}{phrase.key}" in catalogue() else phrase.key
-    if event.mistaken and f"{key}.unsure" in catalogue():
+    key = f"{prefix}{phrase.key}" if f"{prefix}{phrase.key}" in catalog() else phrase.key
+    if event.mistaken and f"{key}.unsure" in catalog():
         key += ".unsure"
     return phrase if key == phrase.key else sentence(key, **phrase.params)
 

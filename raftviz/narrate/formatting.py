@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from raftviz.i18n.narration import Sentence, Value, catalogue, chained, first_known_key, sentence
+from raftviz.i18n.narration import Sentence, Value, catalog, chained, first_known_key, sentence
 
 MAX_LENGTH = 60
 
@@ -96,7 +96,7 @@ def property_name(name: Any) -> Value:
 
 def _translatable_name(stem: str, suffix: str, name: Any = None) -> Value:
     key = f"{stem}.{suffix}"
-    return sentence(key) if key in catalogue() else clip(suffix if name is None else name)
+    return sentence(key) if key in catalog() else clip(suffix if name is None else name)
 
 
 def settings(values: Mapping[str, Value]) -> Value:

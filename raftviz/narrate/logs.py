@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from raftviz.engine.core.events import Event
-from raftviz.i18n.narration import Sentence, Value, catalogue, first_known_key, sentence
+from raftviz.i18n.narration import Sentence, Value, catalog, first_known_key, sentence
 from raftviz.narrate import context
 from raftviz.narrate.context import Lookup
 from raftviz.narrate.formatting import (
@@ -44,7 +44,7 @@ def index_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentenc
         key += context.commit_suffix(event, lookup)
     elif key == "index_changed.commitIndex.leader_commit":
         key += _past_new_entries(event, data["to"], lookup)
-    elif key not in catalogue():
+    elif key not in catalog():
         key = "index_changed.other.peer" if data.get("peer") else "index_changed.other"
     return sentence(
         key,
@@ -143,7 +143,7 @@ def configuration_changed(event: Event, data: dict[str, Any], lookup: Lookup) ->
     key = first_known_key("configuration_changed", data.get("why") or "other")
     if not members:
         key = "configuration_changed.none"
-    elif old and f"{key}.joint" in catalogue():
+    elif old and f"{key}.joint" in catalog():
         key += ".joint"
     return sentence(
         key, node=clip(event.node), members=format_names(members), old=format_names(old)

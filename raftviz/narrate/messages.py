@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from raftviz.engine.core.events import Event
-from raftviz.i18n.narration import Sentence, Value, catalogue, first_known_key, sentence
+from raftviz.i18n.narration import Sentence, Value, catalog, first_known_key, sentence
 from raftviz.narrate import context
 from raftviz.narrate.context import Lookup
 from raftviz.narrate.formatting import clip, format_entry, milliseconds
@@ -68,7 +68,7 @@ def _sent_key(data: dict[str, Any]) -> str:
         if data["success"]:
             return "message_sent.AppendEntriesReply.success"
         key = f"message_sent.AppendEntriesReply.{_reason(data)}"
-        return key if key in catalogue() else "message_sent.AppendEntriesReply.refused"
+        return key if key in catalog() else "message_sent.AppendEntriesReply.refused"
     if kind == "AppendEntries":
         first = "" if data["prevLogIndex"] else ".first"
         return f"message_sent.AppendEntries.{_entries(data)}{first}"
@@ -99,7 +99,7 @@ def _delivered_key(event: Event, data: dict[str, Any], lookup: Lookup) -> tuple[
     stem = f"message_delivered.{kind}"
     if not reply:
         stem += f".{_entries(data)}" if kind == "AppendEntries" else ""
-        return (stem if stem in catalogue() else "message_delivered.other"), None
+        return (stem if stem in catalog() else "message_delivered.other"), None
     if kind not in _REPLY_SUFFIXES:
         return "message_delivered.other.reply", None
     current_term, role = context.receiver_term_and_role(event, lookup)

@@ -6,7 +6,7 @@ from raftviz.errors import Error
 from raftviz.i18n.narration import language, languages
 
 
-def spoken(lang: str) -> str:
+def require_language(lang: str) -> str:
     """Return the supported language for the tag `lang`, or raise an Error listing the choices."""
     found = language(lang)
     if found is None:

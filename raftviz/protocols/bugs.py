@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from raftviz.errors import OptionError, meant, named, shown
+from raftviz.errors import OptionError, format_user_value, suggestion_params, translatable_name
 
 BugTable = Mapping[str, tuple[str, str]]
 """Mapping from bug name to (the property it violates, a description of the bug)."""
@@ -38,11 +38,11 @@ def parse(value: Any, known: BugTable, protocol: str = "") -> tuple[str, ...]:
     """
     where = f"options.{OPTION}"
     if not isinstance(value, Sequence) or isinstance(value, str):
-        raise OptionError(kind="bugs", where=where, value=shown(value))
+        raise OptionError(kind="bugs", where=where, value=format_user_value(value))
     for name in value:
         if not isinstance(name, str) or name not in known:
-            params = {"name": shown(name), **meant(name, known)}
+            params = {"name": format_user_value(name), **suggestion_params(name, known)}
             if protocol:
-                params["protocol"] = named("protocol", protocol)
+                params["protocol"] = translatable_name("protocol", protocol)
             raise OptionError(kind="bug.protocol" if protocol else "bug", where=where, **params)
     return tuple(name for name in known if name in value)

@@ -6,7 +6,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, ClassVar, NoReturn
 
-from raftviz.errors import ClusterError, CommandError, OptionError, Part, named
+from raftviz.errors import ClusterError, CommandError, OptionError, Part, translatable_name
 from raftviz.protocols import table
 from raftviz.protocols.base import Change, ClientRequest, Effect, Node, NodeId
 from raftviz.protocols.bugs import OPTION, BugTable
@@ -80,7 +80,7 @@ class DefaultRules(ABC):
     def given(self, given: Mapping[NodeId, Mapping[str, Any]]) -> dict[NodeId, list[Effect]]:
         """Return no effects, or raise ClusterError if `given` is set: nodes must start empty."""
         if given:
-            protocol = named("protocol", self.NAME)
+            protocol = translatable_name("protocol", self.NAME)
             raise ClusterError(kind="protocol.given", where="given", protocol=protocol)
         return {}
 
@@ -112,7 +112,7 @@ class DefaultRules(ABC):
 
     def parse_message(self, fields: Mapping[str, Any]) -> NoReturn:
         """Raise CommandError, because this protocol does not support injected messages."""
-        protocol = named("protocol", self.NAME)
+        protocol = translatable_name("protocol", self.NAME)
         raise CommandError(kind="protocol.inject", where="inject", protocol=protocol)
 
     def options(self) -> dict[str, Any]:

@@ -127,7 +127,7 @@ class Description:
     moments: Sequence[Moment]
     """Kinds of event that a user can jump to in this protocol's runs."""
     check_suite: str
-    """Key of the check suite for this protocol's runs (see `raftviz.checks.RULE_BOOKS`)."""
+    """Key of the check suite for this protocol's runs (see `raftviz.checks.CHECK_SUITES`)."""
     rules: RulesFactory
     owned_terms: bool = False
     """Whether each term belongs to one node, whose position in the ring is the term's last digit.

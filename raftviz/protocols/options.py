@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from raftviz.errors import OptionError, meant, named, shown
+from raftviz.errors import OptionError, format_user_value, suggestion_params, translatable_name
 from raftviz.protocols import bugs as bugs_option
 from raftviz.protocols.bugs import BugTable
 
@@ -36,14 +36,17 @@ class Options:
                 raise OptionError(
                     kind="option.protocol",
                     where="options",
-                    name=shown(name),
-                    protocol=named("protocol", protocol),
-                    **meant(name, known),
+                    name=format_user_value(name),
+                    protocol=translatable_name("protocol", protocol),
+                    **suggestion_params(name, known),
                 )
             if name == bugs_option.OPTION:
                 changes[name] = bugs_option.parse(value, bugs, protocol)
             elif type(value) is not bool:
                 raise OptionError(
-                    kind="value.flag", where=f"options.{name}", name=name, value=shown(value)
+                    kind="value.flag",
+                    where=f"options.{name}",
+                    name=name,
+                    value=format_user_value(value),
                 )
         return replace(self, **changes)

@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from raftviz.errors import ClusterError, CommandError, Part, meant, shown
+from raftviz.errors import ClusterError, CommandError, Part, format_user_value, suggestion_params
 from raftviz.protocols.base import NodeId
 from raftviz.raft.log import EMPTY_SNAPSHOT, Log, Snapshot
 from raftviz.raft.state import (
@@ -78,7 +78,7 @@ def _parse_log_item(item: Any, log: Log, where: str) -> LogEntry:
     if isinstance(item, str):
         match = SET_TEXT.match(item)
         if match is None:
-            raise ClusterError(kind="given.set", where=where, value=shown(item))
+            raise ClusterError(kind="given.set", where=where, value=format_user_value(item))
         return LogEntry(log.last_term or 1, index, Set(match[1], match[2]))
     if isinstance(item, Mapping):
         try:
@@ -130,8 +130,8 @@ class _Reader:
         raise ClusterError(
             kind="node",
             where=f"{self.where}.{name}",
-            id=shown(value),
-            **meant(value, self.members),
+            id=format_user_value(value),
+            **suggestion_params(value, self.members),
         )
 
     def configuration(self) -> Configuration | None:
@@ -144,8 +144,8 @@ class _Reader:
                 raise ClusterError(
                     kind="given.twice" if member in self.members else "given.stranger",
                     where=f"{self.where}.members",
-                    node=shown(member),
-                    **meant(member, self.members),
+                    node=format_user_value(member),
+                    **suggestion_params(member, self.members),
                 )
         return Configuration(tuple(value))
 
@@ -167,8 +167,8 @@ class _Reader:
                 raise ClusterError(
                     kind="given.peer",
                     where=f"{self.where}.{name}",
-                    node=shown(peer),
-                    **meant(peer, peers),
+                    node=format_user_value(peer),
+                    **suggestion_params(peer, peers),
                 )
             self._check_range(index, f"{name}.{peer}", low, high)
         return {peer: value.get(peer, default) for peer in peers}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from raftviz.errors import CommandError, meant, shown
+from raftviz.errors import CommandError, format_user_value, suggestion_params
 from raftviz.protocols.base import NodeId
 from raftviz.raft import election, lease, membership, sending
 from raftviz.raft.core import Core
@@ -48,8 +48,8 @@ def begin_transfer(node: Core, target: NodeId) -> None:
         raise CommandError(
             kind="member",
             where="transfer.to",
-            node=shown(target),
-            **meant(target, [member for member in members if member != node.id]),
+            node=format_user_value(target),
+            **suggestion_params(target, [member for member in members if member != node.id]),
         )
     if leader is None:
         raise CommandError(kind="leads.not", where="transfer.to", node=node.id)

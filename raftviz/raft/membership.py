@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from raftviz.errors import CommandError, OptionError, meant, shown
+from raftviz.errors import CommandError, OptionError, format_user_value, suggestion_params
 from raftviz.protocols.base import NodeId
 from raftviz.raft import appending, bugs, commitment, reading, sending
 from raftviz.raft.core import CATCH_UP, Core
@@ -62,8 +62,8 @@ def remove_node(node: Core, node_id: NodeId) -> None:
         raise CommandError(
             kind="member",
             where="remove_node",
-            node=shown(node_id),
-            **meant(node_id, members),
+            node=format_user_value(node_id),
+            **suggestion_params(node_id, members),
         )
     if len(members) == 1:
         raise CommandError(

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, fields, replace
 from typing import Any
 
-from raftviz.errors import OptionError, Part, meant, shown
+from raftviz.errors import OptionError, Part, format_user_value, suggestion_params
 from raftviz.protocols import bugs as bugs_option
 from raftviz.protocols.description import Timing
 from raftviz.raft.bugs import BUGS
@@ -123,8 +123,8 @@ def _validate_option(name: str, value: Any) -> Any:
         raise OptionError(
             kind="option",
             where="options",
-            name=shown(name),
-            **meant(name, known),
+            name=format_user_value(name),
+            **suggestion_params(name, known),
         )
     where = f"options.{name}"
     if name in _NUMBERS:
@@ -134,7 +134,7 @@ def _validate_option(name: str, value: Any) -> Any:
                 kind="value.count",
                 where=where,
                 name=name,
-                value=shown(value),
+                value=format_user_value(value),
                 unit=Part(f"unit.{unit}"),
                 most=maximum,
                 upto=str(maximum),
@@ -145,7 +145,7 @@ def _validate_option(name: str, value: Any) -> Any:
                 kind="value.choice",
                 where=where,
                 name=name,
-                value=shown(value),
+                value=format_user_value(value),
                 known=list(_CHOICES[name]),
             )
     elif name == bugs_option.OPTION:
@@ -155,7 +155,7 @@ def _validate_option(name: str, value: Any) -> Any:
             kind="value.flag",
             where=where,
             name=name,
-            value=shown(value),
+            value=format_user_value(value),
         )
     return value
 

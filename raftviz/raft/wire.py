@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from raftviz.errors import CommandError, Part, meant, shown
+from raftviz.errors import CommandError, Part, format_user_value, suggestion_params
 from raftviz.raft.log import Snapshot
 from raftviz.raft.messages import (
     AppendEntries,
@@ -109,7 +109,7 @@ def parse_configuration(value: Any, where: str) -> Configuration:
     for half in halves:
         for position, member in enumerate(half):
             if member in half[:position]:
-                raise CommandError(kind="wire.member", where=where, node=shown(member))
+                raise CommandError(kind="wire.member", where=where, node=format_user_value(member))
     return Configuration(*halves)
 
 
@@ -302,7 +302,10 @@ def parse_message(message: Mapping[str, Any]) -> RaftMessage:
     kind, reply = data["type"], data.get("reply", False)
     if kind not in TYPES:
         raise CommandError(
-            kind="wire.type", where="inject.type", type=shown(kind), **meant(kind, TYPES)
+            kind="wire.type",
+            where="inject.type",
+            type=format_user_value(kind),
+            **suggestion_params(kind, TYPES),
         )
     if (kind, reply) not in _SPECS:
         raise CommandError(kind="wire.reply", where="inject.reply", type=kind)

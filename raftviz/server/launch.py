@@ -104,7 +104,7 @@ def run(server: Callable[..., object]) -> None:
             manager=manager,
         )
     except Error as error:
-        sys.exit(f"raftviz: {error.said(system_language())}")
+        sys.exit(f"raftviz: {error.localize(system_language())}")
     socketio = app.extensions["socketio"]
     readiness = app.extensions["readiness"]
     readiness.requires_storage = settings.data is not None
@@ -141,7 +141,7 @@ def _open_sqlite_store(port: int, settings: Settings, limits: Limits) -> RoomSto
         file = settings.data / f"rooms-{port}.sqlite3"
         return RoomStore(Database(file, settings.data_bytes), limits)
     except Error as error:
-        _log.warning("%s", one_line(error.said(system_language()), 500))
+        _log.warning("%s", one_line(error.localize(system_language()), 500))
         return None
 
 

@@ -22,7 +22,7 @@ from typing import Any
 
 import ifaddr
 
-from raftviz.errors import Error, shown
+from raftviz.errors import Error, format_user_value
 from raftviz.server.core.settings import HOST
 from raftviz.server.patches import tell_when_answered
 
@@ -55,12 +55,15 @@ def listen(host: str, wanted: int) -> socket.socket:
             return listener
         except (socket.gaierror, UnicodeError):
             raise Error(
-                kind="setting.host", where="RAFTVIZ_HOST", host=shown(host), usual=HOST
+                kind="setting.host", where="RAFTVIZ_HOST", host=format_user_value(host), usual=HOST
             ) from None
         except OSError as error:
             if error.errno == errno.EADDRNOTAVAIL:
                 raise Error(
-                    kind="setting.host.other", where="RAFTVIZ_HOST", host=shown(host), usual=HOST
+                    kind="setting.host.other",
+                    where="RAFTVIZ_HOST",
+                    host=format_user_value(host),
+                    usual=HOST,
                 ) from None
             if error.errno not in (errno.EADDRINUSE, errno.EACCES):
                 raise

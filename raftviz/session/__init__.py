@@ -15,7 +15,7 @@ from typing import Any
 
 from raftviz.engine.core.commands import validate
 from raftviz.engine.core.events import Event
-from raftviz.errors import Error, SessionError, shown
+from raftviz.errors import Error, SessionError, format_user_value
 from raftviz.session import parsing
 from raftviz.session.migrations import fork_point, unfixed_bugs, with_bugs
 from raftviz.session.schema import (
@@ -44,7 +44,7 @@ SLICE_EVENTS = 1_000
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class SavedBranch:
     """A branch of a session: its simulation and the point where it forked from its parent.
 
     `inherited` is the command log at the time of the fork.
@@ -81,7 +81,7 @@ class Session:
     `differs` lists the branches whose replay did not match the saved result.
     """
 
-    lines: tuple[Line, ...]
+    lines: tuple[SavedBranch, ...]
     title: str = ""
     lesson: str | None = None
     moment: Moment | None = None
@@ -90,9 +90,9 @@ class Session:
     @classmethod
     def of(cls, simulation: Simulation, title: str = "", lesson: str | None = None) -> Session:
         """Create a session with `simulation` as its only branch."""
-        return cls((Line("main", "Main", simulation),), title, lesson)
+        return cls((SavedBranch("main", "Main", simulation),), title, lesson)
 
-    def line(self, branch: str | None = None) -> Line:
+    def line(self, branch: str | None = None) -> SavedBranch:
         """Return the branch with the given id. Raise SessionError if there is none.
 
         The default is the branch that was being viewed, or else the last branch.
@@ -104,7 +104,7 @@ class Session:
         raise SessionError(
             kind="branch",
             where="session",
-            id=shown(wanted),
+            id=format_user_value(wanted),
             known=[line.id for line in self.lines],
         )
 
@@ -148,7 +148,7 @@ def cluster(simulation: Simulation) -> dict[str, Any]:
     return {**plain, "corrected": list(CORRECTED[plain["protocol"]])}
 
 
-def _serialize_branch(line: Line) -> dict[str, Any]:
+def _serialize_branch(line: SavedBranch) -> dict[str, Any]:
     saved: dict[str, Any] = {"id": line.id, "name": line.name}
     if line.parent is not None:
         saved |= {"parent": line.parent, "at": line.at}
@@ -197,7 +197,7 @@ def replay(
     check: Check | None = None,
     max_events: int = EVENTS_AT_ONCE,
     on_event: Callable[[Event], object] | None = None,
-    follow: Callable[[Line], object] | None = None,
+    follow: Callable[[SavedBranch], object] | None = None,
 ) -> Generator[int, None, Session]:
     """Load a session incrementally, yielding the number of new events after each step.
 
@@ -217,8 +217,8 @@ def redo(
     check: Check | None = None,
     max_events: int = EVENTS_AT_ONCE,
     on_event: Callable[[Event], object] | None = None,
-    follow: Callable[[Line], object] | None = None,
-    known: Iterable[Line] = (),
+    follow: Callable[[SavedBranch], object] | None = None,
+    known: Iterable[SavedBranch] = (),
 ) -> Generator[int, None, Session]:
     """Replay an already validated session incrementally, like `replay`.
 
@@ -301,7 +301,7 @@ def _validate(value: Any) -> dict[str, Any]:
         raise SessionError(
             kind="session.version",
             where="session.version",
-            version=shown(value.get("version")),
+            version=format_user_value(value.get("version")),
             ours=str(VERSION),
         )
     saved: dict[str, Any] = check(value, SESSION_SCHEMA, "session", SessionError)
@@ -311,10 +311,10 @@ def _validate(value: Any) -> dict[str, Any]:
 def _start_branch(
     cluster: dict[str, Any],
     branch: dict[str, Any],
-    lines: dict[str, Line],
+    lines: dict[str, SavedBranch],
     where: str,
     max_events: int,
-) -> Line:
+) -> SavedBranch:
     """Create a saved branch in its initial state, by forking its parent or starting a new cluster.
 
     Raise SessionError if the branch is invalid.
@@ -324,7 +324,7 @@ def _start_branch(
         raise SessionError(
             kind="session.twice",
             where=f"{where}.id",
-            id=shown(branch["id"]),
+            id=format_user_value(branch["id"]),
         )
     if (parent is None) != (at is None) or (parent is None) != (not lines):
         raise SessionError(
@@ -342,7 +342,7 @@ def _start_branch(
             raise SessionError(
                 kind="session.parent",
                 where=f"{where}.parent",
-                id=shown(parent),
+                id=format_user_value(parent),
                 known=list(lines),
             )
     except SessionError:
@@ -353,7 +353,7 @@ def _start_branch(
         ) from None
     simulation.max_events = max_events
     inherited = simulation.command_log if parent is not None else ()
-    return Line(branch["id"], branch["name"], simulation, parent, at, inherited)
+    return SavedBranch(branch["id"], branch["name"], simulation, parent, at, inherited)
 
 
 def _replay_entry(
@@ -400,7 +400,7 @@ def _has_stopped(simulation: Simulation, events: Sequence[Event], stop: int | No
 
 
 def _moment(
-    saved: dict[str, Any], lines: Mapping[str, Line], differs: Sequence[str]
+    saved: dict[str, Any], lines: Mapping[str, SavedBranch], differs: Sequence[str]
 ) -> Moment | None:
     """Return the saved viewing position, if any. Raise SessionError if it does not exist."""
     moment = saved.get("moment")
@@ -411,7 +411,7 @@ def _moment(
         raise SessionError(
             kind="branch",
             where="session.moment.branch",
-            id=shown(moment["branch"]),
+            id=format_user_value(moment["branch"]),
             known=list(lines),
         )
     last = len(line.simulation.events)
@@ -430,3 +430,7 @@ def _to_session_error(error: Error, where: str | None = None) -> SessionError:
     """Convert `error` to a SessionError, prefixing its location with the path `where`."""
     path = error.where if where is None else f"{where}: {error.where}" if error.where else where
     return SessionError.of(error, path)
+
+
+# Backward-compatible aliases.
+Line = SavedBranch

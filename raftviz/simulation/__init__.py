@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from raftviz.checks import LINEARIZABILITY, RULE_BOOKS, Monitor, Violation
+from raftviz.checks import CHECK_SUITES, LINEARIZABILITY, Monitor, Violation
 from raftviz.engine.actions.leader import resolve_aliases
 from raftviz.engine.core import gc, node_fields, rng, settings
 from raftviz.engine.core.clock import from_ms
@@ -16,7 +16,13 @@ from raftviz.engine.core.network import Network
 from raftviz.engine.core.start import start_cluster
 from raftviz.engine.event_log import EventLog
 from raftviz.engine.journal import CommandLogEntry, Journal
-from raftviz.errors import ClusterError, CommandError, meant, named, shown
+from raftviz.errors import (
+    ClusterError,
+    CommandError,
+    format_user_value,
+    suggestion_params,
+    translatable_name,
+)
 from raftviz.paxos import MULTIPAXOS, PAXOS
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.description import Description, Timing
@@ -46,17 +52,19 @@ CORRECTED: Mapping[str, Sequence[str]] = {
 def require_known_protocol(protocol: str, where: str) -> None:
     """Raise ClusterError if `protocol` is not the name of a supported protocol."""
     if protocol not in PROTOCOLS:
-        known = meant(protocol, PROTOCOLS)
-        raise ClusterError(kind="protocol", where=where, name=shown(protocol), **known)
+        known = suggestion_params(protocol, PROTOCOLS)
+        raise ClusterError(kind="protocol", where=where, name=format_user_value(protocol), **known)
 
 
 def require_raft(protocol: str, where: str) -> None:
     """Raise ClusterError unless `protocol` is Raft. Guards features that support only Raft."""
     if protocol in PROTOCOLS and protocol != RAFT.name:
-        raise ClusterError(kind="protocol.other", where=where, protocol=named("protocol", protocol))
+        raise ClusterError(
+            kind="protocol.other", where=where, protocol=translatable_name("protocol", protocol)
+        )
     if protocol != RAFT.name:
-        known = meant(protocol, [RAFT.name])
-        raise ClusterError(kind="protocol", where=where, name=shown(protocol), **known)
+        known = suggestion_params(protocol, [RAFT.name])
+        raise ClusterError(kind="protocol", where=where, name=format_user_value(protocol), **known)
 
 
 class Simulation(SimulationQueries):
@@ -124,13 +132,15 @@ class Simulation(SimulationQueries):
             timers == "manual",
         )
         self._attach_cluster(cluster)
-        self._attach_monitor(Monitor(self._founders, RULE_BOOKS[PROTOCOLS[protocol].check_suite]))
+        self._attach_monitor(Monitor(self._founders, CHECK_SUITES[PROTOCOLS[protocol].check_suite]))
         self._start(given or {})
         self._journal.save_keyframe(self._cluster, in_progress=False)
 
     def _rules(self, node_ids: tuple[NodeId, ...], options: Mapping[str, Any]) -> Rules:
         if not isinstance(options, Mapping):
-            raise ClusterError(kind="options.shape", where="options", value=shown(options))
+            raise ClusterError(
+                kind="options.shape", where="options", value=format_user_value(options)
+            )
         low, high = settings.range_us(self.timing["election_timeout"])
         timing = Timing(low, high, from_ms(self.timing["heartbeat"]))
         return PROTOCOLS[self.protocol].rules(node_ids, settings.ORDINALS, options, timing)
@@ -146,14 +156,14 @@ class Simulation(SimulationQueries):
             "options": self.options,
         }
         if not isinstance(given, Mapping):
-            raise ClusterError(kind="given.shape", where="given", value=shown(given))
+            raise ClusterError(kind="given.shape", where="given", value=format_user_value(given))
         for node_id in given:
             if node_id not in self.node_ids:
                 raise ClusterError(
                     kind="node",
                     where="given",
-                    id=shown(node_id),
-                    **meant(node_id, self.node_ids),
+                    id=format_user_value(node_id),
+                    **suggestion_params(node_id, self.node_ids),
                 )
         start_cluster(cluster, start, given)
         if self.violations and not self.options.get("bugs"):
@@ -240,7 +250,7 @@ class Simulation(SimulationQueries):
             raise CommandError(
                 kind="time",
                 where="run_to",
-                value=shown(time_us),
+                value=format_user_value(time_us),
                 now=str(self.now_us),
             )
         return self._execute(
@@ -300,7 +310,7 @@ class Simulation(SimulationQueries):
             raise CommandError(
                 kind="event",
                 where="fork",
-                value=shown(at),
+                value=format_user_value(at),
                 first="1",
                 last=str(last),
             )

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from raftviz.checks import Monitor, Verdict, judge
+from raftviz.checks import Monitor, Verdict, check_linearizability
 from raftviz.drawing import svg
 from raftviz.engine.actions.leader import LEADER
 from raftviz.engine.changes import View, advance, copy_view, empty_view
@@ -19,7 +19,7 @@ from raftviz.engine.journal import Journal
 from raftviz.engine.past import cluster_at, walk
 from raftviz.engine.state_lines import document_lines
 from raftviz.engine.stats import Counts, count
-from raftviz.errors import CommandError, meant, named, shown
+from raftviz.errors import CommandError, format_user_value, suggestion_params, translatable_name
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.description import LEADER as LEADING
 from raftviz.protocols.description import Description
@@ -41,7 +41,7 @@ class SimulationQueries:
         Reads in "local" mode do not guarantee linearizability. Pass `local_reads=False` to ignore
         them.
         """
-        return judge(self.events, local_reads)
+        return check_linearizability(self.events, local_reads)
 
     @property
     def node_ids(self) -> tuple[NodeId, ...]:
@@ -63,8 +63,8 @@ class SimulationQueries:
                 raise CommandError(
                     kind="event.kind",
                     where="records",
-                    name=shown(kind),
-                    **meant(kind, KINDS),
+                    name=format_user_value(kind),
+                    **suggestion_params(kind, KINDS),
                 )
         return [event.row() for event in self.events if not kinds or event.kind in kinds]
 
@@ -139,8 +139,8 @@ class SimulationQueries:
             raise CommandError(
                 kind="node",
                 where="state",
-                id=shown(node),
-                **meant(node, self.node_ids),
+                id=format_user_value(node),
+                **suggestion_params(node, self.node_ids),
             )
         if self._events.withheld:
             state: dict[str, Any] = self.view()["nodes"][node]
@@ -163,7 +163,7 @@ class SimulationQueries:
             raise CommandError(
                 kind="event",
                 where="view_at",
-                value=shown(seq),
+                value=format_user_value(seq),
                 first="0",
                 last=str(len(self.events)),
             )
@@ -184,16 +184,16 @@ class SimulationQueries:
         Each answer says what is blocked, why, and what would unblock it. Raise CommandError if
         there is no such event.
         """
-        return tuple(self.waiting_by_turns(at))
+        return tuple(self.iter_waiting(at))
 
-    def waiting_by_turns(self, at: int | None = None) -> Iterator[WaitAnswer]:
+    def iter_waiting(self, at: int | None = None) -> Iterator[WaitAnswer]:
         """Yield the answers of `waiting` one at a time, because each can take a few milliseconds."""
         last, at = len(self.events), to_builtin(at)
         if at is not None and (type(at) is not int or not 1 <= at <= last):
             raise CommandError(
                 kind="event",
                 where="waiting",
-                value=shown(at),
+                value=format_user_value(at),
                 first="1",
                 last=str(last),
             )
@@ -207,7 +207,7 @@ class SimulationQueries:
     def _require_diagnosis(self) -> None:
         protocol = self._cluster.protocol
         if not protocol.explains_waits:
-            known_as = named("protocol", protocol.name)
+            known_as = translatable_name("protocol", protocol.name)
             raise CommandError(kind="protocol.waits", where="waiting", protocol=known_as)
 
     def waiting_throughout(self, last: int) -> list[tuple[int, tuple[WaitAnswer, ...]]]:
@@ -230,13 +230,13 @@ class SimulationQueries:
         """Count messages, round trips, elections and log repairs up to event `at` (default: all)."""
         return count(self.events[:at], self.description)
 
-    def document_lines(self) -> list[str]:
+    def state_lines(self) -> list[str]:
         """Format the current state as text, one line per node."""
         return self.document_lines_of(self.view())
 
     def __repr__(self) -> str:
         head = f"Simulation at {self.now_us / 1000:g} ms, event {len(self.events)}"
-        return "\n".join([head, *self.document_lines()])
+        return "\n".join([head, *self.state_lines()])
 
     def _repr_svg_(self) -> str:
         return svg(self.view(), self.description)
@@ -253,6 +253,10 @@ class SimulationQueries:
     def document_lines_of(self, view: View, comments: Mapping[str, str] | None = None) -> list[str]:
         """Format a view as text, one line per node. `comments` maps node names to trailing comments."""
         return document_lines(view, self.description.fields, comments)
+
+    # Backward-compatible aliases.
+    document_lines = state_lines
+    waiting_by_turns = iter_waiting
 
 
 def _copy_changes(event: Event) -> Event:

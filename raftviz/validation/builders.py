@@ -19,7 +19,7 @@ MAX_INTEGER = 2**53
 def expected_text(schema: Schema) -> str:
     """Return the phrase that describes the valid values of a schema built by this module."""
     description: Part = schema["description"]
-    found: str = description.facts["wanted"]
+    found: str = description.params["wanted"]
     return found
 
 

@@ -16,7 +16,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
-from raftviz.errors import CommandError, Error, Part, meant, nearest, shown
+from raftviz.errors import CommandError, Error, Part, format_user_value, nearest, suggestion_params
 from raftviz.validation.builders import ONE_LINE, Schema, describe_types
 
 Path = tuple[str | int, ...]
@@ -55,8 +55,8 @@ class Problem:
             case "unknown":
                 return {
                     "kind": "shape.field",
-                    "name": shown(params["key"]),
-                    **meant(params["key"], params["known"]),
+                    "name": format_user_value(params["key"]),
+                    **suggestion_params(params["key"], params["known"]),
                 }
             case "missing":
                 return {
@@ -83,10 +83,14 @@ class Problem:
             case "choice":
                 return {
                     "kind": "shape",
-                    "value": shown(self.value),
-                    **meant(self.value, self.schema["enum"]),
+                    "value": format_user_value(self.value),
+                    **suggestion_params(self.value, self.schema["enum"]),
                 }
-        return {"kind": "shape", "value": shown(self.value), "wanted": _expected_text(self.schema)}
+        return {
+            "kind": "shape",
+            "value": format_user_value(self.value),
+            "wanted": _expected_text(self.schema),
+        }
 
     def in_file(self, root: Schema) -> dict[str, Any]:
         """Return keyword arguments for an `Error` that reports this failure in a file.
@@ -225,7 +229,7 @@ def summarize_value(value: Any) -> str:
 
 
 def _expected_text(schema: Schema) -> str:
-    params = getattr(schema.get("description"), "facts", {})
+    params = getattr(schema.get("description"), "params", {})
     found: str = params.get("wanted") or schema.get("description", "")
     return found
 

@@ -21,9 +21,9 @@ from raftviz.errors import (
     LimitError,
     OptionError,
     ScriptError,
-    meant,
-    named,
-    shown,
+    format_user_value,
+    suggestion_params,
+    translatable_name,
 )
 from raftviz.protocols.base import NodeId
 from raftviz.simulation import PROTOCOLS, Simulation, require_known_protocol
@@ -36,7 +36,7 @@ SLICE_US = 5_000
 SLICE_EVENTS = 1_000
 """Target number of events per slice when replaying the passage of time."""
 
-EVENTS_MOST = 1_000_000
+MAX_EVENTS = 1_000_000
 """Default limit on the total number of events in a variant."""
 
 
@@ -93,8 +93,8 @@ def rule_set(name: str) -> RuleSet:
         raise OptionError(
             kind="rules",
             where="rules",
-            name=shown(name),
-            **meant(name, RULE_SETS),
+            name=format_user_value(name),
+            **suggestion_params(name, RULE_SETS),
         )
     return RULE_SETS[name]
 
@@ -141,7 +141,7 @@ class Variant:
 
 
 NO_OPTIONS: Mapping[str, Any] = MappingProxyType({})
-MISTAKES = "bugs"
+BUGS_OPTION = "bugs"
 """The option that injects bugs. Its values are specific to each protocol."""
 
 
@@ -151,7 +151,7 @@ def under(
     *,
     protocol: str | None = None,
     hold: bool = False,
-    max_events: int = EVENTS_MOST,
+    max_events: int = MAX_EVENTS,
 ) -> Variant:
     """Replay a run with different options or a different protocol, leaving the original unchanged.
 
@@ -164,21 +164,21 @@ def under(
     start from the run's initial state, and LimitError if the variant would exceed `max_events`
     events.
     """
-    work = carry_out(simulation, options, protocol=protocol, hold=hold, max_events=max_events)
+    work = replay_commands(simulation, options, protocol=protocol, hold=hold, max_events=max_events)
     return finish(work)
 
 
-def carry_out(
+def replay_commands(
     simulation: Simulation,
     options: Mapping[str, Any] = NO_OPTIONS,
     *,
     protocol: str | None = None,
     hold: bool = False,
-    max_events: int = EVENTS_MOST,
+    max_events: int = MAX_EVENTS,
 ) -> Generator[int, None, Variant]:
     """Replay a run incrementally, like `under`, yielding the number of new events after each step."""
     rerun = Rerun(simulation, options, protocol=protocol, hold=hold)
-    yield from rerun.go_on(max_events)
+    yield from rerun.resume(max_events)
     return Variant(rerun.simulation, tuple(rerun.skipped), tuple(rerun.parts))
 
 
@@ -201,7 +201,9 @@ class Rerun:
         config = {name: value for name, value in copy.deepcopy(start).items() if value is not None}
         was = config["options"]
         if not isinstance(options, Mapping):
-            raise OptionError(kind="options.shape", where="options", value=shown(options))
+            raise OptionError(
+                kind="options.shape", where="options", value=format_user_value(options)
+            )
         changes_protocol = protocol not in (None, original.protocol)
         if protocol is not None and changes_protocol:
             was = _switch_protocol(config, protocol)
@@ -229,7 +231,7 @@ class Rerun:
         self._seen = 1
         """The last event of the original run that was scanned for commands."""
 
-    def go_on(self, max_events: int = EVENTS_MOST) -> Generator[int, None, None]:
+    def resume(self, max_events: int = MAX_EVENTS) -> Generator[int, None, None]:
         """Replay the original run's new commands, yielding the number of new events after each step.
 
         Commands added to the original during iteration are left for the next call. Raise LimitError
@@ -313,6 +315,8 @@ class Rerun:
             raise
         self.added += done[1:]
 
+    go_on = resume  # Backward-compatible alias.
+
 
 class _CommandTranslator:
     """Translator of commands from the original run to a variant with a different protocol."""
@@ -349,10 +353,12 @@ def _switch_protocol(config: dict[str, Any], protocol: str) -> dict[str, Any]:
     """
     require_known_protocol(protocol, "protocol")
     if config.get("given"):
-        ours, theirs = (named("protocol", name) for name in (config["protocol"], protocol))
+        ours, theirs = (
+            translatable_name("protocol", name) for name in (config["protocol"], protocol)
+        )
         raise ClusterError(kind="variant.given", where="protocol", protocol=ours, other=theirs)
     config["protocol"] = protocol
-    both = set(PROTOCOLS[protocol].options) - {MISTAKES}
+    both = set(PROTOCOLS[protocol].options) - {BUGS_OPTION}
     return {name: value for name, value in config["options"].items() if name in both}
 
 
@@ -431,3 +437,9 @@ def _limit_error(max_events: int) -> LimitError:
         where="variant",
         most=max_events,
     )
+
+
+# Backward-compatible aliases.
+EVENTS_MOST = MAX_EVENTS
+MISTAKES = BUGS_OPTION
+carry_out = replay_commands

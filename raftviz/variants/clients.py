@@ -12,7 +12,7 @@ from typing import Any
 
 from raftviz.engine.actions.clients import CLIENT_COMMANDS
 from raftviz.engine.core.events import Event
-from raftviz.errors import Error, named
+from raftviz.errors import Error, translatable_name
 from raftviz.simulation import Simulation
 from raftviz.variants.node_mapping import NodeMapping
 
@@ -83,7 +83,9 @@ class ClientTranslator:
             found += [(request.time - time, first), *((0, each) for each in others)]
             time = request.time
         if not found:
-            raise Error(kind="variant.duel", protocol=named("protocol", self._variant.protocol))
+            raise Error(
+                kind="variant.duel", protocol=translatable_name("protocol", self._variant.protocol)
+            )
         *_, last = self._caused_events(seq)
         return [*found, (last.time - time, None)]
 

@@ -19,7 +19,7 @@ pytestmark = pytest.mark.usefixtures("regulars")
 Open = Callable[..., Room]
 Contexts = Callable[..., BrowserContext]
 PLAIN = lessons.run(lessons.find("partition"))
-CHINESE = lessons.told_in(PLAIN, "zh")
+CHINESE = lessons.translate_run(PLAIN, "zh")
 ASKING = next(step for step in CHINESE.steps if step.ask)
 
 

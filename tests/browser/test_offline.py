@@ -9,7 +9,7 @@ from playwright.sync_api import BrowserContext, expect
 
 from raftviz import Simulation, lessons
 from raftviz.cli import main
-from raftviz.session import Line, Moment, Session, dumps
+from raftviz.session import Moment, SavedBranch, Session, dumps
 from tests.browser.room import Room
 
 
@@ -56,8 +56,8 @@ def test_exported_session_has_no_presenter_or_live_position(
     simulation = Simulation(nodes=3, seed=1, timers="auto")
     simulation.do({"advance": 500})
     other = simulation.fork(at=20)
-    main_line = Line("main", "Main", simulation)
-    other_line = Line("b1", "What if 1", other, "main", 20, other.command_log)
+    main_line = SavedBranch("main", "Main", simulation)
+    other_line = SavedBranch("b1", "What if 1", other, "main", 20, other.command_log)
     other.do({"crash": "node1"})
     session = Session((main_line, other_line), "A run", None, Moment("main", 20))
     saved = tmp_path / "run.json"

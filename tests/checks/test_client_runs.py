@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from raftviz import Error, Simulation
-from raftviz.checks import ClientHistory, Verdict, judge
+from raftviz.checks import ClientHistory, Verdict, check_linearizability
 
 NODES = ["node1", "node2", "node3", "node4", "node5"]
 SAFE = {"client_sessions": True, "noop_on_election": True}
@@ -87,14 +87,14 @@ def troubled(
 def test_a_troubled_run_is_linearizable(seed: int, options: dict[str, Any]) -> None:
     run = troubled(seed, options)
     assert run.violations == []
-    verdict = judge(run.events)
+    verdict = check_linearizability(run.events)
     assert verdict.ok, verdict.message
     assert verdict.judged > 5
 
 
 @pytest.mark.parametrize("seed", range(5))
 def test_without_sessions_it_is_so_while_nobody_asks_twice(seed: int) -> None:
-    verdict = judge(troubled(seed, {}, leave_out=("retry", "client")).events)
+    verdict = check_linearizability(troubled(seed, {}, leave_out=("retry", "client")).events)
     assert verdict.ok, verdict.message
     assert verdict.judged > 5
 
@@ -104,7 +104,7 @@ def test_without_sessions_who_asks_twice_may_be_served_twice() -> None:
     violated = 0
     for seed in range(20):
         run = troubled(seed, {}, leave_out=("delete",))
-        if judge(run.events).ok:
+        if check_linearizability(run.events).ok:
             continue
         violated += 1
         entries = {event.data["index"]: event for event in run.events if event.kind == "applied"}
@@ -172,7 +172,7 @@ REPEATED = (
 
 def told(run: Simulation, **how: Any) -> str:
     """What is said of a run, whose first fact is an event of a client."""
-    verdict = judge(run.events, **how)
+    verdict = check_linearizability(run.events, **how)
     assert verdict.violation is not None, verdict.message
     for seq in verdict.violation.facts:
         assert run.events[seq - 1].kind in ("client_request", "client_reply")
@@ -185,13 +185,13 @@ STALE = "client c3 read x = 1 after c1's write of 2 had been answered"
 def test_a_local_read_of_a_deposed_leader() -> None:
     run = led(*DEPOSED, read("c3", to="node1", mode="local"))
     assert told(run) == STALE
-    assert judge(run.events, local_reads=False).ok
+    assert check_linearizability(run.events, local_reads=False).ok
 
 
 def test_a_leader_that_does_not_ask_whether_it_leads() -> None:
     run = led(*DEPOSED, read("c3", to="node1"), options={"bugs": ["stale-local-read"]})
     assert told(run, local_reads=False) == STALE
-    assert judge(led(*DEPOSED, read("c3", to="node1")).events).ok
+    assert check_linearizability(led(*DEPOSED, read("c3", to="node1")).events).ok
 
 
 @pytest.mark.parametrize(
@@ -203,7 +203,7 @@ def test_a_write_that_is_executed_again(options: dict[str, Any]) -> None:
         "sent twice"
     )
     assert told(led(*REPEATED, options=options)) == message
-    assert judge(led(*REPEATED, options={"client_sessions": True}).events).ok
+    assert check_linearizability(led(*REPEATED, options={"client_sessions": True}).events).ok
 
 
 def given_logs() -> Simulation:
@@ -229,5 +229,5 @@ def test_what_the_nodes_start_with_was_written_before() -> None:
     assert [op.result for op in ClientHistory.of(run.events).operations] == [None, 1, 3, 3, 3]
     message = "client c1 read x = null, which nobody had deleted"
     assert told(run) == message
-    verdict: Verdict = judge(run.events, local_reads=False)
+    verdict: Verdict = check_linearizability(run.events, local_reads=False)
     assert verdict.ok and verdict.judged == 4

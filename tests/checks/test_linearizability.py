@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from raftviz.checks import LINEARIZABILITY, Violation, judge
+from raftviz.checks import LINEARIZABILITY, Violation, check_linearizability
 from tests.checks.histories import (
     assert_explains,
     history,
@@ -257,7 +257,7 @@ ILLEGAL = {
 @pytest.mark.parametrize("name", LEGAL)
 def test_a_legal_history_is_accepted(name: str) -> None:
     past = history(LEGAL[name])
-    verdict = judge(past)
+    verdict = check_linearizability(past)
     assert (verdict.outcome, verdict.violation) == ("ok", None), verdict
     assert_explains(verdict, past)
 
@@ -266,7 +266,7 @@ def test_a_legal_history_is_accepted(name: str) -> None:
 def test_an_illegal_history_is_told_of_by_two_events(name: str) -> None:
     text, message, facts = ILLEGAL[name]
     events = written(text).events
-    verdict = judge(events)
+    verdict = check_linearizability(events)
     assert (verdict.outcome, verdict.message) == ("violated", message)
     assert verdict.violation == Violation("Linearizability", message, "n1", facts)
     assert verdict.key == "x" and not verdict.ok
@@ -276,15 +276,18 @@ def test_an_illegal_history_is_told_of_by_two_events(name: str) -> None:
 
 def test_reads_that_are_promised_stale_need_not_count() -> None:
     past = history("c1 set 1; c1 ok 1; c2 local; c2 ok null; c2 read; c2 ok 1")
-    assert judge(past).outcome == "violated"
-    verdict = judge(past, local_reads=False)
+    assert check_linearizability(past).outcome == "violated"
+    verdict = check_linearizability(past, local_reads=False)
     assert (verdict.outcome, verdict.judged) == ("ok", 2)
     past = history("c1 set 1; c1 ok 1; c2 read; c2 ok null")
-    assert judge(past, local_reads=False).outcome == "violated"
+    assert check_linearizability(past, local_reads=False).outcome == "violated"
 
 
 def test_only_what_tells_of_its_key_is_judged() -> None:
-    assert judge(history("c1 set 1; c1 ok 1; c2 read; c3 read; c3 unknown")).judged == 1
+    assert (
+        check_linearizability(history("c1 set 1; c1 ok 1; c2 read; c3 read; c3 unknown")).judged
+        == 1
+    )
 
 
 def test_of_several_keys_the_one_that_fell_first_is_told_of() -> None:
@@ -292,12 +295,12 @@ def test_of_several_keys_the_one_that_fell_first_is_told_of() -> None:
         "c1 a set 1; c1 ok 1; c1 b set 1; c1 ok 1; c2 b read; c3 a read; c2 ok null; c3 ok null;"
         "c1 c set 1; c1 ok 1; c1 c read; c1 ok 1"
     )
-    verdict = judge(history(text))
+    verdict = check_linearizability(history(text))
     assert (verdict.key, verdict.facts, verdict.judged) == ("b", (5, 8), 6)
 
 
 def test_a_violation_comes_with_the_longest_order() -> None:
-    verdict = judge(
+    verdict = check_linearizability(
         history("c1 set 1; c1 ok 1; c2 set 2; c2 ok 2; c1 read; c1 ok 2; c2 read; c2 ok 1")
     )
     assert [(op.client, op.op) for op in verdict.order] == [
@@ -316,24 +319,24 @@ def test_what_takes_too_long_is_undecided_and_a_violation_elsewhere_still_told()
     told = ";".join(f"r{number} ok {(7 * number) % 12}" for number in range(12))
     again = "r0 read; r0 ok 3; r0 read; r0 ok 4; r0 read; r0 ok 3"
     text = f"{many};{seen};{done};{told};{again}"
-    verdict = judge(history(text), most_places=500)
+    verdict = check_linearizability(history(text), most_places=500)
     assert (verdict.outcome, verdict.ok, verdict.violation) == ("undecided", False, None)
     assert verdict.message.startswith("too long to decide: after 501 places an order is known for ")
     assert verdict.message.endswith(" of the 27 operations on x") and verdict.key == "x"
     assert respects_time(verdict.order) and is_explained(verdict.order)
-    elsewhere = judge(history(f"{text};c0 y read; c0 ok 1"), most_places=500)
+    elsewhere = check_linearizability(history(f"{text};c0 y read; c0 ok 1"), most_places=500)
     assert (elsewhere.outcome, elsewhere.key) == ("violated", "y")
     assert elsewhere.places <= 502
-    assert judge(history(text)).outcome == "violated"
+    assert check_linearizability(history(text)).outcome == "violated"
     other = text.replace(" set", " y set").replace(" read", " y read")
-    twofold = judge(history(f"{text};{other}"), most_places=500)
+    twofold = check_linearizability(history(f"{text};{other}"), most_places=500)
     assert (twofold.outcome, twofold.places) == ("undecided", 501)
 
 
 def test_writes_that_nobody_sees_are_no_work() -> None:
     many = ";".join(f"c{number} set {number}" for number in range(20))
     done = ";".join(f"c{number} ok {number}" for number in range(20))
-    verdict = judge(history(f"{many};{done}; r read; r ok 3; r read; r ok 4"))
+    verdict = check_linearizability(history(f"{many};{done}; r read; r ok 3; r read; r ok 4"))
     assert verdict.outcome == "violated"
     assert verdict.places < 30
 
@@ -346,13 +349,13 @@ def test_writes_without_an_answer_do_not_hide_what_is_impossible() -> None:
     )
     reads = ";".join(f"r read; r ok {3 * number % 7}" for number in range(30))
     text = f"{writes};{swaps};{reads};r read"
-    assert judge(history(f"{text}; r ok 1")).ok
-    verdict = judge(history(f"{text}; r ok 8"), most_places=2_000)
+    assert check_linearizability(history(f"{text}; r ok 1")).ok
+    verdict = check_linearizability(history(f"{text}; r ok 8"), most_places=2_000)
     assert verdict.message == "client r read x = 8, which nobody had written"
     assert verdict.places <= 2_002
     assert respects_time(verdict.order) and is_explained(verdict.order)
     never = history(f"{text}; r ok null")
-    assert judge(never, most_places=2_000).violation is not None
+    assert check_linearizability(never, most_places=2_000).violation is not None
 
 
 def test_the_property_says_where_it_is_written() -> None:

@@ -10,7 +10,7 @@ from typing import Any
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from raftviz.checks import ClientHistory, Operation, Verdict, judge
+from raftviz.checks import ClientHistory, Operation, Verdict, check_linearizability
 from raftviz.engine.core.events import Event
 from tests.checks.histories import (
     Script,
@@ -72,7 +72,7 @@ def test_the_verdict_agrees_with_trying_every_order(
 
 def check_against_all_orders(past: ClientHistory) -> Verdict:
     operations = [op for op in past.operations if not op.reads or op.returned is not None]
-    verdict = judge(past)
+    verdict = check_linearizability(past)
     once = all(op.again is None for op in operations)
     assert verdict.ok == (once and slowly_linearizable(operations)), verdict
     if verdict.ok:
@@ -82,7 +82,7 @@ def check_against_all_orders(past: ClientHistory) -> Verdict:
         assert respects_time(verdict.order) and is_explained(verdict.order)
         check_blame(verdict, operations)
     for few in (2, 6):
-        cut_short = judge(past, most_places=few)
+        cut_short = check_linearizability(past, most_places=few)
         assert cut_short.outcome in (verdict.outcome, "undecided")
     return verdict
 
@@ -204,10 +204,10 @@ def test_long_histories_of_a_register_are_accepted_and_forged_ones_mostly_not() 
         choose = random.Random(seed).randrange
         script = real_register(choose, clients=5, count=100)
         past = ClientHistory.of(script.events)
-        verdict = judge(past)
+        verdict = check_linearizability(past)
         assert verdict.ok, verdict
         assert_explains(verdict, past)
-        forged = judge(forge(script, choose, values=50) or [])
+        forged = check_linearizability(forge(script, choose, values=50) or [])
         assert forged.outcome != "undecided"
         caught += forged.outcome == "violated"
         places += forged.places
@@ -223,6 +223,6 @@ def test_the_work_grows_with_the_length_and_not_faster() -> None:
     for event in real_register(choose, clients=4, count=5_000).events[1:]:
         script.emit(event.kind, event.node, event.data)
     script.answer("slow", "ok", -1)
-    verdict = judge(script.events)
+    verdict = check_linearizability(script.events)
     assert verdict.ok
     assert verdict.places < 3 * verdict.judged

@@ -7,7 +7,7 @@ from typing import Any, ClassVar
 
 import pytest
 
-from raftviz.checks import RULE_BOOKS, Monitor, Violation
+from raftviz.checks import CHECK_SUITES, Monitor, Violation
 from raftviz.checks.common.prefixes import EMPTY, UNKNOWN, Prefixes
 from raftviz.checks.zab.rules import PROPERTIES
 from tests.checks.stream import Stream
@@ -28,7 +28,7 @@ class Run(Stream):
 
     def __init__(self) -> None:
         super().__init__()
-        self.monitor = Monitor(["node1", "node2", "node3"], RULE_BOOKS["zab"])
+        self.monitor = Monitor(["node1", "node2", "node3"], CHECK_SUITES["zab"])
         self.broken: list[Violation] = []
         self.epochs = dict.fromkeys(self.monitor._history.nodes, 0)
         self.histories: dict[str, list[str]] = {name: [] for name in self.epochs}

@@ -14,7 +14,7 @@ import pytest
 from raftviz import lessons
 from raftviz.cli import main
 from raftviz.server.room.diagnosis import serialize_wait
-from raftviz.session import Line, Moment, Session, dumps
+from raftviz.session import Moment, SavedBranch, Session, dumps
 
 Capture = pytest.CaptureFixture[str]
 
@@ -96,8 +96,8 @@ def test_a_session_goes_along_with_its_branches_and_its_moment() -> None:
     other = run.simulation.fork(at=seen)
     other.do({"crash": "node1"})
     lines = (
-        Line("main", "The lesson", run.simulation),
-        Line("b1", "What if", other, "main", seen, run.simulation.command_log),
+        SavedBranch("main", "The lesson", run.simulation),
+        SavedBranch("b1", "What if", other, "main", seen, run.simulation.command_log),
     )
     saved = Session(lines, "Mine", "election", Moment("main", 7))
     Path("mine.json").write_text(dumps(saved), "utf-8")

@@ -15,7 +15,7 @@ import yaml
 from raftviz import Simulation, lessons, narrate
 from raftviz.cli import main
 from raftviz.errors import LessonError
-from raftviz.session import Line, Moment, Session, dumps
+from raftviz.session import Moment, SavedBranch, Session, dumps
 
 ROOT = Path(__file__).resolve().parents[2]
 LIBRARY = lessons.library()
@@ -128,8 +128,8 @@ def test_a_saved_session_becomes_a_lesson(capsys: Capture) -> None:
     other = simulation.fork(at=len(simulation.events))
     other.do({"restart": "node3"})
     lines = (
-        Line("main", "Main", simulation),
-        Line("b1", "What if", other, "main", len(simulation.events), simulation.command_log),
+        SavedBranch("main", "Main", simulation),
+        SavedBranch("b1", "What if", other, "main", len(simulation.events), simulation.command_log),
     )
     saved = Session(lines, "My own", moment=Moment("b1", len(other.events)))
     Path("saved.json").write_text(dumps(saved), "utf-8")

@@ -12,7 +12,7 @@ from rich.console import Console
 
 from raftviz import Simulation, lessons
 from raftviz.cli import color_output, main
-from raftviz.drawing import letters, svg
+from raftviz.drawing import svg, text_art
 from raftviz.drawing.letters import HEIGHT, WIDTH
 
 SVG = "{http://www.w3.org/2000/svg}"
@@ -26,11 +26,11 @@ def cluster(nodes: int = 3, *commands: dict[str, Any]) -> Simulation:
 
 
 def lines(simulation: Simulation) -> list[str]:
-    return ["".join(piece.text for piece in line) for line in letters(simulation.view())]
+    return ["".join(piece.text for piece in line) for line in text_art(simulation.view())]
 
 
 def inks(simulation: Simulation) -> set[tuple[str, str]]:
-    return {(p.text.strip(), p.ink) for line in letters(simulation.view()) for p in line if p.ink}
+    return {(p.text.strip(), p.ink) for line in text_art(simulation.view()) for p in line if p.ink}
 
 
 @pytest.mark.parametrize("nodes", range(1, 10))
@@ -80,7 +80,7 @@ def test_a_log_of_paxos_is_drawn_with_its_ballots_and_gaps() -> None:
     drawn = ET.fromstring(svg(simulation.view(), described))
     texts = [each.text for each in drawn.iter(f"{SVG}text")]
     assert [texts.count(text) for text in ("x=1", "–", "y=2", "b11")] == [1, 2, 3, 4]
-    signs = "".join(each.text for line in letters(simulation.view(), described) for each in line)
+    signs = "".join(each.text for line in text_art(simulation.view(), described) for each in line)
     assert "◉ node1 b11" in signs
 
 
@@ -140,7 +140,7 @@ def test_the_name_of_a_message_leads_away_from_its_sender() -> None:
 @pytest.mark.parametrize("width", [70, 120])
 @pytest.mark.parametrize("lang", ["en", "zh"])
 def test_a_lesson_on_a_terminal(width: int, lang: str) -> None:
-    run = lessons.told_in(lessons.run(lessons.find("partition")), lang)
+    run = lessons.translate_run(lessons.run(lessons.find("partition")), lang)
     console = Console(width=width, record=True, force_terminal=True, file=io.StringIO())
     color_output.print_run(run, lang, console)
     told = console.export_text()

@@ -229,4 +229,4 @@ def lines(simulation: Simulation, *commands: dict[str, Any]) -> list[str]:
     """The state after these commands, without the names of the nodes."""
     for command in commands:
         simulation.do(command)
-    return [line.split(": ", 1)[1][1:-1] for line in simulation.document_lines()]
+    return [line.split(": ", 1)[1][1:-1] for line in simulation.state_lines()]

@@ -170,4 +170,4 @@ def test_given_states_stand_as_given_and_go_on():
 def test_names_of_ones_own_appear_in_voted_for():
     sim = Simulation(["ann", "bob", "cy"])
     sim.do({"timeout": "ann"})
-    assert sim.document_lines()[0] == "ann: {state: candidate, term: 1, votedFor: ann, log: []}"
+    assert sim.state_lines()[0] == "ann: {state: candidate, term: 1, votedFor: ann, log: []}"

@@ -8,7 +8,7 @@ from dataclasses import replace
 import pytest
 
 from raftviz import Simulation
-from raftviz.checks import RULE_BOOKS
+from raftviz.checks import CHECK_SUITES
 from raftviz.engine.core.commands import COMMANDS
 from raftviz.errors import CommandError
 from raftviz.protocols.description import LEADER, Description, Purpose, RoleKind
@@ -24,7 +24,7 @@ def test_its_names_are_known_to_those_who_use_them(protocol: Description) -> Non
     assert set(protocol.requests) <= set(MESSAGE_TYPES)
     assert set(protocol.replies) <= set(protocol.requests)
     assert set(protocol.admin_commands) <= COMMANDS.keys()
-    assert protocol.check_suite in RULE_BOOKS
+    assert protocol.check_suite in CHECK_SUITES
     leading = [role.name for role in protocol.roles if role.kind is RoleKind.LEADING]
     assert leading in ([], [LEADER])
     assert set(protocol.fixed_bugs) <= protocol.bugs.keys()
@@ -69,6 +69,6 @@ def test_what_a_protocol_lacks_is_refused_by_name(monkeypatch: pytest.MonkeyPatc
     }.items():
         with pytest.raises(CommandError, match=re.escape(wrong)) as caught:
             simulation.do({command: argument})
-        assert "little 没有 " in caught.value.said("zh")
+        assert "little 没有 " in caught.value.localize("zh")
         assert "snapshot" not in str(caught.value), "no other order does instead"
-    assert simulation.document_lines()[0].startswith("node1: {state: leader, ballot: 1, votedFor")
+    assert simulation.state_lines()[0].startswith("node1: {state: leader, ballot: 1, votedFor")

@@ -38,7 +38,7 @@ class TestCrash:
         sim = led()
         sim.do({"crash": "node1"})
         sim.do({"pause": "node2"})
-        first, second, third = sim.document_lines()
+        first, second, third = sim.state_lines()
         assert first.endswith("log: []} // crashed") and second.endswith("log: []} // paused")
         assert third.endswith("log: []}")
 

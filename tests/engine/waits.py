@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 
 from raftviz import Simulation
-from raftviz.narrate import Sentence, catalogue, say_wait, say_way_out, text
+from raftviz.narrate import Sentence, catalog, say_wait, say_way_out, text
 
 SETTLE = {"settle": True}
 
@@ -77,4 +77,4 @@ def never_told(moments, *stems):
         for answer in sim.waiting(seq):
             for each in (say_wait(answer.reason.said), say_way_out(answer.passes, answer.helps)):
                 told_of.update(keys_of(each))
-    return [key for key in catalogue() if key.startswith(stems) and key not in told_of]
+    return [key for key in catalog() if key.startswith(stems) and key not in told_of]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from raftviz import lessons
-from raftviz.explore import Finding, Schedule, Trial, lesson_text, play, promises_of
+from raftviz.explore import Finding, Schedule, Trial, lesson_text, play, properties_violated_by
 from raftviz.explore.fairness import is_fair
 from raftviz.simulation import PROTOCOLS
 
@@ -53,7 +53,7 @@ def without_the_mistake(schedule: Schedule) -> Schedule:
 
 def hold_story(protocol: str, bug: str, commands: list[Command]) -> None:
     """The mistake breaks what it is said to break, and that makes a lesson; without it nothing breaks."""
-    wanted = promises_of(bug, protocol)
+    wanted = properties_violated_by(bug, protocol)
     trial = play(schedule(protocol, commands, bug), wanted)
     hold_finding(trial, schedule(protocol, commands), wanted)
 

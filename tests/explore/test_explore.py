@@ -10,12 +10,12 @@ from raftviz.cli import main
 from raftviz.engine.core import rng
 from raftviz.explore import (
     FAULTS,
-    Aim,
     Report,
     Schedule,
+    SearchConfig,
     lesson_text,
     play,
-    promises_of,
+    properties_violated_by,
     search,
     swarm,
     tree,
@@ -33,13 +33,15 @@ SOON = ["vote-twice", "majority-minus-one", "vote-without-log-check", "forget-lo
 
 
 def hunt(bug: str, workers: int = 1, seed: int = 1, events: int = 300_000) -> Report:
-    return search(Aim(seed, None, {"bugs": [bug]}, promises_of(bug)), events, workers)
+    return search(
+        SearchConfig(seed, None, {"bugs": [bug]}, properties_violated_by(bug)), events, workers
+    )
 
 
 @pytest.mark.parametrize("bug", [*SOON, "accept-stale-term"])
 def test_a_mistake_is_found_and_what_was_found_is_a_lesson_that_holds(bug: str) -> None:
     finding = hunt(bug).finding
-    assert finding is not None and finding.found.property in promises_of(bug)
+    assert finding is not None and finding.found.property in properties_violated_by(bug)
     assert len(finding.schedule.commands) <= min(25, finding.commands)
     text = lesson_text(finding, seed=1)
     lesson = lessons.loads(text, "found.yaml")
@@ -64,7 +66,9 @@ def test_a_mistake_that_stops_a_cluster_is_found_and_named(bug: str) -> None:
 
 def test_of_two_mistakes_the_one_that_stops_the_cluster_is_named() -> None:
     options = {"bugs": ["stale-local-read", "never-refill"]}
-    finding = search(Aim(1, None, options, promises_of("never-refill")), 20_000).finding
+    finding = search(
+        SearchConfig(1, None, options, properties_violated_by("never-refill")), 20_000
+    ).finding
     assert finding is not None and finding.mistakes == ("never-refill",)
 
 
@@ -83,12 +87,12 @@ def test_every_kind_of_fault_is_mended_before_a_cluster_is_judged() -> None:
 
 
 def test_without_mistakes_a_mended_cluster_goes_on() -> None:
-    report = search(Aim(seed=3, properties=LIVENESS_PROPERTIES), events=60_000)
+    report = search(SearchConfig(seed=3, properties=LIVENESS_PROPERTIES), events=60_000)
     assert report.finding is None and report.schedules > 20
 
 
 def test_without_mistakes_nothing_is_found_and_the_runs_come_to_something() -> None:
-    report = search(Aim(seed=2), events=60_000)
+    report = search(SearchConfig(seed=2), events=60_000)
     # A tree that would be too much for the rest is not begun.
     assert report.finding is None and 60_000 - tree.MAX_EVENTS < report.events <= 60_000
     for goal in ("A leader", "A commit", "An entry is truncated", "A server restarts"):
@@ -104,29 +108,29 @@ def test_the_same_seed_finds_the_same_with_any_number_of_workers() -> None:
 
 
 def test_a_budget_is_never_overdrawn() -> None:
-    whole = search(Aim(seed=3), 20_000)
+    whole = search(SearchConfig(seed=3), 20_000)
     assert whole.events <= 20_000 < whole.events + 20_000
-    short = search(Aim(seed=3), whole.events - 1)
+    short = search(SearchConfig(seed=3), whole.events - 1)
     assert (short.schedules, short.events < whole.events) == (whole.schedules - 1, True)
-    assert search(Aim(seed=3), 1).schedules == 0
+    assert search(SearchConfig(seed=3), 1).schedules == 0
 
 
 def test_what_is_told_is_the_first_schedule_by_its_number() -> None:
-    aim = Aim(1, None, {"bugs": ["vote-without-log-check"]}, ("Leader Completeness",))
+    aim = SearchConfig(1, None, {"bugs": ["vote-without-log-check"]}, ("Leader Completeness",))
     report = search(aim, events=300_000)
     first = next(number for number in range(1, 1000) if explore(number, aim).found)
     assert report.finding is not None and report.finding.number == first == report.schedules
 
 
 def test_a_schedule_is_played_again_to_the_same_end() -> None:
-    aim = Aim(1, None, {"bugs": ["forget-log-tail"]}, ("Leader Completeness",))
+    aim = SearchConfig(1, None, {"bugs": ["forget-log-tail"]}, ("Leader Completeness",))
     trial = next(t for n in range(1, 200) if (t := explore(n, aim)).found)
     again = play(trial.schedule, ("Leader Completeness",))
     assert again.found == trial.found and again.events == trial.events
 
 
 def test_shrinking_keeps_the_property_and_only_makes_shorter() -> None:
-    aim = Aim(3, None, {"bugs": ["vote-without-log-check"]}, ("Leader Completeness",))
+    aim = SearchConfig(3, None, {"bugs": ["vote-without-log-check"]}, ("Leader Completeness",))
     trial = next(t for n in range(1, 200) if (t := explore(n, aim)).found)
     best = shrink(trial, "Leader Completeness", ("bugs",))
     assert best.found is not None and best.found.property == "Leader Completeness"
@@ -138,7 +142,7 @@ def test_shrinking_keeps_the_property_and_only_makes_shorter() -> None:
         assert play(less, ("Leader Completeness",)).found is None, "each command is needed"
 
 
-def cluster_of(number: int, aim: Aim) -> dict[str, object]:
+def cluster_of(number: int, aim: SearchConfig) -> dict[str, object]:
     """Return the cluster of a schedule, without carrying the schedule out."""
     chance = rng.stream(aim.seed, f"schedule {number}")
     return swarm.draw(chance, number, aim.nodes, aim.options, aim.faults, aim.protocol).cluster
@@ -150,19 +154,19 @@ LEASE = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
 @pytest.mark.parametrize(
     "aim",
     [
-        Aim(options=LEASE),
-        Aim(faults=("wipe",)),
-        Aim(properties=("Linearizability",)),
-        Aim(properties=promises_of("never-refill")),
+        SearchConfig(options=LEASE),
+        SearchConfig(faults=("wipe",)),
+        SearchConfig(properties=("Linearizability",)),
+        SearchConfig(properties=properties_violated_by("never-refill")),
     ],
 )
-def test_no_tree_grows_where_it_could_not_find_what_is_looked_for(aim: Aim) -> None:
+def test_no_tree_grows_where_it_could_not_find_what_is_looked_for(aim: SearchConfig) -> None:
     assert explore(TREE_INTERVAL, aim).schedule.cluster == cluster_of(TREE_INTERVAL, aim)
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_without_mistakes_nothing_falls_in_a_tree(protocol: str) -> None:
-    trial = explore(4 * TREE_INTERVAL, Aim(protocol=protocol))
+    trial = explore(4 * TREE_INTERVAL, SearchConfig(protocol=protocol))
     assert trial.found is None and is_fair(trial.schedule)
     assert trial.events > 10 * len(play(trial.schedule).schedule.commands)
 
@@ -170,7 +174,7 @@ def test_without_mistakes_nothing_falls_in_a_tree(protocol: str) -> None:
 @pytest.mark.parametrize("bug", ["longest-log-wins", "skip-prev-log-check"])
 def test_a_given_state_stays_one_that_raft_can_be_in(bug: str) -> None:
     """Else what is found would fall without the mistake, too."""
-    aim = Aim(1, None, {"bugs": [bug]}, promises_of(bug))
+    aim = SearchConfig(1, None, {"bugs": [bug]}, properties_violated_by(bug))
     numbers = (number for number in range(1, 2000) if "given" in cluster_of(number, aim))
     trial = next(trial for number in numbers if (trial := explore(number, aim)).found)
     assert trial.found is not None
@@ -197,7 +201,7 @@ def test_sessions_stay_where_a_command_is_repeated() -> None:
 
 @pytest.mark.parametrize("options", [{}, {"client_sessions": False}, {"read_mode": "local"}])
 def test_every_schedule_that_is_drawn_is_fair(options: dict[str, object]) -> None:
-    trials = [explore(number, Aim(seed=4, options=options)) for number in range(1, 81)]
+    trials = [explore(number, SearchConfig(seed=4, options=options)) for number in range(1, 81)]
     assert [trial.schedule for trial in trials if not is_fair(trial.schedule)] == []
     assert [trial.broken for trial in trials if trial.broken] == []
     assert any("given" in trial.schedule.cluster for trial in trials)
@@ -206,7 +210,7 @@ def test_every_schedule_that_is_drawn_is_fair(options: dict[str, object]) -> Non
 @pytest.mark.parametrize("fault", FAULTS)
 def test_what_raft_does_not_tolerate_is_tried_where_it_is_asked_for(fault: str) -> None:
     """And a short run shows what comes of it."""
-    report = search(Aim(seed=1, properties=("Election Safety",), faults=(fault,)), 400_000)
+    report = search(SearchConfig(seed=1, properties=("Election Safety",), faults=(fault,)), 400_000)
     assert report.finding is not None
     schedule = report.finding.schedule
     assert any(fault in command for command in schedule.commands)

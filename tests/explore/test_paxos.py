@@ -7,7 +7,14 @@ import yaml
 
 from raftviz import lessons
 from raftviz.cli import main
-from raftviz.explore import Aim, faults, lesson_text, promises, promises_of, search
+from raftviz.explore import (
+    SearchConfig,
+    faults,
+    lesson_text,
+    properties_violated_by,
+    property_names,
+    search,
+)
 from raftviz.simulation import PROTOCOLS
 from tests.explore.stories import (
     HEAL,
@@ -101,7 +108,9 @@ def test_a_mistake_breaks_what_it_is_said_to_break_and_that_makes_a_lesson(
     [("paxos", "own-value-first"), ("multipaxos", "apply-over-gap")],
 )
 def test_a_search_finds_a_mistake_and_makes_a_lesson_of_it(protocol: str, bug: str) -> None:
-    aim = Aim(6, None, {"bugs": [bug]}, promises_of(bug, protocol), protocol=protocol)
+    aim = SearchConfig(
+        6, None, {"bugs": [bug]}, properties_violated_by(bug, protocol), protocol=protocol
+    )
     finding = search(aim, 60_000).finding
     assert finding is not None and finding.mistakes == (bug,)
     assert len(finding.schedule.commands) <= min(10, finding.commands)
@@ -113,14 +122,16 @@ def test_a_search_finds_a_mistake_and_makes_a_lesson_of_it(protocol: str, bug: s
 
 @pytest.mark.parametrize("protocol", ["paxos", "multipaxos"])
 def test_without_mistakes_nothing_is_found(protocol: str) -> None:
-    report = search(Aim(seed=2, protocol=protocol), 30_000)
+    report = search(SearchConfig(seed=2, protocol=protocol), 30_000)
     assert report.finding is None and report.schedules > 20
 
 
 def test_only_what_a_protocol_has_may_fall_or_be_asked_for() -> None:
-    assert "Election Safety" in promises("raft") and "Agreement" not in promises("raft")
-    assert "Agreement" in promises("paxos") and "Writes go through" not in promises("paxos")
-    assert "Writes go through" in promises("multipaxos")
+    assert "Election Safety" in property_names("raft") and "Agreement" not in property_names("raft")
+    assert "Agreement" in property_names("paxos") and "Writes go through" not in property_names(
+        "paxos"
+    )
+    assert "Writes go through" in property_names("multipaxos")
     assert faults("raft") == ["wipe", "restore", "force_new_cluster"]
     assert faults("multipaxos") == ["wipe", "restore"]
 

@@ -7,7 +7,7 @@ from itertools import count
 import pytest
 
 from raftviz.cli import main
-from raftviz.explore import Aim, promises_of, search
+from raftviz.explore import SearchConfig, properties_violated_by, search
 from raftviz.explore.schedule import TREE_INTERVAL, explore
 from raftviz.explore.shrink import shrink
 from raftviz.simulation import PROTOCOLS
@@ -96,8 +96,10 @@ FOUND = {
 
 @pytest.mark.parametrize("bug", STORIES)
 def test_a_mistake_is_found_and_made_short(bug: str) -> None:
-    wanted, (number, first) = promises_of(bug, "zab"), FOUND[bug]
-    aims = (Aim(seed, None, {"bugs": [bug]}, wanted, protocol="zab") for seed in count(first))
+    wanted, (number, first) = properties_violated_by(bug, "zab"), FOUND[bug]
+    aims = (
+        SearchConfig(seed, None, {"bugs": [bug]}, wanted, protocol="zab") for seed in count(first)
+    )
     trial = next(trial for aim in aims if (trial := explore(number, aim)).found)
     assert trial.found is not None
     best = shrink(trial, trial.found.property, ("bugs",))
@@ -115,5 +117,5 @@ def test_the_command_finds_a_mistake(tmp_path, capsys) -> None:
 
 
 def test_without_mistakes_nothing_is_found() -> None:
-    report = search(Aim(seed=2, protocol="zab"), 20_000)
+    report = search(SearchConfig(seed=2, protocol="zab"), 20_000)
     assert report.finding is None and report.schedules > 10

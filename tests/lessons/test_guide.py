@@ -89,7 +89,7 @@ def test_its_texts_in_another_language_fit_its_lesson(tmp_path: Path) -> None:
     prediction = run.steps[2].predict
     assert prediction is not None
     assert prediction.answer == "node2"
-    assert lessons.told_in(run, "zh").steps[0].say == "它的任期是 1。"
+    assert lessons.translate_run(run, "zh").steps[0].say == "它的任期是 1。"
 
 
 def test_it_names_every_command() -> None:

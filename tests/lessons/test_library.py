@@ -93,7 +93,7 @@ def test_narration_is_plain(lesson: Lesson) -> None:
 @EACH
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_every_wrong_choice_says_where_it_fails(lesson: Lesson, language: str) -> None:
-    for step in lessons.told_in(played(lesson.id), language).steps:
+    for step in lessons.translate_run(played(lesson.id), language).steps:
         if question := step.ask or step.predict:
             told = dict(zip(question.choices, question.wrong, strict=True))
             assert [
@@ -136,7 +136,7 @@ def test_the_same_commands_part_ways_only_where_the_rules_do() -> None:
     for command in first[:9]:
         a.do(command)
         b.do(command)
-        assert a.document_lines() == b.document_lines()
+        assert a.state_lines() == b.state_lines()
     a.do({"advance": 12})
     b.do({"advance": 12})
     assert a.state("node1")["state"] == "leader"

@@ -76,7 +76,7 @@ def test_a_lesson_that_is_wrong(case: Case) -> None:
     error = refusal(changed(number, text))
     assert (error.file, error.line) == ("wrong.yaml", line), error
     assert message in error.message, error
-    assert remedy in (error.remedy or ""), error
+    assert remedy in (error.hint or ""), error
     assert str(error).startswith(f"wrong.yaml:{line}: ")
     assert "\n" not in str(error)
 
@@ -87,7 +87,7 @@ def test_what_only_shows_when_it_is_run_names_its_line_too() -> None:
     )
     assert error.line == 20
     assert "node1 is down" in error.message
-    assert error.remedy == "restart node1 first"
+    assert error.hint == "restart node1 first"
 
 
 @pytest.mark.parametrize(
@@ -131,7 +131,7 @@ def test_a_prediction_whose_answer_is_no_choice() -> None:
     )
     assert error.line == 28
     assert "the answer comes out as '1', which is not among the choices" in error.message
-    assert error.remedy == "add '1' to them"
+    assert error.hint == "add '1' to them"
 
 
 @pytest.mark.parametrize(

@@ -94,5 +94,5 @@ def test_a_run_becomes_a_lesson_that_holds(protocol: str, done: list[dict[str, o
     lesson = lessons.loads(recorded(simulation, "again"), "again.yaml")
     run = lessons.run(lesson)
     assert run.ok, run.failures
-    assert run.simulation.document_lines() == simulation.document_lines()
+    assert run.simulation.state_lines() == simulation.state_lines()
     assert "ballot" in lesson.steps[-1].expect["node1"]

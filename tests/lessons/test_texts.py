@@ -15,7 +15,7 @@ from raftviz import lessons, narrate
 from raftviz.cli import main
 from raftviz.errors import LessonError
 from raftviz.lessons import Lesson, template
-from raftviz.lessons.translation_schema import texts_schema
+from raftviz.lessons.translation_schema import translation_file_schema
 from raftviz.lessons.yaml_tree import parse
 from tests.conventions.files import ROOT, hold
 from tests.lessons.played import played
@@ -72,7 +72,7 @@ def test_texts_are_found_beside_the_lesson(folder: Path) -> None:
     lesson = lessons.load("sound.yaml")
     assert list(lesson.texts) == ["zh"]
     run = lessons.run(lesson)
-    told = lessons.told_in(run, "zh")
+    told = lessons.translate_run(run, "zh")
     assert (told.lesson.title, told.lesson.goal, told.lesson.try_it) == (
         "完好的一课",
         "解释。",
@@ -93,7 +93,7 @@ def test_texts_are_found_beside_the_lesson(folder: Path) -> None:
     assert predict.predict is not None and run.steps[4].predict is not None
     assert predict.predict.question == "届时 node3 的 term 是什么？"
     assert predict.predict.choices == run.steps[4].predict.choices
-    assert lessons.told_in(run, "tlh") is run
+    assert lessons.translate_run(run, "tlh") is run
 
 
 def test_a_lesson_without_texts_has_none(folder: Path) -> None:
@@ -112,7 +112,7 @@ def test_texts_that_do_not_fit(case: Case, folder: Path) -> None:
     error = caught.value
     assert (error.file, error.line) == ("sound.zh.yaml", line), error
     assert message in error.message, error
-    assert remedy in (error.remedy or ""), error
+    assert remedy in (error.hint or ""), error
     assert "\n" not in str(error)
 
 
@@ -171,7 +171,7 @@ def test_lines_of_chinese_fit_the_terminal(capsys: Capture) -> None:
 def test_the_schema_is_published(capsys: Capture) -> None:
     assert main(["schema", "--texts"]) == 0
     published = json.loads(capsys.readouterr().out)
-    assert published == texts_schema()
+    assert published == translation_file_schema()
     Draft202012Validator.check_schema(published)
     assert Draft202012Validator(published).is_valid(parse(TEXTS, "x").value)
     assert not Draft202012Validator(published).is_valid({"title": "x", "steps": [{}]})
@@ -193,7 +193,7 @@ def test_every_lesson_is_told_in_every_language(lesson: Lesson) -> None:
 def test_a_lesson_is_the_same_in_every_language_that_tells_it(lesson: Lesson) -> None:
     run = played(lesson.id)
     for language in lesson.texts:
-        for step, plain in zip(lessons.told_in(run, language).steps, run.steps, strict=True):
+        for step, plain in zip(lessons.translate_run(run, language).steps, run.steps, strict=True):
             assert not {"{", "**"} & set(step.title), step.title
             assert "*" not in template.plain(step.say) and "*" not in step.say_html, step.say
             assert template.placeholders(step.say) == []
@@ -210,7 +210,7 @@ def test_a_lesson_is_the_same_in_every_language_that_tells_it(lesson: Lesson) ->
 def test_questions_bear_no_marks_as_they_are_shown_as_they_are(lesson: Lesson) -> None:
     run = played(lesson.id)
     for language in ("en", *lesson.texts):
-        told = lessons.told_in(run, language)
+        told = lessons.translate_run(run, language)
         asked = [each for step in told.steps for each in (step.ask, step.predict) if each]
         texts = [text for each in asked for text in (each.question, each.why, *each.choices)]
         texts += [told.lesson.title, told.lesson.summary, told.lesson.goal]

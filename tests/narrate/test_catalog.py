@@ -8,7 +8,7 @@ import pytest
 
 from raftviz.errors import Error
 from raftviz.i18n.narration import PLACEHOLDER, TONES, placeholders, sentence, wire
-from raftviz.narrate import Sentence, catalogue, languages, sources, spoken, text
+from raftviz.narrate import Sentence, catalog, languages, require_language, sources, text
 from raftviz.server.http import locale
 
 #: What fills places of other phrases, and the labels of a told lesson: no rules of their own.
@@ -21,7 +21,7 @@ PARTS = (
 
 
 def test_every_phrase_is_complete() -> None:
-    for key, phrase in catalogue().items():
+    for key, phrase in catalog().items():
         assert re.fullmatch(r"[A-Za-z_]+(\.[A-Za-z_]+)*", key)
         assert set(phrase) == {"text", "sources", "tone"}, key
         assert phrase["tone"] in TONES, key
@@ -36,7 +36,7 @@ def test_what_is_a_rule_of_raft_names_its_source() -> None:
     )  # fmt: skip
     silent = [
         key
-        for key, phrase in catalogue().items()
+        for key, phrase in catalog().items()
         if not phrase["sources"]
         and not key.startswith(ours)
         and not key.endswith(("other", "given", "reply", "peer"))
@@ -52,15 +52,15 @@ def test_sources_of_a_phrase() -> None:
 def test_translations_have_the_same_phrases_and_no_other_places() -> None:
     assert "en" in languages()
     for lang in languages():
-        assert catalogue(lang).keys() == catalogue().keys()
-        for key, phrase in catalogue(lang).items():
+        assert catalog(lang).keys() == catalog().keys()
+        for key, phrase in catalog(lang).items():
             assert set(PLACEHOLDER.findall(phrase["text"])) == set(placeholders(key)), key
             # The document and the dissertation are named in the language, the papers as they are in all.
             pairs = zip(phrase["sources"], sources(key), strict=True)
             assert all(
                 own == at or at.startswith(("document: ", "dissertation ")) for own, at in pairs
             ), key
-            assert phrase["tone"] == catalogue()[key]["tone"], key
+            assert phrase["tone"] == catalog()[key]["tone"], key
 
 
 def test_every_language_of_the_page_has_its_sentences() -> None:
@@ -73,7 +73,7 @@ def test_chinese_is_chinese() -> None:
         "ms", "RequestVote", "AppendEntries", "TimeoutNow", "PreVote", "commitIndex", "leaderCommit", "nextIndex",
         "client", "zxid", "ZAB", "ZooKeeper", "DIFF", "TRUNC", "SNAP", "Ping",
     }  # fmt: skip
-    for key, phrase in catalogue("zh").items():
+    for key, phrase in catalog("zh").items():
         words = set(re.findall(r"[A-Za-z]+", PLACEHOLDER.sub("", phrase["text"])))
         assert words <= names, key
         assert not re.search(r"[,;:?!.]", PLACEHOLDER.sub("", phrase["text"])), (
@@ -122,6 +122,6 @@ def test_a_sentence_in_a_place_is_told_in_the_language_too() -> None:
 
 def test_an_unknown_language() -> None:
     with pytest.raises(KeyError):
-        catalogue("../en")
+        catalog("../en")
     with pytest.raises(Error, match="there are no sentences in 'tlh'; use one of en, zh"):
-        spoken("tlh")
+        require_language("tlh")

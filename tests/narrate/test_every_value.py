@@ -13,7 +13,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.engine.core.commands import COMMANDS, SELECTOR
 from raftviz.engine.core.events import KINDS, DropReason
-from raftviz.narrate import catalogue, say, say_command
+from raftviz.narrate import catalog, say, say_command
 from raftviz.narrate.dispatch import NARRATORS
 from raftviz.raft import RaftRules, core
 from raftviz.raft import messages as rpcs
@@ -26,7 +26,7 @@ from tests.narrate.stories import STORIES, run
 
 def has_words(stem: str) -> bool:
     """Whether the catalogue says this, perhaps in several ways."""
-    return any(key == stem or key.startswith(f"{stem}.") for key in catalogue())
+    return any(key == stem or key.startswith(f"{stem}.") for key in catalog())
 
 
 def lacking(stems: list[str]) -> list[str]:
@@ -102,7 +102,7 @@ def test_every_reason_has_words() -> None:
 
 @pytest.mark.parametrize("why", get_args(DropReason))
 def test_every_way_to_lose_a_message_has_words(why: str) -> None:
-    assert {f"message_dropped.{why}", f"message_dropped.{why}.reply"} <= catalogue().keys()
+    assert {f"message_dropped.{why}", f"message_dropped.{why}.reply"} <= catalog().keys()
 
 
 CLIENTS = [name for name, spec in COMMANDS.items() if "key" in properties(spec.argument)]

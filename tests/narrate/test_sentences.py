@@ -11,7 +11,7 @@ import pytest
 from raftviz import Simulation, lessons
 from raftviz.engine.core.events import KINDS, Event, Payload
 from raftviz.i18n.narration import PLACEHOLDER
-from raftviz.narrate import Sentence, catalogue, say, text
+from raftviz.narrate import Sentence, catalog, say, text
 from tests.lessons.played import played
 from tests.narrate.buggy_runs import all_mistaken
 from tests.narrate.stories import STORIES, run, texts, told
@@ -167,7 +167,7 @@ OUT_OF_REACH = {
 ELSEWHERE = [
     "goal.none", "selected.id", "selected.requests", "setting.duplicate", "span.one",
     "role.follower", "role.candidate", "role.precandidate", "listed.more", "listed.last",
-    *(key for key in catalogue() if key.startswith("lesson.")),
+    *(key for key in catalog() if key.startswith("lesson.")),
 ]  # fmt: skip
 
 #: What the checks say: test_verdicts.py has it.
@@ -217,7 +217,7 @@ def test_every_phrase_is_told_by_a_story_or_a_lesson() -> None:
     keys = {key for _, said in everything_told() for key in keys_of(said)}
     keys |= RARE.keys() | set(OUT_OF_REACH.values()) | set(ELSEWHERE)
     others = (*FROM_CHECKS, *OF_WAITS)
-    missing = [key for key in catalogue() if key not in keys and not key.startswith(others)]
+    missing = [key for key in catalog() if key not in keys and not key.startswith(others)]
     assert missing == []
 
 

@@ -55,5 +55,5 @@ def test_an_empty_value_leaves_no_hole_in_a_sentence() -> None:
         "zh": {'node1 把索引 1 应用到状态机：y = ""。'},
     }.items():
         assert sentences <= {text(said, lang) for _, said in told(sim)}
-    assert 'log: [(set, y="")]' in sim.document_lines()[0]
-    assert 'stateMachine: {y: ""}' in sim.document_lines()[0]
+    assert 'log: [(set, y="")]' in sim.state_lines()[0]
+    assert 'stateMachine: {y: ""}' in sim.state_lines()[0]

@@ -10,10 +10,10 @@ from typing import Any
 import pytest
 
 from raftviz import Simulation, session
-from raftviz.checks import LINEARIZABILITY, PROPERTIES, judge
+from raftviz.checks import LINEARIZABILITY, PROPERTIES, check_linearizability
 from raftviz.engine.core.events import CheckResult
 from raftviz.i18n.narration import Value, placeholders
-from raftviz.narrate import Sentence, catalogue, say, sentence, text
+from raftviz.narrate import Sentence, catalog, say, sentence, text
 from raftviz.narrate.formatting import property_name
 from raftviz.session import Session
 from tests.checks.histories import written
@@ -21,7 +21,7 @@ from tests.checks.test_linearizability import ILLEGAL
 from tests.conventions.files import ROOT, python_files, tree_of
 from tests.narrate.test_sentences import alone
 
-WHOLE = [key for key in catalogue() if key.startswith(("broken.", "found.", "verdict."))]
+WHOLE = [key for key in catalog() if key.startswith(("broken.", "found.", "verdict."))]
 
 #: What fills a place in a sample.
 SAMPLES: dict[str, Value] = {
@@ -58,8 +58,8 @@ def test_the_checks_and_the_catalogue_name_the_same_sentences() -> None:
         if isinstance(node, ast.Constant) and isinstance(node.value, str)
     }
     named = {each for each in texts if each.startswith("broken.")}
-    assert named == {key for key in catalogue() if key.startswith("broken.")}
-    ways = {key.removeprefix("found.") for key in catalogue() if key.startswith("found.")}
+    assert named == {key for key in catalog() if key.startswith("broken.")}
+    ways = {key.removeprefix("found.") for key in catalog() if key.startswith("found.")}
     assert ways <= texts
 
 
@@ -79,13 +79,15 @@ def test_each_verdict_is_told_in_each_language(key: str) -> None:
 @pytest.mark.parametrize("name", ILLEGAL)
 def test_what_no_order_explains_is_told_in_chinese_too(name: str) -> None:
     history, message, _ = ILLEGAL[name]
-    said = judge(written(history).events).said
+    said = check_linearizability(written(history).events).said
     assert text(said) == message
     assert in_english(text(said, "zh")) <= {"null", "true"}
 
 
 def test_a_contradiction_is_told_part_by_part() -> None:
-    said = judge(written("client k set 2; client ok 2; bob k read; bob ok null").events).said
+    said = check_linearizability(
+        written("client k set 2; client ok 2; bob k read; bob ok null").events
+    ).said
     assert (text(said), text(said, "zh")) == (
         "client bob read k = null after the client's write of 2 had been answered",
         "客户端 bob 读到 k = null，而此前 客户端 client 写入 2 的操作已得到答复",
@@ -183,7 +185,7 @@ def test_what_nobody_knows_stays_as_it_is() -> None:
 
 def test_names_that_users_gave_are_cut_short_in_a_verdict() -> None:
     key = "k" * 100
-    said = judge(written(f"bob {key} read; bob ok 7").events).said
+    said = check_linearizability(written(f"bob {key} read; bob ok 7").events).said
     told = alone(
         "invariant_violated", CheckResult({"property": "Linearizability", "message": said})
     )

@@ -15,8 +15,8 @@ from raftviz import Simulation, lessons
 from raftviz.engine.core.commands import COMMANDS
 from raftviz.errors import Error, SessionError
 from raftviz.session import (
-    Line,
     Moment,
+    SavedBranch,
     Session,
     digest,
     dumps,
@@ -54,7 +54,7 @@ def forked(seed: int) -> Session:
     sim.do({"write": {"key": "<script>", "value": "名"}})
     for _ in range(40):
         sim.run_to(sim.now_us + 5_000)
-    lines = [Line("main", "Main", sim)]
+    lines = [SavedBranch("main", "Main", sim)]
     for number in range(1, 7):
         parent = chance.choice(lines)
         last = len(parent.simulation.events)
@@ -66,7 +66,7 @@ def forked(seed: int) -> Session:
         if number % 2:
             fork.do(chance.choice([{"crash": "node1"}, {"step": 25}, {"settle": True}]))
         fork.run_to(fork.now_us + 20_000)
-        lines.append(Line(f"b{number}", f"What if {number}", fork, parent.id, at, inherited))
+        lines.append(SavedBranch(f"b{number}", f"What if {number}", fork, parent.id, at, inherited))
     return Session(tuple(lines), "Forks", moment=Moment("b3", 5))
 
 
@@ -179,7 +179,7 @@ def test_a_wrong_file_is_told_where_and_what_would_be_right(
     with pytest.raises(SessionError) as error:
         load(file)
     assert where in (error.value.where or "")
-    assert remedy in (error.value.remedy or "")
+    assert remedy in (error.value.hint or "")
 
 
 @pytest.mark.parametrize(

@@ -160,7 +160,7 @@ def test_a_simulation_goes_to_a_worker_process_and_comes_back():
     again.do({"crash": "node1"})
     assert [event.to_json() for event in events] == dump(again)[-len(events) :]
     assert isinstance(refused, Error)
-    assert refused.remedy == "did you mean 'node3'? use one of node1, node2, node3"
+    assert refused.hint == "did you mean 'node3'? use one of node1, node2, node3"
 
 
 @pytest.mark.parametrize("copied", [copy.copy, copy.deepcopy])

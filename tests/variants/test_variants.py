@@ -189,9 +189,9 @@ def test_a_leader_serves_both_clients_of_a_duel(protocol: str, led: bool) -> Non
     run.run_to(1_000_000 if led else 0)
     run.do({"duel": ["node1", "node2"]})
     again = Rerun(run, protocol=protocol)
-    finish(again.go_on())
+    finish(again.resume())
     run.run_to(run.now_us + 1_000_000)
-    finish(again.go_on())
+    finish(again.resume())
     other = again.simulation
 
     def asked(simulation: Simulation) -> dict[str, str]:
@@ -317,7 +317,7 @@ def test_time_passes_where_what_is_waited_for_does_not_come_about(waits: dict[st
     again = Rerun(run, protocol="paxos")
     for command in (waits, {"crash": "node3"}):
         run.do(command)
-        finish(again.go_on())
+        finish(again.resume())
         assert again.simulation.now_us == run.now_us > 100_000
     assert again.skipped == []
     assert same(under(run, protocol="paxos").simulation, again.simulation)
@@ -402,10 +402,10 @@ def test_a_run_that_goes_on_is_the_same_as_one_carried_out_at_once(
     ):
         for _ in range(3):
             run.run_to(run.now_us + 70_000)
-            finish(again.go_on())
+            finish(again.resume())
         with suppress(Error):
             run.do(command)
-        finish(again.go_on())
+        finish(again.resume())
     whole = under(run, options, protocol=protocol, hold=True)
     assert same(again.simulation, whole.simulation)
     assert again.simulation.now_us == whole.simulation.now_us

@@ -18,7 +18,7 @@ PendingGoals = tuple[tuple[str, Callable[[H, Event, Data], bool]], ...]
 
 
 @dataclass(frozen=True, slots=True)
-class RuleBook:
+class CheckSuite:
     """The properties, goals, rules and recorders that a `Monitor` uses for one protocol.
 
     Rules are looked up by an event's *subject*: its kind or, for `index_changed`, the name of the

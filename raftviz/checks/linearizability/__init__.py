@@ -74,7 +74,7 @@ class Verdict:
         return Violation.of(LINEARIZABILITY, self.said, self.node, self.facts)
 
 
-def judge(
+def check_linearizability(
     history: ClientHistory | Iterable[Event],
     local_reads: bool = True,
     most_places: int = MAX_STATES,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from raftviz.checks.common.base import Violation
-from raftviz.checks.common.suite import RuleBook
+from raftviz.checks.common.suite import CheckSuite
 from raftviz.checks.paxos.history import History
 from raftviz.checks.paxos.recorders import RECORDERS, message_sent
 from raftviz.checks.paxos.rules import PROPERTIES, RULES, persists_before_sending
@@ -16,7 +16,7 @@ def _sent(history: History, event: Event, flight: InFlightMessage) -> Violation 
     return found
 
 
-PAXOS = RuleBook(
+PAXOS = CheckSuite(
     promises=PROPERTIES,
     goals=(),
     steps={kind: (RULES.get(kind, ()), RECORDERS.get(kind)) for kind in (*RULES, *RECORDERS)},

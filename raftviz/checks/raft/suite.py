@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 
 from raftviz.checks.common.base import Property, Violation
 from raftviz.checks.common.rule import Rule
-from raftviz.checks.common.suite import RuleBook
+from raftviz.checks.common.suite import CheckSuite
 from raftviz.checks.raft import clients, durability, figure3, membership, node_invariants
 from raftviz.checks.raft.durability import is_plainly_durable, persists_before_sending
 from raftviz.checks.raft.goals import GOALS, GOALS_BY_SUBJECT
@@ -46,7 +46,7 @@ def _sent(history: History, event: Event, flight: InFlightMessage) -> Violation 
     return found
 
 
-RAFT = RuleBook(
+RAFT = CheckSuite(
     promises=PROPERTIES,
     goals=GOALS,
     steps={

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from raftviz.checks.common.suite import RuleBook
+from raftviz.checks.common.suite import CheckSuite
 from raftviz.checks.zab.history import History
 from raftviz.checks.zab.recorders import RECORDERS
 from raftviz.checks.zab.rules import PROPERTIES, RULES, acknowledges_what_is_stored
 
-ZAB = RuleBook(
+ZAB = CheckSuite(
     promises=PROPERTIES,
     goals=(),
     steps={kind: (RULES.get(kind, ()), RECORDERS.get(kind)) for kind in RECORDERS},

@@ -15,7 +15,7 @@ from raftviz.engine.actions.guards import require_node
 from raftviz.engine.core import loop
 from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.cluster import Cluster
-from raftviz.errors import CommandError, Part, ScriptError, meant, shown
+from raftviz.errors import CommandError, Part, ScriptError, format_user_value, suggestion_params
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.description import LEADER
 
@@ -107,8 +107,8 @@ def _validate_conditions(cluster: Cluster, conditions: dict[str, Any]) -> None:
             raise CommandError(
                 kind="until.role",
                 where=f"run_until.state.{node_id}",
-                role=shown(role),
-                **meant(role, roles),
+                role=format_user_value(role),
+                **suggestion_params(role, roles),
             )
 
 

@@ -11,7 +11,7 @@ from raftviz.engine.core import requests
 from raftviz.engine.core.clients import DEFAULT_CLIENT, MAX_CLIENTS, Actor
 from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.cluster import Cluster
-from raftviz.errors import CommandError, LimitError, meant, shown
+from raftviz.errors import CommandError, LimitError, format_user_value, suggestion_params
 from raftviz.protocols.base import ClientRequest, NodeId
 
 CLIENT_COMMANDS = ("write", "delete", "cas", "read", "retry")
@@ -102,8 +102,12 @@ def retry(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
         raise CommandError(
             kind="retry",
             where="retry",
-            client=shown(client_id),
-            **(meant(client_id, others) if others else {"remedy": "write or read first"}),
+            client=format_user_value(client_id),
+            **(
+                suggestion_params(client_id, others)
+                if others
+                else {"remedy": "write or read first"}
+            ),
         )
     to = _client_target(cluster, client_id, argument, "retry")
     requests.send_request(cluster, client_id, client.request, to, cause)

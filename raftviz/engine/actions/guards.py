@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from raftviz.engine.core.cluster import Cluster
-from raftviz.errors import CommandError, meant, named, shown
+from raftviz.errors import CommandError, format_user_value, suggestion_params, translatable_name
 from raftviz.protocols.base import NodeId
 
 
@@ -15,8 +15,8 @@ def require_node(cluster: Cluster, node_id: NodeId, where: str) -> NodeId:
         raise CommandError(
             kind="node",
             where=where,
-            id=shown(node_id),
-            **meant(node_id, cluster.node_ids),
+            id=format_user_value(node_id),
+            **suggestion_params(node_id, cluster.node_ids),
         )
     return node_id
 
@@ -55,8 +55,8 @@ def require_supported(cluster: Cluster, name: str, known: Sequence[str], where: 
             kind="protocol.lacks",
             where=where,
             name=name,
-            protocol=named("protocol", cluster.protocol.name),
-            **(meant(name, known) if known else {}),
+            protocol=translatable_name("protocol", cluster.protocol.name),
+            **(suggestion_params(name, known) if known else {}),
         )
     return name
 

@@ -13,7 +13,7 @@ from raftviz.engine.core.clients import is_request
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.effects import perform, unblock
 from raftviz.engine.core.scheduler import Key
-from raftviz.errors import CommandError, LimitError, shown
+from raftviz.errors import CommandError, LimitError, format_user_value
 from raftviz.protocols.base import Change, NodeId
 
 
@@ -244,7 +244,7 @@ def _validate_new_node(
         raise CommandError(
             kind="node.name",
             where=where,
-            name=shown(node_id),
+            name=format_user_value(node_id),
         )
     if len(cluster.node_ids) + count > settings.MAX_NODES:
         members = cluster.rules.view(cluster.nodes[leader].state)["members"]

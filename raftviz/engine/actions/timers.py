@@ -8,7 +8,7 @@ from typing import Any
 from raftviz.engine.actions.guards import require_running
 from raftviz.engine.core import loop
 from raftviz.engine.core.cluster import Cluster
-from raftviz.errors import CommandError, named
+from raftviz.errors import CommandError, translatable_name
 from raftviz.protocols.base import NodeId
 
 
@@ -22,9 +22,9 @@ def fire_timer(cluster: Cluster, node_id: NodeId, name: str, cause: int, where: 
             kind="timer",
             where=where,
             node=node_id,
-            role=named("role", role),
-            name=named("timer", name),
-            timers=[named("timer", each) for each in armed],
+            role=translatable_name("role", role),
+            name=translatable_name("timer", name),
+            timers=[translatable_name("timer", each) for each in armed],
         )
     loop.fire(cluster, (node_id, name), cause)
     cluster.boundary()

@@ -10,7 +10,13 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from raftviz.errors import CommandError, Part, UnknownCommandError, meant, shown
+from raftviz.errors import (
+    CommandError,
+    Part,
+    UnknownCommandError,
+    format_user_value,
+    suggestion_params,
+)
 from raftviz.protocols import message_types
 from raftviz.utils.coerce import to_builtin
 from raftviz.validation import (
@@ -257,15 +263,15 @@ def validate(command: Any) -> ValidCommand:
     if not isinstance(command, Mapping) or len(command) != 1:
         raise CommandError(
             kind="command.shape",
-            value=shown(command),
+            value=format_user_value(command),
         )
     ((name, argument),) = command.items()
     spec = COMMANDS.get(name) if isinstance(name, str) else None
     if spec is None:
         raise UnknownCommandError(
             kind="command",
-            name=shown(name),
-            **meant(name, COMMANDS),
+            name=format_user_value(name),
+            **suggestion_params(name, COMMANDS),
         )
     return ValidCommand(name, check(to_builtin(argument), spec.argument, name))
 

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from raftviz.engine.core.clock import from_ms
-from raftviz.errors import ClusterError, meant, shown
+from raftviz.errors import ClusterError, format_user_value, suggestion_params
 from raftviz.protocols.base import NodeId
 
 MAX_NODES = 9
@@ -39,7 +39,7 @@ def node_ids(nodes: int | Sequence[str]) -> tuple[NodeId, ...]:
         raise ClusterError(
             kind="nodes.shape",
             where="nodes",
-            value=shown(nodes),
+            value=format_user_value(nodes),
             most=MAX_NODES,
         )
     if not 1 <= len(nodes) <= MAX_NODES:
@@ -54,7 +54,7 @@ def node_ids(nodes: int | Sequence[str]) -> tuple[NodeId, ...]:
             raise ClusterError(
                 kind="node.name",
                 where="nodes",
-                name=shown(name),
+                name=format_user_value(name),
             )
         if list(nodes).count(name) > 1:
             raise ClusterError(
@@ -71,7 +71,7 @@ def seed(seed: int) -> int:
         raise ClusterError(
             kind="seed",
             where="seed",
-            value=shown(seed),
+            value=format_user_value(seed),
         )
     return seed
 
@@ -82,7 +82,7 @@ def timers(timers: str) -> str:
         raise ClusterError(
             kind="timers",
             where="timers",
-            value=shown(timers),
+            value=format_user_value(timers),
         )
     return timers
 
@@ -93,15 +93,15 @@ def timing(timing: Mapping[str, Any]) -> dict[str, Any]:
         raise ClusterError(
             kind="shape.timing",
             where="timing",
-            value=shown(timing),
+            value=format_user_value(timing),
         )
     for name in timing:
         if name not in DEFAULT_TIMING:
             raise ClusterError(
                 kind="timing",
                 where="timing",
-                name=shown(name),
-                **meant(name, DEFAULT_TIMING),
+                name=format_user_value(name),
+                **suggestion_params(name, DEFAULT_TIMING),
             )
     full = {name: timing.get(name, default) for name, default in DEFAULT_TIMING.items()}
     for name, lowest in (("election_timeout", 1.0), ("heartbeat", 1.0), ("latency", 0.0)):
@@ -118,7 +118,7 @@ def timing(timing: Mapping[str, Any]) -> dict[str, Any]:
                 kind="value.milliseconds" if name == "heartbeat" else "value.span",
                 where=f"timing.{name}",
                 name=name,
-                value=shown(value),
+                value=format_user_value(value),
                 least=f"{lowest:g}",
                 most=MAX_TIMING_MS,
             )

@@ -7,8 +7,8 @@ from functools import cached_property
 from typing import Any
 
 from raftviz import lessons
-from raftviz.errors import shown
-from raftviz.lessons import Lesson, Run, Texts
+from raftviz.errors import format_user_value
+from raftviz.lessons import Lesson, Run, Translation
 from raftviz.lessons.translations import localize_sources
 from raftviz.server.content.reload import LessonFiles, edition
 from raftviz.server.content.sandbox import sandbox_title
@@ -106,10 +106,10 @@ class LessonLibrary:
                 kind="texts.none",
                 where="language",
                 lesson=lesson_id,
-                lang=shown(language),
+                lang=format_user_value(language),
                 known=list(lesson.texts),
             )
-        translated = lessons.told_in(self._run(lesson), language)
+        translated = lessons.translate_run(self._run(lesson), language)
         card = {**self._card(lesson, language), **closing_texts(translated.lesson)}
         return {
             **{name: card[name] for name in _TEXTS},
@@ -122,7 +122,7 @@ class LessonLibrary:
         """Return the presenter notes for each step, translated where possible. Raises RequestError
         or LessonError.
         """
-        return notes(lessons.told_in(self._run(self.find(lesson_id)), language))
+        return notes(lessons.translate_run(self._run(self.find(lesson_id)), language))
 
     def outcome(self, lesson_id: str, step: int) -> dict[str, Any]:
         """Return the events that resolve the prediction in a lesson step (1-based).
@@ -249,7 +249,7 @@ def lesson_title(lesson: Lesson, language: str) -> str:
     return _texts(lesson, language).title
 
 
-def _texts(lesson: Lesson, language: str) -> Lesson | Texts:
+def _texts(lesson: Lesson, language: str) -> Lesson | Translation:
     """Return the lesson's translation into `language`, or the lesson itself if there is none."""
     return lesson.texts.get(language, lesson)
 
@@ -268,5 +268,5 @@ def run_with_legacy_bugs(lesson: Lesson, saved: Simulation) -> Run | None:
     ]
     if not legacy_bugs:
         return None
-    run = lessons.run(lessons.with_mistakes(lesson, legacy_bugs))
+    run = lessons.run(lessons.with_bugs(lesson, legacy_bugs))
     return run if digest(run.simulation) == digest(saved) else None

@@ -11,7 +11,7 @@ from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits, check_command_size
 from raftviz.server.room.branches import Branch, sanitize_name
 from raftviz.server.room.start import RoomStart, describe_session
-from raftviz.session import Line, Session, replay
+from raftviz.session import SavedBranch, Session, replay
 
 
 def start_saved(
@@ -61,13 +61,13 @@ def start_saved(
 
 def branch_collector(
     branches_by_id: dict[str, Branch], limits: Limits, lazy_counts: Mapping[str, int] | None = None
-) -> Callable[[Line], None]:
+) -> Callable[[SavedBranch], None]:
     """Return a replay callback that builds a branch in `branches_by_id` for each line of a session.
 
     `lazy_counts` maps a branch id to the number of leading events to encode lazily.
     """
 
-    def follow(line: Line) -> None:
+    def follow(line: SavedBranch) -> None:
         if line.id not in branches_by_id:
             branches_by_id[line.id] = _create_branch(line, branches_by_id, limits)
         branches_by_id[line.id].collect(
@@ -110,7 +110,7 @@ def _lesson_start(session: Session, lesson_library: LessonLibrary) -> RoomStart 
     return lesson_library.start_as_saved(session.lesson, session.lines[0].simulation)
 
 
-def _create_branch(line: Line, branches_by_id: dict[str, Branch], limits: Limits) -> Branch:
+def _create_branch(line: SavedBranch, branches_by_id: dict[str, Branch], limits: Limits) -> Branch:
     """Create the branch for a session line. Its parent must already be in `branches_by_id`."""
     name = sanitize_name(line.name, limits)
     if line.parent is None or line.at is None:

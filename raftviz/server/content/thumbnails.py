@@ -8,7 +8,7 @@ from typing import Any
 from raftviz.drawing import Frame, card
 from raftviz.drawing.facts import is_cut, node_status, pairs
 from raftviz.engine.changes import View, copy_view, put
-from raftviz.errors import shown
+from raftviz.errors import format_user_value
 from raftviz.lessons import Run
 from raftviz.protocols.description import LEADER, Description, RoleKind
 from raftviz.server.content.library import LessonLibrary
@@ -51,7 +51,11 @@ class Thumbnails:
             )
         if theme not in THEMES:
             raise RequestError(
-                ErrorCode.BAD_REQUEST, kind="theme", where="theme", value=shown(theme), known=THEMES
+                ErrorCode.BAD_REQUEST,
+                kind="theme",
+                where="theme",
+                value=format_user_value(theme),
+                known=THEMES,
             )
         key = (lesson_id, self._lesson_library.edition(lesson_id), step, animated, theme)
         if key not in self._cache:

@@ -13,7 +13,7 @@ from typing import Any
 from raftviz.drawing import Frame, card
 from raftviz.drawing.facts import in_flight_messages, label, short_entry
 from raftviz.lessons import Lesson, Run, template
-from raftviz.lessons.translations import told_in
+from raftviz.lessons.translations import translate_run
 from raftviz.protocols.description import Description
 from raftviz.protocols.fields import Field, Holds
 from raftviz.server.http.locale import translate
@@ -265,7 +265,7 @@ def build_worksheet(run: Run, language: str) -> Worksheet:
 
     Choices are sorted alphabetically so that their order does not reveal the answer.
     """
-    translated = told_in(run, language)
+    translated = translate_run(run, language)
     items: list[Item] = []
     drawn = -1
     for step in translated.steps:

@@ -8,7 +8,14 @@ from difflib import get_close_matches
 from enum import StrEnum
 from typing import Any
 
-from raftviz.errors import Error, LessonError, Part, UnknownCommandError, meant, shown
+from raftviz.errors import (
+    Error,
+    LessonError,
+    Part,
+    UnknownCommandError,
+    format_user_value,
+    suggestion_params,
+)
 from raftviz.i18n.errors import as_full_sentence, join_error
 from raftviz.i18n.narration import languages
 from raftviz.lessons import Lesson
@@ -61,8 +68,8 @@ class UnknownLessonError(RequestError):
             ErrorCode.LESSON,
             where=what,
             kind=what if wanted else "lesson.none",
-            id=shown(wanted),
-            **{**meant(wanted, known), "known": [*names[: self.MAX_LISTED], *rest]},
+            id=format_user_value(wanted),
+            **{**suggestion_params(wanted, known), "known": [*names[: self.MAX_LISTED], *rest]},
         )
         self.wanted = wanted
         self.what = what
@@ -111,7 +118,7 @@ def serialize_error(
         **_serialize_part(error, MAX_PARAM_DEPTH),
         "said": {
             lang: _sentence(
-                field, error, error.said(lang, with_place=False, with_remedy=with_hint), lang
+                field, error, error.localize(lang, with_place=False, with_remedy=with_hint), lang
             )
             for lang in languages()
         },
@@ -144,11 +151,11 @@ def _location(error: Error) -> str | None:
 def _serialize_part(part: Error | Part, depth: int) -> dict[str, Any]:
     result: dict[str, Any] = {"message": str(part)}
     if isinstance(part, Error):
-        result = {"message": part.message, "where": part.where, "remedy": part.remedy}
+        result = {"message": part.message, "where": part.where, "remedy": part.hint}
     if part.kind:
         result["kind"] = part.kind
         result["facts"] = {
-            name: _serialize_param(value, depth) for name, value in part.facts.items()
+            name: _serialize_param(value, depth) for name, value in part.params.items()
         }
     return result
 

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address, ip_network
 from typing import Any
 
-from raftviz.errors import Error, shown
+from raftviz.errors import Error, format_user_value
 
 Environ = dict[str, Any]
 IpNetwork = IPv4Network | IPv6Network
@@ -120,7 +120,7 @@ def parse_prefix(text: str) -> str:
     """Parse the RAFTVIZ_PREFIX setting. Raises Error if it is invalid."""
     found = normalize_prefix(text)
     if text.strip().strip("/") and not found:
-        raise Error(kind="setting.prefix", where="RAFTVIZ_PREFIX", text=shown(text))
+        raise Error(kind="setting.prefix", where="RAFTVIZ_PREFIX", text=format_user_value(text))
     return found
 
 
@@ -133,5 +133,7 @@ def parse_networks(text: str, setting: str) -> tuple[IpNetwork, ...]:
         try:
             found.append(ip_network(each))
         except ValueError:
-            raise Error(kind="setting.networks", where=setting, text=shown(each)) from None
+            raise Error(
+                kind="setting.networks", where=setting, text=format_user_value(each)
+            ) from None
     return tuple(found)

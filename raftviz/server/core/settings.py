@@ -13,7 +13,7 @@ from pathlib import Path
 
 from platformdirs import user_data_path
 
-from raftviz.errors import Error, shown
+from raftviz.errors import Error, format_user_value
 from raftviz.server.core.proxy import Deployment, IpNetwork, parse_networks, parse_prefix
 
 HOST, PORT = "127.0.0.1", 5000
@@ -64,7 +64,7 @@ class Settings:
         """
         log = environment.get("RAFTVIZ_LOG") or "text"
         if log not in ("text", "json"):
-            raise Error(kind="setting.log", where="RAFTVIZ_LOG", text=shown(log))
+            raise Error(kind="setting.log", where="RAFTVIZ_LOG", text=format_user_value(log))
         return cls(
             environment.get("RAFTVIZ_HOST") or HOST,
             _port(environment.get("RAFTVIZ_PORT") or str(PORT)),
@@ -96,7 +96,9 @@ def _folder(text: str) -> Path | None:
 def _count(environment: Mapping[str, str], name: str, default: int) -> int:
     text = environment.get(name) or str(default)
     if not text.isascii() or not text.isdigit() or not 0 < int(text) <= MAX_COUNT:
-        raise Error(kind="setting.count", where=name, text=shown(text), most=str(MAX_COUNT))
+        raise Error(
+            kind="setting.count", where=name, text=format_user_value(text), most=str(MAX_COUNT)
+        )
     return int(text)
 
 
@@ -104,13 +106,13 @@ def _seconds(environment: Mapping[str, str], name: str, default: float) -> float
     text = environment.get(name) or str(default)
     if not _SECONDS.fullmatch(text) or not MIN_LEASE <= float(text) <= MAX_LEASE:
         params = {"least": f"{MIN_LEASE:g}", "most": f"{MAX_LEASE:g}"}
-        raise Error(kind="setting.seconds", where=name, text=shown(text), **params)
+        raise Error(kind="setting.seconds", where=name, text=format_user_value(text), **params)
     return float(text)
 
 
 def _port(text: str) -> int:
     if not text.isascii() or not text.isdigit() or int(text) > 65_535:
-        raise Error(kind="setting.port", where="RAFTVIZ_PORT", text=shown(text))
+        raise Error(kind="setting.port", where="RAFTVIZ_PORT", text=format_user_value(text))
     return int(text)
 
 
@@ -131,5 +133,5 @@ def _should_open_browser(text: str) -> bool:
         on_desktop = sys.platform in ("darwin", "win32") or any(map(os.environ.get, _DESKTOP))
         return on_desktop and not os.environ.get("CI") and not os.environ.get("SSH_CONNECTION")
     if text not in ("yes", "no", "1", "0"):
-        raise Error(kind="setting.open", where="RAFTVIZ_OPEN", text=shown(text))
+        raise Error(kind="setting.open", where="RAFTVIZ_OPEN", text=format_user_value(text))
     return text in ("yes", "1")

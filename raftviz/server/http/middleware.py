@@ -125,5 +125,5 @@ def _document_headers(environ: Environ, embedded: bool) -> list[tuple[str, str]]
 
 
 def _error_body(error: RequestError) -> bytes:
-    payload = {"message": error.message, "where": None, "remedy": error.remedy, "code": error.code}
+    payload = {"message": error.message, "where": None, "remedy": error.hint, "code": error.code}
     return json.dumps({"ok": False, "error": payload}).encode()

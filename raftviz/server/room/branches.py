@@ -19,7 +19,7 @@ from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.event_store import IN_MEMORY, EventStore
 from raftviz.server.wire.serialize import Encoded, encode_event
-from raftviz.session import Line, Moment, Session, save
+from raftviz.session import Moment, SavedBranch, Session, save
 from raftviz.simulation import Simulation
 
 _AUTO_NAME = re.compile(r"What if (\d+)")
@@ -194,9 +194,11 @@ class Branch:
         view = {"view": self.simulation.view_at(first), "seq": first} if first else None
         return {"snapshot": view, "events": Encoded(self.encoded[first:last])}
 
-    def line(self) -> Line:
+    def line(self) -> SavedBranch:
         """Return the branch as a line of a saved session."""
-        return Line(self.id, self.name, self.simulation, self.parent, self.at, self.inherited)
+        return SavedBranch(
+            self.id, self.name, self.simulation, self.parent, self.at, self.inherited
+        )
 
     def to_json(self) -> dict[str, Any]:
         """Describe the branch for the browser.

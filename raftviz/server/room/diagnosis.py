@@ -101,7 +101,7 @@ def precompute_waits(branch: Branch) -> dict[str, Any]:
 
 def _diagnose(branch: Branch, seq: int) -> Generator[None, None, SerializedWaits]:
     found = []
-    for answer in branch.simulation.waiting_by_turns(seq):
+    for answer in branch.simulation.iter_waiting(seq):
         found.append(serialize_wait(answer))
         yield
     return found

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from raftviz.checks import RULE_BOOKS
+from raftviz.checks import CHECK_SUITES
 from raftviz.engine.core.clock import from_ms
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.branches import Branch
@@ -40,7 +40,7 @@ def describe_session(kind: str, title: str, simulation: Simulation) -> dict[str,
     """Return the session description for the browser: everything but the events. Times are in
     microseconds.
     """
-    properties = RULE_BOOKS[simulation.description.check_suite].promises
+    properties = CHECK_SUITES[simulation.description.check_suite].promises
     return {
         "kind": kind,
         "title": title,

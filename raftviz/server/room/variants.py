@@ -95,7 +95,7 @@ class _CachedVariant:
     def catch_up(self, original: Simulation, max_events: int) -> Generator[None, None, None]:
         """Replay the commands that the original has run since the last update, yielding regularly."""
         reached = _progress(original)
-        for _ in self._rerun.go_on(max_events):
+        for _ in self._rerun.resume(max_events):
             yield
         simulation = self._rerun.simulation
         events = simulation.events

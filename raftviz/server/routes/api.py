@@ -12,8 +12,8 @@ import flask
 
 from raftviz import i18n
 from raftviz.engine.core.commands import COMMANDS, json_schema
-from raftviz.errors import shown
-from raftviz.lessons import beginning, lesson_schema
+from raftviz.errors import format_user_value
+from raftviz.lessons import lesson_schema, starter_lesson
 from raftviz.lessons.exercises import exercise_file
 from raftviz.server.content.drafts import DraftRunner
 from raftviz.server.content.lectures import find_exercise
@@ -110,7 +110,10 @@ def blueprint(
         step = query.get("step")
         if step is not None and not (step.isascii() and step.isdigit() and len(step) < 6):
             raise RequestError(
-                ErrorCode.BAD_REQUEST, kind="picture.step", where="step", step=shown(step)
+                ErrorCode.BAD_REQUEST,
+                kind="picture.step",
+                where="step",
+                step=format_user_value(step),
             )
         drawn = thumbnails.render(
             lesson_id,
@@ -138,7 +141,7 @@ def blueprint(
     @api.get("/api/lesson-template.yaml")
     def template() -> flask.Response:
         return flask.Response(
-            beginning(lang=locale.request_language()), mimetype="application/yaml"
+            starter_lesson(lang=locale.request_language()), mimetype="application/yaml"
         )
 
     @api.get("/api/lesson-schema.json")
@@ -155,7 +158,7 @@ def blueprint(
                 ErrorCode.BAD_REQUEST,
                 kind="draft.type",
                 where="Content-Type",
-                type=shown(flask.request.mimetype),
+                type=format_user_value(flask.request.mimetype),
             )
         try:
             text = flask.request.get_data().decode("utf-8")

@@ -110,7 +110,7 @@ def _message_and_hint(error: Error) -> tuple[str, str]:
     lang = request_language()
     if not error.kind:
         return _sentence(str(error), lang), ""
-    kind, params = error.kind, error.facts
+    kind, params = error.kind, error.params
     _, is_value_error, use = kind.partition("value.")
     if is_value_error and (asked := flask.request.args.get(params["name"])) is not None:
         # Query strings have their own value syntax, so they need their own hint.

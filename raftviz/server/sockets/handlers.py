@@ -199,7 +199,7 @@ class Handlers:
         branch = room.branches.get(request.branch)
         title = sanitize_name(request.title, self._limits) or str(room.session["title"])
         name = lessons.id_of(title)
-        lang = narrate.spoken(request.lang)
+        lang = narrate.require_language(request.lang)
         seconds = self._limits.replay_seconds
         text = run_sliced(
             lessons.recording(branch.simulation, name, title, lang, self._source_lesson(room)),

@@ -26,7 +26,7 @@ from raftviz.server.room.room import Room
 from raftviz.server.room.start import RoomStart
 from raftviz.server.storage.changes import Changes, SavedState
 from raftviz.server.storage.sqlite import ROWS, Database
-from raftviz.session import Line, redo
+from raftviz.session import SavedBranch, redo
 
 DIGEST_CACHE_SIZE = 200
 """Number of initial-state digests to cache."""
@@ -223,7 +223,7 @@ class RoomStore:
             )
         ]
         branches: dict[str, Branch] = {}
-        known: list[Line] = []
+        known: list[SavedBranch] = []
         if log is not None:
             shared = self._shared_lesson_start(session, initial_digest, lesson_library)
             if shared is not None:

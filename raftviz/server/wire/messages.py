@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 from raftviz.engine.core.commands import COMMANDS
-from raftviz.errors import Part, meant, shown
+from raftviz.errors import Part, format_user_value, suggestion_params
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.validation import (
@@ -486,7 +486,10 @@ def parse(name: str, arguments: tuple[Any, ...]) -> Request:
     kind = MESSAGE_KINDS.get(name)
     if kind is None:
         raise RequestError(
-            ErrorCode.BAD_REQUEST, kind="message", name=shown(name), **meant(name, MESSAGE_KINDS)
+            ErrorCode.BAD_REQUEST,
+            kind="message",
+            name=format_user_value(name),
+            **suggestion_params(name, MESSAGE_KINDS),
         )
     if len(arguments) > 1:
         raise RequestError(
@@ -522,22 +525,26 @@ def _validation_error(
             ErrorCode.BAD_REQUEST,
             kind="message.field",
             where=name,
-            name=shown(field),
-            **meant(field, known),
+            name=format_user_value(field),
+            **suggestion_params(field, known),
         )
     where, value = f"{name}.{field}", data.get(field)
     # the wire version, not the consensus protocol
     if field == "protocol" and "const" in known[field]:
         ours = str(PROTOCOL)
         return RequestError(
-            ErrorCode.BAD_REQUEST, kind="version", where=where, theirs=shown(value), ours=ours
+            ErrorCode.BAD_REQUEST,
+            kind="version",
+            where=where,
+            theirs=format_user_value(value),
+            ours=ours,
         )
     kind = "message.value" if field in data else "message.missing"
     return RequestError(
         ErrorCode.BAD_REQUEST,
         kind=kind,
         where=where,
-        value=shown(value),
+        value=format_user_value(value),
         wanted=expected_text(known[field]),
     )
 

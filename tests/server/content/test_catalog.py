@@ -42,7 +42,7 @@ def test_a_card_tells_what_one_chooses_a_lesson_by() -> None:
 
 
 def test_lessons_of_ones_own_have_a_chapter_of_their_own() -> None:
-    own = lessons.loads(lessons.beginning(), "mine.yaml")
+    own = lessons.loads(lessons.starter_lesson(), "mine.yaml")
     chapters = build_catalog([*LIBRARY, own], "en")
     assert chapters[-1]["name"] == CUSTOM_CHAPTER
     assert [card["id"] for card in chapters[-1]["lessons"]] == [own.id]

@@ -36,7 +36,7 @@ def test_the_texts_of_a_lesson(server: Server, lesson: lessons.Lesson) -> None:
     assert "max-age=60" in answer.headers["Cache-Control"]
     told = answer.json()
     original = lessons.run(lesson)
-    run = lessons.told_in(original, "zh")
+    run = lessons.translate_run(original, "zh")
     ends = {"goal", "recap", "try", "leads", "builds"}
     assert set(told) == {"title", "summary", "nextTitle", "steps"} | ends
     assert (told["title"], told["goal"]) == (run.lesson.title, run.lesson.goal)

@@ -43,7 +43,7 @@ from raftviz.server.wire.messages import (
 )
 from raftviz.session import Session, load, parse, save
 from raftviz.simulation import Simulation
-from raftviz.variants import carry_out, rule_set
+from raftviz.variants import replay_commands, rule_set
 from tests.server import room_helpers
 from tests.server.core import (
     error_cases_classes,
@@ -184,13 +184,13 @@ def too_long_a_variant() -> Error:
     for command in COMMIT:
         simulation.do(command)
     rules = rule_set("paper").options
-    return caught(lambda: list(carry_out(simulation, rules, hold=True, max_events=8)))
+    return caught(lambda: list(replay_commands(simulation, rules, hold=True, max_events=8)))
 
 
 def the_whole_run_has_its_rules() -> Error:
     simulation = Simulation(nodes=3)
     simulation.do({"option": {"pre_vote": True}})
-    work = carry_out(simulation, rule_set("paper").options, hold=True, max_events=1000)
+    work = replay_commands(simulation, rule_set("paper").options, hold=True, max_events=1000)
     while True:
         try:
             next(work)

@@ -74,4 +74,4 @@ def test_what_makes_no_sense_is_said(name: str, value: str, said: str, in_chines
     with pytest.raises(Error) as wrong:
         Settings.from_environment({f"RAFTVIZ_{name}": value})
     assert str(wrong.value) == f"RAFTVIZ_{name}: {said}"
-    assert in_chinese in wrong.value.said("zh")
+    assert in_chinese in wrong.value.localize("zh")

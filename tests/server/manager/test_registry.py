@@ -27,7 +27,7 @@ def make(server_rooms: RoomRegistry, address: str = "a", now: float = 0.0) -> Ro
 def code_of_making(server_rooms: RoomRegistry, address: str, now: float) -> ErrorCode:
     with pytest.raises(RequestError) as refused:
         make(server_rooms, address, now)
-    assert refused.value.remedy
+    assert refused.value.hint
     return refused.value.code
 
 

@@ -128,7 +128,7 @@ def test_a_command_out_of_proportion_is_refused(command: dict[str, Any], where: 
     error = steered.refused(command)
     assert isinstance(error, RequestError)
     assert (error.code, error.where) == (ErrorCode.LIMIT, where)
-    assert error.remedy
+    assert error.hint
 
 
 # Playing

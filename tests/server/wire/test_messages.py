@@ -105,7 +105,7 @@ def test_a_wrong_message_is_told_what_would_be_right(
     error = refused.value
     assert error.code is ErrorCode.BAD_REQUEST
     assert str(error.where) == where
-    assert remedy in (error.remedy or "")
+    assert remedy in (error.hint or "")
     assert len(str(error)) < 400
 
 
