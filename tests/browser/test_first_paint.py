@@ -70,6 +70,7 @@ def test_lazy_chunk_is_requested_again_after_a_failure(
     page.keyboard.press("s")
     expect(page.get_by_role("dialog", name="Take away")).to_be_visible()
     assert len(tries) == 2
+    assert tries[0] != tries[1], "some browsers cache a failed module fetch by URL"
 
 
 def test_lazy_parts_work_after_the_server_is_gone(
