@@ -45,7 +45,7 @@ def protocol_to_json(protocol: Description) -> dict[str, Any]:
     confirms = any(field.name == "matchIndex" for field in protocol.fields)
     return {
         "name": protocol.name,
-        "term": term.shown_as,
+        "term": term.display_name,
         **({"owned": True} if protocol.owned_terms else {}),
         **({"matching": True} if protocol.log_matching else {}),
         **({"confirming": True} if confirms else {}),
@@ -58,7 +58,7 @@ def protocol_to_json(protocol: Description) -> dict[str, Any]:
         "orders": list(protocol.admin_commands),
         "readModes": list(protocol.read_modes),
         "line": [
-            {"name": field.name, "label": field.shown_as, "holds": field.holds.value}
+            {"name": field.name, "label": field.display_name, "holds": field.type.value}
             | ({"committed": True} if field.line == "committed" else {})
             for field in protocol.fields
             if field.line

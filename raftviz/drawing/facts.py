@@ -73,7 +73,7 @@ def color_name(node: Mapping[str, Any], protocol: Description | None) -> str:
 def label(name: str, protocol: Description | None) -> str:
     """Return the display label of the node field `name` under `protocol`."""
     fields = protocol.fields if protocol else ()
-    return next((field.shown_as for field in fields if field.name == name), name)
+    return next((field.display_name for field in fields if field.name == name), name)
 
 
 def short_term(term: int, protocol: Description | None) -> str:

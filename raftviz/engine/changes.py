@@ -16,7 +16,7 @@ from raftviz.protocols.base import Change
 
 View = dict[str, Any]
 
-OPTIONAL_FIELDS = tuple(row.name for row in node_fields.FIELDS if row.rare)
+OPTIONAL_FIELDS = tuple(row.name for row in node_fields.FIELDS if row.optional)
 """Optional node fields. None removes them, so they do not appear in runs that never use them."""
 
 

@@ -65,20 +65,20 @@ def situation(cluster: Cluster, known: CommitLookup, then: Cluster | None = None
             else cluster.nodes[node_id].state
             for node_id, shown in seen.shown.items()
         },
-        own=seen.node_rules,
-        still=_impaired_nodes(seen),
+        node_rules=seen.node_rules,
+        stalled=_impaired_nodes(seen),
         cuts=[key for key in seen.network.pairs() if not _can_deliver(seen.network.link(key))],
-        travelling=[
+        in_flight=[
             flight
             for flight in cluster.flights.values()
             if flight.target in seen.nodes and flight.source in seen.nodes
         ],
         now_us=seen.now_us,
         due_us={key: timer.due_us for key, timer in seen.timers.items() if isinstance(key, tuple)},
-        by_hand=cluster.manual,
+        manual_timers=cluster.manual,
         clients={name: _asking(seen, name) for name in seen.clients},
-        confirmed=confirmed,
-        last_confirmed=known.last,
+        committed=confirmed,
+        last_committed=known.last,
     )
 
 
@@ -145,7 +145,7 @@ def diagnose(
 def _diagnose(cluster: Cluster, now: Situation, trials: _Trials) -> Iterator[WaitAnswer]:
     for wait in cluster.rules.waits(now):
         fix = trials.find_fix(wait)
-        passes = fix == () or (fix is not None and not now.by_hand and _is_automatic(fix))
+        passes = fix == () or (fix is not None and not now.manual_timers and _is_automatic(fix))
         helps = () if fix is None or passes else fix
         reason = wait.reason
         if cluster.has_bugs:
@@ -160,7 +160,7 @@ def _is_automatic(fix: CommandSequence) -> bool:
 
 def _diagnose_faults(now: Situation, stem: str) -> Iterator[WaitAnswer]:
     """Yield diagnoses for impaired nodes and cut links. `stem` is the protocol's catalog prefix."""
-    for node, reasons in now.still.items():
+    for node, reasons in now.stalled.items():
         phrases = tuple(phrase(f"{stem}.{why}", node=node) for why in reasons)
         ends: dict[str, RawCommand] = {"down": {"restart": node}, "paused": {"resume": node}}
         helps = tuple(ends.get(why, {"resume": {"disk": node}}) for why in reasons)
@@ -206,7 +206,7 @@ class _Trials:
         return (
             (one.now_us, one.steps, one.next_message) == (two.now_us, two.steps, two.next_message)
             and one.network.links == two.network.links
-            and (now.states, now.still, now.clients) == (then.states, then.still, then.clients)
+            and (now.states, now.stalled, now.clients) == (then.states, then.stalled, then.clients)
         )
 
     def find_fix(self, wait: Wait) -> CommandSequence | None:
@@ -311,8 +311,8 @@ class IncrementalDiagnosis:
 
 
 def _is_same(now: Situation, before: Situation) -> bool:
-    """Return whether two snapshots are equal, ignoring the `confirmed` lookup.
+    """Return whether two snapshots are equal, ignoring the `committed` lookup.
 
     Any change to that lookup also shows in the node states.
     """
-    return replace(now, confirmed=before.confirmed) == before
+    return replace(now, committed=before.committed) == before

@@ -55,13 +55,13 @@ def log_text(node: Mapping[str, Any]) -> str:
 
 def field_text(field: Field, node: Mapping[str, Any]) -> str:
     """Format one field of a node, as in "term: 1" or "log: [(set, key=value)]"."""
-    if field.holds is Holds.LOG:
-        return f"{field.shown_as}: [{log_text(node)}]"
+    if field.type is Holds.LOG:
+        return f"{field.display_name}: [{log_text(node)}]"
     value = node[field.name]
-    if field.holds is Holds.VALUES:
+    if field.type is Holds.VALUES:
         pairs = ", ".join(f"{key}: {value_text(each)}" for key, each in value.items())
-        return f"{field.shown_as}: {{{pairs}}}"
-    return f"{field.shown_as}: {value_text(value)}"
+        return f"{field.display_name}: {{{pairs}}}"
+    return f"{field.display_name}: {value_text(value)}"
 
 
 def node_line(name: str, node: Mapping[str, Any], fields: Iterable[Field], committed: bool) -> str:

@@ -250,11 +250,11 @@ def _fingerprint(simulation: Simulation) -> str:
     found: list[Any] = []
     for each in simulation.description.fields:
         values = [node.get(each.name) for node in nodes]
-        if each.holds in COMPARED_BY_VALUE:
+        if each.type in COMPARED_BY_VALUE:
             found.append(values)
-        elif each.holds is Holds.INDEXES:
+        elif each.type is Holds.INDEXES:
             found.append([bool(value) for value in values])
-        elif each.holds is Holds.NUMBER:
+        elif each.type is Holds.NUMBER:
             found.append(_ranks(values))
     lasts = [(node["disk"].get("lastTerm", 0), node["disk"].get("lastIndex", 0)) for node in nodes]
     found.append(_ranks(lasts))

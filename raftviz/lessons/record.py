@@ -134,7 +134,7 @@ class _Recorder:
         self._fields = [
             field
             for field in simulation.description.fields
-            if field.line and field.holds not in (Holds.LOG, Holds.VALUES)
+            if field.line and field.type not in (Holds.LOG, Holds.VALUES)
         ]
         first = titles.get(_START) or narrate.text(_narrate_event(simulation.events, 0), lang)
         self._step = _Step(first, 0)
@@ -240,7 +240,7 @@ class _Recorder:
         for name, node in nodes.items():
             old = self._before.get(name, {})
             changes = {
-                fact.shown_as: node[fact.name]
+                fact.display_name: node[fact.name]
                 for fact in self._fields
                 if old.get(fact.name) != node[fact.name]
             }
@@ -254,7 +254,7 @@ class _Recorder:
         nodes = self._simulation.view()["nodes"]
         return {
             name: {
-                **{fact.shown_as: node[fact.name] for fact in self._fields},
+                **{fact.display_name: node[fact.name] for fact in self._fields},
                 "log": [entry.get("term", GAP) for entry in node["log"]],
                 **({"crashed": True} if node["crashed"] else {}),
             }

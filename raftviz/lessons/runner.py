@@ -133,7 +133,9 @@ def _run_step(
         linearizable=verdict.ok if verdict is not None else None,
         verdict=verdict.message if verdict is not None else "",
         holds=node_schema_for(simulation.protocol).holds,
-        term=next(each.shown_as for each in simulation.description.fields if each.name == "term"),
+        term=next(
+            each.display_name for each in simulation.description.fields if each.name == "term"
+        ),
     )
     failures = [
         _failure(lesson, index, difference)

@@ -275,7 +275,7 @@ def node_schema_for(protocol: str | None = DEFAULT_PROTOCOL) -> NodeSchema:
         "title": Part("thing.expected.disk"),
         "additionalProperties": False,
         "minProperties": 1,
-        "properties": {field.name: schemas[field.holds] for field in on_disk},
+        "properties": {field.name: schemas[field.type] for field in on_disk},
         "description": Part("lesson.expect.disk"),
     }
     schemas[Holds.DISK] = disk
@@ -287,7 +287,7 @@ def node_schema_for(protocol: str | None = DEFAULT_PROTOCOL) -> NodeSchema:
         },
     }
     given_node = {
-        field.name: GIVEN_OVERRIDES.get(field.name) or schemas[field.holds]
+        field.name: GIVEN_OVERRIDES.get(field.name) or schemas[field.type]
         for name in protocols
         for field in VISIBLE[name]
         if field.given
@@ -312,13 +312,13 @@ def node_schema_for(protocol: str | None = DEFAULT_PROTOCOL) -> NodeSchema:
         "additionalProperties": False,
         "minProperties": 1,
         "properties": {
-            field.name: expect_overrides.get(field.name) or schemas[field.holds]
+            field.name: expect_overrides.get(field.name) or schemas[field.type]
             for field in fields
             if field.expected
         },
         "description": Part("lesson.expect.node"),
     }
-    holds = {field.name: field.holds for field in (*on_disk, *fields)}
+    holds = {field.name: field.type for field in (*on_disk, *fields)}
     known = [field.name for field in fields if field.expected]
     return NodeSchema(
         holds={**holds, **{label: holds[name] for label, name in labels.items()}},

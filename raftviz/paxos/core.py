@@ -67,7 +67,7 @@ class Core(Replica[NodeState]):
 
     # Acceptor state.
 
-    def on_disk(self, persistent: PersistentState) -> PersistentState:
+    def state_to_persist(self, persistent: PersistentState) -> PersistentState:
         """Return the state to write to disk, minus any promise or acceptance that a bug drops."""
         promised, slots = persistent.promised, persistent.slots
         if bugs.FORGET_PROMISE in self.bugs:

@@ -41,7 +41,7 @@ def follow_leader_commit(node: Core, ballot: Ballot, chosen: Index) -> Index | N
     return certain + 1 if certain < chosen else None
 
 
-def heavier(held: Entry | None, learned: Entry) -> Entry:
+def higher_ballot(held: Entry | None, learned: Entry) -> Entry:
     """Return whichever of the stored and the learned entry has the higher ballot.
 
     A slot's ballot must never decrease, because a later phase 1 compares it.
@@ -63,7 +63,7 @@ def learn(
         slots = node.state.persistent.slots
         if entry.index > slots.snapshot.last_index:
             held = slots.entry(entry.index)
-            kept = heavier(held, entry)
+            kept = higher_ballot(held, entry)
             if kept is not held:
                 node.store("learned", kept, {"from": source})
         if entry.index == known + 1:

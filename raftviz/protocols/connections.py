@@ -35,7 +35,7 @@ class Connections:
         self._cuts = set(situation.cuts)
         self._reconnect_cache: dict[tuple[NodeId, NodeId], CommandSequence] = {}
         self._in_flight = {
-            (each.source, each.target) for each in situation.travelling if each.lost is None
+            (each.source, each.target) for each in situation.in_flight if each.lost is None
         }
 
     @property
@@ -49,12 +49,12 @@ class Connections:
 
     def stall_reason(self, node_id: NodeId) -> str | None:
         """Return why a node is stalled ("down", "paused" or "disk"), or None if it is running."""
-        why = self.situation.still.get(node_id)
+        why = self.situation.stalled.get(node_id)
         return why[0] if why else None
 
     def can_reach(self, source: NodeId, target: NodeId) -> bool:
         """Return whether `target` would receive and process a message that `source` sent now."""
-        return target not in self.situation.still and (source, target) not in self._cuts
+        return target not in self.situation.stalled and (source, target) not in self._cuts
 
     def obstacle(self, sender_id: NodeId, peer: NodeId) -> str:
         """Return a code for why `sender_id` has not heard from `peer`.
@@ -109,7 +109,7 @@ class Connections:
 
     def explain_next_election(self) -> tuple[WaitPhrase, ...]:
         """Return a phrase saying whose election timer expires next, or that timers are manual."""
-        if self.situation.by_hand:
+        if self.situation.manual_timers:
             return (phrase("timer.hand"),)
         due = {
             node_id: at
@@ -123,7 +123,7 @@ class Connections:
 
     def explain_next_heartbeat(self, sender: NodeId) -> tuple[WaitPhrase, ...]:
         """Return a phrase saying when `sender` sends its next heartbeat, or that timers are manual."""
-        if self.situation.by_hand:
+        if self.situation.manual_timers:
             return (phrase("timer.heartbeat.hand", node=sender),)
         due = self.situation.due_us.get((sender, HEARTBEAT))
         if due is None:
@@ -141,7 +141,7 @@ class Connections:
     def revive_commands(self, node_id: NodeId) -> CommandSequence:
         """Return the commands that restart or resume a stalled node."""
         commands = {"down": {"restart": node_id}, "paused": {"resume": node_id}}
-        why = self.situation.still.get(node_id, ())
+        why = self.situation.stalled.get(node_id, ())
         return tuple(commands.get(each, {"resume": {"disk": node_id}}) for each in why)
 
     def reconnect_commands(self, sender_id: NodeId, peer: NodeId) -> CommandSequence:
@@ -272,7 +272,7 @@ def missing_members(tallies: Sequence[Tally], wanted: str) -> list[NodeId]:
 
 def all_delivered(later: Situation) -> bool:
     """Return whether no message that will be delivered is still in flight."""
-    return all(each.lost is not None for each in later.travelling)
+    return all(each.lost is not None for each in later.in_flight)
 
 
 def answered_predicate(client: str) -> Callable[[Situation], bool]:

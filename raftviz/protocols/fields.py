@@ -53,13 +53,13 @@ class Field:
     """A visible node field, identified by its wire name."""
 
     name: str
-    holds: Holds
+    type: Holds
     _: KW_ONLY
     given: bool = False
     """Whether a lesson can set the field in a node's initial state."""
     expected: bool = True
     """Whether a lesson can use the field in an expectation."""
-    rare: bool = False
+    optional: bool = False
     """Whether the field is present only while it has a value to report."""
     line: Literal["always", "committed"] | None = None
     """When the field appears in the node's one-line summary: always, or once an entry is committed.
@@ -69,6 +69,6 @@ class Field:
     """
 
     @property
-    def shown_as(self) -> str:
+    def display_name(self) -> str:
         """The field's display name: its label if it has one, otherwise its name."""
         return self.label or self.name

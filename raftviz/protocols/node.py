@@ -75,9 +75,11 @@ class BaseNode(Generic[S]):
         persistent = self.state.persistent
         if persistent is not self._persisted:
             self._persisted = persistent
-            self.effects.append(Persist(self.on_disk(persistent) if self.bugs else persistent))
+            self.effects.append(
+                Persist(self.state_to_persist(persistent) if self.bugs else persistent)
+            )
 
-    def on_disk(self, persistent: Any) -> Any:
+    def state_to_persist(self, persistent: Any) -> Any:
         """Return the state to write to disk. Subclasses drop parts of it to inject bugs."""
         return persistent
 

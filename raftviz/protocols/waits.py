@@ -139,23 +139,23 @@ class CommittedEntry:
 class Situation:
     """The state of a whole cluster: every node's state, plus global facts that no node can know.
 
-    - `own`: the rules of nodes that have per-node options.
-    - `still`: why each stalled node is stalled, most important first: "down", "paused" or "disk".
+    - `node_rules`: the rules of nodes that have per-node options.
+    - `stalled`: why each stalled node is stalled, most important first: "down", "paused" or "disk".
       A stalled disk blocks most of what a node does.
     - `cuts`: the links that deliver nothing.
     - `due_us`: when each running timer expires, or None if a user must fire it.
-    - `confirmed`: the entry committed at an index up to `last_confirmed`, even if no node remembers
+    - `committed`: the entry committed at an index up to `last_committed`, even if no node remembers
       it.
     """
 
     states: Mapping[NodeId, Any]
-    own: Mapping[NodeId, Any]
-    still: Mapping[NodeId, Sequence[str]]
+    node_rules: Mapping[NodeId, Any]
+    stalled: Mapping[NodeId, Sequence[str]]
     cuts: Collection[tuple[NodeId, NodeId]]
-    travelling: Sequence[InFlight]
+    in_flight: Sequence[InFlight]
     now_us: int
     due_us: Mapping[tuple[NodeId, str], int | None]
-    by_hand: bool
+    manual_timers: bool
     clients: Mapping[str, LastRequest]
-    confirmed: Callable[[int], CommittedEntry | None]
-    last_confirmed: int
+    committed: Callable[[int], CommittedEntry | None]
+    last_committed: int

@@ -17,7 +17,7 @@ def quorum_index(node: Core, leader: LeaderState) -> Index:
     Joint consensus requires a majority of both configurations.
     """
     held = {**leader.match_index, node.id: node.state.persistent.log.last_index}
-    return node.configuration.agreed_index(held, node.missing)
+    return node.configuration.quorum_index(held, node.missing)
 
 
 def is_from_current_term(node: Core, index: Index) -> bool:

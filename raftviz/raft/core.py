@@ -83,7 +83,7 @@ class Core(BaseNode[NodeState]):
 
     # Effects.
 
-    def on_disk(self, persistent: PersistentState) -> PersistentState:
+    def state_to_persist(self, persistent: PersistentState) -> PersistentState:
         """Return the state to write to disk, minus any vote or entry that a bug drops."""
         voted_for, log = persistent.voted_for, persistent.log
         if bugs.FORGET_VOTE in self.bugs:
@@ -114,16 +114,16 @@ class Core(BaseNode[NodeState]):
         """Start a lease timer, which runs from the start of its round (dissertation §6.4.1)."""
         self.effects.append(SetTimer(name, self._lease_us, self._lease_us, passive=True))
 
-    def hear_leader(self, leader_id: NodeId) -> None:
+    def record_leader_contact(self, leader_id: NodeId) -> None:
         """Record contact with the current leader, and its identity."""
         volatile = self.state.volatile
         if volatile.leader_id != leader_id:
             volatile = replace(volatile, leader_id=leader_id)
             self.note("leader_known", {"leader": leader_id}, self.state.with_volatile(volatile))
         if self.options.tracks_leader_contact:
-            self.keep_from_voting()
+            self.suppress_voting()
 
-    def keep_from_voting(self) -> None:
+    def suppress_voting(self) -> None:
         """Mark a leader as recently heard, which blocks voting for the minimum election timeout."""
         volatile = self.state.volatile
         if not volatile.leader_heard:

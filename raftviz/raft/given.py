@@ -213,7 +213,9 @@ def parse_given_state(
     applied = reader.bounded_int("lastApplied", commit_index, snapshot_index, commit_index)
     state_machine: Mapping[str, Value] = snapshot.state_machine
     for entry in (
-        log.since(snapshot_index + 1, applied - snapshot_index) if applied > snapshot_index else ()
+        log.entries_from(snapshot_index + 1, applied - snapshot_index)
+        if applied > snapshot_index
+        else ()
     ):
         state_machine, _, _ = execute(entry.command, state_machine)
     leader = reader.node("leader")

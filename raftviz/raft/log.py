@@ -140,7 +140,7 @@ class Log:
             return self._entries[index - first].term
         return self.snapshot.last_included_term if index == first - 1 else None
 
-    def since(self, index: Index, limit: int | None = None) -> tuple[LogEntry, ...]:
+    def entries_from(self, index: Index, limit: int | None = None) -> tuple[LogEntry, ...]:
         """Return up to `limit` entries from `index` on. Raise IndexError if it was compacted."""
         if index > self.last_index:
             return ()
@@ -179,7 +179,7 @@ class Log:
         """
         index = snapshot.last_included_index
         keeps = self.term_at(index) == snapshot.last_included_term
-        return Log(self.since(index + 1) if keeps else (), snapshot)
+        return Log(self.entries_from(index + 1) if keeps else (), snapshot)
 
     def first_index_of_term_at(self, index: Index) -> Index:
         """Return the first uncompacted index whose entry has the same term as the entry at `index`.

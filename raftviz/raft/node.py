@@ -96,7 +96,7 @@ class RaftNode(Core):
         elif self.configuration.members:
             self.restart_election_timer()
         if self.options.uses_lease and self.state.persistent.current_term:
-            self.keep_from_voting()
+            self.suppress_voting()
         return self.take_effects()
 
     def receive(self, source: NodeId, message: RaftMessage) -> list[Effect]:

@@ -124,7 +124,7 @@ class RaftRules:
         """Return everything that is blocked in `situation`, with the reason for each."""
 
         def resume(node_id: NodeId, state: NodeState) -> RaftNode:
-            rules = situation.own.get(node_id, self)
+            rules = situation.node_rules.get(node_id, self)
             assert isinstance(rules, RaftRules)
             return rules.resume(node_id, state)
 

@@ -44,7 +44,7 @@ class Configuration:
         return (*self.old, *(member for member in self.members if member not in self.old))
 
     @property
-    def halves(self) -> tuple[tuple[NodeId, ...], ...]:
+    def member_sets(self) -> tuple[tuple[NodeId, ...], ...]:
         """The member sets that must each supply a majority: one, or two under joint consensus."""
         return (self.members, self.old) if self.old else (self.members,)
 
@@ -55,7 +55,7 @@ class Configuration:
 
     def has_quorum(self, servers: Collection[NodeId], missing: int = 0) -> bool:
         """Return whether the given nodes form a quorum. An empty configuration has no quorum."""
-        for half in self.halves:
+        for half in self.member_sets:
             if not half:
                 return False
             agreeing = 0
@@ -66,7 +66,7 @@ class Configuration:
                 return False
         return True
 
-    def agreed_index(self, held: Mapping[NodeId, Index], missing: int = 0) -> Index:
+    def quorum_index(self, held: Mapping[NodeId, Index], missing: int = 0) -> Index:
         """Return the highest index that a quorum holds. Nodes absent from `held` count as 0."""
         members = self.members
         if not members:

@@ -52,7 +52,7 @@ def receive_append_entries(node: Core, source: NodeId, request: AppendEntries) -
     if not stale:
         if state.role is not Role.FOLLOWER:  # Candidates 3
             node.become_follower("leader_heard")
-        node.hear_leader(request.leader_id)
+        node.record_leader_contact(request.leader_id)
         node.restart_election_timer()
 
     previous = request.prev_log_index

@@ -94,7 +94,7 @@ def _append_entries(
         node.id,
         previous,
         log.term_at(previous) or 0,
-        () if empty else log.since(next_index, node.options.max_entries_per_append),
+        () if empty else log.entries_from(next_index, node.options.max_entries_per_append),
         node.state.volatile.commit_index,
         leader.round,
     )

@@ -72,7 +72,7 @@ def receive_install_snapshot(node: Core, source: NodeId, request: InstallSnapsho
     if request.term >= term and node.state.role is not Role.LEADER:
         if node.state.role is not Role.FOLLOWER:
             node.become_follower("leader_heard")
-        node.hear_leader(request.leader_id)
+        node.record_leader_contact(request.leader_id)
         node.restart_election_timer()
         if index > node.state.volatile.commit_index:
             install(node, source, snapshot)

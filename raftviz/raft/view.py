@@ -263,7 +263,7 @@ def _part_table(part: str) -> tuple[Any, Callable[[Any], tuple[Any, ...]], Seque
     Mapping fields are sorted last, which is their order in an event's changes.
     """
     rows = sorted(
-        (row for row in FIELDS if row.part == part), key=lambda row: row.holds in MAPPING_TYPES
+        (row for row in FIELDS if row.part == part), key=lambda row: row.type in MAPPING_TYPES
     )
     read = attrgetter(*(row.attribute for row in rows))
     read_all = read if len(rows) > 1 else lambda part: (read(part),)

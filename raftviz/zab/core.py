@@ -110,7 +110,7 @@ class Core(Replica[NodeState]):
 
     # State changes.
 
-    def on_disk(self, persistent: PersistentState) -> PersistentState:
+    def state_to_persist(self, persistent: PersistentState) -> PersistentState:
         """Return the state to write to disk, minus the last transaction if a bug drops it."""
         history = persistent.history
         if bugs.FORGET_LOG_TAIL in self.bugs and history.last_index > history.snapshot.last_index:

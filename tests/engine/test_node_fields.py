@@ -41,7 +41,7 @@ OF_THE_PAGE = ["heard"]
 
 def test_a_view_has_the_fields_of_the_table_in_their_order() -> None:
     simulation = Simulation()
-    usual = [field.name for field in FIELDS if not field.rare]
+    usual = [field.name for field in FIELDS if not field.optional]
     assert list(simulation.state("node1")) == usual
     simulation.do({"backup": "node1"})
     simulation.do({"option": {"node": "node1", "pre_vote": True}})
@@ -62,11 +62,11 @@ def on_the_page() -> dict[str, str]:
 
 def test_the_page_knows_every_field_of_a_node(on_the_page: dict[str, str]) -> None:
     def line(field: Field) -> str:
-        name = f"[{field.name}]" if field.rare else field.name
-        return f" * @property {{{ON_THE_PAGE[field.holds]}}} {name}"
+        name = f"[{field.name}]" if field.optional else field.name
+        return f" * @property {{{ON_THE_PAGE[field.type]}}} {name}"
 
     fields = [field for each in VISIBLE.values() for field in each]
-    missing = [f for f in fields if on_the_page.get(f.name) != ON_THE_PAGE[f.holds]]
+    missing = [f for f in fields if on_the_page.get(f.name) != ON_THE_PAGE[f.type]]
     hold([f"static/js/types.js: NodeView lacks {line(field)}" for field in missing])
     known = {field.name for field in fields}
     assert [name for name in on_the_page if name not in known] == OF_THE_PAGE

@@ -44,7 +44,7 @@ def learned_over_an_older_value() -> Lab:
 def test_what_is_learned_weighs_as_much_as_what_was_accepted(monkeypatch: Patch) -> None:
     lab = learned_over_an_older_value()
     assert (lab.machine(3), lab.broken) == ({"key": "X"}, [])
-    monkeypatch.setattr(learning, "heavier", lambda held, learned: learned.with_ballot(0))
+    monkeypatch.setattr(learning, "higher_ballot", lambda held, learned: learned.with_ballot(0))
     lab = learned_over_an_older_value()
     assert lab.machine(3) == {"key": "Z"}
     assert {"Chosen stays", "Agreement"} <= {each.property for each in lab.broken}

@@ -35,9 +35,9 @@ def test_versions_never_change_each_other(moves):
 def test_indexes_start_at_1():
     log = log_of([1, 1, 4])
     assert [log.term_at(index) for index in range(5)] == [0, 1, 1, 4, None]
-    assert [entry.index for entry in log.since(2)] == [2, 3]
-    assert [entry.index for entry in log.since(1, 2)] == [1, 2]
-    assert log.since(4) == ()
+    assert [entry.index for entry in log.entries_from(2)] == [2, 3]
+    assert [entry.index for entry in log.entries_from(1, 2)] == [1, 2]
+    assert log.entries_from(4) == ()
     for index in (0, 4, -1):
         with pytest.raises(IndexError):
             log.entry(index)

@@ -408,7 +408,7 @@ class TestMajorities:
         """Not even where one less than a majority is taken for one."""
         assert not Configuration(()).has_quorum((), missing)
         assert not Configuration(()).has_quorum(("s1", "s2"), missing)
-        assert Configuration(()).agreed_index({"s1": 5}, missing) == 0
+        assert Configuration(()).quorum_index({"s1": 5}, missing) == 0
 
 
 class TestJointConsensus:

@@ -43,8 +43,8 @@ FIELDS = (
     Row("clock", Holds.RATE, lambda cluster, node_id: cluster.clocks.get(node_id, 1)),
     Row("disk", Holds.DISK, lambda cluster, node_id: dict(cluster.disk_views[node_id])),
     Row("timers", Holds.TIMERS, _timers, expected=False),
-    Row("backup", Holds.DISK, _backup, rare=True),
-    Row("options", Holds.OPTIONS, _options, rare=True),
+    Row("backup", Holds.DISK, _backup, optional=True),
+    Row("options", Holds.OPTIONS, _options, optional=True),
 )
 
 
@@ -52,5 +52,7 @@ def read(cluster: Cluster, node_id: NodeId) -> dict[str, Any]:
     """Return a node's protocol-independent fields, omitting absent optional ones."""
     found = {row.name: row.read(cluster, node_id) for row in FIELDS}
     return {
-        row.name: found[row.name] for row in FIELDS if not row.rare or found[row.name] is not None
+        row.name: found[row.name]
+        for row in FIELDS
+        if not row.optional or found[row.name] is not None
     }

@@ -71,8 +71,8 @@ class ClusterView(Connections):
 
         If the node itself is stalled, they list all stalled nodes.
         """
-        if node_id in self.situation.still:
-            return self.explain_obstacles("", self.situation.still)
+        if node_id in self.situation.stalled:
+            return self.explain_obstacles("", self.situation.stalled)
         return self.explain_obstacles(
             node_id, [peer for peer in self.nodes if self.reconnect_commands(node_id, peer)]
         )
@@ -116,7 +116,7 @@ class ClusterView(Connections):
 
         Every entry from the choosing ballot or a later one holds the chosen value (P2b).
         """
-        chosen = self.situation.confirmed(index)
+        chosen = self.situation.committed(index)
         held = node.state.persistent.slots.entry(index)
         if chosen is None or held is None or held.ballot >= chosen.term:
             return False

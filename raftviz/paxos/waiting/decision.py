@@ -35,7 +35,7 @@ def cluster_wait(cluster: ClusterView) -> Wait:
     uninformed = [
         node_id for node_id, node in cluster.nodes.items() if not knows_chosen(node, SLOT)
     ]
-    chosen = cluster.situation.confirmed(SLOT)
+    chosen = cluster.situation.committed(SLOT)
     if not uninformed:
         node = next(iter(cluster.nodes.values()))
         held = node.state.persistent.slots.entry(SLOT)
@@ -86,7 +86,7 @@ def _active_proposers(cluster: ClusterView) -> list[PaxosNode]:
     proposers = [
         node
         for node in cluster.nodes.values()
-        if has_pending_request(node) and node.id not in cluster.situation.still
+        if has_pending_request(node) and node.id not in cluster.situation.stalled
     ]
     return sorted(proposers, key=lambda node: len(cluster.majority_commands(node.id)))
 
@@ -120,7 +120,7 @@ def explain_proposer(cluster: ClusterView, node: PaxosNode) -> Reason:
 
 def explain_unlearned(cluster: ClusterView, node: PaxosNode) -> Reason:
     """Explain why a node has not learned the chosen value."""
-    chosen = cluster.situation.confirmed(SLOT)
+    chosen = cluster.situation.committed(SLOT)
     announcers = [
         each.id
         for each in cluster.nodes.values()
@@ -156,7 +156,7 @@ def explain_unlearned(cluster: ClusterView, node: PaxosNode) -> Reason:
 def node_waits(cluster: ClusterView) -> Iterator[Wait]:
     """Yield a `Wait` for each running node."""
     for node_id, node in cluster.nodes.items():
-        if node_id not in cluster.situation.still:
+        if node_id not in cluster.situation.stalled:
             yield _node_wait(cluster, node)
 
 
@@ -182,7 +182,7 @@ def _node_wait(cluster: ClusterView, node: PaxosNode) -> Wait:
         return Wait(
             topic, explain_proposer(cluster, node), _no_pending_predicate(node.id), main=True
         )
-    if cluster.situation.confirmed(SLOT) is not None:
+    if cluster.situation.committed(SLOT) is not None:
         return Wait(topic, explain_unlearned(cluster, node), knows_chosen_predicate(node.id, SLOT))
     return Wait(topic, Reason((phrase("paxos.waits.acceptor", node=node.id),)), lambda _: False)
 
@@ -202,7 +202,7 @@ def slot_waits(cluster: ClusterView) -> Iterator[Wait]:
         if knows_chosen(node, SLOT) or node.state.persistent.slots.entry(SLOT) is None:
             continue
         over = knows_chosen_predicate(node_id, SLOT)
-        if cluster.situation.confirmed(SLOT) is None:
+        if cluster.situation.committed(SLOT) is None:
             why = explain_undecided(cluster)
             explanation = (phrase("paxos.waits.slot.open"), *why.said)
             read = (*cluster.majority_commands(node_id), cluster.read_command(node_id))

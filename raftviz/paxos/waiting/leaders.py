@@ -47,7 +47,7 @@ def timeouts_to_lead(cluster: ClusterView, node_id: NodeId) -> int | None:
 
 def explain_no_leader(cluster: ClusterView) -> Reason:
     """Explain, for a cluster without a leader, which node could become one and what that requires."""
-    running = [node_id for node_id in cluster.nodes if node_id not in cluster.situation.still]
+    running = [node_id for node_id in cluster.nodes if node_id not in cluster.situation.stalled]
     found = {node_id: timeouts_to_lead(cluster, node_id) for node_id in running}
     winners = {node_id: times for node_id, times in found.items() if times is not None}
     first = min(winners, key=winners.__getitem__, default=None)
@@ -109,7 +109,9 @@ def cluster_wait(cluster: ClusterView, no_leader: Reason | None) -> Wait:
 
 
 def _has_running_leader(later: Situation) -> bool:
-    return any(is_leader(state) and each not in later.still for each, state in later.states.items())
+    return any(
+        is_leader(state) and each not in later.stalled for each, state in later.states.items()
+    )
 
 
 def _chooses_past_predicate(index: int) -> Callable[[Situation], bool]:
@@ -119,7 +121,7 @@ def _chooses_past_predicate(index: int) -> Callable[[Situation], bool]:
 def node_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
     """Yield a `Wait` for each running node."""
     for node_id, node in cluster.nodes.items():
-        if node_id in cluster.situation.still:
+        if node_id in cluster.situation.stalled:
             continue
         if node.state.role is Role.PREPARING:
             yield _preparing_wait(cluster, node, no_leader)
@@ -162,7 +164,9 @@ def _has_leader_predicate(node_id: NodeId) -> Callable[[Situation], bool]:
     def over(later: Situation) -> bool:
         leader = later.states[node_id].volatile.leader_id
         return (
-            leader in later.states and leader not in later.still and is_leader(later.states[leader])
+            leader in later.states
+            and leader not in later.stalled
+            and is_leader(later.states[leader])
         )
 
     return over
@@ -189,7 +193,7 @@ def _wait_under_leader(cluster: ClusterView, node: PaxosNode, leader: PaxosNode)
             (cluster.catch_up_commands(leader.id, node_id),),
         )
         return Wait(topic, why, knows_chosen_predicate(node_id, last))
-    manual = (phrase("timer.hand"),) if cluster.situation.by_hand else ()
+    manual = (phrase("timer.hand"),) if cluster.situation.manual_timers else ()
     key = "paxos.waits.leader.idle" if node is leader else "paxos.waits.follower.idle"
     return Wait(
         topic, Reason((phrase(key, node=node_id, leader=leader.id), *manual)), lambda _: False

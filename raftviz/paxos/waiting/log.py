@@ -50,7 +50,7 @@ def _group_key(
     """Return a grouping key made of everything that a slot's explanation depends on."""
     if _only_leader_knows(cluster, node, index):
         return (index < uncertain,)
-    chosen = cluster.situation.confirmed(index)
+    chosen = cluster.situation.committed(index)
     ballots = [
         held and held.ballot
         for held in (each.state.persistent.slots.entry(index) for each in cluster.nodes.values())
@@ -162,7 +162,7 @@ def _explain_at_leader(cluster: ClusterView, leader: PaxosNode, index: Index) ->
             (*explanation, lost, *awaited), (cluster.catch_up_commands(newest.id, leader.id),)
         )
     tally = acceptance_tally(cluster, leader, first)
-    if cluster.situation.confirmed(first) is not None:
+    if cluster.situation.committed(first) is not None:
         explanation.append(phrase("paxos.waits.slot.uncounted", leader=leader.id))
     params = tally_params(tally, "counted")
     explanation.append(phrase("paxos.waits.acceptances", node=leader.id, term=ballot, **params))
@@ -183,7 +183,7 @@ def _explain_without_leader(
     cluster: ClusterView, node: PaxosNode, index: Index, no_leader: Reason
 ) -> Reason:
     """Explain a slot that waits for a new leader to discover and re-propose its value."""
-    chosen = cluster.situation.confirmed(index)
+    chosen = cluster.situation.committed(index)
     others = cluster.informed_nodes(index)
     if cluster.has_lost(node, index):
         explanation = phrase("paxos.waits.slot.lost", node=node.id)

@@ -126,7 +126,7 @@ def current_term(node: Core) -> int:
 
 def committed_term(situation: Situation, index: Index) -> Term | None:
     """Return the term of the entry that was committed at `index`, or None if that is unknown."""
-    found = situation.confirmed(index)
+    found = situation.committed(index)
     return None if found is None else found.term
 
 
@@ -158,5 +158,5 @@ def quorum_tallies(
             max(majority(len(half)) - node.missing, 1),
             {member: statuses.get(member, default) for member in half},
         )
-        for half in node.configuration.halves
+        for half in node.configuration.member_sets
     )

@@ -98,7 +98,7 @@ def explain_no_leader(cluster: ClusterView) -> Reason:
     found = [
         simulate_election(cluster, node_id)
         for node_id, node in cluster.nodes.items()
-        if node_id not in cluster.situation.still and membership.may_campaign(node)
+        if node_id not in cluster.situation.stalled and membership.may_campaign(node)
     ]
     winners = sorted((each for each in found if each.wins), key=lambda each: each.timeouts)
     ways: tuple[CommandSequence, ...] = tuple(election_commands(cluster))
@@ -111,7 +111,7 @@ def explain_no_leader(cluster: ClusterView) -> Reason:
         explanation = phrase("waits.leader.timer", node=winners[0].node.id)
         return Reason((explanation, *cluster.explain_next_election()), ways)
     if not found:
-        stalled = [each for each in cluster.nodes if each in cluster.situation.still]
+        stalled = [each for each in cluster.nodes if each in cluster.situation.stalled]
         return Reason((phrase("waits.leader.none"), *cluster.explain_obstacles("", stalled)), ways)
     best = max(found, key=lambda each: list(each.replies.values()).count("granted"))
     statuses = {**best.replies, best.node.id: "granted"}
@@ -146,7 +146,7 @@ def leaderless_wait(cluster: ClusterView, no_leader: Reason) -> Wait:
 
     def over(later: Situation) -> bool:
         return any(
-            is_leader(state) and each not in later.still for each, state in later.states.items()
+            is_leader(state) and each not in later.stalled for each, state in later.states.items()
         )
 
     explanation = (phrase("waits.leader"), *no_leader.said)

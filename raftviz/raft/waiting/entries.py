@@ -79,7 +79,7 @@ def _is_lost(cluster: ClusterView, node: Core, index: Index) -> bool:
     That is the case if a different entry was committed there or the leader does not hold it.
     """
     term = node.state.persistent.log.term_at(index)
-    committed_entry = cluster.situation.confirmed(index)
+    committed_entry = cluster.situation.committed(index)
     replaced = committed_entry is not None and committed_entry.term != term
     if cluster.leader is None:
         return replaced
@@ -97,16 +97,16 @@ def _has_entry(cluster: ClusterView, node: Core, index: Index, term: Term | None
 def _group_boundaries(cluster: ClusterView, log: Log) -> Iterator[Index]:
     """Yield the log indexes after which the explanation for an uncommitted entry may change."""
     situation = cluster.situation
-    yield situation.last_confirmed
+    yield situation.last_committed
     yield last_matching_index(
-        situation, log, partial(committed_term, situation), situation.last_confirmed
+        situation, log, partial(committed_term, situation), situation.last_committed
     )
     if cluster.leader is not None and cluster.leader.state.leader is not None:
         state = cluster.leader.state
         yield last_index_matching_leader(situation, log, state.persistent.log)
         yield state.volatile.commit_index
         yield from cluster.leader.state.leader.match_index.values()
-    first = max(situation.last_confirmed, log.snapshot.last_included_index)
+    first = max(situation.last_committed, log.snapshot.last_included_index)
     for index in range(first + 1, log.last_index):
         if log.term_at(index) != log.term_at(index + 1):
             yield index
@@ -182,7 +182,7 @@ def explain_entry(
 
 def _explain_discarded(cluster: ClusterView, node: Core, leader: Core, index: Index) -> Reason:
     """Explain that a node's entry will be discarded once the leader's entries reach the node."""
-    if cluster.situation.confirmed(index) is not None:
+    if cluster.situation.committed(index) is not None:
         explanation = phrase("waits.entry.lost", node=node.id)
     else:
         absent = leader.state.persistent.log.last_index < index
@@ -204,7 +204,7 @@ def _explain_missing_on_leader(
     Either the leader's term is older than the term that committed the entry, or safety was
     violated.
     """
-    committed_entry = cluster.situation.confirmed(index)
+    committed_entry = cluster.situation.committed(index)
     assert committed_entry is not None
     explanation = phrase(
         "waits.entry.missed",
@@ -220,7 +220,7 @@ def _explain_without_leader(
     cluster: ClusterView, node: Core, index: Index, no_leader: Reason
 ) -> Reason:
     """Explain an entry that cannot be committed until a leader is elected."""
-    committed_entry = cluster.situation.confirmed(index)
+    committed_entry = cluster.situation.committed(index)
     term = node.state.persistent.log.term_at(index)
     informed = [
         each.id
@@ -270,7 +270,7 @@ def explain_at_leader(cluster: ClusterView, leader: Core, index: Index, subject:
     replicas = _replica_tallies(cluster, leader, upto)
     held = _is_on_quorum(leader, replicas)
     explanation: list[WaitPhrase] = []
-    committed_entry = cluster.situation.confirmed(index)
+    committed_entry = cluster.situation.committed(index)
     if committed_entry is not None and committed_entry.term == term:
         explanation.append(_already_committed_phrase(committed_entry, leader))
     elif target is not None and target > index:
@@ -320,7 +320,7 @@ def _can_still_commit(cluster: ClusterView, node: Core, index: Index) -> bool:
     match = node.state.leader.match_index
     acknowledging = {
         each.source
-        for each in cluster.situation.travelling
+        for each in cluster.situation.in_flight
         if each.target == node.id and each.lost is None and _acknowledges(each.message, term, index)
     }
     return node.is_quorum(

@@ -23,7 +23,7 @@ from raftviz.raft.waiting.entries import last_index_matching_leader
 def follower_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
     """Yield a `Wait` for each running member, saying whether it is leaderless, lagging or idle."""
     for node_id, node in cluster.nodes.items():
-        if node_id in cluster.situation.still or not node.configuration.members:
+        if node_id in cluster.situation.stalled or not node.configuration.members:
             continue
         if node is cluster.leader:
             yield _idle_wait(cluster, node_id, "waits.leader.idle", node_id)
@@ -43,7 +43,7 @@ def _has_leader_predicate(node_id: NodeId, term: Term = 0) -> Callable[[Situatio
 
     def over(later: Situation) -> bool:
         leader = later.states[node_id].volatile.leader_id
-        if leader not in later.states or leader in later.still:
+        if leader not in later.states or leader in later.stalled:
             return False
         state = later.states[leader]
         return is_leader(state) and state.persistent.current_term >= term
@@ -115,7 +115,7 @@ def _not_following_wait(
 
 def _idle_wait(cluster: ClusterView, node_id: NodeId, key: str, leader: NodeId) -> Wait:
     """Return the `Wait` for a healthy node, which is only waiting for its next timer."""
-    manual = (phrase("timer.hand"),) if cluster.situation.by_hand else ()
+    manual = (phrase("timer.hand"),) if cluster.situation.manual_timers else ()
     why = Reason((phrase(key, node=node_id, leader=leader), *manual))
     return Wait(("node", node_id), why, lambda _: False)
 

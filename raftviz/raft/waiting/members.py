@@ -20,7 +20,7 @@ def membership_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator
     The change is read from the leader or, if there is none, from the node with the most up-to-date
     log.
     """
-    running = [node for node in cluster.nodes.values() if node.id not in cluster.situation.still]
+    running = [node for node in cluster.nodes.values() if node.id not in cluster.situation.stalled]
     node = cluster.leader or max(running, key=log_end, default=None)
     if node is None:
         return
@@ -31,7 +31,7 @@ def membership_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator
         why = _explain_catch_up(cluster, node, leader, leader.change)
     elif not membership.is_settled(node.state):
         index = node.state.persistent.log.configuration_index
-        if no_leader is not None and index <= cluster.situation.last_confirmed:
+        if no_leader is not None and index <= cluster.situation.last_committed:
             return  # the change was committed, but no node remembers that
         configuration = node.configuration
         joint = ".joint" if configuration.old else ""
@@ -110,7 +110,7 @@ def _follows_predicate(node_id: NodeId) -> Callable[[Situation], bool]:
         return (
             leader != node_id
             and node_id in later.states[leader].leader.next_index
-            and later.still.keys().isdisjoint((leader, node_id))
+            and later.stalled.keys().isdisjoint((leader, node_id))
             and {(leader, node_id), (node_id, leader)}.isdisjoint(later.cuts)
         )
 

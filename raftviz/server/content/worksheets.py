@@ -75,14 +75,14 @@ def scene(view: Mapping[str, Any], protocol: Description, title: str, language: 
     fields = [
         field
         for field in protocol.fields
-        if field.line and field.holds in (Holds.NUMBER, Holds.VOTE) and field.name != "term"
+        if field.line and field.type in (Holds.NUMBER, Holds.VOTE) and field.name != "term"
     ]
     indexes = _columns(view["nodes"].values())
     return Scene(
         card([Frame(1, view)], 1, title, protocol=protocol),
         tuple(_rules(view["options"], language)),
         tuple(_in_flight(view, language)),
-        tuple(field.shown_as for field in fields),
+        tuple(field.display_name for field in fields),
         indexes,
         tuple(
             _row(name, node, fields, indexes, protocol, language)
@@ -134,7 +134,7 @@ def _row(
 
 def _format_field(value: int | str | None, field: Field) -> str:
     """Format a field value as a number, a node name or a dash."""
-    if field.holds is Holds.VOTE and isinstance(value, int):
+    if field.type is Holds.VOTE and isinstance(value, int):
         return f"node{value}"
     return "–" if value is None else str(value)
 

@@ -57,8 +57,8 @@ class ClusterView(Connections):
 
         If the node itself is stalled, they list all stalled nodes.
         """
-        if node_id in self.situation.still:
-            return self.explain_obstacles("", self.situation.still)
+        if node_id in self.situation.stalled:
+            return self.explain_obstacles("", self.situation.stalled)
         return self.explain_obstacles(
             node_id, [peer for peer in self.nodes if self.reconnect_commands(node_id, peer)]
         )

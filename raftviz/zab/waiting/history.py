@@ -62,7 +62,7 @@ def explain_transaction(
     leader = cluster.leader_of(node)
     if leader is None:
         assert no_leader is not None
-        known = cluster.situation.confirmed(index)
+        known = cluster.situation.committed(index)
         own = node.entry(index)
         is_known = known is not None and own is not None and known.term == own.zxid.epoch
         key = "zab.waits.entry.known" if is_known else "zab.waits.entry.unled"

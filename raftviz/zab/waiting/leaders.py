@@ -29,7 +29,7 @@ from raftviz.zab.waiting.cluster_view import (
 
 def explain_no_leader(cluster: ClusterView) -> Reason:
     """Explain, for a cluster without a leader, which node could become one and what that requires."""
-    running = [node_id for node_id in cluster.nodes if node_id not in cluster.situation.still]
+    running = [node_id for node_id in cluster.nodes if node_id not in cluster.situation.stalled]
     best = min(running or cluster.nodes, key=lambda each: len(cluster.majority_commands(each)))
     reconnect = cluster.majority_commands(best)
     ways: tuple[CommandSequence, ...] = ((*reconnect, *cluster.election_commands()),)
@@ -89,7 +89,9 @@ def cluster_wait(cluster: ClusterView, no_leader: Reason | None) -> Wait:
 
 
 def _has_running_leader(later: Situation) -> bool:
-    return any(is_leader(state) and each not in later.still for each, state in later.states.items())
+    return any(
+        is_leader(state) and each not in later.stalled for each, state in later.states.items()
+    )
 
 
 def _commits_past_predicate(index: int) -> Callable[[Situation], bool]:
@@ -99,7 +101,7 @@ def _commits_past_predicate(index: int) -> Callable[[Situation], bool]:
 def node_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
     """Yield a `Wait` for each running node."""
     for node_id, node in cluster.nodes.items():
-        if node_id not in cluster.situation.still:
+        if node_id not in cluster.situation.stalled:
             yield (
                 _leader_wait(cluster, node)
                 if is_leader(node.state)
@@ -113,7 +115,7 @@ def _leader_wait(cluster: ClusterView, node: ZabNode) -> Wait:
     assert leader is not None
     topic = ("node", node.id)
     if leader is node:
-        manual = (phrase("timer.hand"),) if cluster.situation.by_hand else ()
+        manual = (phrase("timer.hand"),) if cluster.situation.manual_timers else ()
         explanation = phrase("zab.waits.leader.idle", node=node.id)
         return Wait(topic, Reason((explanation, *manual)), lambda _: False)
     epochs = {"own": epoch_of(node), "epoch": epoch_of(leader)}
@@ -175,7 +177,7 @@ def _broadcast_phase_wait(cluster: ClusterView, node: ZabNode, leader: ZabNode) 
     node_id, last = node.id, leader.state.volatile.commit_index
     params: dict[str, PhraseParam] = {"node": node_id, "leader": leader.id}
     if knows_committed(node, last):
-        manual = (phrase("timer.hand"),) if cluster.situation.by_hand else ()
+        manual = (phrase("timer.hand"),) if cluster.situation.manual_timers else ()
         explanation = phrase("zab.waits.follower.idle", **params)
         return Wait(("node", node_id), Reason((explanation, *manual)), lambda _: False)
     held = node.state.volatile.commit_index
@@ -196,7 +198,9 @@ def _has_leader_predicate(node_id: NodeId) -> Callable[[Situation], bool]:
     def over(later: Situation) -> bool:
         leader = later.states[node_id].volatile.leader_id
         return (
-            leader in later.states and leader not in later.still and is_leader(later.states[leader])
+            leader in later.states
+            and leader not in later.stalled
+            and is_leader(later.states[leader])
         )
 
     return over
