@@ -79,9 +79,7 @@ class ObservedState:
 
 
 def _command(state: ObservedState, event: Event) -> None:
-    data = event.payload
-    assert isinstance(data, Mapping)
-    start = data["command"].get("start")
+    start = event.data["command"].get("start")
     if start is not None:
         state.nodes = list(start["nodes"])
         state.is_leader = dict.fromkeys(state.nodes, False)

@@ -11,7 +11,7 @@ from raftviz.engine.core import gc, node_fields, rng, settings
 from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.cluster import NEVER, Cluster
 from raftviz.engine.core.commands import validate
-from raftviz.engine.core.events import CheckResult, Event
+from raftviz.engine.core.events import CheckFields, CheckResult, Event
 from raftviz.engine.core.network import Network
 from raftviz.engine.core.start import start_cluster
 from raftviz.engine.event_log import EventLog
@@ -193,7 +193,7 @@ class Simulation(SimulationQueries):
     def _report_violation(self, violation: Violation, cause: int) -> None:
         """Emit an `invariant_violated` event, and halt the run if it is inside `run_to`."""
         cluster = self._cluster
-        data = {
+        data: CheckFields = {
             "property": violation.property,
             "message": violation.said or violation.message,
             "facts": list(violation.facts),
@@ -206,7 +206,11 @@ class Simulation(SimulationQueries):
     def _run_check(self, name: str, cause: int) -> None:
         """Execute the `check` command: check linearizability and emit the verdict as events."""
         verdict = self.linearizability()
-        data = {"property": LINEARIZABILITY.name, "ok": verdict.ok, "message": verdict.said}
+        data: CheckFields = {
+            "property": LINEARIZABILITY.name,
+            "ok": verdict.ok,
+            "message": verdict.said,
+        }
         seq = self._cluster.emit("checked", None, cause, CheckResult(data))
         self._journal.verdicts[seq] = self._cluster.events[-1]
         if verdict.violation is not None:

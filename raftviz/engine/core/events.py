@@ -7,69 +7,14 @@ serialize it only on demand.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import Any, Literal
+from typing import Any, Literal, NotRequired, TypedDict, cast
 
 from raftviz.i18n.narration import Sentence, text
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Change, Message, NodeId
 from raftviz.utils.immutable import immutable
 
-KINDS = (
-    "command",
-    "timer_set",
-    "timer_fired",
-    "timer_cancelled",
-    "message_sent",
-    "message_delivered",
-    "message_dropped",
-    "message_duplicated",
-    "message_delayed",
-    "role_changed",
-    "term_changed",
-    "persisted",
-    "voted",
-    "pre_voted",
-    "vote_counted",
-    "leader_known",
-    "transfer_changed",
-    "lease_changed",
-    "log_appended",
-    "log_truncated",
-    "index_changed",
-    "applied",
-    "promised",
-    "promise_counted",
-    "accepted",
-    "acceptance_counted",
-    "chosen",
-    "learned",
-    "vote_changed",
-    "vote_seen",
-    "phase_changed",
-    "epoch_accepted",
-    "answer_counted",
-    "snapshot_taken",
-    "snapshot_installed",
-    "configuration_changed",
-    "learner_changed",
-    "cluster_forced",
-    "client_request",
-    "client_reply",
-    "client_timed_out",
-    "client_gave_up",
-    "crashed",
-    "restarted",
-    "disk_copied",
-    "disk_restored",
-    "paused",
-    "resumed",
-    "clock_changed",
-    "node_added",
-    "link_changed",
-    "option_changed",
-    "checked",
-    "invariant_violated",
-)
-
+KINDS = tuple(ev.DATA_TYPES)
 
 LossReason = Literal["cut", "loss"]
 """The reason a message is lost in transit."""
@@ -99,7 +44,7 @@ class InFlightMessage:
             return self.arrives_us
         return self.sent_us + (self.arrives_us - self.sent_us) // 2
 
-    def data(self) -> dict[str, Any]:
+    def data(self) -> ev.Message:
         """Serialize the message as event data."""
         message = self.message
         return {
@@ -109,7 +54,7 @@ class InFlightMessage:
             "from": self.source,
             "to": self.target,
             "term": message.term,
-            **message.fields(),
+            **cast("ev.MessageFields", message.fields()),
         }
 
     def view(self) -> dict[str, Any]:
@@ -136,7 +81,7 @@ class Dropped:
     flight: InFlightMessage
     why: DropReason
 
-    def data(self) -> dict[str, Any]:
+    def data(self) -> ev.MessageDropped:
         """Serialize the message and the reason it was dropped."""
         return {**self.flight.data(), "why": self.why}
 
@@ -157,7 +102,11 @@ class Timer:
     awaited: bool = False
     """Whether the cluster counts as busy until this timer expires (see `SetTimer`)."""
 
-    def view(self) -> dict[str, Any]:
+    def data(self) -> ev.Timer:
+        """Serialize the timer as event data."""
+        return {"name": self.name}
+
+    def view(self) -> dict[str, int | None]:
         """Serialize the timer for the cluster view. Times are in microseconds."""
         return {
             "set": self.set_us,
@@ -174,9 +123,18 @@ class TimerSet:
     new: Timer
     old: Timer | None
 
-    def data(self) -> dict[str, Any]:
+    def data(self) -> ev.TimerSet:
         """Serialize the timer's name and due time."""
         return {"name": self.new.name, "due": self.new.due_us}
+
+
+class CheckFields(TypedDict):
+    """The fields of `ev.Verdict`, with a message that can still be translated."""
+
+    property: str
+    message: Sentence | str
+    ok: NotRequired[bool]
+    facts: NotRequired[list[int]]
 
 
 @immutable
@@ -187,17 +145,17 @@ class CheckResult:
     The event's data has it in English.
     """
 
-    fields: Mapping[str, Any]
+    fields: CheckFields
 
-    def data(self) -> dict[str, Any]:
+    def data(self) -> ev.Verdict:
         """Serialize the result, rendering its message in English."""
-        return {
-            name: text(value) if isinstance(value, Sentence) else value
-            for name, value in self.fields.items()
-        }
+        message = self.fields["message"]
+        return {**self.fields, "message": message if isinstance(message, str) else text(message)}
 
 
-Payload = InFlightMessage | Dropped | Timer | TimerSet | CheckResult | Mapping[str, Any]
+LazyPayload = InFlightMessage | Dropped | Timer | TimerSet | CheckResult
+"""A payload that is serialized on demand."""
+Payload = LazyPayload | Mapping[str, object]
 
 
 def _sent(event: Event) -> tuple[Change, ...]:
@@ -227,11 +185,11 @@ def _timer_fired(event: Event) -> tuple[Change, ...]:
 
 
 _DERIVED: dict[str, Callable[[Event], tuple[Change, ...]]] = {
-    "message_sent": _sent,
-    "message_delivered": _ended,
-    "message_dropped": _ended,
-    "timer_set": _timer_set,
-    "timer_fired": _timer_fired,
+    ev.MESSAGE_SENT: _sent,
+    ev.MESSAGE_DELIVERED: _ended,
+    ev.MESSAGE_DROPPED: _ended,
+    ev.TIMER_SET: _timer_set,
+    ev.TIMER_FIRED: _timer_fired,
 }
 
 
@@ -274,11 +232,17 @@ class Event:
     def data(self) -> dict[str, Any]:
         """The fields specific to this kind of event, as a JSON-compatible dict."""
         payload = self.payload
-        if isinstance(payload, Timer):
-            return {"name": payload.name}
-        if isinstance(payload, (InFlightMessage, Dropped, TimerSet, CheckResult)):
-            return payload.data()
+        if isinstance(payload, LazyPayload):
+            return cast("dict[str, Any]", payload.data())
         return dict(payload)
+
+    def data_as(self, kind: ev.Kind[ev.D]) -> ev.D:
+        """Return `data` with the type that it has for `kind`, without checking the event's kind."""
+        return cast("ev.D", self.data)
+
+    def data_if(self, *kinds: ev.Kind[ev.D]) -> ev.D | None:
+        """Return the typed `data` if the event has one of `kinds`, or else None."""
+        return cast("ev.D", self.data) if self.kind in kinds else None
 
     @property
     def changes(self) -> tuple[Change, ...]:

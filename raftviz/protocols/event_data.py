@@ -1,0 +1,536 @@
+"""Event kinds and the type of each kind's data.
+
+At run time, a kind is a plain string and its data is a plain dict. For the type checker, each kind
+constant carries the type of its data, so a misspelled field is an error on both sides::
+
+    from raftviz.protocols import event_data as ev
+
+    # A producer takes `kind: ev.Kind[D], data: ev.Fields[D]`.
+    node.note(ev.LEASE_CHANGED, {"held": True, "why": "confirmed"}, state)
+
+    # A consumer reads the data through the kind, or is registered for it in a dispatch table.
+    if lease := event.data_if(ev.LEASE_CHANGED):
+        print(lease["held"])
+
+Index a field wherever it must be present. mypy does not check the key in `data.get("key")` or
+`"key" in data`, so `tests/engine/test_event_types.py` does.
+"""
+
+from collections.abc import Callable, Mapping
+from typing import Any, Generic, NotRequired, TypeAlias, TypedDict, TypeVar, cast
+
+Value = str | int | float | bool
+"""A value in the key-value store."""
+
+D = TypeVar("D", bound=Mapping[str, object])
+"""The type of an event's data."""
+
+_T = TypeVar("_T")
+
+
+class Kind(str, Generic[D]):
+    """An event kind whose data has type `D`. Only the type checker sees instances of this class."""
+
+    __slots__ = ()
+
+
+class _InferLast(Mapping[str, object], Generic[_T]):
+    """A placeholder that has no instances. See `Fields`."""
+
+
+Fields: TypeAlias = _InferLast[Callable[[D], None]] | D
+"""`D`, as the type of a data argument that follows a `Kind[D]` argument.
+
+mypy infers arguments whose type mentions a callable last. It therefore takes `D` from the kind and
+checks a dict literal against it. With a bare `D`, it would fail to infer `D` from the two together.
+"""
+
+# Fields that are named after Python keywords.
+
+_FromName = TypedDict("_FromName", {"from": str})
+_FromNumber = TypedDict("_FromNumber", {"from": int})
+_For = TypedDict("_For", {"for": str})
+
+
+# Log entries, disks, requests and messages in wire format.
+
+
+class Configuration(TypedDict):
+    """The voting members, plus the old members during joint consensus."""
+
+    members: list[str]
+    old: list[str]
+
+
+class Cas(TypedDict):
+    """The arguments of a compare-and-set command."""
+
+    key: str
+    expected: Value | None
+    value: Value
+
+
+class EntryCommand(TypedDict, total=False):
+    """The command in a log entry. Exactly one field is present."""
+
+    set: dict[str, Value]
+    delete: str
+    cas: Cas
+    noop: bool
+    configuration: Configuration
+
+
+class Position(TypedDict):
+    """A log position. Here and elsewhere, `term` is a ballot in Paxos and an epoch in ZAB."""
+
+    index: int
+    term: int
+
+
+class Entry(Position, EntryCommand, total=False):
+    """A log entry. In ZAB, `term` and `counter` form the zxid."""
+
+    counter: int
+    client: str
+    serial: int
+
+
+class Disk(TypedDict):
+    """A summary of a node's disk. `leftOut` names an injected bug that made it incomplete."""
+
+    term: int
+    lastIndex: int
+    lastTerm: int
+    snapshotIndex: int
+    votedFor: NotRequired[str | None]  # Raft
+    acceptedEpoch: NotRequired[int]  # ZAB
+    lastCounter: NotRequired[int]  # ZAB
+    leftOut: NotRequired[str]
+
+
+class Operation(TypedDict):
+    """A client operation: "set", "delete", "cas" or "read"."""
+
+    op: str
+    key: str
+    value: NotRequired[Value]
+    expected: NotRequired[Value | None]
+    mode: NotRequired[str]
+
+
+class Session(TypedDict):
+    """The result of a client's latest command, as stored in a snapshot."""
+
+    serial: int
+    done: bool
+    value: Value | None
+
+
+class _Credentials(TypedDict):
+    """The epoch and last transaction by which ZAB ranks candidates."""
+
+    epoch: int
+    index: int
+    lastEpoch: int
+    counter: int
+
+
+class Vote(_Credentials):
+    """A vote in a ZAB leader election."""
+
+    node: str
+
+
+class MessageFields(TypedDict, total=False):
+    """The protocol-specific fields of a message. Its type determines which are present."""
+
+    entries: list[Entry]
+    round: int
+    matchIndex: int
+    snapshot: Position
+    lacks: int | str  # The first missing slot in Paxos, and a bug name in ZAB.
+    # Raft
+    candidateId: str
+    lastLogIndex: int
+    lastLogTerm: int
+    leadershipTransfer: bool
+    voteGranted: bool
+    reason: str
+    leaderId: str
+    prevLogIndex: int
+    prevLogTerm: int
+    leaderCommit: int
+    success: bool
+    requestTerm: int
+    conflictIndex: int | None
+    conflictTerm: int | None
+    lastIncludedIndex: int
+    lastIncludedTerm: int
+    configuration: Configuration | None
+    stateMachine: dict[str, Value]
+    sessions: dict[str, Session]
+    # Paxos
+    firstSlot: int
+    promised: bool | int  # In an Accept reply, the ballot of a promise that a bug ignored.
+    chosen: int
+    accepted: bool
+    slots: list[int]
+    # ZAB
+    vote: Vote
+    state: str
+    acceptedEpoch: int
+    currentEpoch: int
+    lastEpoch: int
+    lastCounter: int
+    counts: bool
+    how: str
+    keep: int
+    commitIndex: int
+    prevEpoch: int
+    prevCounter: int
+
+
+class Link(TypedDict):
+    """The settings of a one-way link. `latency` is a range in microseconds."""
+
+    cut: bool
+    latency: list[int] | None
+    loss: float
+    duplicate: float
+
+
+# The data of events that the engine emits.
+
+
+class NoData(TypedDict):
+    pass
+
+
+class Command(TypedDict):
+    command: Mapping[str, Any]  # One command name, mapped to its argument.
+
+
+class Timer(TypedDict):
+    name: str
+
+
+class TimerSet(Timer):
+    due: int | None
+
+
+class Message(_FromName, MessageFields):
+    message: int
+    type: str
+    reply: bool
+    to: str
+    term: int
+
+
+class MessageDropped(Message):
+    why: str
+
+
+class MessageDuplicated(Message):
+    copy: int
+
+
+class MessageDelayed(Message):
+    by: int
+
+
+class ClusterForced(_FromNumber):
+    to: int
+    others: int
+    ahead: str | None
+
+
+class _Client(TypedDict):
+    client: str
+    serial: int
+
+
+class ClientRequest(_Client):
+    request: Operation
+    to: str
+    attempt: int
+    waits: NotRequired[str]
+
+
+class ClientReply(_Client):
+    outcome: str
+    value: Value | None
+    why: str | None
+    hint: str | None
+    index: int | None
+
+
+class ClientTimedOut(_Client):
+    attempt: int
+
+
+class ClientGaveUp(_Client):
+    outcome: str
+    attempts: int
+
+
+class Crashed(TypedDict):
+    lost: list[str]
+    wiped: NotRequired[bool]
+
+
+class Paused(TypedDict):
+    disk: NotRequired[bool]
+
+
+class ClockChanged(TypedDict):
+    rate: float
+
+
+class LinkChanged(_FromName, Link):
+    to: str
+
+
+class OptionChanged(TypedDict):
+    name: str
+    value: Value | list[str] | None
+
+
+class Verdict(TypedDict):
+    """A requested check, which has `ok`, or a violation, whose `facts` are event numbers."""
+
+    property: str
+    message: str
+    ok: NotRequired[bool]
+    facts: NotRequired[list[int]]
+
+
+# The data of events that nodes emit.
+
+
+class NodeEvent(TypedDict):
+    """The base of all node events. Paxos and ZAB nodes list their injected bugs, if any."""
+
+    bugs: NotRequired[list[str]]
+
+
+class _Explained(NodeEvent):
+    why: str
+
+
+class RoleChanged(_FromName, _Explained):
+    to: str
+    term: int
+    promised: NotRequired[int]  # Paxos
+    round: NotRequired[int]  # ZAB
+
+
+class TermChanged(_FromNumber, _Explained):
+    to: int
+    by: str | None
+
+
+class Voted(_For, _Explained):
+    granted: bool
+    term: int
+    heeds_leader: NotRequired[bool]
+
+
+class _Tally(_FromName, NodeEvent):
+    needed: int
+
+
+class VoteCounted(_Tally):
+    granted: bool
+    votes: int
+    pre: NotRequired[bool]
+
+
+class LeaderKnown(NodeEvent):
+    leader: str | None
+    why: NotRequired[str]
+
+
+class TransferChanged(_Explained):
+    to: str | None
+
+
+class LeaseChanged(_Explained):
+    held: bool
+
+
+class EntryEvent(NodeEvent):
+    """The base of all events about one log entry."""
+
+    index: int
+    entry: Entry
+
+
+class LogAppended(EntryEvent):
+    term: int
+    why: str
+    gap: NotRequired[bool]
+
+
+class LogTruncated(_FromNumber, _Explained):
+    to: int
+
+
+class IndexChanged(_FromNumber, _Explained):
+    what: str
+    peer: str | None
+    to: int
+    lacks: NotRequired[str]
+
+
+class Applied(EntryEvent):
+    result: Value | None
+    duplicate: NotRequired[bool]
+
+
+class Promised(_FromNumber, NodeEvent):
+    to: int
+    by: str
+    owner: NotRequired[str]
+
+
+class PromiseCounted(_Tally):
+    promises: int
+
+
+class AcceptanceBug(TypedDict, total=False):
+    """Evidence that an injected bug affected a Paxos acceptance."""
+
+    promised: int
+    owner: str
+    movedFrom: int
+    emptySlot: int
+    reported: Entry
+
+
+class Accepted(EntryEvent, AcceptanceBug):
+    term: int
+    by: str
+    why: str
+
+
+class AcceptanceCounted(_Tally):
+    index: int
+    acceptances: int
+
+
+class Chosen(Position, NodeEvent):
+    acceptors: list[str]
+
+
+class Learned(_FromName, EntryEvent):
+    term: int
+
+
+class VoteChanged(_Credentials, _Explained):
+    to: str
+    round: int
+    before: NotRequired[str]
+    tie: NotRequired[bool]
+
+
+class VoteSeen(_Tally):
+    votes: int
+
+
+class PhaseChanged(_FromName, _Explained):
+    to: str
+    leader: str | None
+
+
+class EpochAccepted(_FromNumber, NodeEvent):
+    to: int
+    by: str
+
+
+class AnswerCounted(_Tally):
+    phase: str
+    answers: int
+
+
+class SnapshotTaken(Position, _Explained):
+    pass
+
+
+class SnapshotInstalled(_FromName, Position, NodeEvent):
+    kept: int
+    stateMachine: dict[str, Value]
+
+
+class ConfigurationChanged(Configuration, _Explained):
+    index: int
+
+
+class LearnerChanged(_Explained):
+    learner: str
+    round: int
+    target: int
+
+
+DATA_TYPES: dict[str, type] = {}
+"""The data type of each event kind."""
+
+
+def _kind(name: str, data_type: type[D]) -> Kind[D]:
+    DATA_TYPES[name] = data_type
+    return cast("Kind[D]", name)
+
+
+COMMAND = _kind("command", Command)
+TIMER_SET = _kind("timer_set", TimerSet)
+TIMER_FIRED = _kind("timer_fired", Timer)
+TIMER_CANCELLED = _kind("timer_cancelled", Timer)
+MESSAGE_SENT = _kind("message_sent", Message)
+MESSAGE_DELIVERED = _kind("message_delivered", Message)
+MESSAGE_DROPPED = _kind("message_dropped", MessageDropped)
+MESSAGE_DUPLICATED = _kind("message_duplicated", MessageDuplicated)
+MESSAGE_DELAYED = _kind("message_delayed", MessageDelayed)
+ROLE_CHANGED = _kind("role_changed", RoleChanged)
+TERM_CHANGED = _kind("term_changed", TermChanged)
+PERSISTED = _kind("persisted", Disk)
+VOTED = _kind("voted", Voted)
+PRE_VOTED = _kind("pre_voted", Voted)
+VOTE_COUNTED = _kind("vote_counted", VoteCounted)
+LEADER_KNOWN = _kind("leader_known", LeaderKnown)
+TRANSFER_CHANGED = _kind("transfer_changed", TransferChanged)
+LEASE_CHANGED = _kind("lease_changed", LeaseChanged)
+LOG_APPENDED = _kind("log_appended", LogAppended)
+LOG_TRUNCATED = _kind("log_truncated", LogTruncated)
+INDEX_CHANGED = _kind("index_changed", IndexChanged)
+APPLIED = _kind("applied", Applied)
+PROMISED = _kind("promised", Promised)
+PROMISE_COUNTED = _kind("promise_counted", PromiseCounted)
+ACCEPTED = _kind("accepted", Accepted)
+ACCEPTANCE_COUNTED = _kind("acceptance_counted", AcceptanceCounted)
+CHOSEN = _kind("chosen", Chosen)
+LEARNED = _kind("learned", Learned)
+VOTE_CHANGED = _kind("vote_changed", VoteChanged)
+VOTE_SEEN = _kind("vote_seen", VoteSeen)
+PHASE_CHANGED = _kind("phase_changed", PhaseChanged)
+EPOCH_ACCEPTED = _kind("epoch_accepted", EpochAccepted)
+ANSWER_COUNTED = _kind("answer_counted", AnswerCounted)
+SNAPSHOT_TAKEN = _kind("snapshot_taken", SnapshotTaken)
+SNAPSHOT_INSTALLED = _kind("snapshot_installed", SnapshotInstalled)
+CONFIGURATION_CHANGED = _kind("configuration_changed", ConfigurationChanged)
+LEARNER_CHANGED = _kind("learner_changed", LearnerChanged)
+CLUSTER_FORCED = _kind("cluster_forced", ClusterForced)
+CLIENT_REQUEST = _kind("client_request", ClientRequest)
+CLIENT_REPLY = _kind("client_reply", ClientReply)
+CLIENT_TIMED_OUT = _kind("client_timed_out", ClientTimedOut)
+CLIENT_GAVE_UP = _kind("client_gave_up", ClientGaveUp)
+CRASHED = _kind("crashed", Crashed)
+RESTARTED = _kind("restarted", NoData)
+DISK_COPIED = _kind("disk_copied", Disk)
+DISK_RESTORED = _kind("disk_restored", Disk)
+PAUSED = _kind("paused", Paused)
+RESUMED = _kind("resumed", Paused)
+CLOCK_CHANGED = _kind("clock_changed", ClockChanged)
+NODE_ADDED = _kind("node_added", NoData)
+LINK_CHANGED = _kind("link_changed", LinkChanged)
+OPTION_CHANGED = _kind("option_changed", OptionChanged)
+CHECKED = _kind("checked", Verdict)
+INVARIANT_VIOLATED = _kind("invariant_violated", Verdict)
