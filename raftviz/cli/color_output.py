@@ -20,7 +20,7 @@ from raftviz.cli.plain_output import (
 )
 from raftviz.cli.side_by_side import ProtocolRun, protocol_name, runs_by_protocol
 from raftviz.drawing import text_art
-from raftviz.drawing.letters import WIDTH as DRAWING
+from raftviz.drawing.terminal import WIDTH as DRAWING
 from raftviz.engine.changes import View
 from raftviz.lessons import Ask, Prediction, Run, StepResult
 from raftviz.protocols.description import Description

@@ -10,8 +10,8 @@ text_art(simulation.view())  # a Drawing: lines of text spans, each with a color
 from __future__ import annotations
 
 from raftviz.drawing.card import Frame, card
-from raftviz.drawing.letters import Drawing, InkedText, text_art
 from raftviz.drawing.picture import svg
+from raftviz.drawing.terminal import Drawing, InkedText, text_art
 
 # Backward-compatible aliases.
 Piece = InkedText

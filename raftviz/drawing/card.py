@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from html import escape
 from typing import Any
 
-from raftviz.drawing.facts import (
+from raftviz.drawing.scene import (
     DrawnMessage,
     Point,
     color_name,

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from html import escape
 from typing import Any
 
-from raftviz.drawing.facts import (
+from raftviz.drawing.scene import (
     COLORS,
     DrawnMessage,
     Point,

@@ -13,7 +13,7 @@ from rich.console import Console
 from raftviz import Simulation, lessons
 from raftviz.cli import color_output, main
 from raftviz.drawing import svg, text_art
-from raftviz.drawing.letters import HEIGHT, WIDTH
+from raftviz.drawing.terminal import HEIGHT, WIDTH
 
 SVG = "{http://www.w3.org/2000/svg}"
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from raftviz.drawing import Frame, card
-from raftviz.drawing.facts import is_cut, node_status, pairs
+from raftviz.drawing.scene import is_cut, node_status, pairs
 from raftviz.engine.changes import View, copy_view, put
 from raftviz.errors import format_user_value
 from raftviz.lessons import Run

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from raftviz.drawing import Frame, card
-from raftviz.drawing.facts import in_flight_messages, label, short_entry
+from raftviz.drawing.scene import in_flight_messages, label, short_entry
 from raftviz.lessons import Lesson, Run, template
 from raftviz.lessons.translations import translate_run
 from raftviz.protocols.description import Description

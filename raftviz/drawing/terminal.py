@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from raftviz.drawing.facts import (
+from raftviz.drawing.scene import (
     SYMBOLS,
     color_name,
     in_flight_messages,
