@@ -160,12 +160,12 @@
 /**
  * A language-independent narration parameter: a string, a number, a list of names, groups of names, or a nested
  * sentence.
- * @typedef {string|number|Array<string|number|Array<string|number>>|{say: Say}} Told
+ * @typedef {string|number|Array<string|number|Array<string|number>>|{say: Say}} SayParam
  */
 
 /**
  * @typedef {[key: string, params: Record<string, any>]} Say A narration key and its parameters, whose values are of
- *   type `Told`.
+ *   type `SayParam`.
  */
 
 /**
@@ -224,15 +224,16 @@
  * @property {boolean} lesson Whether the branch is a lesson's run, which never changes.
  * @property {number|null} [forked] The virtual time of the fork, µs.
  * @property {Say|null} [did] The narration of the first command after the fork.
- * @property {Done[]} [log] The commands on this branch since the fork, up to `last`.
+ * @property {CommandLogItem[]} [log] The commands on this branch since the fork, up to `last`.
  */
 
 /**
- * @typedef {{command?: Record<string, any>, run_to?: number, stop?: number}} Done A command log item: a command, or an
+ * @typedef {{command?: Record<string, any>, run_to?: number, stop?: number}} CommandLogItem A command log item: a
+ *   command, or an
  *   advance of time to `run_to` (µs) that ended at event `stop` if it was interrupted.
  */
 
-/** @typedef {{at: number, done: Done[]}} LogPart A branch's command log from the 0-based index `at` on. */
+/** @typedef {{at: number, done: CommandLogItem[]}} LogPart A branch's command log from the 0-based index `at` on. */
 
 /**
  * @typedef {{on: boolean, rate: number, reached?: number, why?: string, say?: Say}} Playing The server's playback
@@ -250,10 +251,10 @@
  *   kind?: string,
  *   facts?: Record<string, any>,
  *   said?: Record<string, string>,
- * }} Said
+ * }} ErrorInfo
  */
 
-/** @typedef {Said & {code: string}} WireError */
+/** @typedef {ErrorInfo & {code: string}} WireError */
 
 /**
  * The response to `open` and `resync`.
@@ -264,8 +265,8 @@
  * @property {'presenter'|'viewer'} role
  * @property {boolean} [helper] Whether this page is a co-presenter invited by the teacher.
  * @property {string} [self] The id by which the server identifies this page to other clients.
- * @property {import('./store/classroom.js').Told} [class]
- * @property {import('./store/classroom.js').Place|null} [place]
+ * @property {import('./store/classroom.js').ClassState} [class]
+ * @property {import('./store/classroom.js').TeacherPosition|null} [place]
  * @property {Session} session
  * @property {Branch[]} branches
  * @property {string} branch The active branch.
@@ -324,7 +325,7 @@
  * @typedef {{p: number, seq: number, role: Role, term: number, crashed: boolean}} RoleSpan
  */
 
-/** @typedef {{p0: number, p1: number}} Stretch A window of presentation time, µs. */
+/** @typedef {{p0: number, p1: number}} TimeWindow A window of presentation time, µs. */
 
 /**
  * @typedef {(
@@ -380,7 +381,7 @@
 /** A command's specification, from /api/commands.json. @typedef {Record<string, any>} CommandSpec */
 
 /**
- * @typedef {object} Along A run that receives the same commands as the displayed run.
+ * @typedef {object} ParallelRun A run that receives the same commands as the displayed run.
  * @property {boolean} goesOn Whether that run has pending events.
  * @property {(model: Model) => Model} at Returns that run's model at the corresponding moment.
  */
@@ -455,12 +456,13 @@
  *   "protocol:" and a name.
  * @property {((model: Model) => Model)|null} beside Maps this run's model to the other run's while the panels show the
  *   other run; otherwise null.
- * @property {Along|null} along The run under another protocol or rule set, while it is compared with this one.
+ * @property {ParallelRun|null} along The run under another protocol or rule set, while it is compared with this one.
  * @property {Record<string, number>} answers The index of the chosen answer, by step index.
  * @property {'light'|'dark'} theme
- * @property {Stretch} stretch The time window of the space-time diagram and the scrub bar. It keeps its identity while
+ * @property {TimeWindow} stretch The time window of the space-time diagram and the scrub bar. It keeps its identity
+ *   while
  *   unchanged.
- * @property {Stretch} whole The time window of the whole branch, with some headroom if it is growing.
+ * @property {TimeWindow} whole The time window of the whole branch, with some headroom if it is growing.
  * @property {boolean} partial Whether the branch extends beyond the visible window, so that an overview is needed.
  * @property {readonly Moment[]} moments The kinds of moments that "next moment" jumps to.
  * @property {import('./store/classroom.js').Classroom} classroom
@@ -497,7 +499,7 @@
  *   | {type: 'seekSeq', seq: number}
  *   | {type: 'zoom', factor: number, p?: number}
  *   | {type: 'pan', share: number}
- *   | {type: 'stretch', stretch: Stretch}
+ *   | {type: 'stretch', stretch: TimeWindow}
  *   | {type: 'point', message: number|null}
  *   | {type: 'moment', direction: 1|-1}
  *   | {type: 'moments', moments: Moment[]}

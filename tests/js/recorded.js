@@ -32,7 +32,7 @@ export function journalOf(answer) {
  * @param {number} seq
  * @returns {any}
  */
-export function stateByHand(events, seq) {
+export function replayNaively(events, seq) {
   /** @type {any} */
   const state = { time: 0, seq: 0, options: {}, nodes: {}, messages: {}, links: {}, clients: {} };
   for (const event of events) {
@@ -59,7 +59,7 @@ export function stateByHand(events, seq) {
  * @param {number} seed
  * @returns {(below: number) => number} A function that returns an integer from 0 to `below` - 1.
  */
-export function numbers(seed) {
+export function seededRandom(seed) {
   let state = seed;
   return (below) => {
     state = (state + 0x6d2b79f5) | 0;

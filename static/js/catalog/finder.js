@@ -4,13 +4,13 @@
  * @module catalog/finder
  */
 
-import { isWord, t } from '../lib/i18n.js';
-import { addressOf, fold, matches, queryIn, suggestionsFor, wordsOf } from './search.js';
+import { hasTranslation, t } from '../lib/i18n.js';
+import { toQueryString, normalizeText, matches, parseQuery, suggestionsFor, wordsOf } from './search.js';
 
 /** @typedef {import('./search.js').Query} Query */
 
 /** The maximum number of spelling suggestions listed for a word. */
-const MOST_SAID = 3;
+const MAX_SUGGESTIONS = 3;
 
 /**
  * @param {HTMLElement[]} cards
@@ -26,17 +26,17 @@ export function createFinder(cards, { form, found, nothing }) {
   );
   const entries = cards.map((card) => ({
     card,
-    text: fold(card.dataset.search ?? ''),
+    text: normalizeText(card.dataset.search ?? ''),
     level: card.dataset.level ?? '',
   }));
   const chapters = [...document.querySelectorAll('.chapter')].map((each) => /** @type {HTMLElement} */ (each));
   const levels = choices.map(({ value }) => value).filter(Boolean);
 
   /** @returns {Query} */
-  const wish = () => ({ q: field.value, level: choices.find(({ checked }) => checked)?.value ?? '' });
+  const currentQuery = () => ({ q: field.value, level: choices.find(({ checked }) => checked)?.value ?? '' });
 
   /** @param {Query} wanted */
-  function put({ q, level }) {
+  function setQuery({ q, level }) {
     field.value = q;
     for (const each of choices) each.checked = each.value === level;
     show();
@@ -46,75 +46,75 @@ export function createFinder(cards, { form, found, nothing }) {
    * Suggests corrections for a misspelled word; null until the spelling module has loaded.
    * @type {((typed: string) => string[])|null}
    */
-  let near = null;
-  let asked = false;
+  let suggest = null;
+  let spellingRequested = false;
 
-  function fetchNear() {
-    if (asked) return;
-    asked = true;
+  function loadSpelling() {
+    if (spellingRequested) return;
+    spellingRequested = true;
     Promise.all([import('./spelling.js'), import('minisearch')])
       .then(([{ createSpelling }, { default: MiniSearch }]) => {
-        near = createSpelling(
+        suggest = createSpelling(
           MiniSearch,
           entries.map(({ text }) => text),
         );
         show();
       })
-      .catch(() => (asked = false)); // Exact search still works without the spelling module.
+      .catch(() => (spellingRequested = false)); // Exact search still works without the spelling module.
   }
 
   function show() {
-    const wanted = wish();
-    if (wordsOf(wanted.q).length > 0) fetchNear();
-    const meant = near ? suggestionsFor(entries, wanted, near) : {};
+    const query = currentQuery();
+    if (wordsOf(query.q).length > 0) loadSpelling();
+    const suggestions = suggest ? suggestionsFor(entries, query, suggest) : {};
     let count = 0;
     for (const entry of entries) {
-      const fit = matches(entry, wanted, meant);
-      entry.card.hidden = !fit;
-      if (fit) count += 1;
+      const isMatch = matches(entry, query, suggestions);
+      entry.card.hidden = !isMatch;
+      if (isMatch) count += 1;
     }
     for (const chapter of chapters) {
       chapter.hidden = chapter.querySelector('.card:not([hidden])') === null;
       const link = document.querySelector(`[data-chapter="${chapter.id.replace('chapter-', '')}"]`);
       link?.toggleAttribute('hidden', chapter.hidden);
     }
-    const filtered = wanted.q.trim() !== '' || wanted.level !== '';
+    const filtered = query.q.trim() !== '' || query.level !== '';
     found.textContent = filtered ? t('catalogue.found', { count, all: cards.length }) : t('catalogue.count', { count });
-    for (const [typed, like] of Object.entries(meant)) {
-      found.append(' ', t('catalogue.meant', { typed, like: like.slice(0, MOST_SAID).join(', ') }));
+    for (const [typed, like] of Object.entries(suggestions)) {
+      found.append(' ', t('catalogue.meant', { typed, like: like.slice(0, MAX_SUGGESTIONS).join(', ') }));
     }
     nothing.hidden = count > 0;
     const why = nothing.querySelector('#nothing-why');
-    const name = `level.${wanted.level}`;
-    const level = isWord(name) ? t(name) : '';
-    const q = wanted.q.trim();
+    const name = `level.${query.level}`;
+    const level = hasTranslation(name) ? t(name) : '';
+    const q = query.q.trim();
     if (why) why.textContent = level ? t('catalogue.none.level', { q, level }) : t('catalogue.none.words', { q });
   }
 
-  function keep() {
+  function updateSearch() {
     show();
-    const search = addressOf(wish(), location.search);
+    const search = toQueryString(currentQuery(), location.search);
     history.replaceState(history.state, '', `${location.pathname}${search}${location.hash}`);
     for (const link of document.querySelectorAll('.languages a')) {
       const to = new URL(link.getAttribute('href') ?? '/', location.href);
-      link.setAttribute('href', `${to.pathname}${addressOf(wish(), to.search)}`);
+      link.setAttribute('href', `${to.pathname}${toQueryString(currentQuery(), to.search)}`);
     }
   }
 
-  form.addEventListener('input', keep);
+  form.addEventListener('input', updateSearch);
   form.addEventListener('submit', (event) => {
     event.preventDefault();
-    keep();
+    updateSearch();
   });
   field.addEventListener('keydown', (event) => {
     if (event.key !== 'Escape') return;
     if (field.value === '') field.blur();
     field.value = '';
-    keep();
+    updateSearch();
   });
   nothing.querySelector('#show-all')?.addEventListener('click', () => {
-    put({ q: '', level: '' });
-    keep();
+    setQuery({ q: '', level: '' });
+    updateSearch();
     field.focus();
   });
   document.addEventListener('keydown', (event) => {
@@ -127,6 +127,6 @@ export function createFinder(cards, { form, found, nothing }) {
     field.focus();
     field.select();
   });
-  addEventListener('popstate', () => put(queryIn(location.search, levels)));
-  put(queryIn(location.search, levels));
+  addEventListener('popstate', () => setQuery(parseQuery(location.search, levels)));
+  setQuery(parseQuery(location.search, levels));
 }

@@ -16,7 +16,7 @@ import { seenSteps } from '../lib/lesson_progress.js';
  */
 
 /**
- * @typedef {object} Standing
+ * @typedef {object} ProgressSummary
  * @property {'new'|'begun'|'done'} state
  * @property {number} step The 1-based step at which to resume.
  * @property {number} seen The number of steps viewed.
@@ -28,9 +28,9 @@ import { seenSteps } from '../lib/lesson_progress.js';
 /**
  * @param {Progress|undefined} progress
  * @param {number} steps The lesson's current number of steps, which may have changed since the last visit.
- * @returns {Standing} A summary of the progress. A lesson counts as new if only its first step was viewed.
+ * @returns {ProgressSummary} A summary of the progress. A lesson counts as new if only its first step was viewed.
  */
-export function progressIn(progress, steps) {
+export function summarizeProgress(progress, steps) {
   if (!progress) return { state: 'new', step: 1, seen: 0, share: 0, right: 0, asked: 0 };
   const { right, asked, done } = progress;
   const furthest = Math.min(Math.max(1, Math.round(progress.step)), steps);
@@ -50,22 +50,22 @@ export function progressIn(progress, steps) {
  *   that, the first unfinished successor of the last completed lesson, or else the first unfinished lesson. Null if all
  *   lessons are complete.
  */
-export function recommended(path, all) {
-  /** @param {(state: Standing) => boolean} like */
-  const latest = (like) =>
+export function recommendLesson(path, all) {
+  /** @param {(state: ProgressSummary) => boolean} predicate */
+  const latest = (predicate) =>
     path
-      .filter(({ id, steps }) => Object.hasOwn(all, id) && like(progressIn(all[id], steps)))
+      .filter(({ id, steps }) => Object.hasOwn(all, id) && predicate(summarizeProgress(all[id], steps)))
       .reduce(
         (/** @type {ListedLesson|null} */ best, each) => (best && all[best.id].at >= all[each.id].at ? best : each),
         null,
       );
 
   const begun = latest(({ state }) => state === 'begun');
-  if (begun) return { id: begun.id, step: progressIn(all[begun.id], begun.steps).step, first: false };
-  const open = path.filter(({ id, steps }) => progressIn(all[id], steps).state !== 'done');
-  if (open.length === 0) return null;
+  if (begun) return { id: begun.id, step: summarizeProgress(all[begun.id], begun.steps).step, first: false };
+  const unfinished = path.filter(({ id, steps }) => summarizeProgress(all[id], steps).state !== 'done');
+  if (unfinished.length === 0) return null;
   const done = latest(({ state }) => state === 'done');
-  const after = open.find(({ id }) => done?.next.includes(id)) ?? open[0];
+  const after = unfinished.find(({ id }) => done?.next.includes(id)) ?? unfinished[0];
   return { id: after.id, step: 1, first: done === null };
 }
 
@@ -75,7 +75,7 @@ export function recommended(path, all) {
  * @returns {{done: number, begun: number}} The number of completed lessons and of lessons in progress.
  */
 export function countDone(path, all) {
-  const states = path.map(({ id, steps }) => progressIn(all[id], steps).state);
+  const states = path.map(({ id, steps }) => summarizeProgress(all[id], steps).state);
   return {
     done: states.filter((each) => each === 'done').length,
     begun: states.filter((each) => each === 'begun').length,

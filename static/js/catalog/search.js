@@ -16,7 +16,7 @@
  * @param {string} text
  * @returns {string} The text normalized for search: lowercase, without accents or full-width forms.
  */
-export function fold(text) {
+export function normalizeText(text) {
   return text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 }
 
@@ -25,19 +25,19 @@ export function fold(text) {
  * @returns {string[]} The normalized words of the text.
  */
 export function wordsOf(typed) {
-  return fold(typed).split(/\s+/).filter(Boolean);
+  return normalizeText(typed).split(/\s+/).filter(Boolean);
 }
 
 /**
  * @param {Entry} entry A lesson whose text is already normalized.
  * @param {Query} wish
- * @param {Suggestion} [meant] Spelling suggestions for words that no lesson contains.
+ * @param {Suggestion} [suggestions] Spelling suggestions for words that no lesson contains.
  * @returns {boolean} Whether the lesson contains every search word and has the requested level.
  */
-export function matches(entry, { q, level }, meant = {}) {
+export function matches(entry, { q, level }, suggestions = {}) {
   return (
     (level === '' || entry.level === level) &&
-    wordsOf(q).every((word) => (meant[word] ?? [word]).some((each) => entry.text.includes(each)))
+    wordsOf(q).every((word) => (suggestions[word] ?? [word]).some((each) => entry.text.includes(each)))
   );
 }
 
@@ -46,12 +46,14 @@ export function matches(entry, { q, level }, meant = {}) {
 /**
  * @param {Entry[]} entries
  * @param {Query} wish
- * @param {(typed: string) => string[]} near
+ * @param {(typed: string) => string[]} suggest
  * @returns {Suggestion} Spelling suggestions for each search word that no lesson contains.
  */
-export function suggestionsFor(entries, { q }, near) {
-  const strange = wordsOf(q).filter((word) => !entries.some(({ text }) => text.includes(word)));
-  return Object.fromEntries(strange.map((word) => [word, near(word)]).filter(([, like]) => like.length > 0));
+export function suggestionsFor(entries, { q }, suggest) {
+  const unknownWords = wordsOf(q).filter((word) => !entries.some(({ text }) => text.includes(word)));
+  return Object.fromEntries(
+    unknownWords.map((word) => [word, suggest(word)]).filter(([, similar]) => similar.length > 0),
+  );
 }
 
 /**
@@ -59,22 +61,22 @@ export function suggestionsFor(entries, { q }, near) {
  * @param {string[]} levels The valid level names.
  * @returns {Query} The search in the query string. An unknown level is ignored.
  */
-export function queryIn(search, levels) {
+export function parseQuery(search, levels) {
   const params = new URLSearchParams(search);
   const level = params.get('level') ?? '';
   return { q: (params.get('q') ?? '').slice(0, 80), level: levels.includes(level) ? level : '' };
 }
 
 /**
- * @param {Query} wish
+ * @param {Query} query
  * @param {string} search The current query string, including the `?`.
  * @returns {string} The query string updated with the search; empty if no parameters remain.
  */
-export function addressOf(wish, search) {
+export function toQueryString(query, search) {
   const params = new URLSearchParams(search);
   for (const [name, value] of [
-    ['q', wish.q.trim()],
-    ['level', wish.level],
+    ['q', query.q.trim()],
+    ['level', query.level],
   ]) {
     if (value) params.set(name, value);
     else params.delete(name);

@@ -4,11 +4,11 @@
  * @module catalog/spelling
  */
 
-import { fold } from './search.js';
+import { normalizeText } from './search.js';
 
 /** Word length thresholds. Words below the first resemble too many others; from the second, two typos are allowed. */
-const LEAST = 4;
-const LONG = 6;
+const MIN_WORD_LENGTH = 4;
+const TWO_TYPO_LENGTH = 6;
 
 /**
  * @param {typeof import('minisearch').default} MiniSearch
@@ -20,15 +20,15 @@ export function createSpelling(MiniSearch, texts) {
   const index = new MiniSearch({
     fields: ['text'],
     tokenize: (text) =>
-      fold(text)
+      normalizeText(text)
         .split(/[^\p{L}\p{N}]+/u)
         .filter(Boolean),
   });
   index.addAll(texts.map((text, id) => ({ id, text })));
   return (typed) => {
-    const word = fold(typed);
-    if (word.length < LEAST || /\p{Script=Han}/u.test(word)) return [];
-    for (const errors of word.length < LONG ? [1] : [1, 2]) {
+    const word = normalizeText(typed);
+    if (word.length < MIN_WORD_LENGTH || /\p{Script=Han}/u.test(word)) return [];
+    for (const errors of word.length < TWO_TYPO_LENGTH ? [1] : [1, 2]) {
       const found = new Set(index.search(word, { fuzzy: errors }).flatMap(({ terms }) => terms));
       if (found.size > 0) return [...found];
     }

@@ -10,16 +10,16 @@ import { createFrameLoop } from '../lib/frame_loop.js';
 import { t } from '../lib/i18n.js';
 
 /** The duration of each frame, ms. */
-const PACE = 1300;
+const FRAME_DURATION = 1300;
 
 /** The margin around the viewport within which thumbnails are prefetched. */
-const NEAR = '300px 0px';
+const PREFETCH_MARGIN = '300px 0px';
 
 /** The middle band of the viewport. On devices without hover, thumbnails in this band play. */
-const MIDDLE = '-38% 0px -38% 0px';
+const AUTOPLAY_MARGIN = '-38% 0px -38% 0px';
 
 /**
- * @typedef {object} Held
+ * @typedef {object} Thumbnail
  * @property {Element} holder
  * @property {Element|null} svg
  * @property {Element[]} frames The frames, in chronological order.
@@ -31,59 +31,60 @@ const MIDDLE = '-38% 0px -38% 0px';
 /**
  * @param {Element[]} cards
  */
-export function createPictures(cards) {
-  const calm = matchMedia('(prefers-reduced-motion: reduce)');
-  /** @type {Map<Element, Held>} */
-  const held = new Map();
-  /** @type {Set<Held>} */
+export function createThumbnails(cards) {
+  const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+  /** @type {Map<Element, Thumbnail>} */
+  const thumbnails = new Map();
+  /** @type {Set<Thumbnail>} */
   const playing = new Set();
 
   const loop = createFrameLoop((time) => {
     for (const each of playing) {
       each.since ??= time;
-      show(each, each.frames[Math.floor((time - each.since) / PACE) % each.frames.length], true);
+      show(each, each.frames[Math.floor((time - each.since) / FRAME_DURATION) % each.frames.length], true);
     }
     return playing.size > 0;
   });
 
   /**
-   * @param {Held} one
+   * @param {Thumbnail} thumbnail
    * @param {Element|null} frame
-   * @param {boolean} named Whether to show the caption with the frame's step.
+   * @param {boolean} showCaption Whether to show the caption with the frame's step.
    */
-  function show(one, frame, named) {
-    if (frame?.classList.contains('on') && named !== one.caption.hasAttribute('hidden')) return;
-    for (const each of one.frames) each.classList.toggle('on', each === frame);
-    one.caption.toggleAttribute('hidden', !named);
-    if (frame && named) one.caption.textContent = t('catalogue.frame', { step: frame.getAttribute('data-step') ?? '' });
+  function show(thumbnail, frame, showCaption) {
+    if (frame?.classList.contains('on') && showCaption !== thumbnail.caption.hasAttribute('hidden')) return;
+    for (const each of thumbnail.frames) each.classList.toggle('on', each === frame);
+    thumbnail.caption.toggleAttribute('hidden', !showCaption);
+    if (frame && showCaption)
+      thumbnail.caption.textContent = t('catalogue.frame', { step: frame.getAttribute('data-step') ?? '' });
   }
 
   /** @param {Element} card */
   function play(card) {
-    const one = held.get(card);
-    if (!one?.svg || calm.matches || one.frames.length < 2 || playing.has(one)) return;
-    for (const frame of one.frames) one.svg.append(frame);
-    one.since = null;
-    playing.add(one);
+    const thumbnail = thumbnails.get(card);
+    if (!thumbnail?.svg || reducedMotion.matches || thumbnail.frames.length < 2 || playing.has(thumbnail)) return;
+    for (const frame of thumbnail.frames) thumbnail.svg.append(frame);
+    thumbnail.since = null;
+    playing.add(thumbnail);
     loop.request();
   }
 
   /** @param {Element} card */
   function stop(card) {
-    const one = held.get(card);
-    if (one && playing.delete(one)) show(one, one.still, false);
+    const thumbnail = thumbnails.get(card);
+    if (thumbnail && playing.delete(thumbnail)) show(thumbnail, thumbnail.still, false);
   }
 
   /** @param {Element} card */
-  async function fetchPicture(card) {
+  async function fetchThumbnail(card) {
     const holder = card.querySelector('[data-picture]');
-    const address = holder?.getAttribute('data-picture');
-    if (!holder || !address) return;
-    const picture = await fetch(address)
-      .then((answer) => (answer.ok ? answer.text() : null))
+    const url = holder?.getAttribute('data-picture');
+    if (!holder || !url) return;
+    const markup = await fetch(url)
+      .then((response) => (response.ok ? response.text() : null))
       .catch(() => null);
-    if (picture === null) return; // The card is usable without its thumbnail.
-    const drawn = new DOMParser().parseFromString(picture, 'image/svg+xml').documentElement;
+    if (markup === null) return; // The card is usable without its thumbnail.
+    const drawn = new DOMParser().parseFromString(markup, 'image/svg+xml').documentElement;
     const svg = document.importNode(drawn, true);
     const frames = [...svg.querySelectorAll('.frame')];
     const still = frames.find((each) => !each.hasAttribute('visibility')) ?? null;
@@ -95,40 +96,40 @@ export function createPictures(cards) {
     }
     const caption = html('span', { class: 'card-frame', hidden: true });
     holder.replaceChildren(svg, caption);
-    held.set(card, { holder, svg, frames, still, caption, since: null });
+    thumbnails.set(card, { holder, svg, frames, still, caption, since: null });
     if (card.matches(':hover, :focus-within')) play(card);
   }
 
-  const near = new IntersectionObserver(
+  const prefetchObserver = new IntersectionObserver(
     (entries) => {
       for (const { target, isIntersecting } of entries) {
         if (!isIntersecting) continue;
-        near.unobserve(target);
-        void fetchPicture(target);
+        prefetchObserver.unobserve(target);
+        void fetchThumbnail(target);
       }
     },
-    { rootMargin: NEAR },
+    { rootMargin: PREFETCH_MARGIN },
   );
 
-  const middle = matchMedia('(hover: none)').matches
+  const autoplayObserver = matchMedia('(hover: none)').matches
     ? new IntersectionObserver(
         (entries) => {
           for (const { target, isIntersecting } of entries) (isIntersecting ? play : stop)(target);
         },
-        { rootMargin: MIDDLE },
+        { rootMargin: AUTOPLAY_MARGIN },
       )
     : null;
 
   for (const card of cards) {
-    near.observe(card);
-    middle?.observe(card);
+    prefetchObserver.observe(card);
+    autoplayObserver?.observe(card);
     card.addEventListener('pointerenter', () => play(card));
     card.addEventListener('pointerleave', () => card.matches(':focus-within') || stop(card));
     card.addEventListener('focusin', () => play(card));
     card.addEventListener('focusout', () => card.matches(':hover') || stop(card));
   }
-  calm.addEventListener('change', () => {
-    for (const card of calm.matches ? cards : []) stop(card);
+  reducedMotion.addEventListener('change', () => {
+    for (const card of reducedMotion.matches ? cards : []) stop(card);
   });
-  document.addEventListener('visibilitychange', () => (document.hidden ? loop.hold() : loop.goOn()));
+  document.addEventListener('visibilitychange', () => (document.hidden ? loop.suspend() : loop.resume()));
 }

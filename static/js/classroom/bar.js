@@ -12,13 +12,13 @@ import { t } from '../lib/i18n.js';
 /** @typedef {import('../types.js').Model} Model */
 
 /** @param {string} code @returns {string} The join code split into two groups, for reading aloud. */
-export const spoken = (code) => `${code.slice(0, 3)} ${code.slice(3)}`;
+export const formatJoinCode = (code) => `${code.slice(0, 3)} ${code.slice(3)}`;
 
 /**
  * @param {Pick<Model, 'classroom'|'role'|'connection'>} model
  * @returns {'teacher'|'own'|'ended'|'gone'|'away'|'alone'|'acts'|'with'} The status that the class bar displays.
  */
-export function standing({ classroom, role, connection }) {
+export function classStatus({ classroom, role, connection }) {
   if (classroom.from !== null && role === 'presenter' && !classroom.taught) return 'own';
   if (connection === 'gone') return classroom.over ? 'ended' : 'gone';
   if (role === 'presenter') return 'teacher';
@@ -33,7 +33,7 @@ export function standing({ classroom, role, connection }) {
  * @returns {import('../types.js').ViewPart}
  */
 export function createClassBar(root, dispatch) {
-  const words = html('p', { class: 'class-words', role: 'status' });
+  const statusText = html('p', { class: 'class-words', role: 'status' });
   const code = html('button', {
     class: 'class-code',
     type: 'button',
@@ -63,25 +63,25 @@ export function createClassBar(root, dispatch) {
     onclick: () => dispatch({ type: 'tryHere' }),
   });
   const home = html('a', { class: 'button primary', text: t('class.return') });
-  root.append(words, code, people, html('span', { class: 'header-space' }), ask, own, home, back);
+  root.append(statusText, code, people, html('span', { class: 'header-space' }), ask, own, home, back);
 
   return {
     update(model) {
       const { classroom } = model;
-      const now = standing(model);
-      attr(root, 'data-standing', now);
+      const status = classStatus(model);
+      attr(root, 'data-standing', status);
       const acts = classroom.acts.map((each) => t(/** @type {any} */ (`class.act.${each}`))).join(t('comma.list'));
-      const closed = now === 'ended' || now === 'gone';
-      text(words, closed ? t(`veil.${now}`) : t(`class.${now}`, { acts }));
-      text(code, classroom.code ? spoken(classroom.code) : '');
+      const closed = status === 'ended' || status === 'gone';
+      text(statusText, closed ? t(`veil.${status}`) : t(`class.${status}`, { acts }));
+      text(code, classroom.code ? formatJoinCode(classroom.code) : '');
       text(people, t('class.people', { count: classroom.people ?? 0 }));
-      const teaches = now === 'teacher';
-      hide(code, !teaches || !classroom.code);
-      hide(people, !teaches);
-      hide(ask, !teaches);
-      hide(back, now !== 'alone');
+      const isTeacher = status === 'teacher';
+      hide(code, !isTeacher || !classroom.code);
+      hide(people, !isTeacher);
+      hide(ask, !isTeacher);
+      hide(back, status !== 'alone');
       hide(own, closed || model.role === 'presenter' || model.last === 0);
-      hide(home, now !== 'own');
+      hide(home, status !== 'own');
       if (classroom.from) attr(home, 'href', urlOf(`/room/${encodeURIComponent(classroom.from)}`));
     },
   };

@@ -6,18 +6,27 @@
  */
 
 import { html, text } from '../lib/dom.js';
-import { isOnlyHere, sharedHome, urlOf } from '../lib/urls.js';
+import { isLocalOnly, sharedBaseUrl, urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { copy } from '../ui/clipboard.js';
-import { spoken } from './bar.js';
+import { formatJoinCode } from './bar.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
 /** The commands that a teacher can allow students to send. */
-export const ACTS = /** @type {const} */ (['cut', 'heal', 'isolate', 'crash', 'restart', 'write', 'timeout', 'drop']);
+export const STUDENT_COMMANDS = /** @type {const} */ ([
+  'cut',
+  'heal',
+  'isolate',
+  'crash',
+  'restart',
+  'write',
+  'timeout',
+  'drop',
+]);
 
 /** The maximum number of choices in a question. */
-const CHOICES = 6;
+const MAX_CHOICES = 6;
 
 /**
  * @param {{
@@ -30,19 +39,19 @@ const CHOICES = 6;
 export function createTeachPanel({ model, dispatch, ask }) {
   const code = html('p', { class: 'teach-code' });
   const where = html('p', { class: 'teach-where' });
-  const picture = html('img', { class: 'teach-qr', alt: t('teach.qr') });
+  const qrImage = html('img', { class: 'teach-qr', alt: t('teach.qr') });
   const people = html('p', { class: 'teach-people', role: 'status' });
   const copied = html('span', { role: 'status' });
-  const boxes = ACTS.map((act) => {
+  const boxes = STUDENT_COMMANDS.map((act) => {
     const box = html('input', { type: 'checkbox', value: act, onchange: allow });
     return html('label', {}, [box, t(`class.act.${act}`)]);
   });
   const helper = html('input', { type: 'text', readonly: true, hidden: true, 'aria-label': t('teach.helper') });
   const helpers = html('p', { class: 'share-hint' });
   const problem = html('p', { class: 'complaint', role: 'alert' });
-  const hands = html('fieldset', { class: 'teach-acts' }, [html('legend', { text: t('teach.acts') }), ...boxes]);
-  const invite = html('button', { type: 'button', text: t('teach.invite'), onclick: () => void handOn() });
-  const dismiss = html('button', { type: 'button', text: t('teach.takeBack'), onclick: () => void takeBack() });
+  const permissions = html('fieldset', { class: 'teach-acts' }, [html('legend', { text: t('teach.acts') }), ...boxes]);
+  const invite = html('button', { type: 'button', text: t('teach.invite'), onclick: () => void invitePresenter() });
+  const dismiss = html('button', { type: 'button', text: t('teach.takeBack'), onclick: () => void revokePresenters() });
   const more = html('section', { class: 'teach-helpers' }, [
     html('h3', { text: t('teach.helper') }),
     helpers,
@@ -56,14 +65,14 @@ export function createTeachPanel({ model, dispatch, ask }) {
       where,
       code,
       people,
-      isOnlyHere() ? html('p', { class: 'complaint', text: t('teach.local') }) : null,
+      isLocalOnly() ? html('p', { class: 'complaint', text: t('teach.local') }) : null,
       html('div', { class: 'teach-buttons' }, [
         html('button', { type: 'button', text: t('teach.copy'), onclick: () => void copyLink() }),
         copied,
       ]),
     ]),
-    picture,
-    html('div', { class: 'teach-more' }, [hands, more, problem]),
+    qrImage,
+    html('div', { class: 'teach-more' }, [permissions, more, problem]),
     html('div', { class: 'teach-ends' }, [
       end,
       html('span', { class: 'header-space' }),
@@ -72,7 +81,7 @@ export function createTeachPanel({ model, dispatch, ask }) {
   ]);
   document.body.append(root);
 
-  const link = () => `${sharedHome()}/room/${encodeURIComponent(String(model().room))}`;
+  const link = () => `${sharedBaseUrl()}/room/${encodeURIComponent(String(model().room))}`;
 
   async function copyLink() {
     text(copied, t((await copy(link())) ? 'share.copied' : 'share.by-hand'));
@@ -84,7 +93,7 @@ export function createTeachPanel({ model, dispatch, ask }) {
   }
 
   /** @param {() => Promise<void>} act */
-  async function trying(act) {
+  async function reportErrors(act) {
     try {
       await act();
       text(problem, '');
@@ -93,8 +102,8 @@ export function createTeachPanel({ model, dispatch, ask }) {
     }
   }
 
-  const handOn = () =>
-    trying(async () => {
+  const invitePresenter = () =>
+    reportErrors(async () => {
       const { key } = await ask('invite');
       // The key goes in the fragment to keep it out of server logs and Referer headers.
       helper.value = `${link()}#steer=${key}`;
@@ -103,8 +112,8 @@ export function createTeachPanel({ model, dispatch, ask }) {
       text(helpers, t((await copy(helper.value)) ? 'teach.handed' : 'teach.handed.by-hand'));
     });
 
-  const takeBack = () =>
-    trying(async () => {
+  const revokePresenters = () =>
+    reportErrors(async () => {
       await ask('dismiss');
       helper.hidden = true;
       helper.value = '';
@@ -122,12 +131,12 @@ export function createTeachPanel({ model, dispatch, ask }) {
   /** @param {Model} now */
   function draw(now) {
     const { classroom, room } = now;
-    text(code, classroom.code ? spoken(classroom.code) : '');
-    text(where, t('teach.where', { address: sharedHome().replace(/^https?:\/\//, '') }));
+    text(code, classroom.code ? formatJoinCode(classroom.code) : '');
+    text(where, t('teach.where', { address: sharedBaseUrl().replace(/^https?:\/\//, '') }));
     text(people, t('class.people', { count: classroom.people ?? 0 }));
     const secure = location.protocol === 'https:' ? '?https=1' : '';
-    const address = urlOf(`/room/${encodeURIComponent(String(room))}/qr.svg${secure}`);
-    if (picture.getAttribute('src') !== address) picture.setAttribute('src', address);
+    const qrUrl = urlOf(`/room/${encodeURIComponent(String(room))}/qr.svg${secure}`);
+    if (qrImage.getAttribute('src') !== qrUrl) qrImage.setAttribute('src', qrUrl);
     for (const each of acts === classroom.acts.join() ? [] : boxes) {
       const box = /** @type {HTMLInputElement} */ (each.firstElementChild);
       box.checked = classroom.acts.includes(box.value);
@@ -156,13 +165,13 @@ export function createTeachPanel({ model, dispatch, ask }) {
  */
 export function createQuestionForm({ model, dispatch }) {
   const question = html('input', { type: 'text', maxlength: 300, required: true, autocomplete: 'off' });
-  const nodes = html('input', { type: 'checkbox', onchange: () => offer() });
-  const choices = Array.from({ length: CHOICES }, (_, place) =>
+  const nodes = html('input', { type: 'checkbox', onchange: () => updateChoiceFields() });
+  const choices = Array.from({ length: MAX_CHOICES }, (_, index) =>
     html('input', {
       type: 'text',
       maxlength: 120,
       autocomplete: 'off',
-      'aria-label': t('compose.choice', { place: place + 1 }),
+      'aria-label': t('compose.choice', { place: index + 1 }),
     }),
   );
   const typed = html('fieldset', { class: 'compose-choices' }, [
@@ -184,21 +193,24 @@ export function createQuestionForm({ model, dispatch }) {
   const root = html('dialog', { class: 'compose', 'aria-labelledby': 'compose-title' }, [form]);
   document.body.append(root);
 
-  function offer() {
+  function updateChoiceFields() {
     typed.hidden = nodes.checked;
   }
 
   form.addEventListener('submit', (event) => {
     event.preventDefault();
-    const words = question.value.trim();
+    const questionText = question.value.trim();
     const chosen = nodes.checked ? model().nodes : choices.map(({ value }) => value.trim()).filter(Boolean);
-    const wrong = !words ? 'compose.question.needed' : chosen.length < 2 ? 'compose.choices.needed' : null;
-    text(problem, wrong ? t(wrong) : '');
-    if (wrong) {
-      (words ? choices.find(({ value }) => !value.trim()) : question)?.focus();
+    const errorKey = !questionText ? 'compose.question.needed' : chosen.length < 2 ? 'compose.choices.needed' : null;
+    text(problem, errorKey ? t(errorKey) : '');
+    if (errorKey) {
+      (questionText ? choices.find(({ value }) => !value.trim()) : question)?.focus();
       return;
     }
-    dispatch({ type: 'askClass', question: { text: words, choices: chosen, ...(nodes.checked && { kind: 'nodes' }) } });
+    dispatch({
+      type: 'askClass',
+      question: { text: questionText, choices: chosen, ...(nodes.checked && { kind: 'nodes' }) },
+    });
     root.close();
     for (const each of [question, ...choices]) each.value = '';
   });
@@ -206,7 +218,7 @@ export function createQuestionForm({ model, dispatch }) {
   return {
     show() {
       text(problem, '');
-      offer();
+      updateChoiceFields();
       if (!root.open) root.showModal();
       question.focus();
     },

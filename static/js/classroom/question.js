@@ -7,7 +7,7 @@
 
 import { choiceOrder } from '../lib/choice_order.js';
 import { attr, hide, html, keyed, style, text } from '../lib/dom.js';
-import { judged } from '../lib/choice_verdict.js';
+import { gradeChoice } from '../lib/choice_verdict.js';
 import { nextButton } from '../lib/next_button.js';
 import { t } from '../lib/i18n.js';
 
@@ -20,7 +20,7 @@ import { t } from '../lib/i18n.js';
  * @returns {import('../types.js').Ask|import('../types.js').Predict|null} The lesson's version of the question, in the
  *   page's language; null if the lesson has no matching question.
  */
-function inLesson({ session }, { kind, step, choices }) {
+function lessonQuestion({ session }, { kind, step, choices }) {
   const found =
     step !== undefined && (kind === 'ask' || kind === 'predict') ? session.lesson?.steps[step]?.[kind] : null;
   return found && found.choices.length === choices.length ? found : null;
@@ -29,15 +29,15 @@ function inLesson({ session }, { kind, step, choices }) {
 /**
  * @param {Pick<Model, 'session'|'classroom'>} model
  * @param {ClassQuestion} question
- * @param {number} place The index of a choice.
+ * @param {number} index The index of a choice.
  * @returns {{mark: 'right'|'wrong'|null, said: string}} The mark and explanation of the choice. Once the answer is
  *   revealed, every choice shows its explanation, and the correct choice and the student's own are marked.
  */
-export function shownOf(model, question, place) {
+export function choiceFeedback(model, question, index) {
   const { id, open, right, choices } = question;
   if (open || right === undefined) return { mark: null, said: '' };
-  const source = inLesson(model, question) ?? { choices, answer: choices[right] };
-  const { mark, said } = judged(source, place, model.classroom.votes[id] ?? -1);
+  const source = lessonQuestion(model, question) ?? { choices, answer: choices[right] };
+  const { mark, said } = gradeChoice(source, index, model.classroom.votes[id] ?? -1);
   return { mark: mark === 'other' ? null : mark, said };
 }
 
@@ -47,13 +47,13 @@ export function shownOf(model, question, place) {
  * @returns {number[]} The indexes of the choices in display order. Once the answer is revealed, the student's choice
  *   comes first and the correct one second, so that both are visible on a phone.
  */
-export function placesOf(model, question) {
-  const { choices } = inLesson(model, question) ?? question;
-  const asked =
-    question.step === undefined ? choices.map((_, place) => place) : choiceOrder(choices, model.room, question.step);
+export function displayOrder(model, question) {
+  const { choices } = lessonQuestion(model, question) ?? question;
+  const order =
+    question.step === undefined ? choices.map((_, index) => index) : choiceOrder(choices, model.room, question.step);
   const own = model.classroom.votes[question.id];
-  if (question.open || question.right === undefined || own === undefined) return asked;
-  return [...new Set([own, question.right, ...asked])];
+  if (question.open || question.right === undefined || own === undefined) return order;
+  return [...new Set([own, question.right, ...order])];
 }
 
 /**
@@ -63,11 +63,11 @@ export function placesOf(model, question) {
  *   include Back and Next, because the card covers the lesson's own buttons.
  */
 export function buttonsOf({ role, lesson, step }, question) {
-  const teaches = role === 'presenter';
-  const covers = teaches && question.step !== undefined && lesson !== null;
+  const isTeacher = role === 'presenter';
+  const covers = isTeacher && question.step !== undefined && lesson !== null;
   return [
     ...(covers && step > 0 ? [/** @type {const} */ ('back')] : []),
-    ...(teaches ? [question.open ? /** @type {const} */ ('close') : /** @type {const} */ ('table')] : []),
+    ...(isTeacher ? [question.open ? /** @type {const} */ ('close') : /** @type {const} */ ('table')] : []),
     ...(question.open ? [] : [/** @type {const} */ ('away')]),
     ...(covers ? [/** @type {const} */ ('next')] : []),
   ];
@@ -83,7 +83,7 @@ export function createQuestionCard(dispatch, save, richText) {
   const before = html('div', { class: 'class-before' });
   const title = html('h2', { id: 'class-question' });
   const list = html('ul', { class: 'class-choices' });
-  const words = html('p', { class: 'class-answered', role: 'status' });
+  const statusText = html('p', { class: 'class-answered', role: 'status' });
   const close = html('button', {
     class: 'primary',
     type: 'button',
@@ -110,12 +110,12 @@ export function createQuestionCard(dispatch, save, richText) {
     before,
     title,
     list,
-    html('div', { class: 'class-question-ends' }, [words, back, close, table, away, next]),
+    html('div', { class: 'class-question-ends' }, [statusText, back, close, table, away, next]),
   ]);
 
   /** @type {Model|null} */
   let latest = null;
-  let told = '';
+  let renderedHtml = '';
   const draw = keyed(
     list,
     (/** @type {{place: number}} */ { place }) => place,
@@ -138,18 +138,18 @@ export function createQuestionCard(dispatch, save, richText) {
       const [button, reason] = item.children;
       const [bar, choice, count] = button.children;
       const { counts, open } = question;
-      const { mark, said } = shownOf(latest, question, place);
+      const { mark, said } = choiceFeedback(latest, question, place);
       const mine = latest.classroom.votes[question.id] === place;
-      const watches = latest.role === 'viewer';
-      const most = Math.max(1, ...(counts ?? []));
-      text(choice, (inLesson(latest, question) ?? question).choices[place]);
+      const isViewer = latest.role === 'viewer';
+      const maxCount = Math.max(1, ...(counts ?? []));
+      text(choice, (lessonQuestion(latest, question) ?? question).choices[place]);
       text(count, counts ? counts[place] : '');
-      style(bar, 'width', counts ? `${(100 * counts[place]) / most}%` : '0');
-      attr(button, 'aria-pressed', watches ? String(mine) : null);
+      style(bar, 'width', counts ? `${(100 * counts[place]) / maxCount}%` : '0');
+      attr(button, 'aria-pressed', isViewer ? String(mine) : null);
       attr(button, 'data-mark', mark);
       text(reason, said);
       attr(button, 'data-mine', mine);
-      /** @type {HTMLButtonElement} */ (button).disabled = !open || !watches;
+      /** @type {HTMLButtonElement} */ (button).disabled = !open || !isViewer;
     },
   );
 
@@ -161,25 +161,26 @@ export function createQuestionCard(dispatch, save, richText) {
       const shown = question !== null && question.id > dismissed;
       hide(root, !shown);
       if (!shown) return;
-      const watches = model.role === 'viewer';
-      const own = inLesson(model, question);
-      const places = placesOf(model, question);
-      const reasoned = places.some((place) => shownOf(model, question, place).said !== '');
+      const isViewer = model.role === 'viewer';
+      const own = lessonQuestion(model, question);
+      const order = displayOrder(model, question);
+      const hasExplanations = order.some((place) => choiceFeedback(model, question, place).said !== '');
       text(title, own?.question ?? question.text);
       // Repeat the step's text, because the card covers it and the question may refer to it.
-      const say = (own && (question.open || reasoned) && model.session.lesson?.steps[question.step ?? -1]?.html) || '';
-      if (say !== told) richText(before, say);
-      told = say;
-      hide(before, !say);
-      if (reasoned && !root.hasAttribute('data-reasoned')) root.scrollTop = 0;
-      attr(root, 'data-reasoned', reasoned);
-      draw(places.map((place) => ({ place })));
+      const stepHtml =
+        (own && (question.open || hasExplanations) && model.session.lesson?.steps[question.step ?? -1]?.html) || '';
+      if (stepHtml !== renderedHtml) richText(before, stepHtml);
+      renderedHtml = stepHtml;
+      hide(before, !stepHtml);
+      if (hasExplanations && !root.hasAttribute('data-reasoned')) root.scrollTop = 0;
+      attr(root, 'data-reasoned', hasExplanations);
+      draw(order.map((place) => ({ place })));
       const answered = (question.counts ?? []).reduce((sum, each) => sum + each, 0);
       const people = model.classroom.people ?? 0;
       const mine = question.id in votes;
       text(
-        words,
-        watches
+        statusText,
+        isViewer
           ? question.open
             ? t(mine ? 'class.answered' : question.kind === 'nodes' ? 'class.click' : 'class.choose')
             : t('class.closed', { count: answered })

@@ -7,14 +7,14 @@
 import { html } from '../lib/dom.js';
 import { branchName } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
-import { asBranch, asProtocol, otherProtocols, ruleSetsOf } from './texts.js';
+import { branchTarget, protocolTarget, otherProtocols, ruleSetsOf } from './texts.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
 /**
- * @param {(what: string) => void} choose
+ * @param {(target: string) => void} choose
  * @param {() => void} leave
- * @returns {{toggle: (model: Model, chosen: string|null, near: Element|null) => void}}
+ * @returns {{toggle: (model: Model, chosen: string|null, anchor: Element|null) => void}}
  */
 export function createChooser(choose, leave) {
   const root = html('div', {
@@ -27,36 +27,36 @@ export function createChooser(choose, leave) {
   /** An exported page has its branches, but no server to replay the commands under other rules. */
   const recorded = 'recorded' in document.body.dataset;
   /** @type {Element|null} */
-  let near = null;
+  let anchor = null;
   root.addEventListener('toggle', (event) => {
     const closed = /** @type {ToggleEvent} */ (event).newState === 'closed';
     if (
       closed &&
-      near instanceof HTMLElement &&
+      anchor instanceof HTMLElement &&
       (document.activeElement === document.body || root.contains(document.activeElement))
     ) {
-      near.focus();
+      anchor.focus();
     }
   });
 
   /**
-   * @param {string} what
+   * @param {string} target
    * @param {string} name
    * @param {string} hint
    * @param {boolean} chosen
    */
-  function choice(what, name, hint, chosen) {
+  function choice(target, name, hint, chosen) {
     return html('li', {}, [
       html(
         'button',
         {
           type: 'button',
           class: 'compare-choice',
-          'data-what': what,
+          'data-what': target,
           'aria-pressed': String(chosen),
           onclick: () => {
             root.hidePopover();
-            choose(what);
+            choose(target);
           },
         },
         [html('strong', { text: name }), html('span', { class: 'compare-hint', text: hint })],
@@ -86,8 +86,8 @@ export function createChooser(choose, leave) {
       return html('section', {}, [html('h3', { text: title }), html('p', { class: 'compare-hint', text: why })]);
     }
     const others = otherProtocols(model.protocol).map(({ name }) => {
-      const what = asProtocol(name);
-      return choice(what, t(`protocol.${name}`), t(`home.protocol.${name}`), chosen === what);
+      const target = protocolTarget(name);
+      return choice(target, t(`protocol.${name}`), t(`home.protocol.${name}`), chosen === target);
     });
     return group('compare-protocols', title, others);
   }
@@ -98,7 +98,7 @@ export function createChooser(choose, leave) {
         root.hidePopover();
         return;
       }
-      near = from;
+      anchor = from;
       const branches = model.branches.filter(({ id }) => id !== model.branch);
       const rules = recorded
         ? []
@@ -110,7 +110,7 @@ export function createChooser(choose, leave) {
         const hint = parent
           ? t('compare.branch.hint', { parent: branchName(parent.name), event: each.at ?? 0 })
           : t('compare.branch.first');
-        return choice(asBranch(each.id), branchName(each.name), hint, chosen === asBranch(each.id));
+        return choice(branchTarget(each.id), branchName(each.name), hint, chosen === branchTarget(each.id));
       });
       root.replaceChildren(
         html('h2', { id: 'compare-title', text: t('compare.title') }),

@@ -5,21 +5,21 @@
  * @module compare/compare
  */
 
-import { describe as refused } from '../lib/error_text.js';
+import { describeError as refused } from '../lib/error_text.js';
 import { t } from '../lib/i18n.js';
 import { wallNow } from '../store/clock.js';
 import { createDifferences, turningPoints } from '../store/differences.js';
 import { modelAt } from '../export/model_at.js';
 import { createChooser } from './chooser.js';
-import { changesUpTo, createAligner, fetchMore, fetchOtherRun, goesOnThere, isBehind } from './other_run.js';
-import { AFTER_FAILURE, createPace } from './pace.js';
+import { changesUpTo, createAligner, fetchMore, fetchOtherRun, hasPendingEvents, isBehind } from './other_run.js';
+import { RETRY_DELAY, createPollThrottle } from './pace.js';
 import {
-  asBranch,
-  asProtocol,
-  branchIn,
+  branchTarget,
+  protocolTarget,
+  parseBranchTarget,
   isRuleSet,
   otherProtocols,
-  protocolIn,
+  parseProtocolTarget,
   protocolName,
   ruleSetsOf,
   runName,
@@ -51,19 +51,20 @@ import { createTwoStages } from './two_stages.js';
  * @property {() => void} leave
  * @property {() => void} close Like `leave`, but does not move the focus. Used when the page closes the comparison
  *   automatically.
- * @property {() => void} tellOther Toggles the panels between this run and the other run.
+ * @property {() => void} togglePanelSide Toggles the panels between this run and the other run.
  * @property {() => void} swap Moves the other branch to the left. A run under other rules is not a branch, so it stays
  *   on the right.
- * @property {() => import('../export/compared_run.js').Beside|null} beside Returns the other run at the current moment,
+ * @property {() => import('../export/compared_run.js').ComparedRun|null} comparedRun Returns the other run at the
+ *   current moment,
  *   for exporting both; null if no comparison is open.
  * @property {(model: Model) => void} update
  */
 
 /** Tolerance, µs. Presentation times are integers, but a time converted from the other run may be fractional. */
-const BEYOND = 0.5;
+const TIME_EPSILON = 0.5;
 
 /** How far the other run may lag behind this one before the page reports it, ms of wall time. */
-const LATE = 1000;
+const MAX_LAG = 1000;
 
 /** The error code that the server returns when a run is too long to replay. */
 const TOO_LONG = 'limit';
@@ -78,24 +79,24 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
   /** @type {ReturnType<typeof createTwoStages>|null} */
   let stages = null;
   /** The comparison target being fetched. @type {string|null} */
-  let coming = null;
+  let pendingTarget = null;
   /** The run state for which the last request failed. The request is not retried until the state changes. */
   let failed = '';
   /** The previously displayed branch. */
-  let before = '';
+  let previousBranch = '';
   let differ = createDifferences();
   const aligner = createAligner();
-  const pace = createPace(wallNow);
+  const pace = createPollThrottle(wallNow);
   /** @type {{of: Alignment, turns: TurningPoint[]}|null} */
   let turns = null;
   const chooser = createChooser((what) => void open(what), leave);
 
   /** Returns whether the two runs use different protocols. */
-  const isAcross = () => Boolean(other && protocolIn(other.what));
+  const isCrossProtocol = () => Boolean(other && parseProtocolTarget(other.what));
 
-  /** @param {Partial<import('../store/model.js').UiState>} words */
-  function tell(words) {
-    Object.assign(uiState, words);
+  /** @param {Partial<import('../store/model.js').UiState>} changes */
+  function updateUi(changes) {
+    Object.assign(uiState, changes);
     changed();
   }
 
@@ -104,52 +105,52 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
    * @param {Model} now
    * @returns {string|null} The reason that the comparison is not possible, or null if it is.
    */
-  function refusal(what, now) {
+  function validateTarget(what, now) {
     const known = [
       ...ruleSetsOf(now.protocol),
-      ...otherProtocols(now.protocol).map(({ name }) => asProtocol(name)),
-      ...now.branches.filter(({ id }) => id !== now.branch).map(({ id }) => asBranch(id)),
+      ...otherProtocols(now.protocol).map(({ name }) => protocolTarget(name)),
+      ...now.branches.filter(({ id }) => id !== now.branch).map(({ id }) => branchTarget(id)),
     ];
     if (known.includes(what)) return null;
-    if ([asBranch(now.branch), asProtocol(now.protocol.name)].includes(what)) return t('compare.itself');
+    if ([branchTarget(now.branch), protocolTarget(now.protocol.name)].includes(what)) return t('compare.itself');
     return t('compare.unknown', { what, known: known.join(t('comma.list')) });
   }
 
   /** @type {Compare['open']} */
   async function open(what) {
     const now = model();
-    const reason = refusal(what, now);
+    const reason = validateTarget(what, now);
     if (reason !== null) {
-      tell({ error: reason });
+      updateUi({ error: reason });
       return;
     }
-    if (coming === what) return;
-    coming = what;
+    if (pendingTarget === what) return;
+    pendingTarget = what;
     try {
       const found = await fetchOtherRun(ask, now, journal(), what);
-      if (coming !== what) return;
+      if (pendingTarget !== what) return;
       other = found;
       failed = '';
-      differ = createDifferences(isAcross());
+      differ = createDifferences(isCrossProtocol());
       const stage = document.getElementById('stage');
       if (!stages && stage) {
         stages = createTwoStages(stage, {
           first: () => jump(-1),
           next: () => jump(model().p),
           choose: () => choose(document.getElementById('compare-button')),
-          tell: (right) => right !== (uiState.beside !== null) && tellOther(),
+          showSide: (right) => right !== (uiState.beside !== null) && togglePanelSide(),
           swap,
           leave,
           go: (seq) => dispatch({ type: 'seekSeq', seq }),
         });
       }
-      before = other.of;
-      tell({ compare: what, selection: null }); // An open menu would not fit on the smaller stage.
+      previousBranch = other.of;
+      updateUi({ compare: what, selection: null }); // An open menu would not fit on the smaller stage.
     } catch (error) {
       failed = stateOf(now);
-      tell({ error: error instanceof Error ? error.message : String(error) });
+      updateUi({ error: error instanceof Error ? error.message : String(error) });
     } finally {
-      if (coming === what) coming = null;
+      if (pendingTarget === what) pendingTarget = null;
     }
   }
 
@@ -159,34 +160,34 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
    */
   const stateOf = (now) => `${now.branch} ${now.live ? '' : now.last}`;
 
-  /** Fetches the other run's new events. @param {OtherRun} was */
-  async function goOn(was) {
+  /** Fetches the other run's new events. @param {OtherRun} previous */
+  async function fetchUpdates(previous) {
     try {
-      const found = await pace.ask(() => fetchMore(ask, was));
-      if (other !== was) return;
+      const found = await pace.ask(() => fetchMore(ask, previous));
+      if (other !== previous) return;
       other = found;
-      const left = found.skipped.slice(was.skipped.length).pop();
-      if (left) tell({ notice: t('compare.skipped.now', { name: nameThere(), why: refused(left.error) }) });
+      const left = found.skipped.slice(previous.skipped.length).pop();
+      if (left) updateUi({ notice: t('compare.skipped.now', { name: nameThere(), why: refused(left.error) }) });
       if (stages) stayBehind(pace.behind());
     } catch (error) {
-      if (other !== was) return;
+      if (other !== previous) return;
       if (error instanceof Error && 'code' in error && error.code === TOO_LONG) {
-        other = { ...was, ended: true };
+        other = { ...previous, ended: true };
         stayBehind(0);
-      } else setTimeout(changed, AFTER_FAILURE);
+      } else setTimeout(changed, RETRY_DELAY);
     } finally {
       changed();
     }
   }
 
   function close() {
-    coming = null;
+    pendingTarget = null;
     other = null;
     stayBehind(0);
     if (!stages) return;
     stages.close();
     stages = null;
-    tell({ compare: null, beside: null });
+    updateUi({ compare: null, beside: null });
   }
 
   function leave() {
@@ -199,17 +200,17 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
    * Cached model of the other run at the moment that corresponds to the cursor.
    * @type {{of: Model, other: OtherRun, there: Model}|null}
    */
-  let placed = null;
+  let cachedModel = null;
 
   /** @param {Model} now @returns {Model} */
-  function thereOf(now) {
+  function otherModel(now) {
     if (!other) return now;
-    if (placed?.of === now && placed.other === other) return placed.there;
+    if (cachedModel?.of === now && cachedModel.other === other) return cachedModel.there;
     const spot = aligner(journal(), other, now).toB(now);
     const { events, first, last, event, roles } = other.journal;
     const there = {
       ...modelAt(now, other.journal, spot.p, spot.seq),
-      protocol: protocolIn(other.what) ?? now.protocol,
+      protocol: parseProtocolTarget(other.what) ?? now.protocol,
       events,
       first,
       last: last(),
@@ -219,12 +220,12 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
       step: -1,
       playing: now.playing,
     };
-    placed = { of: now, other, there };
+    cachedModel = { of: now, other, there };
     return there;
   }
 
-  function tellOther() {
-    if (other) tell({ beside: uiState.beside ? null : thereOf });
+  function togglePanelSide() {
+    if (other) updateUi({ beside: uiState.beside ? null : otherModel });
   }
 
   /**
@@ -234,12 +235,12 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
   let swapping = null;
 
   function swap() {
-    const id = other && branchIn(other.what);
+    const id = other && parseBranchTarget(other.what);
     if (id) {
       const now = model();
-      swapping = { branch: id, seq: thereOf(now).seq };
+      swapping = { branch: id, seq: otherModel(now).seq };
       dispatch({ type: 'branch', id });
-    } else if (other) tell({ notice: t('compare.swap.none') });
+    } else if (other) updateUi({ notice: t('compare.swap.none') });
   }
 
   /** @param {Element|null} near */
@@ -253,10 +254,10 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
     const now = model();
     const alignment = aligner(journal(), other, now);
     if (turns?.of !== alignment)
-      turns = { of: alignment, turns: turningPoints(journal(), other.journal, alignment, isAcross()) };
-    const next = turns.turns.find((turn) => turn.p > p + BEYOND);
+      turns = { of: alignment, turns: turningPoints(journal(), other.journal, alignment, isCrossProtocol()) };
+    const next = turns.turns.find((turn) => turn.p > p + TIME_EPSILON);
     if (next) dispatch({ type: 'seek', p: next.p + 0.02 });
-    else tell({ notice: t(turns.turns.length ? 'compare.none.more' : 'compare.none') });
+    else updateUi({ notice: t(turns.turns.length ? 'compare.none.more' : 'compare.none') });
   }
 
   /**
@@ -264,24 +265,24 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
    * @param {OtherRun} run
    * @param {Model} now
    */
-  const isLate = ({ journal: { now: end } }, now) => now.live && now.time - end() > now.rate * LATE * 1000;
+  const isLate = ({ journal: { now: end } }, now) => now.live && now.time - end() > now.rate * MAX_LAG * 1000;
 
   /** Updates the comparison when the run grows or the active branch changes. @param {Model} now */
   function follow(now) {
-    if (!other || coming) return;
-    const id = branchIn(other.what);
+    if (!other || pendingTarget) return;
+    const id = parseBranchTarget(other.what);
     if (swapping?.branch === now.branch) {
       dispatch({ type: 'seekSeq', seq: swapping.seq });
       swapping = null;
     }
     if (id === now.branch) {
       // The other run became the active branch, so compare with the previously displayed branch.
-      const usual = ruleSetsOf(now.protocol)[0] ?? asProtocol(otherProtocols(now.protocol)[0].name);
-      void open(before && before !== now.branch ? asBranch(before) : usual);
+      const defaultTarget = ruleSetsOf(now.protocol)[0] ?? protocolTarget(otherProtocols(now.protocol)[0].name);
+      void open(previousBranch && previousBranch !== now.branch ? branchTarget(previousBranch) : defaultTarget);
     } else if (!isBehind(other, now) || now.aside || failed === stateOf(now)) {
-      before = now.branch;
+      previousBranch = now.branch;
     } else if (id === null && other.of === now.branch) {
-      if (pace.ready(now.live)) void goOn(other);
+      if (pace.ready(now.live)) void fetchUpdates(other);
     } else if (id === null || !(now.live || now.playing)) {
       void open(other.what);
     }
@@ -291,24 +292,24 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
    * Reports to the server whether the other run has pending events, so that time advances while either run has any.
    * @param {Model} now
    */
-  function tellServer(now) {
-    const goesOn = other && goesOnThere(other);
+  function syncPendingEvents(now) {
+    const goesOn = other && hasPendingEvents(other);
     if ((uiState.along?.goesOn ?? null) === goesOn) return;
-    tell({ along: goesOn === null ? null : { goesOn, at: thereOf } });
+    updateUi({ along: goesOn === null ? null : { goesOn, at: otherModel } });
     if (now.live) dispatch({ type: 'rate', value: now.rate }); // Setting the rate resends the play request.
   }
 
   /** @param {OtherRun} run @param {Model} now @param {Model} there @returns {[here: string, there: string]} */
   function namesOf({ what }, now, there) {
-    if (isAcross()) return [protocolName(now), protocolName(there)];
+    if (isCrossProtocol()) return [protocolName(now), protocolName(there)];
     const nameOf = (/** @type {string|null} */ id) => now.branches.find((each) => each.id === id)?.name ?? '';
-    const theirs = isRuleSet(what) ? t(`compare.rules.${what}`) : runName(nameOf(branchIn(what)), there);
+    const theirs = isRuleSet(what) ? t(`compare.rules.${what}`) : runName(nameOf(parseBranchTarget(what)), there);
     return [runName(nameOf(now.branch), now), theirs];
   }
 
   function nameThere() {
     const now = model();
-    return other ? namesOf(other, now, thereOf(now))[1] : '';
+    return other ? namesOf(other, now, otherModel(now))[1] : '';
   }
 
   return {
@@ -316,14 +317,14 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
     open,
     leave,
     close,
-    tellOther,
+    togglePanelSide,
     swap,
-    beside() {
+    comparedRun() {
       if (!other || !stages) return null;
       const { journal: theirs } = other;
       const now = model();
       const { toB } = aligner(journal(), other, now);
-      const there = thereOf(now);
+      const there = otherModel(now);
       return {
         model: {
           ...there,
@@ -341,19 +342,19 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
     },
     update(now) {
       follow(now);
-      tellServer(now);
+      syncPendingEvents(now);
       if (!other || !stages) return;
-      const id = branchIn(other.what);
-      const there = thereOf(now);
+      const id = parseBranchTarget(other.what);
+      const there = otherModel(now);
       const over = Boolean(other.ended) && now.time > other.journal.now();
       const left = over || (isBehind(other, now) && (Boolean(now.aside) || isLate(other, now)));
       const [nameHere, nameThere] = namesOf(other, now, there);
       stages.draw({
         here: now,
         there,
-        across: isAcross(),
+        crossProtocol: isCrossProtocol(),
         found: left ? [] : differ(now.view, there.view),
-        left,
+        lagging: left,
         over,
         nameHere,
         nameThere,
@@ -362,7 +363,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
           { steps: other.counts.there, seq: there.seq },
         ],
         ...changesUpTo(other, now.seq),
-        stale: coming !== null,
+        stale: pendingTarget !== null,
         right: uiState.beside !== null,
         branch: id !== null,
       });

@@ -9,7 +9,7 @@ import { attr, svg } from '../lib/dom.js';
 /** @typedef {import('../store/differences.js').Difference} Difference */
 
 /** The distance between the node's edge and the icon, px. */
-const AWAY = 13;
+const ICON_OFFSET = 13;
 
 /**
  * @param {Element} stage The stage whose nodes are marked.
@@ -19,23 +19,23 @@ export function markDifferences(stage, found) {
   for (const node of stage.querySelectorAll('.node[data-node]')) {
     const fields = found.filter((each) => each.node === node.getAttribute('data-node')).map(({ field }) => field);
     attr(node, 'data-differs', fields.length ? fields.join(' ') : null);
-    let sign = node.querySelector('.node-differs');
+    let icon = node.querySelector('.node-differs');
     if (!fields.length) {
-      sign?.remove();
+      icon?.remove();
       continue;
     }
-    if (!sign) {
-      sign = svg('g', { class: 'node-differs', 'aria-hidden': 'true' }, [
+    if (!icon) {
+      icon = svg('g', { class: 'node-differs', 'aria-hidden': 'true' }, [
         svg('circle', { r: 9 }),
         svg('path', { d: 'M-4.500 -2h9M-4.500 2h9M2.500 -5l-5 10' }),
       ]);
-      node.append(sign);
+      node.append(icon);
     }
     // Place the icon at the node's edge, opposite the term label.
     const pill = Number(node.querySelector('.node-pill')?.getAttribute('x') ?? 0);
     const radius = Number(node.querySelector('.node-disc')?.getAttribute('r') ?? 0);
     const side = pill < -radius / 2 ? 1 : -1;
-    const away = (radius + AWAY) * Math.SQRT1_2;
-    attr(sign, 'transform', `translate(${(side * away).toFixed(1)} ${(-away).toFixed(1)})`);
+    const offset = (radius + ICON_OFFSET) * Math.SQRT1_2;
+    attr(icon, 'transform', `translate(${(side * offset).toFixed(1)} ${(-offset).toFixed(1)})`);
   }
 }

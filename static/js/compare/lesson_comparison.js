@@ -5,7 +5,7 @@
  * @module compare/lesson_comparison
  */
 
-import { asProtocol } from './texts.js';
+import { protocolTarget } from './texts.js';
 
 /**
  * @typedef {object} LessonComparison
@@ -23,7 +23,7 @@ import { asProtocol } from './texts.js';
  */
 export function createLessonComparison(uiState, open, close) {
   /** The comparison that the previous step requested. @type {string|null} */
-  let wished = null;
+  let lastRequested = null;
   /** The comparison that the lesson opened. @type {string|null} */
   let opened = null;
   /** The page's initial comparison. @type {string|null|undefined} */
@@ -32,17 +32,17 @@ export function createLessonComparison(uiState, open, close) {
     begin: (what) => void (first = what),
     update({ screen, last, ended }) {
       if (last === 0) return;
-      const wish = screen.beside && !ended ? asProtocol(screen.beside) : null;
+      const requested = screen.beside && !ended ? protocolTarget(screen.beside) : null;
       if (first !== undefined) {
-        wished = wish;
-        if (first === wish) opened = wish;
+        lastRequested = requested;
+        if (first === requested) opened = requested;
         first = undefined;
       }
-      if (wish === wished) return;
-      wished = wish;
-      const own = uiState.compare !== null && uiState.compare !== opened;
-      if (own) opened = null;
-      else if (wish) open((opened = wish));
+      if (requested === lastRequested) return;
+      lastRequested = requested;
+      const userSelected = uiState.compare !== null && uiState.compare !== opened;
+      if (userSelected) opened = null;
+      else if (requested) open((opened = requested));
       else if (opened) {
         opened = null;
         close();

@@ -8,7 +8,7 @@
 import { alignRuns, commonAncestor, pairsOfBranches, pairsOfVariant } from '../store/align.js';
 import { countUpTo } from '../store/bisect.js';
 import { createJournal, stateBefore } from '../store/journal.js';
-import { branchIn } from './texts.js';
+import { parseBranchTarget } from './texts.js';
 
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../types.js').WireEvent} WireEvent */
@@ -18,12 +18,12 @@ import { branchIn } from './texts.js';
 /** @typedef {import('./counts.js').CountSteps} CountSteps */
 
 /**
- * @typedef {{seq: number, command: Record<string, any>, error: import('../types.js').Said, now: number}} Skipped A
+ * @typedef {{seq: number, command: Record<string, any>, error: import('../types.js').ErrorInfo, now: number}} Skipped A
  *   command that cannot run under the other rules, and the virtual time at which the other run skips it.
  */
 
 /**
- * @typedef {[seq: number, nodes: Record<string, string>]} Parts A node mapping. From event `seq` of this run on,
+ * @typedef {[seq: number, nodes: Record<string, string>]} NodeMapping A node mapping. From event `seq` of this run on,
  *   commands for each listed node go to its counterpart in the other run.
  */
 
@@ -34,7 +34,7 @@ import { branchIn } from './texts.js';
  * @property {Journal} journal
  * @property {Skipped[]} skipped
  * @property {number[]} added Extra commands in the other run, each of which belongs to the preceding command.
- * @property {Parts[]} parts
+ * @property {NodeMapping[]} parts
  * @property {{here: CountSteps, there: CountSteps}|null} counts The statistics of both runs; null for a branch.
  * @property {number} upto This run's last event when the other run was requested; Infinity for a branch.
  * @property {number} until This run's virtual time at that request, µs; Infinity for a branch.
@@ -86,7 +86,7 @@ async function fetchBranch(ask, model, journal, id) {
  * @returns {Promise<OtherRun>} The other run. Rejects with the server's message if it is not available.
  */
 export async function fetchOtherRun(ask, model, journal, what) {
-  const id = branchIn(what);
+  const id = parseBranchTarget(what);
   const of = model.branch;
   if (id !== null) {
     const other = await fetchBranch(ask, model, journal, id);
@@ -103,13 +103,13 @@ export async function fetchOtherRun(ask, model, journal, what) {
       quiet: true,
     };
   }
-  const answer = await ask('variant', { branch: of, rules: what });
-  const { skipped, added, parts, counts, upto, until, quiet } = answer;
-  return { what, of, journal: journalOf(answer), skipped, added, parts, counts, upto, until, quiet };
+  const response = await ask('variant', { branch: of, rules: what });
+  const { skipped, added, parts, counts, upto, until, quiet } = response;
+  return { what, of, journal: journalOf(response), skipped, added, parts, counts, upto, until, quiet };
 }
 
 /** @param {CountSteps} steps @param {CountSteps} more @returns {CountSteps} */
-const joined = (steps, more) =>
+const concatCounts = (steps, more) =>
   /** @type {CountSteps} */ (
     Object.fromEntries(
       Object.entries(steps).map(([count, some]) => [count, [...some, ...more[/** @type {Count} */ (count)]]]),
@@ -139,7 +139,10 @@ export async function fetchMore(ask, other) {
     upto,
     until,
     quiet,
-    counts: counts && { here: joined(counts.here, fresh.counts.here), there: joined(counts.there, fresh.counts.there) },
+    counts: counts && {
+      here: concatCounts(counts.here, fresh.counts.here),
+      there: concatCounts(counts.there, fresh.counts.there),
+    },
   };
 }
 
@@ -149,7 +152,7 @@ export async function fetchMore(ask, other) {
  * @param {number} now The virtual time of this run, µs.
  * @returns {boolean} Whether the other run has caught up. Time is ignored if it has no pending events.
  */
-const hasCome = ({ upto, until, quiet }, last, now) => upto >= last && (quiet || until >= now);
+const hasCaughtUp = ({ upto, until, quiet }, last, now) => upto >= last && (quiet || until >= now);
 
 /**
  * @param {OtherRun} other
@@ -158,9 +161,9 @@ const hasCome = ({ upto, until, quiet }, last, now) => upto >= last && (quiet ||
  */
 export function isBehind(other, model) {
   if (other.ended) return false;
-  const id = branchIn(other.what);
+  const id = parseBranchTarget(other.what);
   const now = model.timeAt(model.span[1]);
-  if (id === null) return other.of !== model.branch || !hasCome(other, model.last, now);
+  if (id === null) return other.of !== model.branch || !hasCaughtUp(other, model.last, now);
   const last = model.branches.find((each) => each.id === id)?.last ?? 0;
   return last > other.journal.last() && other.journal.now() <= now;
 }
@@ -170,17 +173,19 @@ export function isBehind(other, model) {
  * @returns {boolean|null} Whether the other run has pending events; null for a branch, whose time advances only while
  *   it is active.
  */
-export const goesOnThere = ({ what, quiet, ended }) => (branchIn(what) === null ? !(quiet || ended) : null);
+export const hasPendingEvents = ({ what, quiet, ended }) =>
+  parseBranchTarget(what) === null ? !(quiet || ended) : null;
 
 /**
  * @param {Pick<OtherRun, 'skipped'|'parts'>} other
  * @param {number} shown The displayed event of this run.
- * @returns {{skipped: Skipped[], parts: Record<string, string>}} The commands that the other run has skipped so far,
+ * @returns {{skipped: Skipped[], nodeMapping: Record<string, string>}} The commands that the other run has skipped so
+ *   far,
  *   and the current node mapping.
  */
 export const changesUpTo = ({ skipped, parts }, shown) => ({
   skipped: skipped.filter(({ seq }) => seq <= shown),
-  parts: parts[countUpTo(parts, shown, ([from]) => from) - 1]?.[1] ?? {},
+  nodeMapping: parts[countUpTo(parts, shown, ([from]) => from) - 1]?.[1] ?? {},
 });
 
 /**
@@ -189,14 +194,15 @@ export const changesUpTo = ({ skipped, parts }, shown) => ({
  */
 export function createAligner() {
   /** @type {{journal: Journal, other: OtherRun, last: number, tied: boolean, made: Alignment}|null} */
-  let held = null;
+  let cached = null;
   return (journal, other, model) => {
     const last = journal.last();
     // The ends of the runs do not correspond during live playback.
-    const tied = !model.live && other.upto === last && hasCome(other, last, journal.now());
-    if (held?.journal === journal && held.other === other && held.last === last && held.tied === tied) return held.made;
-    const id = branchIn(other.what);
-    const known = held && held.journal === journal && held.other.journal === other.journal ? held.made.same : 0;
+    const tied = !model.live && other.upto === last && hasCaughtUp(other, last, journal.now());
+    if (cached?.journal === journal && cached.other === other && cached.last === last && cached.tied === tied)
+      return cached.made;
+    const id = parseBranchTarget(other.what);
+    const known = cached && cached.journal === journal && cached.other.journal === other.journal ? cached.made.same : 0;
     const made =
       id === null
         ? alignRuns(journal, other.journal, {
@@ -214,7 +220,7 @@ export function createAligner() {
             tied: false,
             known,
           });
-    held = { journal, other, last, tied, made };
+    cached = { journal, other, last, tied, made };
     return made;
   };
 }

@@ -5,19 +5,19 @@
  */
 
 /** The minimum delay between a response and the next request, ms. */
-const PAUSE = 250;
+const MIN_DELAY = 250;
 
 /** The delay after a failed request, ms. */
-export const AFTER_FAILURE = 2000;
+export const RETRY_DELAY = 2000;
 
 /** The maximum lag of this run behind its newest event while it waits for the other run, ms. */
-const MOST_BEHIND = 1500;
+const MAX_LAG = 1500;
 
 /** The decay factor applied to the estimated response time at each response. */
-const KEPT = 0.8;
+const LATENCY_DECAY = 0.8;
 
 /**
- * @typedef {object} Pace
+ * @typedef {object} PollThrottle
  * @property {(patient: boolean) => boolean} ready Returns whether the next request may be sent. If `patient` is false,
  *   the delay applies only after a failure.
  * @property {<T>(request: () => Promise<T>) => Promise<T>} ask
@@ -27,30 +27,30 @@ const KEPT = 0.8;
 
 /**
  * @param {() => number} now Returns the wall time, ms.
- * @returns {Pace}
+ * @returns {PollThrottle}
  */
-export function createPace(now) {
-  let asking = false;
+export function createPollThrottle(now) {
+  let inFlight = false;
   let failed = false;
   let due = -Infinity;
-  let took = 0;
-  const pause = () => Math.max(PAUSE, took);
+  let latency = 0;
+  const delay = () => Math.max(MIN_DELAY, latency);
   return {
-    ready: (patient) => !asking && (now() >= due || !(patient || failed)),
+    ready: (throttled) => !inFlight && (now() >= due || !(throttled || failed)),
     async ask(request) {
-      const begun = now();
-      asking = true;
+      const startedAt = now();
+      inFlight = true;
       failed = true;
       try {
-        const answer = await request();
+        const response = await request();
         failed = false;
-        return answer;
+        return response;
       } finally {
-        asking = false;
-        took = Math.max(now() - begun, took * KEPT);
-        due = now() + (failed ? AFTER_FAILURE : pause());
+        inFlight = false;
+        latency = Math.max(now() - startedAt, latency * LATENCY_DECAY);
+        due = now() + (failed ? RETRY_DELAY : delay());
       }
     },
-    behind: () => Math.min(MOST_BEHIND, took + pause()),
+    behind: () => Math.min(MAX_LAG, latency + delay()),
   };
 }

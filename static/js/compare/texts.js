@@ -8,7 +8,7 @@ import { branchName } from '../lib/format.js';
 import { termText } from '../lib/protocol.js';
 import { PROTOCOLS } from '../lib/protocols.js';
 import { t } from '../lib/i18n.js';
-import { ownRules, rulesInForce, rulesInWords } from '../views/parts/rules.js';
+import { describeOverrides, activeRules, describeRules } from '../views/parts/rules.js';
 
 /** @typedef {import('../store/differences.js').Difference} Difference */
 /** @typedef {import('../types.js').Model} Model */
@@ -20,34 +20,36 @@ export const RULE_SETS = /** @type {const} */ (['paper', 'document', 'prevote', 
 /** @typedef {typeof RULE_SETS[number]} RuleSetName */
 
 /** The prefix of a comparison target that names a branch. */
-const BRANCH = 'branch:';
+const BRANCH_PREFIX = 'branch:';
 
 /** @param {string} id @returns {string} */
-export const asBranch = (id) => `${BRANCH}${id}`;
+export const branchTarget = (id) => `${BRANCH_PREFIX}${id}`;
 
 /**
- * @param {string} what
+ * @param {string} target
  * @returns {string|null} The branch id in a comparison target; null if the target is not a branch.
  */
-export const branchIn = (what) => (what.startsWith(BRANCH) ? what.slice(BRANCH.length) : null);
+export const parseBranchTarget = (target) =>
+  target.startsWith(BRANCH_PREFIX) ? target.slice(BRANCH_PREFIX.length) : null;
 
 /** The prefix of a comparison target that names a protocol. */
-const PROTOCOL = 'protocol:';
+const PROTOCOL_PREFIX = 'protocol:';
 
 /** @param {string} name @returns {string} */
-export const asProtocol = (name) => `${PROTOCOL}${name}`;
+export const protocolTarget = (name) => `${PROTOCOL_PREFIX}${name}`;
 
 /**
- * @param {string} what
+ * @param {string} target
  * @returns {Protocol|null} The protocol in a comparison target; null if the target is not a protocol.
  */
-export const protocolIn = (what) => (what.startsWith(PROTOCOL) && PROTOCOLS[what.slice(PROTOCOL.length)]) || null;
+export const parseProtocolTarget = (target) =>
+  (target.startsWith(PROTOCOL_PREFIX) && PROTOCOLS[target.slice(PROTOCOL_PREFIX.length)]) || null;
 
 /** @param {Protocol} protocol @returns {Protocol[]} The protocols that this protocol can be compared with. */
 export const otherProtocols = (protocol) => Object.values(PROTOCOLS).filter(({ name }) => name !== protocol.name);
 
-/** @param {string} what @returns {what is RuleSetName} */
-export const isRuleSet = (what) => RULE_SETS.some((name) => name === what);
+/** @param {string} target @returns {target is RuleSetName} */
+export const isRuleSet = (target) => RULE_SETS.some((name) => name === target);
 
 /** @param {Protocol} protocol @returns {readonly RuleSetName[]} The rule sets that the protocol supports. */
 export const ruleSetsOf = ({ options }) => (options.includes('pre_vote') ? RULE_SETS : []);
@@ -58,7 +60,7 @@ export const ruleSetsOf = ({ options }) => (options.includes('pre_vote') ? RULE_
  * @returns {string} The name of the run, followed by its active rules.
  */
 export function runName(name, { protocol, view }) {
-  return t('compare.run', { name: branchName(name), rules: rulesInWords(protocol, view.options) });
+  return t('compare.run', { name: branchName(name), rules: describeRules(protocol, view.options) });
 }
 
 /**
@@ -66,7 +68,7 @@ export function runName(name, { protocol, view }) {
  * @returns {string} The name of the run's protocol, followed by its non-default rules.
  */
 export function protocolName({ protocol, view }) {
-  return [t(`protocol.${protocol.name}`), ...rulesInForce(view.options)].join(t('comma.list'));
+  return [t(`protocol.${protocol.name}`), ...activeRules(view.options)].join(t('comma.list'));
 }
 
 /** @param {any} vote */
@@ -85,8 +87,8 @@ function logEnd({ last, term }, protocol) {
  * @param {Protocol} protocol The protocol of this run.
  * @returns {string} The values in both runs, for example "term 2 | 1".
  */
-function fieldWords({ field, a, b }, protocol) {
-  const sides = (/** @type {(value: any) => string} */ say) => `${say(a)} | ${say(b)}`;
+function fieldText({ field, a, b }, protocol) {
+  const sides = (/** @type {(value: any) => string} */ format) => `${format(a)} | ${format(b)}`;
   switch (field) {
     case 'there':
       return sides((value) => t(value ? 'compare.there' : 'compare.missing'));
@@ -110,7 +112,7 @@ function fieldWords({ field, a, b }, protocol) {
       return t('compare.snapshot', { sides: sides(String) });
     case 'options':
       return t('compare.own', {
-        sides: sides((own) => ownRules(JSON.parse(own)).join(t('comma.list')) || t('compare.own.none')),
+        sides: sides((own) => describeOverrides(JSON.parse(own)).join(t('comma.list')) || t('compare.own.none')),
       });
     default:
       return t('compare.members', { sides: sides(String) });
@@ -125,20 +127,20 @@ function fieldWords({ field, a, b }, protocol) {
 export function differenceTexts(found, protocol) {
   /** @type {Map<string, string[]>} */
   const lines = new Map();
-  for (const each of found) lines.set(each.node, [...(lines.get(each.node) ?? []), fieldWords(each, protocol)]);
+  for (const each of found) lines.set(each.node, [...(lines.get(each.node) ?? []), fieldText(each, protocol)]);
   return [...lines].map(([node, words]) => ({ node, words: words.join(t('comma.list')) }));
 }
 
 /**
- * @param {Record<string, string>} parts The mapping from nodes in this run to their counterparts in the other run.
+ * @param {Record<string, string>} mapping The mapping from nodes in this run to their counterparts in the other run.
  * @returns {string} A description of the mapping. A pair of swapped nodes is listed once.
  */
-export function partsText(parts) {
-  const nodes = Object.keys(parts);
+export function nodeMappingText(mapping) {
+  const nodes = Object.keys(mapping);
   return nodes
-    .filter((here, i) => parts[parts[here]] !== here || i < nodes.indexOf(parts[here]))
+    .filter((here, i) => mapping[mapping[here]] !== here || i < nodes.indexOf(mapping[here]))
     .map((here) =>
-      t(parts[parts[here]] === here ? 'compare.parts.both' : 'compare.parts', { here, there: parts[here] }),
+      t(mapping[mapping[here]] === here ? 'compare.parts.both' : 'compare.parts', { here, there: mapping[here] }),
     )
     .join(t('comma.list'));
 }

@@ -6,15 +6,15 @@
 
 import { attr, html, keyed, style, text } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
-import { describe as refused } from '../lib/error_text.js';
+import { describeError as refused } from '../lib/error_text.js';
 import { t } from '../lib/i18n.js';
-import { createStillStage } from '../export/offscreen_stage.js';
+import { createStaticStage } from '../export/offscreen_stage.js';
 import { icon } from '../views/parts/icons.js';
 import { stageSize } from '../views/parts/when_visible.js';
 import { describeNode } from '../views/stage/node_description.js';
 import { createCountLine } from './counts.js';
 import { markDifferences } from './difference_marks.js';
-import { differenceTexts, partsText } from './texts.js';
+import { differenceTexts, nodeMappingText } from './texts.js';
 
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../store/differences.js').Difference} Difference */
@@ -25,7 +25,7 @@ import { differenceTexts, partsText } from './texts.js';
  * @property {() => void} first
  * @property {() => void} next
  * @property {() => void} choose
- * @property {(right: boolean) => void} tell Selects the side whose logs, state and key-value store the panels show.
+ * @property {(right: boolean) => void} showSide Selects the side whose logs, state and key-value store the panels show.
  * @property {() => void} swap
  * @property {() => void} leave
  * @property {(seq: number) => void} go
@@ -35,14 +35,15 @@ import { differenceTexts, partsText } from './texts.js';
  * @typedef {object} Shown
  * @property {Model} here
  * @property {Model} there
- * @property {boolean} across Whether the runs use different protocols.
+ * @property {boolean} crossProtocol Whether the runs use different protocols.
  * @property {Difference[]} found
  * @property {string} nameHere
  * @property {string} nameThere
  * @property {Parameters<ReturnType<typeof createCountLine>['draw']>[0]} counts
  * @property {Skipped[]} skipped
- * @property {Record<string, string>} parts The mapping from nodes in this run to their counterparts in the other run.
- * @property {boolean} left Whether the other run lags behind this one.
+ * @property {Record<string, string>} nodeMapping The mapping from nodes in this run to their counterparts in the other
+ *   run.
+ * @property {boolean} lagging Whether the other run lags behind this one.
  * @property {boolean} over Whether the other run ended before this moment because it became too long.
  * @property {boolean} stale Whether the other run is being fetched again.
  * @property {boolean} right Whether the panels show the right side.
@@ -50,7 +51,7 @@ import { differenceTexts, partsText } from './texts.js';
  */
 
 /** @param {Shown} shown @returns {string} A short summary of how the two runs compare. */
-function verdictOn({ here, there, found, left, over, across }) {
+function summaryText({ here, there, found, lagging: left, over, crossProtocol: across }) {
   if (over) return t('compare.ended', { time: milliseconds(there.time) });
   if (left) return t(here.aside ? 'compare.aside' : 'compare.behind');
   if (found.length) return t('compare.verdict', { count: found.length });
@@ -93,7 +94,7 @@ export function createTwoStages(stage, actions) {
   const parts = html('span', { class: 'compare-parts', title: t('compare.parts.hint') });
   const there = html('div', { class: 'compare-caption', 'data-side': 'there' }, [nameThere, parts, skipped, sheet]);
   const root = html('div', { class: 'stage', inert: true });
-  const words = html('p', { class: 'visually-hidden', id: 'compare-words' });
+  const description = html('p', { class: 'visually-hidden', id: 'compare-words' });
   const other = html(
     'div',
     {
@@ -103,7 +104,7 @@ export function createTwoStages(stage, actions) {
       'aria-labelledby': 'compare-there',
       'aria-describedby': 'compare-words',
     },
-    [root, words],
+    [root, description],
   );
   const verdict = html('p', { class: 'compare-verdict' });
   const lines = html('ul', { class: 'compare-lines' });
@@ -131,7 +132,7 @@ export function createTwoStages(stage, actions) {
     },
     [icon('swap')],
   );
-  const whose = [false, true].map((right) =>
+  const sideButtons = [false, true].map((right) =>
     html(
       'button',
       {
@@ -139,7 +140,7 @@ export function createTwoStages(stage, actions) {
         class: 'quiet',
         'data-right': right,
         title: t('compare.whose.hint'),
-        onclick: () => actions.tell(right),
+        onclick: () => actions.showSide(right),
       },
       [
         html('span', { class: 'compare-which', text: t(right ? 'compare.right' : 'compare.left') }),
@@ -148,7 +149,7 @@ export function createTwoStages(stage, actions) {
       ],
     ),
   );
-  const sides = html('div', { class: 'compare-whose', role: 'group', 'aria-label': t('compare.whose') }, whose);
+  const sides = html('div', { class: 'compare-whose', role: 'group', 'aria-label': t('compare.whose') }, sideButtons);
   const tabs = document.getElementById('tabs');
   tabs?.querySelector('.tab-list')?.after(sides);
   tabs?.setAttribute('data-whose', '');
@@ -158,9 +159,9 @@ export function createTwoStages(stage, actions) {
     class: 'soft compare-panels',
     'aria-controls': 'tabs',
     text: t('tab.panels'),
-    onclick: () => besidePanels(!page.hasAttribute('data-panels')),
+    onclick: () => setPanelsVisible(!page.hasAttribute('data-panels')),
   });
-  function besidePanels(/** @type {boolean} */ on) {
+  function setPanelsVisible(/** @type {boolean} */ on) {
     attr(page, 'data-panels', on);
     attr(panels, 'aria-expanded', on ? 'true' : 'false');
   }
@@ -180,17 +181,17 @@ export function createTwoStages(stage, actions) {
       leave,
     ]),
   ]);
-  const still = createStillStage(root);
+  const otherStage = createStaticStage(root);
   stage.before(nameHere);
   stage.after(there, other, bar);
   attr(page, 'data-compare', true);
-  besidePanels(stage.closest('[data-narration="sandbox"]') === null);
+  setPanelsVisible(stage.closest('[data-narration="sandbox"]') === null);
 
   let size = { width: 0, height: 0, scale: 1, least: 0 };
   /** @type {Shown|null} */
   let latest = null;
   // The main stage's observer was registered first, so its layout is up to date when this one fires.
-  const seen = new ResizeObserver((entries) => {
+  const resizeObserver = new ResizeObserver((entries) => {
     for (const {
       target,
       contentRect: { width, height },
@@ -203,8 +204,8 @@ export function createTwoStages(stage, actions) {
     drawOther(latest);
     markDifferences(stage, latest.found);
   });
-  seen.observe(root);
-  seen.observe(stage);
+  resizeObserver.observe(root);
+  resizeObserver.observe(stage);
 
   const drawLines = keyed(
     lines,
@@ -217,12 +218,12 @@ export function createTwoStages(stage, actions) {
     (/** @type {Skipped} */ each) => each.seq,
     (each) => {
       const event = latest?.here.event(each.seq);
-      const said = event && latest?.here.explain(event)?.text;
+      const renderedText = event && latest?.here.explain(event)?.text;
       return html('li', {}, [
         html('button', {
           type: 'button',
           class: 'quiet',
-          text: said ?? JSON.stringify(each.command),
+          text: renderedText ?? JSON.stringify(each.command),
           onclick: () => {
             sheet.hidePopover();
             actions.go(each.seq);
@@ -237,13 +238,13 @@ export function createTwoStages(stage, actions) {
   /** @param {Shown} shown */
   function drawOther({ there: model, found }) {
     if (size.width <= 0 || size.height <= 0) return;
-    still.draw(model, size);
+    otherStage.draw(model, size);
     markDifferences(root, found);
   }
 
   /** @type {Difference[]|null} */
   let drawn = null;
-  let said = '';
+  let renderedText = '';
 
   return {
     draw(shown) {
@@ -251,17 +252,17 @@ export function createTwoStages(stage, actions) {
       const { here, found } = shown;
       text(nameHere, shown.nameHere);
       text(nameThere, shown.nameThere);
-      whose.forEach((each, i) => {
+      sideButtons.forEach((each, i) => {
         attr(each, 'aria-pressed', (i === 1) === shown.right ? 'true' : 'false');
         text(/** @type {Element} */ (each.lastElementChild), i ? shown.nameThere : shown.nameHere);
       });
       attr(nameHere, 'data-told', !shown.right);
       attr(nameThere, 'data-told', shown.right);
       swap.hidden = !shown.branch;
-      attr(there, 'aria-busy', shown.stale || shown.left ? 'true' : null);
-      attr(bar, 'data-left', shown.left);
+      attr(there, 'aria-busy', shown.stale || shown.lagging ? 'true' : null);
+      attr(bar, 'data-left', shown.lagging);
       attr(bar, 'data-over', shown.over);
-      text(parts, partsText(shown.parts));
+      text(parts, nodeMappingText(shown.nodeMapping));
       parts.hidden = parts.textContent === '';
       skipped.hidden = shown.skipped.length === 0;
       text(skipped, t('compare.skipped', { count: shown.skipped.length }));
@@ -269,18 +270,18 @@ export function createTwoStages(stage, actions) {
       counts.draw(shown.counts);
       drawOther(shown);
       markDifferences(stage, found);
-      const inWords = shown.there.nodes
+      const nodeDescriptions = shown.there.nodes
         .map((id) => (shown.there.view.nodes[id] ? t('node.sentence', { says: describeNode(id, shown.there) }) : ''))
         .join(' ');
-      if (inWords !== said) text(words, (said = inWords));
+      if (nodeDescriptions !== renderedText) text(description, (renderedText = nodeDescriptions));
       attr(bar, 'aria-live', here.playing ? 'off' : 'polite');
       const same = drawn?.length === found.length && drawn.every((each, i) => each === found[i]);
       if (!same) drawLines(differenceTexts((drawn = found), here.protocol));
-      text(verdict, verdictOn(shown));
+      text(verdict, summaryText(shown));
       attr(verdict, 'data-same', found.length === 0 && !shown.over);
     },
     close() {
-      seen.disconnect();
+      resizeObserver.disconnect();
       markDifferences(stage, []);
       for (const each of [nameHere, there, other, bar, sides]) each.remove();
       tabs?.removeAttribute('data-whose');

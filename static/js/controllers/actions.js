@@ -5,14 +5,14 @@
  * @module controllers/actions
  */
 
-import { goBackTo } from './earlier_events.js';
+import { fetchAndSeek } from './earlier_events.js';
 import { nextRate } from '../lib/format.js';
 import { kindsOf } from '../lib/moment_kinds.js';
-import { hasLeaders, hasPlace, protocolNamed } from '../lib/protocol.js';
+import { hasLeaders, supportsAction, protocolNamed } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
 import { RequestError } from '../net/protocol.js';
-import { noneComes, untilNext } from './next_moment.js';
-import { neighbourEvent, nextMark, previousMark } from '../store/queries.js';
+import { explainNoMoment, untilNext } from './next_moment.js';
+import { adjacentEvent, nextMark, previousMark } from '../store/queries.js';
 import { gestureText } from '../ui/gesture_text.js';
 import { createUndo } from './undo.js';
 import { createWhyActions } from './why_actions.js';
@@ -34,10 +34,10 @@ import { createWhyActions } from './why_actions.js';
 /** @typedef {import('../net/room.js').Room} Room */
 
 /** The maximum duration of the animation for a single step and for a command, ms. */
-const LONGEST = Object.freeze({ step: 900, command: 4000 });
+const MAX_ANIMATION_TIME = Object.freeze({ step: 900, command: 4000 });
 
 /** How long to wait for a command's events before sending the next command anyway, ms. */
-const ARRIVAL = 2000;
+const EVENT_TIMEOUT = 2000;
 
 /**
  * @typedef {object} Context
@@ -59,10 +59,11 @@ const ARRIVAL = 2000;
  */
 
 /** The fraction of the minimum election timeout that a new sandbox skips. */
-const QUIET = 0.9;
+const IDLE_SKIP_FRACTION = 0.9;
 
 /**
- * @typedef {{branch: string, first: number, last: number}} Done The result of a command: events `first` to `last` of a
+ * @typedef {{branch: string, first: number, last: number}} CommandResult The result of a command: events `first` to
+ *   `last` of a
  *   branch.
  */
 
@@ -89,39 +90,39 @@ export function createHandlers({
   copyState,
 }) {
   /** The number of commands awaiting a response. */
-  let waiting = 0;
+  let pendingCommands = 0;
   /** @type {number} */
-  let longest = LONGEST.command;
-  /** The result of the latest command. @type {Promise<Done|null>} */
+  let longest = MAX_ANIMATION_TIME.command;
+  /** The result of the latest command. @type {Promise<CommandResult|null>} */
   let latest = Promise.resolve(null);
-  /** @type {Array<{done: Pick<Done, 'branch'|'last'>, resolve: () => void}>} */
+  /** @type {Array<{done: Pick<CommandResult, 'branch'|'last'>, resolve: () => void}>} */
   let awaited = [];
-  const taking = createUndo({ store, player, room, arrival });
+  const undoHistory = createUndo({ store, player, room, arrival });
 
   /** @param {unknown} error */
-  function failed(error) {
+  function showError(error) {
     uiState.error = error instanceof Error ? error.message : String(error);
     changed();
   }
 
   /** @param {string} text */
-  function note(text) {
+  function showNotice(text) {
     uiState.notice = text;
     changed();
   }
 
   /** Stops local playback, and also the server's if this page is the presenter. */
-  function settle() {
+  function stopPlayback() {
     uiState.notice = null;
     lessonPlayer.stop();
     if (store.playing().on && store.role() === 'presenter') {
       store.setPlaying({ ...store.playing(), on: false });
-      askToPause();
+      requestPause();
     }
   }
 
   /** Returns the position at which a command should apply, or null for the head of the branch at that time. */
-  function here() {
+  function commandPosition() {
     if (!store.lesson() && player.atHead()) {
       player.release();
       if (!player.following()) player.finish();
@@ -132,91 +133,93 @@ export function createHandlers({
     return { branch: store.active(), seq: player.seq() };
   }
 
-  /** Returns whether a command's events have arrived. @param {Pick<Done, 'branch'|'last'>} done */
-  const came = (done) => store.active() === done.branch && store.last(done.branch) >= done.last;
+  /** Returns whether a command's events have arrived. @param {Pick<CommandResult, 'branch'|'last'>} done */
+  const hasArrived = (done) => store.active() === done.branch && store.last(done.branch) >= done.last;
 
   /**
    * Sends a command after all earlier ones. Commands sent together all apply to the branch that the first one created.
    * @param {Record<string, any>} command
-   * @param {() => string} [late] Returns a notice to show instead of the server's error if the awaited event never
+   * @param {() => string} [timeoutNotice] Returns a notice to show instead of the server's error if the awaited event
+   *   never
    *   occurs.
-   * @returns {Promise<Done|null>} The result, or null if the server rejected the command.
+   * @returns {Promise<CommandResult|null>} The result, or null if the server rejected the command.
    */
-  async function act(command, late) {
-    const first = waiting === 0;
+  async function sendCommand(command, timeoutNotice) {
+    const first = pendingCommands === 0;
     const before = latest;
-    waiting += 1;
-    longest = 'step' in command ? LONGEST.step : LONGEST.command;
+    pendingCommands += 1;
+    longest = 'step' in command ? MAX_ANIMATION_TIME.step : MAX_ANIMATION_TIME.command;
     uiState.error = null;
     uiState.notice = null;
-    taking.forget();
-    const place = first ? here() : null;
-    let refused = false;
+    undoHistory.forget();
+    const position = first ? commandPosition() : null;
+    let rejected = false;
     latest = (async () => {
       const done = await before;
-      const at = first ? place : done && !store.playing().on && { branch: done.branch, seq: done.last };
+      const at = first ? position : done && !store.playing().on && { branch: done.branch, seq: done.last };
       try {
         return await room.ask('do', at ? { command, at } : { command });
       } catch (error) {
-        if (late && error instanceof RequestError && ['run_until', 'step'].includes(String(error.where))) note(late());
-        else failed(error);
-        refused = true;
+        if (timeoutNotice && error instanceof RequestError && ['run_until', 'step'].includes(String(error.where)))
+          showNotice(timeoutNotice());
+        else showError(error);
+        rejected = true;
         return first ? null : done;
       }
     })();
     const done = await latest;
     if (done) await arrival(done);
-    waiting -= 1;
+    pendingCommands -= 1;
     changed();
-    return refused ? null : done;
+    return rejected ? null : done;
   }
 
   /** Sends several commands as a single user action. @param {Array<Record<string, any>>} commands */
   async function gesture(commands) {
-    const done = (await Promise.all(commands.map((command) => act(command)))).filter((each) => each !== null);
+    const done = (await Promise.all(commands.map((command) => sendCommand(command)))).filter((each) => each !== null);
     const branch = done[0]?.branch;
     if (branch && done.every((each) => each.branch === branch)) {
-      taking.note(branch, done[0].first, done[done.length - 1].first);
+      undoHistory.note(branch, done[0].first, done[done.length - 1].first);
     }
-    const told = done.length === commands.length ? gestureText(commands) : null;
-    if (told) note(told);
+    const summary = done.length === commands.length ? gestureText(commands) : null;
+    if (summary) showNotice(summary);
   }
 
-  /** @param {Pick<Done, 'branch'|'last'>} done */
+  /** @param {Pick<CommandResult, 'branch'|'last'>} done */
   function arrival(done) {
-    if (came(done)) return Promise.resolve();
+    if (hasArrived(done)) return Promise.resolve();
     return new Promise((/** @type {(value: void) => void} */ resolve) => {
       awaited.push({ done, resolve });
-      setTimeout(resolve, ARRIVAL);
+      setTimeout(resolve, EVENT_TIMEOUT);
     });
   }
 
   function noticed() {
     awaited = awaited.filter(({ done, resolve }) => {
-      if (came(done)) resolve();
-      return !came(done);
+      if (hasArrived(done)) resolve();
+      return !hasArrived(done);
     });
   }
 
   /** Asks the server to pause. While disconnected only this page pauses, and it shows the room's state on reconnect. */
-  function askToPause() {
-    if (uiState.connection === 'open') room.ask('pause').catch(failed);
+  function requestPause() {
+    if (uiState.connection === 'open') room.ask('pause').catch(showError);
   }
 
   /**
    * Shows a notice if this page is a viewer, because only a presenter may advance time.
    * @returns {boolean} Whether this page is a viewer.
    */
-  function watches() {
+  function rejectIfViewer() {
     if (store.role() === 'presenter') return false;
-    note(t('note.watching'));
+    showNotice(t('note.watching'));
     return true;
   }
 
-  function askToPlay() {
-    if (watches()) return;
+  function requestPlay() {
+    if (rejectIfViewer()) return;
     const beside = uiState.along?.goesOn ? { beside: true } : {};
-    room.ask('play', { rate: player.rate(), ...beside }).catch(failed);
+    room.ask('play', { rate: player.rate(), ...beside }).catch(showError);
   }
 
   function play() {
@@ -224,9 +227,9 @@ export function createHandlers({
     if (store.lesson()) lessonPlayer.play(now());
     else if (store.playing().on) player.live(now());
     else if (player.seq() < player.journal().last()) {
-      player.moveTo(player.journal().last(), now(), { arrived: askToPlay });
+      player.moveTo(player.journal().last(), now(), { arrived: requestPlay });
     } else {
-      askToPlay();
+      requestPlay();
     }
   }
 
@@ -236,9 +239,9 @@ export function createHandlers({
    */
   async function begin() {
     if (!hasLeaders(protocolNamed(store.session()?.cluster?.protocol))) return;
-    const [soonest] = store.session()?.timing.election_timeout ?? [0];
-    const done = await act({ advance: Math.floor((soonest / 1000) * QUIET) });
-    if (done) taking.begun(done.last);
+    const [minTimeout] = store.session()?.timing.election_timeout ?? [0];
+    const done = await sendCommand({ advance: Math.floor((minTimeout / 1000) * IDLE_SKIP_FRACTION) });
+    if (done) undoHistory.begun(done.last);
     player.seekSeq(player.journal().last());
     play();
   }
@@ -247,7 +250,7 @@ export function createHandlers({
     const following = player.following();
     if (following && store.role() === 'presenter') {
       player.pause(now());
-      askToPause();
+      requestPause();
     } else {
       lessonPlayer.stop();
     }
@@ -255,30 +258,33 @@ export function createHandlers({
 
   /** @param {1|-1} direction */
   function stepOnce(direction) {
-    settle();
-    const target = neighbourEvent(player.journal(), player.seq(), direction);
+    stopPlayback();
+    const target = adjacentEvent(player.journal(), player.seq(), direction);
     if (target === null) {
-      if (direction > 0 && !store.lesson() && !watches())
-        void act({ step: 1 }, uiState.along?.goesOn ? () => t('note.step.beside') : undefined);
+      if (direction > 0 && !store.lesson() && !rejectIfViewer())
+        void sendCommand({ step: 1 }, uiState.along?.goesOn ? () => t('note.step.beside') : undefined);
       return;
     }
-    if (direction > 0) player.moveTo(target, now(), { longest: LONGEST.step, arrived: () => lessonPlayer.locate() });
+    if (direction > 0)
+      player.moveTo(target, now(), { longest: MAX_ANIMATION_TIME.step, arrived: () => lessonPlayer.locate() });
     else player.seekSeq(target);
     lessonPlayer.locate();
   }
 
   /** @param {() => void} move */
   function jump(move) {
-    settle();
+    stopPlayback();
     move();
     lessonPlayer.locate();
   }
 
   /** Advances time from the head of the branch until the next election or commit. @param {'election'|'commit'} kind */
-  function runOn(kind) {
+  function runUntilNext(kind) {
     jump(() => player.seekSeq(player.journal().last()));
     const protocol = protocolNamed(store.session()?.cluster?.protocol);
-    void act(untilNext(kind, player.journal().head()), () => noneComes(kind, player.journal().head(), protocol));
+    void sendCommand(untilNext(kind, player.journal().head()), () =>
+      explainNoMoment(kind, player.journal().head(), protocol),
+    );
   }
 
   /** @param {'election'|'commit'} kind */
@@ -287,13 +293,13 @@ export function createHandlers({
     const mark = nextMark(player.journal().marks, player.seq(), [kind]);
     const timers = store.session()?.timers;
     const protocol = protocolNamed(store.session()?.cluster?.protocol);
-    if (kind === 'election' && !hasPlace(protocol, 'nextElection')) {
-      note(noneComes(kind, player.journal().head(), protocol));
+    if (kind === 'election' && !supportsAction(protocol, 'nextElection')) {
+      showNotice(explainNoMoment(kind, player.journal().head(), protocol));
     } else if (mark) jump(() => player.seek(mark.p));
-    else if (store.lesson()) note(t(`note.${kind}.none`));
-    else if (timers === 'manual') note(t(`note.${kind}.manual`));
-    else if (store.role() === 'presenter') runOn(kind);
-    else note(t(`note.${kind}.yet`));
+    else if (store.lesson()) showNotice(t(`note.${kind}.none`));
+    else if (timers === 'manual') showNotice(t(`note.${kind}.manual`));
+    else if (store.role() === 'presenter') runUntilNext(kind);
+    else showNotice(t(`note.${kind}.yet`));
   }
 
   /** Seeks to the next or previous timeline mark of the selected kinds. @param {1|-1} direction */
@@ -302,13 +308,13 @@ export function createHandlers({
     const find = direction > 0 ? nextMark : previousMark;
     const mark = find(player.journal().marks, player.seq(), kindsOf(uiState.moments));
     if (mark) jump(() => player.seekSeq(mark.seq));
-    else note(t(direction > 0 ? 'note.moment.none' : 'note.moment.first'));
+    else showNotice(t(direction > 0 ? 'note.moment.none' : 'note.moment.first'));
   }
 
   /** @param {number} value */
   function setRate(value) {
     player.setRate(value, now());
-    if (store.playing().on && player.following() && store.role() === 'presenter') askToPlay();
+    if (store.playing().on && player.following() && store.role() === 'presenter') requestPlay();
   }
 
   /**
@@ -317,7 +323,7 @@ export function createHandlers({
    */
   function toBranch(id) {
     const shown = store.role() === 'presenter' ? room.switchTo(id) : room.visit(id);
-    shown.then(changed, failed);
+    shown.then(changed, showError);
   }
 
   /**
@@ -337,29 +343,29 @@ export function createHandlers({
    * Undoes or redoes the last action. In a lesson, moves one step back or forward instead.
    * @param {'undo'|'redo'} which
    */
-  async function take(which) {
+  async function undoOrRedo(which) {
     uiState.notice = null;
     if (store.lesson()) {
       if (which === 'undo') lessonPlayer.back();
       else lessonPlayer.next(now());
       return;
     }
-    if (watches()) return;
-    settle();
+    if (rejectIfViewer()) return;
+    stopPlayback();
     try {
-      const any = await taking[which]();
-      note(t(any ? `note.${which}` : `note.${which}.none`));
+      const any = await undoHistory[which]();
+      showNotice(t(any ? `note.${which}` : `note.${which}.none`));
     } catch (error) {
-      failed(error);
+      showError(error);
     }
   }
 
   /** @type {Handlers} */
   const handlers = {
     command({ command }) {
-      void act(command).then((done) => {
-        const told = done && gestureText([command]);
-        if (told) note(told);
+      void sendCommand(command).then((done) => {
+        const summary = done && gestureText([command]);
+        if (summary) showNotice(summary);
       });
     },
     gesture: ({ commands }) => void gesture(commands),
@@ -367,8 +373,8 @@ export function createHandlers({
     begin: () => void begin(),
     pause,
     toggle() {
-      const going = lessonPlayer.playing() || (player.moving() && !(player.following() && !store.playing().on));
-      if (going) pause();
+      const isPlaying = lessonPlayer.playing() || (player.moving() && !(player.following() && !store.playing().on));
+      if (isPlaying) pause();
       else play();
     },
     step() {
@@ -390,7 +396,7 @@ export function createHandlers({
     seek: ({ p }) => jump(() => player.seek(p)),
     seekSeq: ({ seq }) => jump(() => player.seekSeq(seq)),
     moment: ({ direction }) => toMoment(direction),
-    earlier: () => jump(() => void goBackTo({ store, player, uiState, room, changed }, store.journal().first - 1)),
+    earlier: () => jump(() => void fetchAndSeek({ store, player, uiState, room, changed }, store.journal().first - 1)),
     moments: ({ moments }) => void (uiState.moments = moments),
     zoom: ({ factor, p }) => uiState.stretches.zoom(factor, p),
     pan: ({ share }) => uiState.stretches.pan(share),
@@ -411,17 +417,17 @@ export function createHandlers({
       uiState.observer = uiState.observer === id ? null : id;
       uiState.selection = null;
     },
-    undo: () => void take('undo'),
-    redo: () => void take('redo'),
+    undo: () => void undoOrRedo('undo'),
+    redo: () => void undoOrRedo('redo'),
     tool: ({ tool }) => void (uiState.tool = tool),
     copyState() {
-      copyState().then((done) => (done ? note(t('note.copied')) : failed(t('note.copy.failed'))));
+      copyState().then((done) => (done ? showNotice(t('note.copied')) : showError(t('note.copy.failed'))));
     },
     branch({ id }) {
-      taking.forget();
+      undoHistory.forget();
       toBranch(id);
     },
-    rename: ({ id, name }) => void room.ask('rename', { branch: id, name }).catch(failed),
+    rename: ({ id, name }) => void room.ask('rename', { branch: id, name }).catch(showError),
     theme,
     help,
     share,
@@ -447,5 +453,5 @@ export function createHandlers({
       uiState.notice = null;
     },
   };
-  return { handlers, noticed, longest: () => (waiting > 0 ? longest : undefined) };
+  return { handlers, noticed, longest: () => (pendingCommands > 0 ? longest : undefined) };
 }

@@ -5,23 +5,23 @@
  * @module controllers/class_actions
  */
 
-import { goBackTo } from './earlier_events.js';
+import { fetchAndSeek } from './earlier_events.js';
 import { readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js';
 import { rememberTaught } from '../lib/taught_rooms.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
-import { noClassroom } from '../store/classroom.js';
+import { emptyClassroom } from '../store/classroom.js';
 
 /** @typedef {import('../lib/dispatch.js').Handlers} Handlers */
 /** @typedef {import('../types.js').Action} Action */
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../types.js').Opened} Opened */
-/** @typedef {import('../store/classroom.js').Place} Place */
-/** @typedef {import('../store/classroom.js').Told} Told */
+/** @typedef {import('../store/classroom.js').TeacherPosition} TeacherPosition */
+/** @typedef {import('../store/classroom.js').ClassState} ClassState */
 /** @typedef {Exclude<import('../lib/dispatch.js').ClassAction, 'composeQuestion'>} ClassAction */
 
 /** Actions that navigate to another moment or another part of the run. */
-const MOVES = /** @type {const} */ ([
+const NAVIGATION_ACTIONS = /** @type {const} */ ([
   'play',
   'pause',
   'toggle',
@@ -55,10 +55,10 @@ const MOVES = /** @type {const} */ ([
 ]);
 
 /** The minimum interval between broadcasts of the teacher's position, ms. */
-const TELL_TIME = 120;
+const BROADCAST_INTERVAL = 120;
 
 /** The maximum time that a page takes to catch up with the teacher, ms. */
-const LONGEST = 900;
+const MAX_CATCH_UP_TIME = 900;
 
 /**
  * @param {Pick<import('./actions.js').Context, 'store'|'player'|'lessonPlayer'|'uiState'|'room'|'now'|'changed'> & {
@@ -72,34 +72,34 @@ const LONGEST = 900;
  */
 export function withClassActions(context, handlers) {
   const { store, player, lessonPlayer, uiState, room, now, changed } = context;
-  const later = context.later ?? ((call, ms) => void setTimeout(call, ms));
-  const leave = context.leave ?? ((address) => location.assign(address));
+  const schedule = context.later ?? ((call, ms) => void setTimeout(call, ms));
+  const navigate = context.leave ?? ((address) => location.assign(address));
   /** Whether this page was the last presenter to navigate. Only that page broadcasts its position. */
-  let leads = true;
+  let isLeading = true;
   /** The id that the server assigned to this page, used to recognize its own broadcasts. @type {string|null} */
   let self = null;
   /** The last broadcast position, as JSON. */
-  let last = '';
-  let telling = false;
+  let lastBroadcast = '';
+  let throttled = false;
   /** The steps whose question this page has sent to the class. @type {Set<number>} */
   const asked = new Set();
 
   const classroom = () => uiState.classroom;
 
   /** @param {Partial<import('../store/classroom.js').Classroom>} part */
-  function amend(part) {
+  function updateClassroom(part) {
     uiState.classroom = { ...uiState.classroom, ...part };
     changed();
   }
 
   /** @param {unknown} error */
-  function failed(error) {
+  function showError(error) {
     uiState.error = error instanceof Error ? error.message : String(error);
     changed();
   }
 
-  /** @returns {Place} */
-  function here() {
+  /** @returns {TeacherPosition} */
+  function currentPosition() {
     const lesson = store.lesson();
     const aside = lessonPlayer.aside();
     const target = aside ? aside.from : player.target();
@@ -119,42 +119,49 @@ export function withClassActions(context, handlers) {
     };
   }
 
-  function tell() {
-    const place = here();
+  function broadcastPosition() {
+    const place = currentPosition();
     const text = JSON.stringify(place);
-    if (telling || text === last || !leads || store.role() !== 'presenter' || uiState.connection !== 'open') return;
+    if (
+      throttled ||
+      text === lastBroadcast ||
+      !isLeading ||
+      store.role() !== 'presenter' ||
+      uiState.connection !== 'open'
+    )
+      return;
     const { taught, people = 0 } = classroom();
     if (!taught && people === 0) return;
-    last = text;
-    telling = true;
-    later(() => {
-      telling = false;
-      tell();
-    }, TELL_TIME);
+    lastBroadcast = text;
+    throttled = true;
+    schedule(() => {
+      throttled = false;
+      broadcastPosition();
+    }, BROADCAST_INTERVAL);
     room.ask('show', { place }).catch(() => {
-      last = ''; // Retry on the next frame.
+      lastBroadcast = ''; // Retry on the next frame.
     });
   }
 
   /** Whether this page stopped following only because the student selected something on the stage. */
-  let glances = false;
+  let onlyInspecting = false;
 
   /**
    * Handles local navigation: a presenter's page starts broadcasting, and a student's page stops following.
-   * @param {boolean} [glance]
+   * @param {boolean} [inspecting]
    */
-  function moved(glance = false) {
+  function onNavigate(inspecting = false) {
     if (store.role() === 'presenter') {
-      leads = true;
+      isLeading = true;
       return;
     }
     const { following } = classroom();
-    glances = glance && (following || glances);
-    if (following) amend({ following: false });
+    onlyInspecting = inspecting && (following || onlyInspecting);
+    if (following) updateClassroom({ following: false });
   }
 
-  /** @param {Place} place */
-  function goInLesson(place) {
+  /** @param {TeacherPosition} place */
+  function followInLesson(place) {
     const lesson = store.lesson();
     const step = place.step ?? 0;
     if (!lesson) return;
@@ -196,11 +203,11 @@ export function withClassActions(context, handlers) {
       }
     }
     if (place.rate !== player.rate()) player.setRate(place.rate, now());
-    if (store.lesson()) goInLesson(place);
-    else if (place.seq !== null) void goBackTo(context, place.seq);
+    if (store.lesson()) followInLesson(place);
+    else if (place.seq !== null) void fetchAndSeek(context, place.seq);
     else if (store.playing().on) player.live(now());
     else if (player.seq() < player.journal().last())
-      player.moveTo(player.journal().last(), now(), { longest: LONGEST });
+      player.moveTo(player.journal().last(), now(), { longest: MAX_CATCH_UP_TIME });
     uiState.selection = place.selection;
     if (JSON.stringify(place.why) !== JSON.stringify(uiState.question)) {
       if (place.why) handlers.why({ type: 'why', question: place.why });
@@ -212,17 +219,17 @@ export function withClassActions(context, handlers) {
     changed();
   }
 
-  /** @param {Place} place */
+  /** @param {TeacherPosition} place */
   function placed(place) {
-    amend({ place, dismissed: Math.max(classroom().dismissed, place.dismissed ?? 0) });
+    updateClassroom({ place, dismissed: Math.max(classroom().dismissed, place.dismissed ?? 0) });
     if (self !== null && place.by === self) return;
     if (store.role() === 'presenter') {
-      leads = false;
-      last = '';
+      isLeading = false;
+      lastBroadcast = '';
     } else if (!classroom().following) {
       return;
     }
-    follow().catch(failed);
+    follow().catch(showError);
   }
 
   /** @returns {import('../store/classroom.js').ClassQuestion|null} */
@@ -232,24 +239,25 @@ export function withClassActions(context, handlers) {
    * @param {import('../store/classroom.js').ClassQuestion} asked
    * @returns {boolean} Whether any student has answered.
    */
-  const answered = ({ counts = [] }) => counts.some((count) => count > 0);
+  const hasAnswers = ({ counts = [] }) => counts.some((count) => count > 0);
 
   /** Sends the current step's question to the class, if the step has one. @param {Model} model */
   function askAtStep({ lesson, step, playing, answers }) {
     const { taught, people = 0 } = classroom();
-    if (!taught || people === 0 || !leads || !lesson || playing || String(step) in answers || asked.has(step)) return;
+    if (!taught || people === 0 || !isLeading || !lesson || playing || String(step) in answers || asked.has(step))
+      return;
     const each = lesson.steps[step];
     const kind = each?.ask ? 'ask' : each?.predict ? 'predict' : null;
     const now = question();
-    if (!kind || (now?.step === step && now.kind === kind && (now.open || answered(now)))) return;
+    if (!kind || (now?.step === step && now.kind === kind && (now.open || hasAnswers(now)))) return;
     asked.add(step);
     const { question: text, choices, answer } = /** @type {any} */ (each[kind]);
     const right = choices.indexOf(answer);
-    room.ask('ask', { question: { text, choices, kind, step, ...(right >= 0 && { right }) } }).catch(failed);
+    room.ask('ask', { question: { text, choices, kind, step, ...(right >= 0 && { right }) } }).catch(showError);
   }
 
   /** @type {Pick<Handlers, ClassAction>} */
-  const own = {
+  const classHandlers = {
     tab({ id }) {
       uiState.tab = id;
     },
@@ -262,25 +270,25 @@ export function withClassActions(context, handlers) {
       room
         .ask('teach', { on: true })
         .then(({ code }) => {
-          amend({ taught: true, code });
+          updateClassroom({ taught: true, code });
           rememberTaught(String(uiState.room), store.session()?.title ?? '');
           context.showTeaching();
         })
-        .catch(failed);
+        .catch(showError);
     },
     endClass() {
       room
         .ask('delete')
         .then(() => {
           rememberTaught(String(uiState.room));
-          leave(urlOf('/'));
+          navigate(urlOf('/'));
         })
-        .catch(failed);
+        .catch(showError);
     },
     followClass() {
-      glances = false;
-      amend({ following: true });
-      follow().catch(failed);
+      onlyInspecting = false;
+      updateClassroom({ following: true });
+      follow().catch(showError);
     },
     tryHere() {
       const seq = lessonPlayer.aside()?.from ?? player.seq();
@@ -288,12 +296,12 @@ export function withClassActions(context, handlers) {
         .ask('copy', { at: { branch: store.active(), seq: Math.max(1, seq) } })
         .then(({ room: copy, token }) => {
           context.keepToken(copy, token);
-          leave(urlOf(`/room/${encodeURIComponent(copy)}?class=${encodeURIComponent(String(uiState.room))}`));
+          navigate(urlOf(`/room/${encodeURIComponent(copy)}?class=${encodeURIComponent(String(uiState.room))}`));
         })
-        .catch(failed);
+        .catch(showError);
     },
     askClass({ question: made }) {
-      room.ask('ask', { question: made }).catch(failed);
+      room.ask('ask', { question: made }).catch(showError);
     },
     closeQuestion() {
       const open = question();
@@ -305,29 +313,29 @@ export function withClassActions(context, handlers) {
           handlers.answer({ type: 'answer', step: open.step, choice: open.right });
           if (open.kind === 'predict') handlers.outcome({ type: 'outcome', step: open.step });
         })
-        .catch(failed);
+        .catch(showError);
     },
     replyClass({ choice }) {
       const open = question();
       if (!open?.open) return;
       const before = classroom().votes;
-      amend({ votes: { ...before, [open.id]: choice } });
+      updateClassroom({ votes: { ...before, [open.id]: choice } });
       room
         .ask('reply', { question: open.id, choice })
         .then(() => writeStoredValue(`raftviz:votes:${uiState.room}`, classroom().votes, tabStorage))
         .catch((error) => {
-          amend({ votes: before });
-          failed(error);
+          updateClassroom({ votes: before });
+          showError(error);
         });
     },
     dismissQuestion() {
-      amend({ dismissed: question()?.id ?? 0 });
+      updateClassroom({ dismissed: question()?.id ?? 0 });
     },
     allowClass({ acts }) {
-      room.ask('allow', { acts }).catch(failed);
+      room.ask('allow', { acts }).catch(showError);
     },
     dropBranch({ id }) {
-      room.ask('drop', { branch: id }).catch(failed);
+      room.ask('drop', { branch: id }).catch(showError);
     },
   };
 
@@ -339,23 +347,23 @@ export function withClassActions(context, handlers) {
     const open = question();
     const choice = open?.choices.indexOf(action.selection?.id ?? '') ?? -1;
     if (store.role() === 'viewer' && open?.open && open.kind === 'nodes' && choice >= 0)
-      own.replyClass({ type: 'replyClass', choice });
+      classHandlers.replyClass({ type: 'replyClass', choice });
     else {
-      if (action.selection !== null) moved(true);
+      if (action.selection !== null) onNavigate(true);
       handlers.select(action);
-      if (action.selection === null) looked();
+      if (action.selection === null) resumeAfterInspecting();
     }
   }
 
   /** @type {Handlers['escape']} */
   function escape(action) {
     handlers.escape(action);
-    if (uiState.selection === null) looked();
+    if (uiState.selection === null) resumeAfterInspecting();
   }
 
   /** Resumes following if the student had only selected something on the stage. */
-  function looked() {
-    if (glances) own.followClass({ type: 'followClass' });
+  function resumeAfterInspecting() {
+    if (onlyInspecting) classHandlers.followClass({ type: 'followClass' });
   }
 
   /**
@@ -363,15 +371,15 @@ export function withClassActions(context, handlers) {
    * @type {Handlers['tryOut']}
    */
   function tryOut(action) {
-    if (store.role() === 'viewer') own.tryHere({ type: 'tryHere' });
+    if (store.role() === 'viewer') classHandlers.tryHere({ type: 'tryHere' });
     else handlers.tryOut(action);
   }
 
-  const all = /** @type {Handlers} */ ({ ...handlers, ...own, select, escape, tryOut });
-  for (const type of MOVES) {
+  const all = /** @type {Handlers} */ ({ ...handlers, ...classHandlers, select, escape, tryOut });
+  for (const type of NAVIGATION_ACTIONS) {
     const handler = /** @type {(action: any) => void} */ (all[type]);
     /** @type {any} */ (all)[type] = (/** @type {any} */ action) => {
-      moved();
+      onNavigate();
       handler(action);
     };
   }
@@ -383,68 +391,68 @@ export function withClassActions(context, handlers) {
    * Dismisses a closed question's results once the page moves on, and an open question once the room is gone.
    * @param {Model} model
    */
-  function putAway({ branch, step }) {
+  function dismissStaleQuestion({ branch, step }) {
     const { question: latest, dismissed } = classroom();
     if (!latest || latest.id <= dismissed) return;
     if (latest.open) {
-      if (uiState.connection === 'gone') amend({ dismissed: latest.id });
+      if (uiState.connection === 'gone') updateClassroom({ dismissed: latest.id });
       return;
     }
     const at = `${branch} ${step}`;
     if (closed.id !== latest.id) closed = { id: latest.id, at };
-    else if (closed.at !== at) amend({ dismissed: latest.id });
+    else if (closed.at !== at) updateClassroom({ dismissed: latest.id });
   }
 
   /**
    * Closes a lesson question once the teacher is on another step, even if it opened after the teacher moved.
    * @param {Model} model
    */
-  function leaveQuestion({ lesson, step }) {
+  function closeStaleQuestion({ lesson, step }) {
     const open = question();
-    if (!lesson || !leads || !open?.open || open.step === undefined || open.step === step) return;
+    if (!lesson || !isLeading || !open?.open || open.step === undefined || open.step === step) return;
     if (open.id <= classroom().dismissed) return;
-    if (!answered(open)) asked.delete(open.step); // Ask again if the teacher returns to the step.
+    if (!hasAnswers(open)) asked.delete(open.step); // Ask again if the teacher returns to the step.
     room.ask('close', { question: open.id }).catch(() => {});
-    amend({ dismissed: open.id });
+    updateClassroom({ dismissed: open.id });
   }
 
   return {
     handlers: all,
     part: {
       update(/** @type {Model} */ model) {
-        putAway(model);
+        dismissStaleQuestion(model);
         if (store.role() !== 'presenter') return;
-        leaveQuestion(model);
+        closeStaleQuestion(model);
         askAtStep(model);
-        tell();
+        broadcastPosition();
       },
     },
     /**
      * @param {Opened} answer
-     * @param {boolean} again
-     * @param {boolean} free Whether the URL specifies a moment.
+     * @param {boolean} rejoined
+     * @param {boolean} urlHasMoment Whether the URL specifies a moment.
      * @param {string|null} from The id of the teacher's room, if this room is a copy of it.
      */
-    opened(answer, again, free, from) {
+    opened(answer, rejoined, urlHasMoment, from) {
       self = answer.self ?? null;
       const votes = readStoredValue(`raftviz:votes:${answer.room}`, tabStorage) ?? {};
-      const before = again ? classroom() : noClassroom();
-      const watches = answer.role === 'viewer';
-      amend({
+      const before = rejoined ? classroom() : emptyClassroom();
+      const isViewer = answer.role === 'viewer';
+      updateClassroom({
         ...before,
         ...(answer.class ?? {}),
         place: answer.place ?? null,
         dismissed: Math.max(before.dismissed, answer.place?.dismissed ?? 0),
         helper: answer.helper ?? false,
-        following: watches && (again ? before.following : !free),
+        following: isViewer && (rejoined ? before.following : !urlHasMoment),
         votes,
         from,
       });
-      last = '';
-      if (watches && classroom().following) follow().catch(failed);
-      else if (!watches && answer.place && !again) follow().catch(failed);
+      lastBroadcast = '';
+      if (isViewer && classroom().following) follow().catch(showError);
+      else if (!isViewer && answer.place && !rejoined) follow().catch(showError);
     },
-    /** @param {Told} told */
+    /** @param {ClassState} told */
     told(told) {
       const { people: before = 0, votes } = classroom();
       const alone = before === 0;
@@ -452,17 +460,17 @@ export function withClassActions(context, handlers) {
       if (latest && !latest.open && latest.step !== undefined && latest.id in votes) {
         uiState.answers = { ...uiState.answers, [latest.step]: votes[latest.id] };
       }
-      amend(told);
-      if (alone) last = ''; // Students who just joined do not have the teacher's position yet.
+      updateClassroom(told);
+      if (alone) lastBroadcast = ''; // Students who just joined do not have the teacher's position yet.
     },
     placed,
     /** Records that the teacher ended the class. */
-    ended: () => amend({ over: true }),
+    ended: () => updateClassroom({ over: true }),
     /** Makes this page a viewer after its co-presenter link is revoked. */
     dismissed() {
       store.setRole('viewer');
       uiState.notice = t('class.dismissed');
-      amend({ helper: false, following: true });
+      updateClassroom({ helper: false, following: true });
     },
   };
 }

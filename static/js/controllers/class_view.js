@@ -23,20 +23,20 @@ import { richText } from '../views/parts/rich_text.js';
  */
 export function createClassView({ model, ask, uiState, changed }, dispatch) {
   const root = document.getElementById('class');
-  const shownParts = fetchWhenIdle(() =>
+  const loadViews = fetchWhenIdle(() =>
     Promise.all([import('../classroom/bar.js'), import('../classroom/question.js')]),
   );
-  const panels = fetchWhenIdle(() => import('../classroom/panel.js'));
+  const loadPanels = fetchWhenIdle(() => import('../classroom/panel.js'));
   /** @type {Array<{update: (model: Model, previous: Model|null) => void}>} */
   let parts = [];
-  let coming = false;
+  let loading = false;
   /** @type {ReturnType<typeof import('../classroom/panel.js').createTeachPanel>|undefined} */
   let panel;
   /** @type {ReturnType<typeof import('../classroom/panel.js').createQuestionForm>|undefined} */
   let form;
 
   /** @param {unknown} error */
-  function failed(error) {
+  function showError(error) {
     uiState.error = error instanceof Error ? error.message : String(error);
     changed();
   }
@@ -54,14 +54,14 @@ export function createClassView({ model, ask, uiState, changed }, dispatch) {
 
   return {
     showTeaching() {
-      panels()
+      loadPanels()
         .then(({ createTeachPanel }) => (panel ??= createTeachPanel({ model, dispatch, ask })).show())
-        .catch(failed);
+        .catch(showError);
     },
     composeQuestion() {
-      panels()
+      loadPanels()
         .then(({ createQuestionForm }) => (form ??= createQuestionForm({ model, dispatch })).show())
-        .catch(failed);
+        .catch(showError);
     },
     /** @param {Model} now */
     update(now) {
@@ -72,16 +72,16 @@ export function createClassView({ model, ask, uiState, changed }, dispatch) {
       const { question, dismissed } = now.classroom;
       if (desk) attr(desk, 'data-asked', shown && question?.open && question.id > dismissed);
       if (!shown) return;
-      if (parts.length === 0 && !coming) {
-        coming = true;
-        shownParts()
+      if (parts.length === 0 && !loading) {
+        loading = true;
+        loadViews()
           .then(([{ createClassBar }, { createQuestionCard }]) => {
-            const card = createQuestionCard(dispatch, () => void saveTable().catch(failed), richText);
+            const card = createQuestionCard(dispatch, () => void saveTable().catch(showError), richText);
             desk?.prepend(card.root); // Put the question first in the tab order.
             parts = [createClassBar(root, dispatch), card];
             changed();
           })
-          .catch(() => (coming = false)); // Retry on the next frame.
+          .catch(() => (loading = false)); // Retry on the next frame.
       }
       for (const each of parts) each.update(now, null);
       panel?.update(now);

@@ -12,18 +12,18 @@ import { fetchWhenIdle } from '../lib/idle.js';
  * @template Loaded, Part
  * @param {() => Promise<Loaded>} load
  * @param {(loaded: Loaded) => Part} create
- * @param {(error: unknown) => void} failed
+ * @param {(error: unknown) => void} onError
  */
-function createLatePart(load, create, failed) {
+function createLazyPart(load, create, onError) {
   const fetch = fetchWhenIdle(load);
   /** @type {Part|undefined} */
   let part;
   return {
-    /** @param {(part: Part) => void} act */
-    use(act) {
+    /** @param {(part: Part) => void} callback */
+    use(callback) {
       fetch()
-        .then((loaded) => act((part ??= create(loaded))))
-        .catch(failed);
+        .then((loaded) => callback((part ??= create(loaded))))
+        .catch(onError);
     },
     /** Returns the part, or undefined before its first use. */
     get: () => part,
@@ -51,47 +51,47 @@ export function createDialogs(source, dispatch, store) {
   const { uiState, changed } = source;
 
   /** @param {unknown} error */
-  function failed(error) {
+  function showError(error) {
     uiState.error = error instanceof Error ? error.message : String(error);
     changed();
   }
 
   /** Returns the other run of the comparison, for export and printing. */
-  const beside = () => comparison.get()?.beside() ?? null;
+  const beside = () => comparison.get()?.comparedRun() ?? null;
 
-  const takeAwayDialog = createLatePart(
+  const exportDialog = createLazyPart(
     () => import('../export/dialog.js'),
-    ({ createTakeAway }) => createTakeAway({ ...source, print, beside }),
-    failed,
+    ({ createExportDialog }) => createExportDialog({ ...source, print, beside }),
+    showError,
   );
-  const sharePanel = createLatePart(
+  const sharePanel = createLazyPart(
     () => import('../export/share.js'),
     ({ createShare }) => createShare({ ...source, takeAway, teach: () => dispatch({ type: 'teach' }) }),
-    failed,
+    showError,
   );
-  const comparison = createLatePart(
+  const comparison = createLazyPart(
     () => import('../compare/compare.js'),
     ({ createCompare }) => createCompare({ ...source, dispatch }),
-    failed,
+    showError,
   );
-  const tourCard = createLatePart(
+  const tourCard = createLazyPart(
     () => Promise.all([import('../ui/tour.js'), import('../geometry/card_position.js')]),
-    ([{ createTour }, { cardPlace }]) => createTour({ place: cardPlace }),
-    failed,
+    ([{ createTour }, { cardPosition }]) => createTour({ place: cardPosition }),
+    showError,
   );
-  const helpDialog = createLatePart(
+  const helpDialog = createLazyPart(
     () => import('../ui/help.js'),
     ({ createHelp }) => createHelp(tour),
-    failed,
+    showError,
   );
-  const printer = createLatePart(
+  const printer = createLazyPart(
     () => import('../export/print.js'),
     ({ createPrint }) => createPrint({ ...source, beside }),
-    failed,
+    showError,
   );
 
   function takeAway() {
-    if (uiState.room) takeAwayDialog.use((dialog) => dialog.show());
+    if (uiState.room) exportDialog.use((dialog) => dialog.show());
   }
 
   function share() {
@@ -113,14 +113,14 @@ export function createDialogs(source, dispatch, store) {
   /** An exported page has no server to replay the commands under another protocol. */
   const recorded = 'recorded' in document.body.dataset;
 
-  /** @param {(compare: import('../compare/compare.js').Compare) => void} act */
-  function withComparison(act) {
+  /** @param {(compare: import('../compare/compare.js').Compare) => void} callback */
+  function withComparison(callback) {
     const nothingElse = recorded && store.branches().length < 2;
-    if (uiState.room && !nothingElse) comparison.use(act);
+    if (uiState.room && !nothingElse) comparison.use(callback);
   }
 
-  /** Opens a comparison with a target given in URL form. @param {string} what */
-  const compareWith = (what) => withComparison(({ open }) => void open(what));
+  /** Opens a comparison with a target given in URL form. @param {string} target */
+  const compareWith = (target) => withComparison(({ open }) => void open(target));
   const lessonComparison = createLessonComparison(uiState, compareWith, () => withComparison(({ close }) => close()));
 
   return {
@@ -130,15 +130,15 @@ export function createDialogs(source, dispatch, store) {
     tour,
     help,
     compareWith,
-    /** @param {string|null|undefined} what See `comparisonToRestore`. */
-    beginComparing(what) {
-      if (what !== undefined) lessonComparison.begin(what);
-      if (what) compareWith(what);
+    /** @param {string|null|undefined} target See `comparisonToRestore`. */
+    beginComparing(target) {
+      if (target !== undefined) lessonComparison.begin(target);
+      if (target) compareWith(target);
     },
     comparison: {
       compare: () => withComparison(({ choose }) => choose(document.getElementById('compare-button'))),
       leaveCompare: () => comparison.get()?.leave(),
-      otherSide: () => comparison.get()?.tellOther(),
+      otherSide: () => comparison.get()?.togglePanelSide(),
       swapSides: () => comparison.get()?.swap(),
     },
     /** @param {import('../types.js').Model} model */

@@ -8,28 +8,28 @@
 import { t } from '../lib/i18n.js';
 
 /** The maximum number of events fetched automatically for one seek. The "Earlier" button goes further back. */
-const FURTHEST = 200_000;
+const MAX_FETCHED_EVENTS = 200_000;
 
 /**
  * Seeks to the state after an event, fetching earlier events if necessary. Stops if the user navigates in the meantime.
  * @param {Pick<import('./actions.js').Context, 'store'|'player'|'uiState'|'room'|'changed'>} context
  * @param {number} seq
  */
-export async function goBackTo({ store, player, uiState, room, changed }, seq) {
+export async function fetchAndSeek({ store, player, uiState, room, changed }, seq) {
   const branch = store.active();
-  const far = store.journal().first - seq > FURTHEST;
-  if (far) uiState.notice = t('moment.far', { asked: seq });
+  const tooFar = store.journal().first - seq > MAX_FETCHED_EVENTS;
+  if (tooFar) uiState.notice = t('moment.far', { asked: seq });
   player.seekSeq(seq);
   const isMissing = () => seq < store.journal().first && store.journal().first > 1;
   try {
-    while (!far && isMissing()) {
+    while (!tooFar && isMissing()) {
       const shown = player.journal();
       const isOld = shown !== store.journal();
       const at = player.seq();
       const { first } = store.journal();
-      const answer = await room.ask('earlier', { branch, before: first });
+      const response = await room.ask('earlier', { branch, before: first });
       if (store.active() !== branch || player.journal() !== shown || player.seq() !== at || player.moving()) return;
-      store.earlier(branch, answer);
+      store.earlier(branch, response);
       if (store.journal().first === first) return;
       if (isOld && isMissing()) continue; // The old journal still contains the event.
       player.use(store.journal());

@@ -5,20 +5,20 @@
  * @module controllers/follow_room
  */
 
-import { goBackTo } from './earlier_events.js';
+import { fetchAndSeek } from './earlier_events.js';
 import { t } from '../lib/i18n.js';
 import { goToEvent, goToStep, isOutsideStep, restoreVisit } from './start_position.js';
 
-/** @typedef {import('../net/reload_memory.js').Place} Place */
+/** @typedef {import('../net/reload_memory.js').SavedPosition} SavedPosition */
 /** @typedef {import('../net/room.js').Listeners} Listeners */
 /** @typedef {import('../types.js').Opened} Opened */
 /** @typedef {import('../types.js').Playing} Playing */
 
 /** The default playback rates for lessons and sandboxes, in virtual seconds per real second. */
-export const START_RATE = Object.freeze({ lesson: 1 / 50, sandbox: 1 / 20 });
+export const DEFAULT_RATE = Object.freeze({ lesson: 1 / 50, sandbox: 1 / 20 });
 
 /** The translation keys of the notices shown when the server stops playback by itself, by reason. */
-const STOPPED = Object.freeze({ quiet: 'stopped.quiet', violation: 'stopped.violation' });
+const STOP_NOTICES = Object.freeze({ quiet: 'stopped.quiet', violation: 'stopped.violation' });
 
 /**
  * @typedef {object} Page
@@ -26,8 +26,9 @@ const STOPPED = Object.freeze({ quiet: 'stopped.quiet', violation: 'stopped.viol
  * @property {number|null} event The event specified in the URL.
  * @property {() => import('../net/room.js').Room} room Returns the room connection, once it exists.
  * @property {ReturnType<typeof import('../store/cursors.js').createCursors>} cursors
- * @property {ReturnType<typeof import('./run_autosave.js').createRunKeeper>} runKeeper
- * @property {(answer: Opened) => Place|null} entered Called when the page first joins a room. Returns the position to
+ * @property {ReturnType<typeof import('./run_autosave.js').createRunAutosave>} runKeeper
+ * @property {(answer: Opened) => SavedPosition|null} entered Called when the page first joins a room. Returns the
+ *   position to
  *   restore.
  * @property {(answer: Opened) => void} welcome Called when the page first displays the room.
  * @property {(playing: Playing) => string} reason Returns a description of why the server stopped playback.
@@ -42,55 +43,56 @@ const STOPPED = Object.freeze({ quiet: 'stopped.quiet', violation: 'stopped.viol
  */
 export function followRoom({ store, player, lessonPlayer, uiState, now, changed }, page) {
   const { asked, cursors, runKeeper } = page;
-  let playedBefore = false;
+  let wasPlaying = false;
   /** The last event received before the connection was lost. */
-  let lastBefore = 0;
+  let lastBeforeDisconnect = 0;
 
   /** @param {Playing} playing */
-  function serverPlays(playing) {
-    if (playing.on && !playedBefore && !store.lesson() && player.atHead()) {
+  function onPlaybackChange(playing) {
+    if (playing.on && !wasPlaying && !store.lesson() && player.atHead()) {
       if (store.role() === 'viewer') player.setRate(playing.rate, now());
       player.live(now());
     } else if (playing.on && player.following() && store.role() === 'viewer') {
       player.setRate(playing.rate, now());
     } else if (!playing.on) {
       player.drain();
-      const why = /** @type {keyof typeof STOPPED} */ (playing.why);
+      const why = /** @type {keyof typeof STOP_NOTICES} */ (playing.why);
       const both = why === 'quiet' && uiState.along?.goesOn === false;
-      if (why && STOPPED[why]) uiState.notice = t(both ? 'stopped.both' : STOPPED[why], { why: page.reason(playing) });
+      if (why && STOP_NOTICES[why])
+        uiState.notice = t(both ? 'stopped.both' : STOP_NOTICES[why], { why: page.reason(playing) });
     }
-    playedBefore = playing.on;
+    wasPlaying = playing.on;
     changed();
   }
 
   /** Seeks to an event, fetching it if the room's response did not include it. @param {number} seq */
   function goTo(seq) {
-    void goBackTo({ store, player, uiState, room: page.room(), changed }, seq);
+    void fetchAndSeek({ store, player, uiState, room: page.room(), changed }, seq);
   }
 
   /**
    * Returns whether the cursor is at the room's current position or moving toward it.
    * @param {number} last The page's last event before the latest batch arrived.
    */
-  function isWithRoom(last) {
+  function isInSync(last) {
     const end = Math.min(last, player.journal().last());
     if (uiState.classroom.following || (player.target() ?? end) >= end) return true;
     return store.playing().on && player.atHead();
   }
 
   /** Whether earlier events are being fetched to reach the cursor. */
-  let goingBack = false;
+  let fetchingEarlier = false;
 
   /**
    * Keeps the cursor at its event when the journal is replaced. A page that missed too many events receives a new
    * journal with only the latest ones, so the cursor stays in the old journal until the new one extends back to it.
    */
-  async function stay() {
-    if (goingBack || player.journal() === store.journal() || !cursors.isOnActive()) return;
+  async function keepPosition() {
+    if (fetchingEarlier || player.journal() === store.journal() || !cursors.isOnActive()) return;
     const seq = player.target() ?? player.seq();
-    goingBack = true;
-    await goBackTo({ store, player, uiState, room: page.room(), changed }, seq);
-    goingBack = false;
+    fetchingEarlier = true;
+    await fetchAndSeek({ store, player, uiState, room: page.room(), changed }, seq);
+    fetchingEarlier = false;
     if (player.journal() === store.journal() || !cursors.isOnActive() || uiState.connection !== 'open') return;
     if (player.seq() !== seq || player.moving()) {
       catchUp(player.atHead());
@@ -103,11 +105,11 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
 
   /**
    * Displays a batch of missed events without animating them.
-   * @param {boolean} withRoom Whether to jump to the end. Otherwise the cursor stays at its event.
+   * @param {boolean} inSync Whether to jump to the end. Otherwise the cursor stays at its event.
    */
-  function catchUp(withRoom) {
-    if (!withRoom) {
-      void stay();
+  function catchUp(inSync) {
+    if (!inSync) {
+      void keepPosition();
       return;
     }
     cursors.take(store.journal());
@@ -115,75 +117,75 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     if (store.playing().on) player.live(now());
   }
 
-  /** Seeks to the event specified in the URL, if any. @param {Opened} answer */
-  function goToAskedEvent(answer) {
+  /** Seeks to the event specified in the URL, if any. @param {Opened} response */
+  function seekToUrlEvent(response) {
     const { event } = page;
     if (event === null || isOutsideStep(store.lesson(), asked.step, event)) return;
     const go = () => {
       goToEvent({ seekSeq: goTo, journal: player.journal }, uiState, event, store.lesson() !== null);
       lessonPlayer.locate(asked.step ? Number(asked.step) - 1 : undefined);
       // The URL specifies a moment, so do not follow the server's current playback.
-      playedBefore = store.playing().on;
+      wasPlaying = store.playing().on;
       changed();
     };
-    if (!asked.branch || asked.branch === answer.branch) {
+    if (!asked.branch || asked.branch === response.branch) {
       go();
       return;
     }
     const room = page.room();
-    const switched = answer.role === 'presenter' ? room.switchTo(asked.branch) : room.visit(asked.branch);
+    const switched = response.role === 'presenter' ? room.switchTo(asked.branch) : room.visit(asked.branch);
     switched.then(go, () => {
       uiState.notice = t('moment.gone');
       changed();
     });
   }
 
-  /** @param {Opened} answer */
-  function firstOpened(answer) {
+  /** @param {Opened} response */
+  function onFirstOpen(response) {
     cursors.take(store.journal());
-    const before = page.entered(answer);
+    const before = page.entered(response);
     const lesson = store.lesson();
     const isLessonPage = lesson !== null && asked.kind === 'lesson';
     // A lesson's run is the same in every room.
-    const same = before?.room === answer.room || isLessonPage ? before : null;
+    const same = before?.room === response.room || isLessonPage ? before : null;
     if (isLessonPage) restoreVisit(lesson, lessonPlayer, uiState, asked.step);
     if (same) uiState.answers = same.answers;
-    const returns = same && same.branch === answer.branch && !answer.playing.on;
+    const returns = same && same.branch === response.branch && !response.playing.on;
     if (lesson && !returns) goToStep(lesson, lessonPlayer, uiState, asked.step);
-    if (answer.session.replayed?.differs.length) uiState.notice = t('run.differs');
+    if (response.session.replayed?.differs.length) uiState.notice = t('run.differs');
     if (returns) {
       goTo(same.seq);
       lessonPlayer.locate(same.step);
     } else {
-      goToAskedEvent(answer);
+      seekToUrlEvent(response);
     }
-    if (asked.kind === 'room' && answer.session.kind === 'sandbox') player.setRate(START_RATE.sandbox, now());
-    if (answer.playing.on) player.setRate(answer.playing.rate, now());
-    serverPlays(answer.playing);
-    page.welcome(answer);
+    if (asked.kind === 'room' && response.session.kind === 'sandbox') player.setRate(DEFAULT_RATE.sandbox, now());
+    if (response.playing.on) player.setRate(response.playing.rate, now());
+    onPlaybackChange(response.playing);
+    page.welcome(response);
   }
 
-  function arrived() {
+  function onEvents() {
     page.noticed();
     runKeeper.soon();
     changed();
   }
 
   return {
-    opened(answer, again) {
-      uiState.room = answer.room;
+    opened(response, rejoined) {
+      uiState.room = response.room;
       uiState.trouble = null;
-      if (again && !store.lesson()) catchUp(isWithRoom(lastBefore));
-      if (again) serverPlays(answer.playing);
-      else firstOpened(answer);
+      if (rejoined && !store.lesson()) catchUp(isInSync(lastBeforeDisconnect));
+      if (rejoined) onPlaybackChange(response.playing);
+      else onFirstOpen(response);
       changed();
     },
     connection(connection, message) {
       uiState.connection = connection;
       if (connection === 'reconnecting') {
         player.drain();
-        playedBefore = false;
-        lastBefore = player.journal().last();
+        wasPlaying = false;
+        lastBeforeDisconnect = player.journal().last();
         runKeeper.keep();
       }
       uiState.reason = message;
@@ -193,19 +195,19 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     },
     grew(oldLast) {
       if (!store.lesson()) {
-        if (player.journal() === store.journal()) player.grew(oldLast, now(), page.longest());
-        else catchUp(isWithRoom(oldLast));
-        store.journal().shorten(player.seq());
+        if (player.journal() === store.journal()) player.onGrowth(oldLast, now(), page.longest());
+        else catchUp(isInSync(oldLast));
+        store.journal().evictOldest(player.seq());
       }
-      if (store.playing().on !== playedBefore) serverPlays(store.playing());
-      arrived();
+      if (store.playing().on !== wasPlaying) onPlaybackChange(store.playing());
+      onEvents();
     },
     switched() {
-      if (!goingBack || !cursors.isOnActive()) cursors.take(store.journal());
+      if (!fetchingEarlier || !cursors.isOnActive()) cursors.take(store.journal());
       if (store.playing().on && !store.lesson() && player.atHead()) player.live(now());
-      arrived();
+      onEvents();
     },
-    playing: serverPlays,
+    playing: onPlaybackChange,
     notice(message, lasts) {
       if (lasts !== undefined) uiState.trouble = lasts ? message : null;
       if (!lasts) uiState.notice = message;

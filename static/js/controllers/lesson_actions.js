@@ -13,12 +13,12 @@ import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { wallNow } from '../store/clock.js';
 import { focusOf } from '../store/lesson_screen.js';
-import { EVERYTHING } from '../store/model.js';
+import { SHOW_EVERYTHING_KEY } from '../store/model.js';
 import { nextTurn } from '../store/prediction.js';
 import { newRound, pendingGuess, withTurn } from '../store/prediction_round.js';
 
-/** @typedef {import('../lib/dispatch.js').RunAction|import('../lib/dispatch.js').ClassAction} Elsewhere */
-/** @typedef {Omit<import('../lib/dispatch.js').Handlers, Elsewhere>} Handlers */
+/** @typedef {import('../lib/dispatch.js').RunAction|import('../lib/dispatch.js').ClassAction} OtherAction */
+/** @typedef {Omit<import('../lib/dispatch.js').Handlers, OtherAction>} Handlers */
 /** @typedef {import('../types.js').WireEvent} WireEvent */
 
 /**
@@ -30,12 +30,12 @@ import { newRound, pendingGuess, withTurn } from '../store/prediction_round.js';
  */
 
 /** The maximum duration of the animation after a guess, ms. */
-const LONGEST_TURN = 1500;
+const MAX_TURN_TIME = 1500;
 
 /**
  * @param {Context} context
  * @param {ReturnType<typeof import('./actions.js').createHandlers>} made The handlers and functions to extend.
- * @param {(address: string) => Promise<Response>} [get]
+ * @param {(url: string) => Promise<Response>} [get]
  * @returns {{
  *   handlers: Handlers,
  *   noticed: () => void,
@@ -52,14 +52,14 @@ export function withLessonActions(
   const outcomes = new Map();
 
   /** @param {unknown} error */
-  function failed(error) {
+  function showError(error) {
     uiState.error = error instanceof Error ? error.message : String(error);
     changed();
   }
 
-  /** @param {string} address */
-  async function fetchOutcome(address) {
-    const answer = await get(address);
+  /** @param {string} url */
+  async function fetchOutcome(url) {
+    const answer = await get(url);
     if (!answer.ok) throw new Error(t('outcome.gone'));
     return answer.json();
   }
@@ -68,9 +68,9 @@ export function withLessonActions(
   function showOutcome(step) {
     const lesson = store.lesson();
     if (!lesson?.steps[step]?.predict) return;
-    const address = urlOf(`/api/lessons/${encodeURIComponent(lesson.id)}/outcome/${step + 1}.json`);
-    const outcome = outcomes.get(address) ?? fetchOutcome(address);
-    outcomes.set(address, outcome);
+    const url = urlOf(`/api/lessons/${encodeURIComponent(lesson.id)}/outcome/${step + 1}.json`);
+    const outcome = outcomes.get(url) ?? fetchOutcome(url);
+    outcomes.set(url, outcome);
     outcome
       .then(({ events, now: time }) => {
         if (store.lesson() !== lesson || lessonPlayer.step() !== step) return;
@@ -78,8 +78,8 @@ export function withLessonActions(
         changed();
       })
       .catch((error) => {
-        outcomes.delete(address);
-        failed(error);
+        outcomes.delete(url);
+        showError(error);
       });
   }
 
@@ -91,22 +91,23 @@ export function withLessonActions(
   }
 
   /** @param {Omit<import('../store/prediction_round.js').Turn, 'mark'|'changes'>} turn */
-  function play(turn) {
+  function recordTurn(turn) {
     if (uiState.round && store.active() === turn.branch) uiState.round = withTurn(uiState.round, turn, store.journal());
     changed();
   }
 
   /** Scores a guess made at the head of the branch once its events have arrived. */
-  function judge() {
+  function scorePendingTurn() {
     const turn = uiState.round?.turn;
-    if (turn && turn.mark === null && store.active() === turn.branch && store.last(turn.branch) >= turn.to) play(turn);
+    if (turn && turn.mark === null && store.active() === turn.branch && store.last(turn.branch) >= turn.to)
+      recordTurn(turn);
   }
 
   /**
    * Returns the guess that the user has composed but not submitted, or undefined if there is none.
    * @returns {import('../store/prediction.js').Guess|null|undefined}
    */
-  const weighed = () =>
+  const unsubmittedGuess = () =>
     pendingGuess(
       uiState.round,
       player.journal().viewAt(player.seq()),
@@ -115,7 +116,7 @@ export function withLessonActions(
 
   /** Steps forward one event, or submits the pending guess if there is one. @type {Handlers['step']} */
   function step(action) {
-    const made = weighed();
+    const made = unsubmittedGuess();
     if (made === undefined) handlers.step(action);
     else guess({ type: 'guess', guess: made });
   }
@@ -125,10 +126,10 @@ export function withLessonActions(
    * @type {Handlers['next']}
    */
   function next(action) {
-    const made = store.lesson() && !player.moving() && !lessonPlayer.aside() ? weighed() : undefined;
+    const made = store.lesson() && !player.moving() && !lessonPlayer.aside() ? unsubmittedGuess() : undefined;
     const from = player.seq();
     const to = nextTurn(player.journal(), from);
-    if (made !== undefined && to !== null) play({ guess: made, branch: store.active(), from, to });
+    if (made !== undefined && to !== null) recordTurn({ guess: made, branch: store.active(), from, to });
     handlers.next(action);
   }
 
@@ -141,34 +142,39 @@ export function withLessonActions(
     const from = player.seq();
     const to = nextTurn(player.journal(), from);
     if (to !== null) {
-      play({ guess: made, branch, from, to });
-      player.moveTo(to, now(), { longest: LONGEST_TURN, arrived: () => lessonPlayer.locate() });
+      recordTurn({ guess: made, branch, from, to });
+      player.moveTo(to, now(), { longest: MAX_TURN_TIME, arrived: () => lessonPlayer.locate() });
     } else if (store.lesson() || store.role() === 'viewer') {
       uiState.notice = t('guess.end');
     } else {
       room
         .ask('do', { command: { step: 1 } })
-        .then((done) => play({ guess: made, branch: done.branch, from, to: done.last }))
-        .catch(failed);
+        .then((done) => recordTurn({ guess: made, branch: done.branch, from, to: done.last }))
+        .catch(showError);
     }
   }
 
   /** Created on first use. @type {import('./slideshow.js').Slideshow|null} */
   let slideshow = null;
 
-  /** @param {(slideshow: import('./slideshow.js').Slideshow) => void} act */
-  function withSlideshow(act) {
+  /** @param {(slideshow: import('./slideshow.js').Slideshow) => void} callback */
+  function withSlideshow(callback) {
     if (!store.session()?.lesson || store.role() !== 'presenter') {
       uiState.notice = t('talk.only');
       return;
     }
     import('./slideshow.js')
       .then(({ createSlideshow }) => {
-        slideshow ??= createSlideshow({ dispatch, ask: (request) => room.ask('notes', request), now: wallNow, failed });
-        act(slideshow);
+        slideshow ??= createSlideshow({
+          dispatch,
+          ask: (request) => room.ask('notes', request),
+          now: wallNow,
+          failed: showError,
+        });
+        callback(slideshow);
         changed();
       })
-      .catch(failed);
+      .catch(showError);
   }
 
   /** @type {import('../types.js').Dispatch} */
@@ -188,7 +194,7 @@ export function withLessonActions(
     tryOut() {
       lessonPlayer.rejoin();
       lessonPlayer.stop();
-      room.ask('fork', { at: { branch: store.active(), seq: player.seq() } }).catch(failed);
+      room.ask('fork', { at: { branch: store.active(), seq: player.seq() } }).catch(showError);
     },
     predict() {
       uiState.round = uiState.round ? null : newRound();
@@ -206,7 +212,7 @@ export function withLessonActions(
     },
     everything() {
       uiState.everything = !uiState.everything;
-      writeStored(EVERYTHING, uiState.everything ? 'yes' : null);
+      writeStored(SHOW_EVERYTHING_KEY, uiState.everything ? 'yes' : null);
     },
     slides: () => withSlideshow((each) => each.slides()),
     notes: () => withSlideshow((each) => each.notes()),
@@ -217,7 +223,7 @@ export function withLessonActions(
     part: { update: (model) => slideshow?.update(model) },
     noticed() {
       noticed();
-      judge();
+      scorePendingTurn();
     },
   };
 }

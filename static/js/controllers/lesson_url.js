@@ -5,43 +5,43 @@
  */
 
 /** The debounce delay for URL updates, ms. Browsers reject overly frequent history changes. */
-const STAYS = 250;
+const DEBOUNCE_DELAY = 250;
 
 /**
- * @param {DOMStringMap} asked The page's URL parameters, which are updated along with the URL.
- * @param {() => void} moved Called after the URL changes.
+ * @param {DOMStringMap} params The page's URL parameters, which are updated along with the URL.
+ * @param {() => void} onChange Called after the URL changes.
  * @returns {import('../types.js').ViewPart}
  */
-export function createLessonAddress(asked, moved) {
+export function createLessonUrlSync(params, onChange) {
   /**
    * The step that the URL refers to. If the URL specifies an event, this is null until the event's step is known.
    * @type {number|null}
    */
-  let named = asked.event ? null : Number(asked.step || 1);
-  let wanted = named;
+  let urlStep = params.event ? null : Number(params.step || 1);
+  let currentStep = urlStep;
   /** @type {ReturnType<typeof setTimeout>|undefined} */
-  let waiting;
+  let timer;
 
   function write() {
-    if (wanted === named) return;
-    named = wanted;
-    const there = new URL(location.href);
-    there.searchParams.set('step', String(named));
-    there.searchParams.delete('event');
+    if (currentStep === urlStep) return;
+    urlStep = currentStep;
+    const url = new URL(location.href);
+    url.searchParams.set('step', String(urlStep));
+    url.searchParams.delete('event');
     // Replace the history entry, so that Back returns to the page before the lesson.
-    history.replaceState(history.state, '', there);
-    asked.step = String(named);
-    delete asked.event;
-    moved();
+    history.replaceState(history.state, '', url);
+    params.step = String(urlStep);
+    delete params.event;
+    onChange();
   }
 
   return {
     update({ lesson, step }) {
-      if (!lesson || step < 0 || step + 1 === wanted) return;
-      named ??= step + 1;
-      wanted = step + 1;
-      clearTimeout(waiting);
-      waiting = setTimeout(write, STAYS);
+      if (!lesson || step < 0 || step + 1 === currentStep) return;
+      urlStep ??= step + 1;
+      currentStep = step + 1;
+      clearTimeout(timer);
+      timer = setTimeout(write, DEBOUNCE_DELAY);
     },
   };
 }

@@ -6,7 +6,7 @@
 
 import { urlOf } from '../lib/urls.js';
 import { language, t } from '../lib/i18n.js';
-import { packedIn, unpack } from '../export/links.js';
+import { parseRunFragment, unpack } from '../export/links.js';
 
 /**
  * @param {string} fragment
@@ -14,14 +14,14 @@ import { packedIn, unpack } from '../export/links.js';
  *   the lesson's translation; `problem` is the error message if decoding failed.
  */
 export async function openLinkedRun(fragment) {
-  const packed = packedIn(fragment);
+  const packed = parseRunFragment(fragment);
   if (packed === null) return { session: null, texts: '', problem: t('run.empty') };
   try {
     const session = await unpack(packed);
-    const told = typeof session?.lesson === 'string' && language() !== 'en';
+    const needsTranslation = typeof session?.lesson === 'string' && language() !== 'en';
     return {
       session,
-      texts: told ? urlOf(`/api/lessons/${encodeURIComponent(session.lesson)}.${language()}.json`) : '',
+      texts: needsTranslation ? urlOf(`/api/lessons/${encodeURIComponent(session.lesson)}.${language()}.json`) : '',
       problem: null,
     };
   } catch {

@@ -8,35 +8,35 @@ import { lastIndex } from '../lib/log.js';
 import { hasLeaders, kindOf } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
 
-/** @typedef {'election'|'commit'} Wanted */
+/** @typedef {'election'|'commit'} MomentKind */
 /** @typedef {import('../types.js').View} View */
 
 /** The maximum look-ahead, ms of virtual time. */
-const FURTHEST = 5000;
+const MAX_LOOKAHEAD = 5000;
 
 /** @param {View} view */
-const running = ({ nodes }) => Object.entries(nodes).filter(([, node]) => !node.crashed);
+const runningNodes = ({ nodes }) => Object.entries(nodes).filter(([, node]) => !node.crashed);
 
 /** @param {View} view @returns {number} The highest commit index among the running nodes. */
-const committed = (view) => Math.max(0, ...running(view).map(([, node]) => node.commitIndex));
+const maxCommitIndex = (view) => Math.max(0, ...runningNodes(view).map(([, node]) => node.commitIndex));
 
 /**
- * @param {Wanted} kind
+ * @param {MomentKind} kind
  * @param {View} head
  * @returns {Record<string, any>} The command that advances time to the next such event. If none occurs, the server
  *   rejects the command and time does not advance.
  */
 export function untilNext(kind, head) {
-  const wanted = kind === 'election' ? { elected: true } : { committed: committed(head) + 1 };
-  return { run_until: { within: FURTHEST, ...wanted } };
+  const condition = kind === 'election' ? { elected: true } : { committed: maxCommitIndex(head) + 1 };
+  return { run_until: { within: MAX_LOOKAHEAD, ...condition } };
 }
 
 /**
  * @param {View} view
  * @returns {string|null} The leader that can reach a majority and so will not be replaced; null if there is none.
  */
-function firmLeader(view) {
-  const up = running(view);
+function stableLeader(view) {
+  const up = runningNodes(view);
   const found = up.filter(([, { state }]) => kindOf(state) === 'leading').sort(([, a], [, b]) => b.term - a.term);
   const isCut = (/** @type {string} */ from, /** @type {string} */ to) => Boolean(view.links[`${from}>${to}`]?.cut);
   const reached = (/** @type {string} */ leader) =>
@@ -46,22 +46,22 @@ function firmLeader(view) {
 }
 
 /**
- * @param {Wanted} kind
+ * @param {MomentKind} kind
  * @param {View} head
  * @param {import('../lib/protocol.js').Protocol} protocol
  * @returns {string} A notice that explains why no such event occurs and how to cause one.
  */
-export function noneComes(kind, head, protocol) {
-  const facts = { seconds: FURTHEST / 1000 };
+export function explainNoMoment(kind, head, protocol) {
+  const params = { seconds: MAX_LOOKAHEAD / 1000 };
   if (!hasLeaders(protocol)) {
-    if (committed(head) > 0) return t('note.chosen');
+    if (maxCommitIndex(head) > 0) return t('note.chosen');
     if (kind === 'election') return t('note.ballot');
   }
   if (kind === 'election') {
-    const node = firmLeader(head);
-    return node === null ? t('note.election.late', facts) : t('note.leads', { node });
+    const node = stableLeader(head);
+    return node === null ? t('note.election.late', params) : t('note.leads', { node });
   }
-  const asked = Object.values(head.clients).some(({ outcome }) => outcome === 'waiting');
-  const open = running(head).some(([, node]) => lastIndex(node) > committed(head));
-  return asked || open ? t('note.commit.late', facts) : t('note.nothing');
+  const hasPendingRequest = Object.values(head.clients).some(({ outcome }) => outcome === 'waiting');
+  const hasUncommitted = runningNodes(head).some(([, node]) => lastIndex(node) > maxCommitIndex(head));
+  return hasPendingRequest || hasUncommitted ? t('note.commit.late', params) : t('note.nothing');
 }

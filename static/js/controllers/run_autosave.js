@@ -9,48 +9,48 @@ import { fetchWhenIdle } from '../lib/idle.js';
 import { urlOf } from '../lib/urls.js';
 import { language, t } from '../lib/i18n.js';
 import { RequestError } from '../net/protocol.js';
-import { forgetRun, noteSuccessor, storeRun, storedRun, successorOf } from '../net/stored_runs.js';
-import { parseRun, worthKeeping } from '../store/saved_run.js';
-import { LONGEST_SESSION, fitToServer } from '../export/links.js';
+import { deleteRun, recordSuccessor, storeRun, storedRun, successorOf } from '../net/stored_runs.js';
+import { parseRun, hasUserCommands } from '../store/saved_run.js';
+import { MAX_SESSION_BYTES, fitToServer } from '../export/links.js';
 
 /** @typedef {import('../store/saved_run.js').SavedRun} SavedRun */
-/** @typedef {import('../net/reload_memory.js').Place} Place */
+/** @typedef {import('../net/reload_memory.js').SavedPosition} SavedPosition */
 /** @typedef {import('../net/room.js').Room} Room */
 /** @typedef {import('../types.js').Opened} Opened */
 
 /**
  * The delay between a change and the autosave, ms. Saving only on unload would lose the run if the browser crashed.
  */
-const SOON = 2000;
+const AUTOSAVE_DELAY = 2000;
 
 /** The error codes that mean that the server is unreachable or no longer has the room. */
-const AWAY = ['gone', 'offline', 'timeout'];
+const UNREACHABLE_CODES = ['gone', 'offline', 'timeout'];
 
 /**
  * @param {SavedRun} run
- * @param {Place|null} place
+ * @param {SavedPosition|null} position
  * @returns {SavedRun} The run, set to open at this position if it contains it. Another page may have saved the same
  *   room's run at a different position.
  */
-function runAt(run, place) {
-  const there = run.branches.some(({ id, events }) => id === place?.branch && events >= place.seq);
-  return place && there ? { ...run, moment: { branch: place.branch, event: place.seq } } : run;
+function runAt(run, position) {
+  const containsPosition = run.branches.some(({ id, events }) => id === position?.branch && events >= position.seq);
+  return position && containsPosition ? { ...run, moment: { branch: position.branch, event: position.seq } } : run;
 }
 
 /**
  * @param {Pick<import('./actions.js').Context, 'store'|'player'|'lessonPlayer'|'uiState'|'changed'>} context
- * @param {Place|null} before The page's position before the reload.
+ * @param {SavedPosition|null} before The page's position before the reload.
  * @param {{
  *   room: () => Room,
- *   memory: () => ReturnType<typeof import('../net/reload_memory.js').createReloadMemory>,
+ *   memory: () => ReturnType<typeof import('../net/reload_memory.js').createReloadStorage>,
  * }} way Getters for the room connection and the reload storage.
  */
-export function createRunKeeper({ store, player, lessonPlayer, uiState, changed }, before, { room, memory }) {
-  const filePart = fetchWhenIdle(() => import('../export/session_file.js'));
+export function createRunAutosave({ store, player, lessonPlayer, uiState, changed }, before, { room, memory }) {
+  const loadSessionFile = fetchWhenIdle(() => import('../export/session_file.js'));
   const text = before && storedRun(before.room);
   const found = parseRun(text);
-  /** The position to restore in the room being joined. @type {Place|null} */
-  let place = null;
+  /** The position to restore in the room being joined. @type {SavedPosition|null} */
+  let positionToRestore = null;
   let timer = 0;
 
   /** @returns {SavedRun|null} The page's current run, or else the run saved before the reload. */
@@ -62,7 +62,7 @@ export function createRunKeeper({ store, player, lessonPlayer, uiState, changed 
     clearTimeout(timer);
     timer = 0;
     const now = uiState.room !== null && store.role() === 'presenter' ? run() : null;
-    if (uiState.room !== null && now && worthKeeping(now)) storeRun(uiState.room, now);
+    if (uiState.room !== null && now && hasUserCommands(now)) storeRun(uiState.room, now);
   }
 
   addEventListener('pagehide', keep);
@@ -72,14 +72,14 @@ export function createRunKeeper({ store, player, lessonPlayer, uiState, changed 
 
   function carryOn() {
     const all = run();
-    const fits = all && fitToServer(all);
+    const fittedRun = all && fitToServer(all);
     const old = uiState.room ?? before?.room ?? '';
-    if (!fits) {
-      uiState.reason = t('carry.long', { most: (LONGEST_SESSION / 1000).toLocaleString(language()) });
+    if (!fittedRun) {
+      uiState.reason = t('carry.long', { most: (MAX_SESSION_BYTES / 1000).toLocaleString(language()) });
       return;
     }
     lessonPlayer.rejoin();
-    place = store.session()
+    positionToRestore = store.session()
       ? {
           room: old,
           branch: store.active(),
@@ -94,18 +94,18 @@ export function createRunKeeper({ store, player, lessonPlayer, uiState, changed 
           rate: player.rate(),
           answers: {},
           ...before,
-          branch: fits.moment.branch,
-          seq: fits.moment.event,
+          branch: fittedRun.moment.branch,
+          seq: fittedRun.moment.event,
         };
     // If another page in this browser has already resumed the run, join its room.
-    const there = store.session() && store.role() !== 'presenter' ? null : successorOf(old);
-    room().carryOn({ room: there, token: there && memory().token(there), fresh: { session: fits } });
+    const successor = store.session() && store.role() !== 'presenter' ? null : successorOf(old);
+    room().carryOn({ room: successor, token: successor && memory().token(successor), fresh: { session: fittedRun } });
   }
 
   function saveRun() {
     const all = run();
     if (!all) return;
-    filePart()
+    loadSessionFile()
       .then(({ downloadSession }) => downloadSession(all, store.session()?.title ?? all.title ?? ''))
       .catch((error) => {
         uiState.error = error instanceof Error ? error.message : String(error);
@@ -127,7 +127,7 @@ export function createRunKeeper({ store, player, lessonPlayer, uiState, changed 
     keep,
     /** Schedules an autosave. */
     soon() {
-      timer ||= window.setTimeout(keep, SOON);
+      timer ||= window.setTimeout(keep, AUTOSAVE_DELAY);
     },
     /**
      * Handles the loss of the room, or a failure to open its replacement.
@@ -135,21 +135,21 @@ export function createRunKeeper({ store, player, lessonPlayer, uiState, changed 
      */
     gone(message) {
       keep();
-      uiState.reason = place && t('carry.failed', { why: message ?? '' });
-      place = null;
+      uiState.reason = positionToRestore && t('carry.failed', { why: message ?? '' });
+      positionToRestore = null;
       uiState.kept = run() && (store.session() && store.role() === 'viewer' ? 'copy' : 'own');
       if (!uiState.kept) memory().forget();
     },
     /**
      * @param {Opened} answer
-     * @returns {Place|null} The position to restore in the joined room.
+     * @returns {SavedPosition|null} The position to restore in the joined room.
      */
     arrived(answer) {
-      const from = place;
-      place = null;
+      const from = positionToRestore;
+      positionToRestore = null;
       uiState.kept = null;
       if (from) {
-        noteSuccessor(from.room, answer.room);
+        recordSuccessor(from.room, answer.room);
         const { dataset } = document.body;
         if (dataset.kind === 'room') {
           dataset.room = answer.room;
@@ -158,7 +158,7 @@ export function createRunKeeper({ store, player, lessonPlayer, uiState, changed 
         return { ...from, room: answer.room, branch: answer.branch };
       }
       if (before && text !== null && !found && before.room !== answer.room) {
-        forgetRun(before.room);
+        deleteRun(before.room);
         uiState.notice = t('carry.damaged');
       }
       return before;
@@ -174,7 +174,8 @@ export function createRunKeeper({ store, player, lessonPlayer, uiState, changed 
       try {
         return await room().ask(name, request);
       } catch (error) {
-        const session = name === 'save' && error instanceof RequestError && AWAY.includes(error.code) && run();
+        const session =
+          name === 'save' && error instanceof RequestError && UNREACHABLE_CODES.includes(error.code) && run();
         if (!session) throw error;
         return { ok: true, session };
       }

@@ -29,7 +29,7 @@ import { richText } from '../views/parts/rich_text.js';
 const KEYS = { PageDown: { type: 'next' }, PageUp: { type: 'back' } };
 
 /** The `window.open` features of the presenter window. */
-const WINDOW = 'popup,width=560,height=680';
+const WINDOW_FEATURES = 'popup,width=560,height=680';
 
 /** The timer's refresh interval, ms. */
 const SECOND = 1000;
@@ -47,28 +47,28 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
   /** @type {Note[]} */
   let notes = [];
   /** @type {number|null} */
-  let begun = null;
-  let since = now();
+  let startedAt = null;
+  let stepStartedAt = now();
   let step = -1;
   /**
    * The open presenter notes: a separate window, or a panel on this page if pop-ups are blocked.
-   * @type {{sheet: ReturnType<typeof createSheet>, close: () => void}|null}
+   * @type {{sheet: ReturnType<typeof createNotesView>, close: () => void}|null}
    */
   let open = null;
 
   const presenting = () => root.hasAttribute('data-slides');
   /** Whether projector mode was on before the slideshow started. */
-  let projected = false;
+  let wasProjectorMode = false;
 
   function begin() {
-    begun ??= now();
-    since = now();
+    startedAt ??= now();
+    stepStartedAt = now();
   }
 
   function leave() {
     if (!presenting()) return;
     root.removeAttribute('data-slides');
-    root.toggleAttribute('data-projector', projected);
+    root.toggleAttribute('data-projector', wasProjectorMode);
     blank.hidden = true;
     if (document.fullscreenElement) document.exitFullscreen().catch(() => {});
   }
@@ -79,19 +79,19 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
       return;
     }
     begin();
-    projected = root.hasAttribute('data-projector');
+    wasProjectorMode = root.hasAttribute('data-projector');
     root.setAttribute('data-projector', '');
     root.setAttribute('data-slides', '');
     root.requestFullscreen?.().catch(() => {}); // If full screen is denied, the slides fill the window.
   }
 
   /** @param {KeyboardEvent} event @param {boolean} here Whether the key was pressed in the slides window. */
-  function pressed(event, here) {
+  function onKeyDown(event, here) {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
-    const act = KEYS[event.key];
-    if (act) {
+    const action = KEYS[event.key];
+    if (action) {
       blank.hidden = true;
-      dispatch(act);
+      dispatch(action);
     } else if (event.key === '.') {
       blank.hidden = !blank.hidden;
     } else if (event.key === 'Escape' && (here || presenting())) {
@@ -108,7 +108,7 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
     (event) => {
       const typing =
         event.target instanceof Element && event.target.matches('input:not([type=range]), textarea, select');
-      if (presenting() && !typing && !document.querySelector('dialog[open]')) pressed(event, true);
+      if (presenting() && !typing && !document.querySelector('dialog[open]')) onKeyDown(event, true);
     },
     { capture: true },
   );
@@ -116,20 +116,20 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
     if (!document.fullscreenElement && presenting()) leave();
   });
 
-  function write() {
+  function renderNotes() {
     if (!open || !model?.lesson) return;
-    open.sheet.update(model, notes, now() - (begun ?? now()), now() - since);
+    open.sheet.update(model, notes, now() - (startedAt ?? now()), now() - stepStartedAt);
   }
 
   /** @returns {NonNullable<typeof open>} */
-  function place() {
-    const sheet = createSheet(() => {
-      begun = now();
-      since = now();
-      write();
+  function openNotesWindow() {
+    const sheet = createNotesView(() => {
+      startedAt = now();
+      stepStartedAt = now();
+      renderNotes();
     });
-    const other = window.open('', 'raftviz-notes', WINDOW);
-    const timer = setInterval(() => (other?.closed ? close() : write()), SECOND);
+    const other = window.open('', 'raftviz-notes', WINDOW_FEATURES);
+    const timer = setInterval(() => (other?.closed ? close() : renderNotes()), SECOND);
     if (!other) {
       const panel = html('aside', { class: 'card talk-panel', 'aria-label': t('talk.notes') }, [sheet.root]);
       document.body.append(panel);
@@ -149,7 +149,7 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
     );
     page.body.className = 'talk-window';
     page.body.replaceChildren(sheet.root);
-    page.addEventListener('keydown', (event) => pressed(event, false));
+    page.addEventListener('keydown', (event) => onKeyDown(event, false));
     return { sheet, close: () => (clearInterval(timer), other.close()) };
   }
 
@@ -164,12 +164,12 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
       return;
     }
     begin();
-    open = place();
-    write();
+    open = openNotesWindow();
+    renderNotes();
     ask({ language: language() })
-      .then((answer) => {
-        notes = answer.steps;
-        write();
+      .then((response) => {
+        notes = response.steps;
+        renderNotes();
       })
       .catch(failed);
   }
@@ -182,21 +182,21 @@ export function createSlideshow({ dispatch, ask, now, failed }) {
       model = next;
       if (next.step !== step) {
         step = next.step;
-        since = now();
+        stepStartedAt = now();
       }
-      write();
+      renderNotes();
     },
   };
 }
 
 /**
- * @param {() => void} again Restarts the timer.
+ * @param {() => void} restartTimer Restarts the timer.
  * @returns {{root: HTMLElement, update: (model: Model, notes: Note[], elapsed: number, inStep: number) => void}}
  */
-function createSheet(again) {
+function createNotesView(restartTimer) {
   const count = html('p', { class: 'lesson-facts' });
   const title = html('h1', { class: 'lesson-title' });
-  const told = html('div', { class: 'lesson-text' });
+  const notesText = html('div', { class: 'lesson-text' });
   const next = html('p', { class: 'talk-next' });
   const elapsed = html('dd');
   const left = html('dd');
@@ -209,9 +209,9 @@ function createSheet(again) {
     ]),
     count,
     title,
-    told,
+    notesText,
     next,
-    html('button', { type: 'button', text: t('talk.again'), onclick: again }),
+    html('button', { type: 'button', text: t('talk.again'), onclick: restartTimer }),
     html('p', { class: 'lesson-facts', text: t('talk.keys') }),
   ]);
   let written = '';
@@ -236,8 +236,8 @@ function createSheet(again) {
       written = key;
       text(count, t('lesson.step', { step: at + 1, of: steps.length }));
       text(title, steps[at]?.title ?? '');
-      richText(told, note?.html || '');
-      if (note && !note.html) told.append(html('p', { class: 'lesson-facts', text: t('talk.none') }));
+      richText(notesText, note?.html || '');
+      if (note && !note.html) notesText.append(html('p', { class: 'lesson-facts', text: t('talk.none') }));
       text(next, steps[at + 1] ? t('talk.next', { title: steps[at + 1].title }) : t('talk.last'));
     },
   };

@@ -5,11 +5,11 @@
  * @module controllers/start_position
  */
 
-import { branchIn } from '../compare/texts.js';
+import { parseBranchTarget } from '../compare/texts.js';
 import { progressToRestore } from '../lib/lesson_progress.js';
 import { t } from '../lib/i18n.js';
 
-/** @typedef {import('../net/reload_memory.js').Place} Place */
+/** @typedef {import('../net/reload_memory.js').SavedPosition} SavedPosition */
 /** @typedef {import('../types.js').LessonInfo} LessonInfo */
 /** @typedef {import('../store/player.js').Player} Player */
 /** @typedef {import('../store/lesson_player.js').LessonPlayer} LessonPlayer */
@@ -19,13 +19,13 @@ import { t } from '../lib/i18n.js';
  * Restores the viewed steps and answers saved in this browser. The answers of a completed lesson are reset, unless the
  * URL specifies a step.
  * @param {LessonInfo} lesson
- * @param {Pick<LessonPlayer, 'recall'>} lessonPlayer
+ * @param {Pick<LessonPlayer, 'restoreSeen'>} lessonPlayer
  * @param {Pick<UiState, 'answers'>} uiState
- * @param {string|undefined} asked The 1-based step in the URL.
+ * @param {string|undefined} urlStep The 1-based step in the URL.
  */
-export function restoreVisit(lesson, lessonPlayer, uiState, asked) {
-  const { seen, answers } = progressToRestore(lesson, Boolean(asked));
-  lessonPlayer.recall(seen);
+export function restoreVisit(lesson, lessonPlayer, uiState, urlStep) {
+  const { seen, answers } = progressToRestore(lesson, Boolean(urlStep));
+  lessonPlayer.restoreSeen(seen);
   uiState.answers = answers;
 }
 
@@ -34,11 +34,11 @@ export function restoreVisit(lesson, lessonPlayer, uiState, asked) {
  * @param {LessonInfo} lesson
  * @param {Pick<LessonPlayer, 'go'>} lessonPlayer
  * @param {Pick<UiState, 'notice'>} uiState
- * @param {string|undefined} asked The 1-based step in the URL; defaults to the first.
+ * @param {string|undefined} urlStep The 1-based step in the URL; defaults to the first.
  */
-export function goToStep(lesson, lessonPlayer, uiState, asked) {
+export function goToStep(lesson, lessonPlayer, uiState, urlStep) {
   const count = lesson.steps.length;
-  const wanted = Number(asked || 1);
+  const wanted = Number(urlStep || 1);
   const step = Math.min(Math.max(1, wanted), count);
   lessonPlayer.go(step - 1);
   if (step !== wanted) uiState.notice = t('lesson.step.none', { asked: wanted, step, count });
@@ -63,23 +63,23 @@ export function isOutsideStep(lesson, step, event) {
  * @param {Pick<Player, 'seekSeq'|'journal'>} player
  * @param {Pick<UiState, 'notice'>} uiState
  * @param {number} asked
- * @param {boolean} whole Whether the run is complete, as a lesson's run is.
+ * @param {boolean} isComplete Whether the run is complete, as a lesson's run is.
  */
-export function goToEvent(player, uiState, asked, whole) {
+export function goToEvent(player, uiState, asked, isComplete) {
   player.seekSeq(asked);
   const last = player.journal().last();
-  if (asked > last) uiState.notice ??= t(whole ? 'lesson.event.none' : 'moment.later', { asked, last });
+  if (asked > last) uiState.notice ??= t(isComplete ? 'lesson.event.none' : 'moment.later', { asked, last });
 }
 
 /**
- * @param {Place|null} before The position before the page was reloaded.
- * @param {string|null} asked The comparison target in the URL.
+ * @param {SavedPosition|null} before The position before the page was reloaded.
+ * @param {string|null} urlTarget The comparison target in the URL.
  * @param {readonly {id: string}[]} branches The room's branches.
  * @returns {string|null|undefined} The initial comparison target; null if the user closed the comparison, undefined if
  *   unspecified.
  */
-export function comparisonToRestore(before, asked, branches) {
-  if (before?.compare === undefined) return asked ?? undefined;
-  const branch = before.compare && branchIn(before.compare);
+export function comparisonToRestore(before, urlTarget, branches) {
+  if (before?.compare === undefined) return urlTarget ?? undefined;
+  const branch = before.compare && parseBranchTarget(before.compare);
   return branch && !branches.some(({ id }) => id === branch) ? null : before.compare;
 }

@@ -5,13 +5,13 @@
  * @module controllers/undo
  */
 
-import { createUndoGroups, lastGivenEvent, ownPlace } from '../store/undo_groups.js';
+import { createUndoGroups, lastScriptedEvent, owningPosition } from '../store/undo_groups.js';
 
 /** @typedef {import('../store/store.js').Store} Store */
 /** @typedef {import('../store/player.js').Player} Player */
 /** @typedef {import('../net/room.js').Room} Room */
 /** @typedef {import('../types.js').WireEvent} WireEvent */
-/** @typedef {import('../store/undo_groups.js').Place} Place */
+/** @typedef {import('../store/undo_groups.js').BranchPosition} BranchPosition */
 
 /**
  * @param {object} context
@@ -32,16 +32,16 @@ import { createUndoGroups, lastGivenEvent, ownPlace } from '../store/undo_groups
  */
 export function createUndo({ store, player, room, arrival }) {
   const groups = createUndoGroups();
-  /** The redo stack: the position before each undo. @type {Array<Place & {fresh: boolean}>} */
-  let ahead = [];
+  /** The redo stack: the position before each undo. @type {Array<BranchPosition & {fresh: boolean}>} */
+  let redoStack = [];
   /** The last event of the command that the page sent automatically. */
-  let own = 0;
+  let lastAutomaticEvent = 0;
   /** Serializes undo and redo, because key presses can outpace the server. @type {Promise<any>} */
-  let before = Promise.resolve();
+  let queue = Promise.resolve();
 
-  /** @param {Place} place */
-  async function fork(place) {
-    const done = await room.ask('fork', { at: place });
+  /** @param {BranchPosition} position */
+  async function fork(position) {
+    const done = await room.ask('fork', { at: position });
     await arrival(done);
     player.seekSeq(done.last);
   }
@@ -49,16 +49,16 @@ export function createUndo({ store, player, room, arrival }) {
   /**
    * @param {string} branch
    * @param {number} seq
-   * @param {number} least
-   * @returns {Promise<number>} The last command event between `least` and `seq`; `least` or lower if there is none.
+   * @param {number} minSeq
+   * @returns {Promise<number>} The last command event between `minSeq` and `seq`; `minSeq` or lower if there is none.
    */
-  async function lastCommand(branch, seq, least) {
+  async function lastCommand(branch, seq, minSeq) {
     const journal = player.journal();
     let { first } = journal;
     let last = seq;
-    while (last > least && last >= first && journal.event(last)?.kind !== 'command') last -= 1;
+    while (last > minSeq && last >= first && journal.event(last)?.kind !== 'command') last -= 1;
     // Fetch the events that this page has evicted.
-    while (last > least && last < first) {
+    while (last > minSeq && last < first) {
       const { events } = await room.ask('earlier', { branch, before: first });
       first = events[0].seq;
       last = events.findLast((/** @type {WireEvent} */ { kind }) => kind === 'command')?.seq ?? first - 1;
@@ -70,23 +70,25 @@ export function createUndo({ store, player, room, arrival }) {
     const branches = store.branches();
     const branch = store.active();
     const seq = player.seq();
-    const least = Math.max(own, lastGivenEvent(branches, branch));
-    const last = await lastCommand(branch, seq, least);
-    if (last <= least) return false;
+    const minSeq = Math.max(lastAutomaticEvent, lastScriptedEvent(branches, branch));
+    const last = await lastCommand(branch, seq, minSeq);
+    if (last <= minSeq) return false;
     const now = branches.find(({ id }) => id === branch);
-    const place = {
-      ...ownPlace(branches, { branch, seq }),
+    const position = {
+      ...owningPosition(branches, { branch, seq }),
       fresh: now?.parent !== null && now?.at === seq && store.last(branch) === seq,
     };
-    await fork(ownPlace(branches, { branch, seq: Math.max(least, groups.begin(branches, { branch, seq: last }) - 1) }));
-    ahead.push(place);
+    await fork(
+      owningPosition(branches, { branch, seq: Math.max(minSeq, groups.begin(branches, { branch, seq: last }) - 1) }),
+    );
+    redoStack.push(position);
     return true;
   }
 
   async function redo() {
-    const place = ahead.pop();
-    if (!place) return false;
-    const { branch, seq, fresh } = place;
+    const position = redoStack.pop();
+    if (!position) return false;
+    const { branch, seq, fresh } = position;
     if (fresh) {
       await fork({ branch, seq });
     } else {
@@ -97,21 +99,21 @@ export function createUndo({ store, player, room, arrival }) {
   }
 
   /** @param {() => Promise<boolean>} move */
-  const inTurn = (move) => () => {
-    const mine = before.then(move);
-    before = mine.catch(() => {});
-    return mine;
+  const serialized = (move) => () => {
+    const result = queue.then(move);
+    queue = result.catch(() => {});
+    return result;
   };
 
   return {
-    undo: inTurn(undo),
-    redo: inTurn(redo),
+    undo: serialized(undo),
+    redo: serialized(redo),
     forget() {
-      ahead = [];
+      redoStack = [];
     },
     note: groups.note,
     begun(last) {
-      own = last;
+      lastAutomaticEvent = last;
     },
   };
 }

@@ -24,10 +24,10 @@ import { momentOf, waitsFor } from '../store/waits.js';
  */
 export function createWhyActions({ store, player, lessonPlayer, uiState, room, changed }, gesture) {
   /** Cached diagnosis requests, by moment. @type {Map<string, Promise<Wait[]>>} */
-  const known = new Map();
+  const cache = new Map();
 
   /** @param {Question} question The question. Its answer is discarded if another question is asked in the meantime. */
-  function look(question) {
+  function fetchDiagnosis(question) {
     uiState.waits = null;
     const seq = momentOf(question);
     if (!seq || lessonPlayer.aside()) return;
@@ -37,16 +37,16 @@ export function createWhyActions({ store, player, lessonPlayer, uiState, room, c
       return;
     }
     const key = `${uiState.room} ${branch} ${seq} ${seq === player.journal().last() ? player.journal().now() : ''}`;
-    const answer = known.get(key) ?? room.ask('why', { branch, seq }).then(({ waits = [] }) => waits);
-    known.set(key, answer);
-    answer
+    const response = cache.get(key) ?? room.ask('why', { branch, seq }).then(({ waits = [] }) => waits);
+    cache.set(key, response);
+    response
       .then((waits) => {
         if (uiState.question !== question || momentOf(question) !== seq) return;
         uiState.waits = { branch, found: waitsFor(question, waits, player.journal().viewAt(seq)), problem: null };
         changed();
       })
       .catch((error) => {
-        known.delete(key);
+        cache.delete(key);
         if (uiState.question !== question || momentOf(question) !== seq) return;
         uiState.waits = { branch, found: [], problem: error.message, offline: uiState.connection === 'reconnecting' };
         changed();
@@ -57,7 +57,7 @@ export function createWhyActions({ store, player, lessonPlayer, uiState, room, c
   function why({ question }) {
     uiState.question = question;
     uiState.selection = null;
-    look(question);
+    fetchDiagnosis(question);
   }
 
   return {
@@ -76,14 +76,14 @@ export function createWhyActions({ store, player, lessonPlayer, uiState, room, c
       if (!question || question.kind === 'event' || (player.moving() && !uiState.waits?.offline)) return;
       // Mutate the question, because a new object would bring its panel to the front.
       if (question.kind === 'all') question.at = player.seq();
-      look(question);
+      fetchDiagnosis(question);
     },
     remedy({ commands }) {
       const { question } = uiState;
       // A fix suggested for another moment could be harmful at this one.
       if (!question || momentOf(question) !== player.seq()) return;
-      const byHand = store.session()?.timers === 'manual';
-      void gesture(byHand ? commands.flatMap((command) => [command, { settle: true }]) : commands).then(() => {
+      const manualTimers = store.session()?.timers === 'manual';
+      void gesture(manualTimers ? commands.flatMap((command) => [command, { settle: true }]) : commands).then(() => {
         if (uiState.question === question) {
           why({ question: /** @type {Question} */ ({ ...question, at: player.journal().last() }) });
         }

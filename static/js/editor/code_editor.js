@@ -30,15 +30,15 @@ import {
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { t } from '../lib/i18n.js';
-import { anotherCommand, enterInList, hasDash } from './command_list.js';
-import { nodesOf, placeAt, suggestions, usualValue } from './completion.js';
+import { newCommandEdit, enterInList, hasDash } from './command_list.js';
+import { nodesOf, contextAt, suggestions, defaultValue } from './completion.js';
 
 /**
  * @typedef {{line: number|null, message: string, severity: 'error'|'warning'}} Problem An error or warning. `line` is
  *   1-based, or null if the problem has no location.
  */
 
-const INK = Object.freeze({
+const SYNTAX_COLORS = Object.freeze({
   key: 'var(--accent)',
   text: 'var(--leader-ink)',
   number: 'var(--candidate-ink)',
@@ -46,13 +46,13 @@ const INK = Object.freeze({
 });
 
 const highlight = HighlightStyle.define([
-  { tag: [tags.propertyName, tags.definition(tags.propertyName)], color: INK.key },
-  { tag: [tags.string, tags.special(tags.string)], color: INK.text },
-  { tag: [tags.number, tags.bool, tags.null, tags.keyword], color: INK.number },
-  { tag: [tags.comment, tags.meta], color: INK.comment },
+  { tag: [tags.propertyName, tags.definition(tags.propertyName)], color: SYNTAX_COLORS.key },
+  { tag: [tags.string, tags.special(tags.string)], color: SYNTAX_COLORS.text },
+  { tag: [tags.number, tags.bool, tags.null, tags.keyword], color: SYNTAX_COLORS.number },
+  { tag: [tags.comment, tags.meta], color: SYNTAX_COLORS.comment },
 ]);
 
-const look = EditorView.theme({
+const editorTheme = EditorView.theme({
   '&': { height: '100%', color: 'var(--ink)', backgroundColor: 'var(--card)', fontSize: '0.875rem' },
   '&.cm-focused': { outline: '2px solid var(--accent)', outlineOffset: '-2px' },
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.55' },
@@ -97,20 +97,20 @@ const look = EditorView.theme({
  */
 export function createCodeEditor(host, { schema, changed, moved }) {
   /** The range of the default value inserted by the last completion. It is selected, so typing replaces it. */
-  let filled = { from: -1, to: -1 };
+  let insertedValue = { from: -1, to: -1 };
 
   /**
    * @param {string} key
    * @param {string} value
    * @returns {import('@codemirror/autocomplete').Completion['apply']}
    */
-  function begin(key, value) {
+  function applyKey(key, value) {
     return (editor, _completion, from, to) => {
       const insert = `${key}: ${value}`;
-      filled = { from: from + key.length + 2, to: from + insert.length };
+      insertedValue = { from: from + key.length + 2, to: from + insert.length };
       editor.dispatch({
         changes: { from, to, insert },
-        selection: { anchor: filled.from, head: filled.to },
+        selection: { anchor: insertedValue.from, head: insertedValue.to },
         scrollIntoView: true,
         userEvent: 'input.complete',
       });
@@ -121,18 +121,19 @@ export function createCodeEditor(host, { schema, changed, moved }) {
   function complete(context) {
     const root = schema();
     const text = context.state.doc.toString();
-    const place = root && placeAt(text, context.pos);
-    if (!root || !place || (!context.explicit && place.prefix === '' && !place.isKey)) return null;
-    if (!context.explicit && place.isKey && place.prefix === '') return null;
+    const cursorContext = root && contextAt(text, context.pos);
+    if (!root || !cursorContext || (!context.explicit && cursorContext.prefix === '' && !cursorContext.isKey))
+      return null;
+    if (!context.explicit && cursorContext.isKey && cursorContext.prefix === '') return null;
     const nodes = nodesOf(text);
-    const options = suggestions(root, place, nodes).map(({ label, detail, isKey, needed }) => ({
+    const options = suggestions(root, cursorContext, nodes).map(({ label, detail, isKey, required: needed }) => ({
       label,
       detail,
       type: isKey ? 'property' : 'constant',
       boost: needed ? 1 : 0,
-      apply: isKey ? begin(label, usualValue(root, place, label, nodes)) : label,
+      apply: isKey ? applyKey(label, defaultValue(root, cursorContext, label, nodes)) : label,
     }));
-    return { from: context.pos - place.prefix.length, options, validFor: /^[\w-]*$/ };
+    return { from: context.pos - cursorContext.prefix.length, options, validFor: /^[\w-]*$/ };
   }
 
   /**
@@ -153,9 +154,10 @@ export function createCodeEditor(host, { schema, changed, moved }) {
    * @param {import('@codemirror/view').EditorView} editor
    * @returns {boolean} Whether the Enter key was fully handled.
    */
-  function enter(editor) {
+  function handleEnter(editor) {
     const chosen = editor.state.selection.main;
-    if (chosen.from === filled.from && chosen.to === filled.to) editor.dispatch({ selection: { anchor: filled.to } });
+    if (chosen.from === insertedValue.from && chosen.to === insertedValue.to)
+      editor.dispatch({ selection: { anchor: insertedValue.to } });
     const { main } = editor.state.selection;
     const change = main.empty && enterInList(editor.state.doc.toString(), main.head);
     if (change) write(editor, change, main.head);
@@ -183,7 +185,7 @@ export function createCodeEditor(host, { schema, changed, moved }) {
         indentUnit.of('  '),
         yaml(),
         syntaxHighlighting(highlight),
-        look,
+        editorTheme,
         autocompletion({ override: [complete], icons: false }),
         EditorView.lineWrapping,
         EditorView.inputHandler.of(
@@ -191,7 +193,7 @@ export function createCodeEditor(host, { schema, changed, moved }) {
         ),
         EditorView.contentAttributes.of({ 'aria-label': t('edit.text'), tabindex: '0' }),
         keymap.of([
-          { key: 'Enter', run: enter },
+          { key: 'Enter', run: handleEnter },
           ...closeBracketsKeymap,
           ...defaultKeymap,
           ...historyKeymap,
@@ -212,7 +214,7 @@ export function createCodeEditor(host, { schema, changed, moved }) {
   });
 
   /** @param {number} number @returns {{from: number, to: number}} The range of the line, excluding its indentation. */
-  function placeOf(number) {
+  function lineRange(number) {
     const { from, to, text } = view.state.doc.line(Math.min(Math.max(1, number), view.state.doc.lines));
     return { from: Math.min(to, from + text.length - text.trimStart().length), to };
   }
@@ -227,19 +229,19 @@ export function createCodeEditor(host, { schema, changed, moved }) {
       }),
     mark(problems) {
       const marks = problems.flatMap(({ line: number, message, severity }) =>
-        number === null ? [] : [{ ...placeOf(number), message, severity }],
+        number === null ? [] : [{ ...lineRange(number), message, severity }],
       );
       view.dispatch(setDiagnostics(view.state, marks));
     },
     go(number) {
       view.dispatch({
-        selection: { anchor: placeOf(number).from },
-        effects: EditorView.scrollIntoView(placeOf(number).from, { y: 'center' }),
+        selection: { anchor: lineRange(number).from },
+        effects: EditorView.scrollIntoView(lineRange(number).from, { y: 'center' }),
       });
       view.focus();
     },
     addCommand() {
-      const change = anotherCommand(view.state.doc.toString(), view.state.selection.main.head);
+      const change = newCommandEdit(view.state.doc.toString(), view.state.selection.main.head);
       if (change) write(view, change, change.from);
       view.focus();
       completionKeymap.find(({ key }) => key === 'Ctrl-Space')?.run?.(view);

@@ -5,7 +5,7 @@
  * @module editor/command_list
  */
 
-import { LISTS, placeAt } from './completion.js';
+import { COMMAND_LIST_KEYS, contextAt } from './completion.js';
 
 /**
  * @param {string} text
@@ -15,7 +15,10 @@ import { LISTS, placeAt } from './completion.js';
  */
 export function hasDash(text, position) {
   const from = text.lastIndexOf('\n', position - 1) + 1;
-  return /^\s*- $/.test(text.slice(from, position)) && LISTS.includes(String(placeAt(text, position)?.path.at(-2)));
+  return (
+    /^\s*- $/.test(text.slice(from, position)) &&
+    COMMAND_LIST_KEYS.includes(String(contextAt(text, position)?.path.at(-2)))
+  );
 }
 
 /**
@@ -29,8 +32,9 @@ export function enterInList(text, position) {
   const [, indent] = /^(\s*)- /.exec(text.slice(from, position)) ?? [];
   if (indent === undefined || /^[^\n]/.test(text.slice(position))) return null;
   if (hasDash(text, position)) return { from, insert: '' };
-  const place = placeAt(text, position);
-  const written = place && !place.isKey && place.prefix !== '' && LISTS.includes(String(place.path.at(-3)));
+  const context = contextAt(text, position);
+  const written =
+    context && !context.isKey && context.prefix !== '' && COMMAND_LIST_KEYS.includes(String(context.path.at(-3)));
   return written ? { from: position, insert: `\n${indent}- ` } : null;
 }
 
@@ -55,7 +59,7 @@ function commandsIn(lines) {
     } else if (inside && latest && !latest.none && column > latest.column) {
       latest.last = at;
     } else {
-      inside = LISTS.some((key) => line.slice(column).trimEnd() === `${key}:`);
+      inside = COMMAND_LIST_KEYS.some((key) => line.slice(column).trimEnd() === `${key}:`);
       if (inside) found.push({ first: at, last: at, column, none: true });
     }
   }
@@ -68,7 +72,7 @@ function commandsIn(lines) {
  * @returns {{from: number, insert: string}|null} The edit that starts a new command after the one at the position, or
  *   else after the last one; null if the text has no command list.
  */
-export function anotherCommand(text, position) {
+export function newCommandEdit(text, position) {
   const lines = text.split('\n');
   const here = text.slice(0, position).split('\n').length - 1;
   const all = commandsIn(lines);

@@ -8,14 +8,14 @@
 /** @typedef {Record<string, any>} Schema */
 
 /**
- * @typedef {object} Place
+ * @typedef {object} CursorContext
  * @property {Array<string|number>} path The path from the root: keys, and 0 for a list item.
  * @property {boolean} isKey Whether the cursor is in a key rather than a value.
  * @property {string} prefix The part of the key or value typed so far.
- * @property {string[]} taken The keys already present in the mapping.
+ * @property {string[]} existingKeys The keys already present in the mapping.
  */
 
-/** @typedef {{label: string, detail: string, isKey: boolean, needed: boolean}} Proposal */
+/** @typedef {{label: string, detail: string, isKey: boolean, required: boolean}} Completion */
 
 const KEY = /^([A-Za-z_][\w-]*):(?:\s|$)/;
 
@@ -24,7 +24,7 @@ const KEY = /^([A-Za-z_][\w-]*):(?:\s|$)/;
  * @returns {{indent: number, items: number[], key: string|null, rest: string, at: number}} The parsed line. `items`
  *   holds the columns of its dashes; `at` is the column of the text after them.
  */
-function readLine(line) {
+function parseLine(line) {
   let at = line.length - line.trimStart().length;
   const indent = at;
   const items = [];
@@ -43,7 +43,7 @@ function readLine(line) {
  * @param {number} column
  * @returns {{path: Array<string|number>, taken: string[]}}
  */
-function around(lines, column) {
+function blockPath(lines, column) {
   /** @type {Array<string|number>} */
   const path = [];
   const taken = [];
@@ -51,7 +51,7 @@ function around(lines, column) {
   let siblings = true;
   for (const line of [...lines].reverse()) {
     if (!line.trim() || line.trimStart().startsWith('#')) continue;
-    const { items, key, at } = readLine(line);
+    const { items, key, at } = parseLine(line);
     if (key && at === limit && siblings) taken.push(key);
     if (key && at < limit) {
       path.unshift(key);
@@ -74,22 +74,22 @@ function around(lines, column) {
  * @param {string} text
  * @returns {{path: Array<string|number>, open: boolean, tail: string, taken: string[], brace: boolean}}
  */
-function flow(text) {
+function flowPath(text) {
   /** @type {Array<{brace: boolean, key: string|null, from: number, taken: string[]}>} */
   const stack = [];
   let quote = '';
   for (let i = 0; i < text.length; i += 1) {
-    const letter = text[i];
+    const char = text[i];
     const inner = stack.at(-1);
     if (quote) {
-      if (letter === quote) quote = '';
-    } else if (letter === '"' || letter === "'") quote = letter;
-    else if (letter === '{' || letter === '[') stack.push({ brace: letter === '{', key: null, from: i + 1, taken: [] });
-    else if ((letter === '}' || letter === ']') && inner) stack.pop();
-    else if (letter === ',' && inner) {
+      if (char === quote) quote = '';
+    } else if (char === '"' || char === "'") quote = char;
+    else if (char === '{' || char === '[') stack.push({ brace: char === '{', key: null, from: i + 1, taken: [] });
+    else if ((char === '}' || char === ']') && inner) stack.pop();
+    else if (char === ',' && inner) {
       inner.key = null;
       inner.from = i + 1;
-    } else if (letter === ':' && inner && /[\s{[]|^$/.test(text[i + 1] ?? '') && inner.key === null) {
+    } else if (char === ':' && inner && /[\s{[]|^$/.test(text[i + 1] ?? '') && inner.key === null) {
       inner.key = text.slice(inner.from, i).trim();
       inner.taken.push(inner.key);
       inner.from = i + 1;
@@ -114,24 +114,24 @@ function flow(text) {
 /**
  * @param {string} text
  * @param {number} position
- * @returns {Place|null} The completion context at the position; null in a comment or block scalar.
+ * @returns {CursorContext|null} The completion context at the position; null in a comment or block scalar.
  */
-export function placeAt(text, position) {
+export function contextAt(text, position) {
   const lines = text.slice(0, position).split('\n');
   const line = /** @type {string} */ (lines.pop());
   if (/(^|\s)#/.test(line)) return null;
-  const { items, key, rest, at, indent } = readLine(line);
-  const outer = around(lines, items[0] ?? at);
+  const { items, key, rest, at, indent } = parseLine(line);
+  const outer = blockPath(lines, items[0] ?? at);
   const above = [...lines].reverse().find((each) => each.trim());
-  if (above && /[|>][+-]?\s*$/.test(above) && indent > readLine(above).at) return null;
+  if (above && /[|>][+-]?\s*$/.test(above) && indent > parseLine(above).at) return null;
   const path = [...outer.path, ...items.map(() => 0)];
   if (key !== null) path.push(key);
-  const inside = flow(key === null ? line.slice(at) : rest);
+  const inside = flowPath(key === null ? line.slice(at) : rest);
   if (inside.open) {
-    return { path: [...path, ...inside.path], isKey: inside.brace, prefix: inside.tail, taken: inside.taken };
+    return { path: [...path, ...inside.path], isKey: inside.brace, prefix: inside.tail, existingKeys: inside.taken };
   }
-  if (key !== null) return { path, isKey: false, prefix: rest, taken: [] };
-  return { path, isKey: true, prefix: line.slice(at), taken: items.length > 0 ? [] : outer.taken };
+  if (key !== null) return { path, isKey: false, prefix: rest, existingKeys: [] };
+  return { path, isKey: true, prefix: line.slice(at), existingKeys: items.length > 0 ? [] : outer.taken };
 }
 
 /**
@@ -176,62 +176,62 @@ function schemasAt(root, path) {
 
 /**
  * @param {Schema} root
- * @param {Place} place
+ * @param {CursorContext} context
  * @param {string[]} nodes The names of the cluster's nodes.
- * @returns {Proposal[]} The completions for the context, required keys first.
+ * @returns {Completion[]} The completions for the context, required keys first.
  */
-export function suggestions(root, place, nodes = []) {
-  /** @type {Map<string, Proposal>} */
+export function suggestions(root, context, nodes = []) {
+  /** @type {Map<string, Completion>} */
   const found = new Map();
-  const add = (/** @type {Proposal} */ each) => {
+  const add = (/** @type {Completion} */ each) => {
     if (!found.has(each.label)) found.set(each.label, each);
   };
-  for (const schema of schemasAt(root, place.path)) {
-    if (place.isKey) {
+  for (const schema of schemasAt(root, context.path)) {
+    if (context.isKey) {
       for (const [label, value] of Object.entries(/** @type {Record<string, Schema>} */ (schema.properties ?? {}))) {
         const alone = Object.keys(schema.properties).length === 1;
         add({
           label,
           detail: (alone && schema.description) || value.description || value.title || '',
           isKey: true,
-          needed: !alone && (schema.required ?? []).includes(label),
+          required: !alone && (schema.required ?? []).includes(label),
         });
       }
       if (schema.patternProperties || typeof schema.additionalProperties === 'object') {
-        for (const label of nodes) add({ label, detail: '', isKey: true, needed: false });
+        for (const label of nodes) add({ label, detail: '', isKey: true, required: false });
       }
     } else {
       const values =
         schema.enum ?? ('const' in schema ? [schema.const] : schema.type === 'boolean' ? [true, false] : []);
       for (const value of values) {
-        add({ label: String(value), detail: schema.description ?? '', isKey: false, needed: false });
+        add({ label: String(value), detail: schema.description ?? '', isKey: false, required: false });
       }
       if (schema.type === 'string') {
-        for (const label of nodes) add({ label, detail: '', isKey: false, needed: false });
+        for (const label of nodes) add({ label, detail: '', isKey: false, required: false });
       }
     }
   }
   return [...found.values()]
-    .filter(({ label, isKey }) => !isKey || !place.taken.includes(label))
-    .sort((a, b) => Number(b.needed) - Number(a.needed));
+    .filter(({ label, isKey }) => !isKey || !context.existingKeys.includes(label))
+    .sort((a, b) => Number(b.required) - Number(a.required));
 }
 
 /** The keys whose values are command lists. */
-export const LISTS = ['do', 'after'];
+export const COMMAND_LIST_KEYS = ['do', 'after'];
 
 /**
  * @param {Schema} root
- * @param {Place} place The context at which a command starts.
+ * @param {CursorContext} context The context at which a command starts.
  * @param {string} command The command's name.
  * @param {string[]} nodes The names of the cluster's nodes.
  * @returns {string} A default argument that completes the command, such as "true" or a node name; empty if there is no
  *   default or the key is not a command.
  */
-export function usualValue(root, place, command, nodes) {
-  const within = place.path.filter((step) => typeof step === 'string').at(-1);
-  if (!LISTS.includes(String(within))) return '';
-  const path = [...place.path, command];
-  return suggestions(root, { path, isKey: false, prefix: '', taken: [] }, nodes)[0]?.label ?? '';
+export function defaultValue(root, context, command, nodes) {
+  const within = context.path.filter((step) => typeof step === 'string').at(-1);
+  if (!COMMAND_LIST_KEYS.includes(String(within))) return '';
+  const path = [...context.path, command];
+  return suggestions(root, { path, isKey: false, prefix: '', existingKeys: [] }, nodes)[0]?.label ?? '';
 }
 
 /**

@@ -5,20 +5,20 @@
  * @module editor/draft_check
  */
 
-import { LONGEST_DRAFT } from '../lib/draft.js';
+import { MAX_DRAFT_BYTES } from '../lib/draft.js';
 import { failureText } from '../lib/failure_text.js';
-import { describe } from '../lib/error_text.js';
+import { describeError } from '../lib/error_text.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 
 /** The debounce delay before validation, ms. */
-const PAUSE = 450;
+const DEBOUNCE_DELAY = 450;
 
 /** The retry delay if the server is busy or unreachable, ms. */
-const AGAIN = 3000;
+const RETRY_DELAY = 3000;
 
 /** The error kinds for per-client and global rate limits, which say nothing about the draft. */
-const CROWDED = ['drafts.fast', 'drafts.busy'];
+const RATE_LIMIT_KINDS = ['drafts.fast', 'drafts.busy'];
 
 /** @typedef {import('./code_editor.js').Problem} Problem */
 
@@ -31,30 +31,31 @@ const CROWDED = ['drafts.fast', 'drafts.busy'];
  */
 
 /**
- * @param {any} answer The server's response.
+ * @param {any} response The server's response.
  * @returns {Outcome}
  */
-export function outcomeOf(answer) {
-  if (!answer.ok && CROWDED.includes(answer.error.kind)) return { state: 'crowded', problems: [], run: null };
-  if (!answer.ok) {
-    const { line, ...error } = answer.error;
+export function outcomeOf(response) {
+  if (!response.ok && RATE_LIMIT_KINDS.includes(response.error.kind))
+    return { state: 'crowded', problems: [], run: null };
+  if (!response.ok) {
+    const { line, ...error } = response.error;
     return {
       state: 'wrong',
-      problems: [{ line: line ?? null, message: describe({ ...error, where: null }), severity: 'error' }],
+      problems: [{ line: line ?? null, message: describeError({ ...error, where: null }), severity: 'error' }],
       run: null,
     };
   }
   /** @type {Problem[]} */
-  const problems = answer.failures.map((/** @type {import('../types.js').Failure} */ failure) => ({
+  const problems = response.failures.map((/** @type {import('../types.js').Failure} */ failure) => ({
     line: failure.line,
     message: failureText(failure),
     severity: 'warning',
   }));
   const state = problems.length > 0 ? 'failing' : 'good';
-  for (const { line, ...warning } of answer.warnings) {
-    problems.push({ line, message: describe({ ...warning, where: null }), severity: 'warning' });
+  for (const { line, ...warning } of response.warnings) {
+    problems.push({ line, message: describeError({ ...warning, where: null }), severity: 'warning' });
   }
-  return { state, problems, run: answer };
+  return { state, problems, run: response };
 }
 
 /**
@@ -63,24 +64,24 @@ export function outcomeOf(answer) {
  */
 export function createDraftCheck({ told }) {
   let timer = 0;
-  let wanted = '';
+  let latestText = '';
   let busy = false;
 
   /** @param {string} text @returns {Promise<Outcome>} */
   async function attempt(text) {
     if (text.trim() === '') return { state: 'empty', problems: [], run: null };
     const size = new TextEncoder().encode(text).length;
-    if (size > LONGEST_DRAFT) {
-      const message = t('edit.large', { size: Math.ceil(size / 1000), most: LONGEST_DRAFT / 1000 });
+    if (size > MAX_DRAFT_BYTES) {
+      const message = t('edit.large', { size: Math.ceil(size / 1000), most: MAX_DRAFT_BYTES / 1000 });
       return { state: 'wrong', problems: [{ line: null, message, severity: 'error' }], run: null };
     }
     try {
-      const answer = await fetch(urlOf('/api/draft'), {
+      const response = await fetch(urlOf('/api/draft'), {
         method: 'POST',
         headers: { 'Content-Type': 'application/yaml' },
         body: text,
       });
-      return outcomeOf(await answer.json());
+      return outcomeOf(await response.json());
     } catch {
       return { state: 'away', problems: [], run: null };
     }
@@ -89,22 +90,23 @@ export function createDraftCheck({ told }) {
   async function next() {
     if (busy) return;
     busy = true;
-    const text = wanted;
+    const text = latestText;
     const outcome = await attempt(text);
     busy = false;
-    if (text !== wanted) {
+    if (text !== latestText) {
       void next();
       return;
     }
     told(outcome);
-    if (outcome.state === 'away' || outcome.state === 'crowded') timer = window.setTimeout(() => void next(), AGAIN);
+    if (outcome.state === 'away' || outcome.state === 'crowded')
+      timer = window.setTimeout(() => void next(), RETRY_DELAY);
   }
 
   return {
     take(text) {
-      wanted = text;
+      latestText = text;
       clearTimeout(timer);
-      timer = window.setTimeout(() => void next(), PAUSE);
+      timer = window.setTimeout(() => void next(), DEBOUNCE_DELAY);
     },
   };
 }

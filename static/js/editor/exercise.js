@@ -8,23 +8,23 @@
  * @param {string} text
  * @returns {string} The lesson's source from its first `expect:` on, with whitespace normalized.
  */
-const expected = (text) => (/^\s*expect:[^]*/m.exec(text)?.[0] ?? '').replace(/\s+/g, ' ').trim();
+const expectationsOf = (text) => (/^\s*expect:[^]*/m.exec(text)?.[0] ?? '').replace(/\s+/g, ' ').trim();
 
 /**
- * @param {string} task The original source of the exercise.
+ * @param {string} original The original source of the exercise.
  * @param {string} text The source of a lesson whose expectations all pass.
  * @returns {boolean} Whether the lesson has the same expectations as the exercise. Its other text may be in another
  *   language.
  */
-export const solves = (task, text) => expected(text) === expected(task);
+export const isSolved = (original, text) => expectationsOf(text) === expectationsOf(original);
 
 /**
- * @param {Array<{value: string, text: string}>} offered The options of the editor's example menu, in order.
+ * @param {Array<{value: string, text: string}>} options The options of the editor's example menu, in order.
  * @param {string} id
  * @returns {{id: string, title: string}|null} The next exercise; null after the last one.
  */
-export function exerciseAfter(offered, id) {
-  const exercises = offered
+export function exerciseAfter(options, id) {
+  const exercises = options
     .map(({ value, text }) => ({ path: value.split('/'), title: text }))
     .filter(({ path }) => path[0] === 'exercises')
     .map(({ path, title }) => ({ id: path[1], title }));

@@ -4,8 +4,8 @@
  * @module export/colors
  */
 
-import { OWNER_COLOURS, TERM_COLOURS } from '../views/parts/canvas_colors.js';
-import { svgColour } from './svg_markup.js';
+import { OWNER_COLORS, TERM_COLORS } from '../views/parts/canvas_colors.js';
+import { svgColor } from './svg_markup.js';
 
 const NAMES = /** @type {const} */ ([
   'leader',
@@ -30,23 +30,23 @@ const NAMES = /** @type {const} */ ([
   'precandidate-ink',
   'follower-ink',
   'dead-ink',
-  ...TERM_COLOURS,
-  ...OWNER_COLOURS,
+  ...TERM_COLORS,
+  ...OWNER_COLORS,
 ]);
 
-/** @typedef {Record<(typeof NAMES)[number], string>} Colours */
+/** @typedef {Record<(typeof NAMES)[number], string>} Colors */
 
 /**
- * @param {HTMLElement} near An element with the `color-scheme` of the figure.
- * @returns {Colours} Opaque colors in "#rrggbb" form.
+ * @param {HTMLElement} container An element with the `color-scheme` of the figure.
+ * @returns {Colors} Opaque colors in "#rrggbb" form.
  */
-export function readColours(near) {
+export function readColors(container) {
   const probe = document.createElement('span');
-  near.append(probe);
-  const found = /** @type {Colours} */ ({});
+  container.append(probe);
+  const found = /** @type {Colors} */ ({});
   for (const name of NAMES) {
     probe.style.color = `var(--${name})`;
-    found[name] = svgColour(getComputedStyle(probe).color).paint;
+    found[name] = svgColor(getComputedStyle(probe).color).paint;
   }
   probe.remove();
   return found;

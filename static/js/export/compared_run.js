@@ -6,21 +6,21 @@
 
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../store/journal.js').Journal} Journal */
-/** @typedef {import('./figure.js').Sheet} Sheet */
+/** @typedef {import('./figure.js').FigureOptions} FigureOptions */
 
 /**
- * @typedef {object} Beside The other run of a comparison.
+ * @typedef {object} ComparedRun The other run of a comparison.
  * @property {Model} model The other run's model at the moment that corresponds to the cursor.
  * @property {Journal} journal
  * @property {[here: string, there: string]} names
  * @property {(p: number) => number} at Converts a presentation time of this run to the other run.
  */
 
-/** @typedef {{model: Model, journal: Journal, sheet: Sheet}} Run The input for one figure. */
+/** @typedef {{model: Model, journal: Journal, sheet: FigureOptions}} Run The input for one figure. */
 
 /**
  * @param {Run} run
- * @param {Beside} beside
+ * @param {ComparedRun} beside
  * @returns {[here: Run, there: Run]} Both runs, named and set to corresponding time windows.
  */
 export function bothRuns({ model, journal, sheet }, beside) {

@@ -8,14 +8,14 @@
 import { storeDraft } from '../lib/draft.js';
 import { speedText } from '../lib/format.js';
 import { language, t } from '../lib/i18n.js';
-import { USUAL, followCursor } from '../store/time_window.js';
+import { DEFAULT_WINDOW, followCursor } from '../store/time_window.js';
 import { revealLimit } from '../views/parts/reveal_limit.js';
 import { bothRuns } from './compared_run.js';
-import { createFigureMaker, describeFigure, drawSideBySide } from './figure.js';
-import { FRAMES_PER_SECOND, LAST, MOST_FRAMES, encodeGif, frameCount, frameTime } from './video.js';
-import { filmRate } from './video_speed.js';
-import { filmWindow, modelAt, pOfTime, stepSpan, withoutEmptyEnd } from './model_at.js';
-import { SECONDS, chosen, isFigure, isFilm } from './options.js';
+import { createFigureRenderer, describeFigure, drawSideBySide } from './figure.js';
+import { FRAMES_PER_SECOND, LAST_FRAME_DURATION, MAX_FRAMES, encodeGif, frameCount, frameTime } from './video.js';
+import { videoRate } from './video_speed.js';
+import { videoWindow, modelAt, pOfTime, stepSpan, trimEmptyEnd } from './model_at.js';
+import { CLIP_SECONDS, chosen, isFigure, isVideo } from './options.js';
 import { pngOf } from './raster.js';
 import { sessionFile } from './session_file.js';
 import { encodeWebm } from './webm.js';
@@ -31,7 +31,7 @@ import { encodeWebm } from './webm.js';
  * @property {() => Span|null} window Returns the displayed time window of the space-time diagram.
  * @property {(name: 'save'|'record', request: Record<string, any>) => Promise<any>} ask
  * @property {() => void} print
- * @property {() => import('./compared_run.js').Beside|null} beside
+ * @property {() => import('./compared_run.js').ComparedRun|null} beside
  */
 
 /**
@@ -44,12 +44,12 @@ import { encodeWebm } from './webm.js';
  * @param {() => [from: number, to: number]|null} typedRange Returns the entered range in ms of virtual time, or null if
  *   it is invalid.
  */
-export function createContent(source, model, typedRange) {
+export function createExportContent(source, model, typedRange) {
   const journal = source.journal();
   const beside = source.beside();
 
   /** @param {Span|null} span The video's time window; null if the video has a fixed duration. */
-  const rateOf = (span) => filmRate(chosen.speed, chosen.take === 'here' ? null : span, model.rate);
+  const rateOf = (span) => videoRate(chosen.speed, chosen.take === 'here' ? null : span, model.rate);
 
   /** @param {Span} span @returns {Range} */
   const until = (span) => ({ span, seen: journal.seqAt(span.p1) });
@@ -65,30 +65,30 @@ export function createContent(source, model, typedRange) {
 
   /** @returns {Range|string} The range that covers a few seconds of video from the cursor, or an error message. */
   function rangeFromHere() {
-    const p1 = Math.min(model.span[1], model.p + SECONDS * 1e6 * rateOf(null));
+    const p1 = Math.min(model.span[1], model.p + CLIP_SECONDS * 1e6 * rateOf(null));
     return p1 > model.p ? until({ p0: model.p, p1 }) : t('takeaway.wrong.end');
   }
 
   /** @returns {Range|string} The range of the diagram or video, or an error message. */
   function range() {
-    const kind = isFilm() ? chosen.take : chosen.span;
+    const kind = isVideo() ? chosen.take : chosen.span;
     const step = kind === 'step' ? stepSpan(model, journal) : null;
     if (step) return until(step);
     if (kind === 'between') return rangeBetween();
     if (kind === 'here') return rangeFromHere();
     if (kind === 'whole')
       return { span: { p0: model.span[0], p1: Math.max(model.span[0] + 1, model.span[1]) }, seen: model.last };
-    const window = source.window() ?? followCursor(null, model.span, model.p, USUAL, 0);
+    const window = source.window() ?? followCursor(null, model.span, model.p, DEFAULT_WINDOW, 0);
     const seen = revealLimit(model);
-    return { span: withoutEmptyEnd(model, journal, window, seen), seen };
+    return { span: trimEmptyEnd(model, journal, window, seen), seen };
   }
 
-  /** @param {Range} range @returns {import('./figure.js').Sheet} */
+  /** @param {Range} range @returns {import('./figure.js').FigureOptions} */
   const sheetOf = ({ span, seen }) => ({
     what: /** @type {any} */ (chosen.what),
     theme: /** @type {'light'|'dark'} */ (chosen.theme === 'screen' ? model.theme : chosen.theme),
     legend: chosen.legend,
-    span: isFilm() ? filmWindow(span) : span,
+    span: isVideo() ? videoWindow(span) : span,
     seen,
   });
 
@@ -112,22 +112,22 @@ export function createContent(source, model, typedRange) {
   /**
    * @param {Range} range
    * @param {AbortSignal} signal
-   * @param {(part: number) => void} progress Called with the completed fraction, from 0 to 1.
+   * @param {(fraction: number) => void} progress Called with the completed fraction, from 0 to 1.
    */
-  async function film(range, signal, progress) {
-    const taken = { span: range.span, rate: rateOf(range.span) };
-    const frames = frameCount(taken);
+  async function encodeVideo(range, signal, progress) {
+    const clip = { span: range.span, rate: rateOf(range.span) };
+    const frames = frameCount(clip);
     const at = (/** @type {number} */ index) =>
-      frame(frameTime(taken, index), index === frames - 1 ? range.seen : undefined);
-    const maker = createFigureMaker(journal, sheetOf(range));
+      frame(frameTime(clip, index), index === frames - 1 ? range.seen : undefined);
+    const maker = createFigureRenderer(journal, sheetOf(range));
     try {
       /** @type {Set<string>} */
-      const signs = new Set();
+      const symbols = new Set();
       for (let index = 0; index < frames; index += 1) {
-        for (const each of maker.signs(at(index))) signs.add(each);
+        for (const each of maker.signs(at(index))) symbols.add(each);
       }
       const write = chosen.as === 'gif' ? encodeGif : encodeWebm;
-      const figure = (/** @type {number} */ index) => maker.draw(at(index), signs);
+      const figure = (/** @type {number} */ index) => maker.draw(at(index), symbols);
       return await write({ frames, figure, scale: Number(chosen.film), progress, signal });
     } finally {
       maker.close();
@@ -137,8 +137,8 @@ export function createContent(source, model, typedRange) {
   /** @param {Range} range @param {import('../types.js').Model} moment */
   function figureOf(range, moment) {
     const sheet = sheetOf(range);
-    if (beside && !isFilm()) return drawSideBySide(bothRuns({ model: moment, journal, sheet }, beside));
-    const maker = createFigureMaker(journal, sheet);
+    if (beside && !isVideo()) return drawSideBySide(bothRuns({ model: moment, journal, sheet }, beside));
+    const maker = createFigureRenderer(journal, sheet);
     try {
       return maker.draw(moment);
     } finally {
@@ -153,15 +153,15 @@ export function createContent(source, model, typedRange) {
     tooLong({ span }) {
       const rate = rateOf(span);
       const frames = frameCount({ span, rate });
-      if (!isFilm() || frames <= MOST_FRAMES) return '';
+      if (!isVideo() || frames <= MAX_FRAMES) return '';
       const seconds = Math.ceil(frames / FRAMES_PER_SECOND);
-      return t('takeaway.wrong.long', { seconds, rate: speedText(rate), most: MOST_FRAMES / FRAMES_PER_SECOND });
+      return t('takeaway.wrong.long', { seconds, rate: speedText(rate), most: MAX_FRAMES / FRAMES_PER_SECOND });
     },
     /** @param {Range} range @returns {string} A description of the video's duration. */
     length({ span }) {
       const rate = rateOf(span);
       const seconds = Number(((frameCount({ span, rate }) - 1) / FRAMES_PER_SECOND).toFixed(1));
-      const length = t('takeaway.length', { seconds, rate: speedText(rate), last: LAST / 1000 });
+      const length = t('takeaway.length', { seconds, rate: speedText(rate), last: LAST_FRAME_DURATION / 1000 });
       return beside ? `${length} ${t('takeaway.length.left', { name: beside.names[0] })}` : length;
     },
     /**
@@ -170,15 +170,15 @@ export function createContent(source, model, typedRange) {
      *   is its last frame.
      */
     preview(range) {
-      const moment = isFilm() ? frame(range.span.p1, range.seen) : currentMoment();
+      const moment = isVideo() ? frame(range.span.p1, range.seen) : currentMoment();
       const sheet = { what: /** @type {any} */ (chosen.what), theme: /** @type {const} */ ('light'), legend: false };
-      const shown = beside && !isFilm() ? [moment, beside.model] : [moment];
+      const shown = beside && !isVideo() ? [moment, beside.model] : [moment];
       const words = shown.map((each) => describeFigure(each, { ...sheet, ...range })).join(' | ');
       return { figure: figureOf(range, moment), words };
     },
     /**
      * @param {AbortSignal} signal
-     * @param {(part: number) => void} progress Called with the completed fraction, from 0 to 1.
+     * @param {(fraction: number) => void} progress Called with the completed fraction, from 0 to 1.
      * @returns {Promise<{file: Blob, isDraft: boolean}>} The exported file. `isDraft` is true if a lesson was also
      *   saved as this browser's editor draft.
      */
@@ -192,10 +192,10 @@ export function createContent(source, model, typedRange) {
         const { lesson } = await source.ask('record', request);
         return { file: new Blob([lesson], { type: 'application/yaml' }), isDraft: storeDraft(lesson) };
       }
-      const of = range();
-      if (typeof of === 'string') throw new Error(of);
-      if (isFilm()) return { file: await film(of, signal, progress), isDraft: false };
-      const figure = figureOf(of, currentMoment());
+      const exportRange = range();
+      if (typeof exportRange === 'string') throw new Error(exportRange);
+      if (isVideo()) return { file: await encodeVideo(exportRange, signal, progress), isDraft: false };
+      const figure = figureOf(exportRange, currentMoment());
       const file =
         chosen.as === 'png'
           ? await pngOf(figure, Number(chosen.png))

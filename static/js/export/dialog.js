@@ -8,13 +8,13 @@ import { attr, html, text } from '../lib/dom.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { icon } from '../views/parts/icons.js';
-import { createContent } from './content.js';
+import { createExportContent } from './content.js';
 import { chosen, createOptions, isFigure } from './options.js';
 import { fontStyle } from './raster.js';
-import { createOpener, download, fileName } from './session_file.js';
+import { createSessionPicker, download, fileName } from './session_file.js';
 
 /** @returns {string} The name of the selected file format, for the save button. */
-function kindName() {
+function formatName() {
   if (!isFigure()) return t(`takeaway.as.${/** @type {'session'|'lesson'} */ (chosen.as)}`);
   return chosen.as === 'webm' ? 'WebM' : chosen.as.toUpperCase();
 }
@@ -26,23 +26,23 @@ const sizeText = (bytes) => (bytes < 1e6 ? `${Math.ceil(bytes / 1000)} kB` : `${
  * @param {import('./content.js').Source} source
  * @returns {{show: () => void}}
  */
-export function createTakeAway(source) {
+export function createExportDialog(source) {
   const options = createOptions(() => void refresh());
   let model = source.model();
-  let content = createContent(source, model, options.typedRange);
+  let content = createExportContent(source, model, options.typedRange);
   /** Cancels the export in progress. @type {AbortController|null} */
-  let making = null;
+  let abortController = null;
   /** The object URL of the preview image. */
-  let shown = '';
-  let previews = 0;
+  let previewUrl = '';
+  let previewCount = 0;
 
   const preview = html('img', { class: 'takeaway-preview', alt: '' });
   const noPreview = html('p', { class: 'takeaway-words' });
-  const complaint = html('p', { class: 'complaint', role: 'alert' });
+  const errorMessage = html('p', { class: 'complaint', role: 'alert' });
   const bar = html('progress', { max: 1, value: 0, 'aria-label': t('takeaway.progress') });
-  const share = html('span', { class: 'takeaway-share' });
-  const stop = html('button', { type: 'button', text: t('takeaway.cancel'), onclick: () => making?.abort() });
-  const busy = html('div', { class: 'takeaway-busy', hidden: true }, [bar, share, stop]);
+  const percentLabel = html('span', { class: 'takeaway-share' });
+  const stop = html('button', { type: 'button', text: t('takeaway.cancel'), onclick: () => abortController?.abort() });
+  const busy = html('div', { class: 'takeaway-busy', hidden: true }, [bar, percentLabel, stop]);
   const done = html('p', { class: 'takeaway-done', role: 'status' });
   const editing = html('a', {
     class: 'button quiet',
@@ -52,11 +52,11 @@ export function createTakeAway(source) {
     hidden: true,
     text: t('takeaway.lesson.edit'),
   });
-  const give = html('button', { type: 'button', class: 'primary', onclick: () => void save() });
+  const saveButton = html('button', { type: 'button', class: 'primary', onclick: () => void save() });
   const form = html(
     'form',
     { class: 'takeaway-form', method: 'dialog', onsubmit: (/** @type {Event} */ event) => event.preventDefault() },
-    [...options.fields, html('div', { class: 'takeaway-foot' }, [give, busy, done, editing, complaint])],
+    [...options.fields, html('div', { class: 'takeaway-foot' }, [saveButton, busy, done, editing, errorMessage])],
   );
   const print = html('button', {
     type: 'button',
@@ -81,95 +81,95 @@ export function createTakeAway(source) {
     html('div', { class: 'takeaway-body' }, [html('div', { class: 'takeaway-sheet' }, [preview, noPreview]), form]),
     html('section', { class: 'takeaway-in', 'aria-labelledby': 'takeaway-in-title' }, [
       html('h3', { id: 'takeaway-in-title', text: t('takeaway.open.title') }),
-      createOpener(),
+      createSessionPicker(),
     ]),
   ]);
-  dialog.addEventListener('close', () => making?.abort());
+  dialog.addEventListener('close', () => abortController?.abort());
   dialog.addEventListener('click', (event) => {
     if (event.target === dialog) dialog.close();
   });
   document.body.append(dialog);
 
   /** @param {string} words */
-  function complain(words) {
-    text(complaint, words);
-    give.disabled = words !== '' || making !== null;
+  function showError(words) {
+    text(errorMessage, words);
+    saveButton.disabled = words !== '' || abortController !== null;
   }
 
   async function refresh() {
     options.update(model, content.hasStep());
-    text(give, t('takeaway.save', { kind: kindName() }));
+    text(saveButton, t('takeaway.save', { kind: formatName() }));
     text(done, '');
     editing.hidden = true;
-    previews += 1;
-    const mine = previews;
+    previewCount += 1;
+    const previewId = previewCount;
     preview.hidden = !isFigure();
     noPreview.hidden = isFigure();
     if (!isFigure()) {
-      complain('');
+      showError('');
       const session = () => t('takeaway.session.words', { count: model.branches.length, events: model.last });
       text(noPreview, chosen.as === 'lesson' ? t('takeaway.lesson.words') : session());
       return;
     }
     const range = content.range();
-    const wrong = typeof range === 'string' ? range : content.tooLong(range);
-    complain(wrong);
-    options.sayLength(wrong !== '' || typeof range === 'string' ? '' : content.length(range));
+    const problem = typeof range === 'string' ? range : content.tooLong(range);
+    showError(problem);
+    options.sayLength(problem !== '' || typeof range === 'string' ? '' : content.length(range));
     if (typeof range === 'string') return;
     const { figure, words } = content.preview(range);
     attr(preview, 'alt', words);
     attr(preview, 'width', figure.width);
     attr(preview, 'height', figure.height);
     const svg = figure.svg.replace('<title', `${await fontStyle()}<title`);
-    if (mine !== previews) return;
-    if (shown) URL.revokeObjectURL(shown);
-    shown = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
-    preview.src = shown;
+    if (previewId !== previewCount) return;
+    if (previewUrl) URL.revokeObjectURL(previewUrl);
+    previewUrl = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
+    preview.src = previewUrl;
   }
 
   /** @param {boolean} on Whether an export is in progress. */
-  function working(on) {
+  function setBusy(on) {
     busy.hidden = !on;
-    give.hidden = on;
+    saveButton.hidden = on;
     form.toggleAttribute('data-busy', on);
     options.disable(on);
     if (on) {
       bar.value = 0;
-      text(share, '');
+      text(percentLabel, '');
       text(done, '');
       stop.focus();
     } else if (dialog.open) {
-      give.focus();
+      saveButton.focus();
     }
   }
 
-  /** @param {number} part The completed fraction, from 0 to 1. */
-  function progress(part) {
-    bar.value = part;
-    text(share, `${Math.round(part * 100)} %`);
+  /** @param {number} fraction The completed fraction, from 0 to 1. */
+  function progress(fraction) {
+    bar.value = fraction;
+    text(percentLabel, `${Math.round(fraction * 100)} %`);
   }
 
   async function save() {
-    if (making) return;
-    making = new AbortController();
-    const { signal } = making;
-    working(true);
+    if (abortController) return;
+    abortController = new AbortController();
+    const { signal } = abortController;
+    setBusy(true);
     try {
       const { file, isDraft } = await content.create(signal, progress);
       if (isDraft) editing.hidden = false;
       signal.throwIfAborted();
-      const ending = { session: 'json', lesson: 'yaml' }[chosen.as] ?? chosen.as;
-      const name = fileName(model.session.title, content.nameEnd(), ending);
+      const extension = { session: 'json', lesson: 'yaml' }[chosen.as] ?? chosen.as;
+      const name = fileName(model.session.title, content.nameEnd(), extension);
       download(file, name);
       text(done, t('takeaway.saved', { name, size: sizeText(file.size) }));
-      text(complaint, '');
+      text(errorMessage, '');
     } catch (error) {
       if (!signal.aborted) {
-        text(complaint, t('takeaway.failed', { why: error instanceof Error ? error.message : String(error) }));
+        text(errorMessage, t('takeaway.failed', { why: error instanceof Error ? error.message : String(error) }));
       }
     } finally {
-      making = null;
-      working(false);
+      abortController = null;
+      setBusy(false);
     }
   }
 
@@ -177,7 +177,7 @@ export function createTakeAway(source) {
     show() {
       if (dialog.open) return;
       model = source.model();
-      content = createContent(source, model, options.typedRange);
+      content = createExportContent(source, model, options.typedRange);
       options.suggestRange(Math.floor(model.time / 1000));
       void refresh();
       dialog.showModal();

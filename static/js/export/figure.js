@@ -6,29 +6,29 @@
 
 import { toX } from '../geometry/time_scale.js';
 import { milliseconds } from '../lib/format.js';
-import { askerColour, inkOf } from '../lib/protocol.js';
+import { proposerColor, roleStyle } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
-import { OWNER_COLOURS } from '../views/parts/canvas_colors.js';
+import { OWNER_COLORS } from '../views/parts/canvas_colors.js';
 import { drawDiagram, rowY } from '../views/parts/diagram.js';
 import { nodesWithLines } from '../views/parts/reveal_limit.js';
 import { describeNode } from '../views/stage/node_description.js';
-import { readColours } from './colors.js';
-import { legend, signsInDiagram, signsOnStage } from './legend.js';
+import { readColors } from './colors.js';
+import { legend, symbolsInDiagram, symbolsOnStage } from './legend.js';
 import { pOfTime } from './model_at.js';
 import { createOffscreenStage } from './offscreen_stage.js';
 import { withFixedWidths } from './portable_text.js';
 import { copyStage } from './stage_copy.js';
 import { createSvgCanvas } from './svg_canvas.js';
-import { FACES, shorten, svgElement, toXml, widthOf } from './svg_markup.js';
+import { FONT_FAMILIES, shorten, svgElement, toXml, widthOf } from './svg_markup.js';
 
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../store/journal.js').Journal} Journal */
 /** @typedef {import('./svg_markup.js').Part} Part */
-/** @typedef {import('./colors.js').Colours} Colours */
+/** @typedef {import('./colors.js').Colors} Colors */
 /** @typedef {import('./model_at.js').Span} Span */
 
 /**
- * @typedef {object} Sheet The options that define a figure.
+ * @typedef {object} FigureOptions The options that define a figure.
  * @property {'stage'|'diagram'|'both'} what
  * @property {'light'|'dark'} theme
  * @property {boolean} legend
@@ -39,7 +39,9 @@ import { FACES, shorten, svgElement, toXml, widthOf } from './svg_markup.js';
 
 /** @typedef {{svg: string, width: number, height: number}} Figure SVG markup and its size, px. */
 
-/** @typedef {{parts: Part[], height: number, title: string, says: string}} Contents A figure without its legend. */
+/**
+ * @typedef {{parts: Part[], height: number, title: string, description: string}} Contents A figure without its legend.
+ */
 
 /** The width of a figure, px. */
 const WIDTH = 960;
@@ -48,28 +50,28 @@ const WIDTH = 960;
 const MARGIN = 28;
 
 /** The height of the stage, px. */
-const STAGE = 560;
+const STAGE_HEIGHT = 560;
 
 /** The height of a node's lane in the diagram, px. */
-const LANE = 46;
+const LANE_HEIGHT = 46;
 
 /** The width of the node names to the left of the diagram, px. */
-const NAMES = 84;
+const NAMES_WIDTH = 84;
 
 /** The height of the axis below the diagram, px. */
-const AXIS = 30;
+const AXIS_HEIGHT = 30;
 
 /** The font size of the axis, px. */
-const AXIS_TYPE = 11;
+const AXIS_FONT_SIZE = 11;
 
 /** The minimum gap between two axis labels, px. */
-const APART = 12;
+const MIN_LABEL_GAP = 12;
 
 /** The minimum average spacing of axis labels, px. */
-const USUALLY = 56;
+const MIN_TICK_SPACING = 56;
 
 /**
- * @typedef {{x: number, said: string, anchor: 'start'|'middle'|'end', from: number, to: number}} Tick An axis tick and
+ * @typedef {{x: number, label: string, anchor: 'start'|'middle'|'end', from: number, to: number}} Tick An axis tick and
  *   the horizontal extent of its label, px.
  */
 
@@ -77,7 +79,7 @@ const USUALLY = 56;
  * @param {number} at The minimum value.
  * @returns {Generator<number>} The numbers of the series 1, 2, 5, 10, 20, 50, … starting at the minimum.
  */
-function* round(at) {
+function* roundNumbers(at) {
   for (let power = 10 ** Math.floor(Math.log10(at)); ; power *= 10) {
     for (const each of [1, 2, 5]) {
       if (each * power >= at) yield each * power;
@@ -92,11 +94,11 @@ function* round(at) {
  * @returns {Tick}
  */
 function tick(x, time, width) {
-  const said = milliseconds(time);
-  const wide = widthOf(said, AXIS_TYPE);
+  const label = milliseconds(time);
+  const labelWidth = widthOf(label, AXIS_FONT_SIZE);
   const anchor = x < 24 ? 'start' : x > width - 24 ? 'end' : 'middle';
-  const from = x - { start: 0, middle: wide / 2, end: wide }[anchor];
-  return { x, said, anchor, from, to: from + wide };
+  const from = x - { start: 0, middle: labelWidth / 2, end: labelWidth }[anchor];
+  return { x, label, anchor, from, to: from + labelWidth };
 }
 
 /**
@@ -112,19 +114,19 @@ export function axisTicks(journal, span, width) {
   const last = journal.timeAt(span.p1);
   /** @type {Tick[]} */
   let found = [];
-  for (const step of round(Math.max(1000, (last - first) / (width / USUALLY)))) {
+  for (const step of roundNumbers(Math.max(1000, (last - first) / (width / MIN_TICK_SPACING)))) {
     found = [];
     for (let time = Math.ceil(first / step) * step; time <= last; time += step) {
       const x = toX(span, Math.max(span.p0, pOfTime(journal, time)), width);
       if (x <= width) found.push(tick(x, time, width));
     }
-    if (found.every((each, i) => i === 0 || each.from - found[i - 1].to >= APART)) break;
+    if (found.every((each, i) => i === 0 || each.from - found[i - 1].to >= MIN_LABEL_GAP)) break;
   }
   return found;
 }
 
 /** The ratio of presentation time to virtual time above which the legend notes that the axis is stretched. */
-const STRETCHED = 1.02;
+const STRETCH_THRESHOLD = 1.02;
 
 /**
  * @param {Journal} journal
@@ -133,19 +135,19 @@ const STRETCHED = 1.02;
  */
 export function isStretched(journal, { p0, p1 }) {
   const end = Math.min(p1, journal.end());
-  return end - p0 > (journal.timeAt(end) - journal.timeAt(p0)) * STRETCHED;
+  return end - p0 > (journal.timeAt(end) - journal.timeAt(p0)) * STRETCH_THRESHOLD;
 }
 
 /**
- * @param {string} said
+ * @param {string} content
  * @param {number} x
  * @param {number} y
  * @param {number} size
  * @param {string} fill
  * @param {Record<string, any>} [more]
  */
-const text = (said, x, y, size, fill, more = {}) =>
-  svgElement('text', { x, y, 'font-size': size, fill, ...more }, [said]);
+const text = (content, x, y, size, fill, more = {}) =>
+  svgElement('text', { x, y, 'font-size': size, fill, ...more }, [content]);
 
 /**
  * @param {Model} model
@@ -169,49 +171,49 @@ export function headline({ session, lesson, step, time, seq }) {
  * @returns {ReturnType<typeof headline>}
  */
 function headlineOf(model, name) {
-  const said = headline(model);
-  return name === undefined ? said : { ...said, title: t('compare.run', { name: said.title, rules: name }) };
+  const heading = headline(model);
+  return name === undefined ? heading : { ...heading, title: t('compare.run', { name: heading.title, rules: name }) };
 }
 
 /**
  * @param {ReturnType<typeof headline>} said
- * @param {Colours} colours
+ * @param {Colors} colors
  * @returns {Part[]}
  */
-function head({ title, where, when }, colours) {
+function drawHeading({ title, where, when }, colors) {
   const right = WIDTH - MARGIN;
-  const room = right - MARGIN - widthOf(when, 13) - 40;
+  const available = right - MARGIN - widthOf(when, 13) - 40;
   return [
-    text(shorten(title, right - MARGIN, 19), MARGIN, 40, 19, colours.ink, { 'font-weight': 650 }),
-    text(shorten(where, room, 13.5), MARGIN, 62, 13.5, colours['ink-2']),
-    text(when, right, 62, 13, colours['ink-3'], { 'text-anchor': 'end' }),
+    text(shorten(title, right - MARGIN, 19), MARGIN, 40, 19, colors.ink, { 'font-weight': 650 }),
+    text(shorten(where, available, 13.5), MARGIN, 62, 13.5, colors['ink-2']),
+    text(when, right, 62, 13, colors['ink-3'], { 'text-anchor': 'end' }),
   ];
 }
 
 /**
  * @param {Model} model
  * @param {Journal} journal
- * @param {Sheet} sheet
- * @param {Colours} colours
+ * @param {FigureOptions} sheet
+ * @param {Colors} colors
  * @returns {{parts: Part[], height: number}} The diagram, relative to its top left corner.
  */
-function diagram(model, journal, sheet, colours) {
+function diagram(model, journal, sheet, colors) {
   const ids = nodesWithLines(model, sheet.seen);
-  const size = { width: WIDTH - 2 * MARGIN - NAMES, height: 40 + ids.length * LANE, scale: 1, dense: 1 };
-  const pen = createSvgCanvas();
+  const size = { width: WIDTH - 2 * MARGIN - NAMES_WIDTH, height: 40 + ids.length * LANE_HEIGHT, scale: 1, dense: 1 };
+  const canvas = createSvgCanvas();
   const last = Math.max(sheet.seen, model.seq);
   const known = Math.max(model.p, journal.pOf(sheet.seen));
-  drawDiagram(pen.context, { ...model, reveal: last }, sheet.span, size, colours, sheet.seen, known);
+  drawDiagram(canvas.context, { ...model, reveal: last }, sheet.span, size, colors, sheet.seen, known);
   const names = ids.map((id, i) => {
     const node = model.view.nodes[id];
     const role = !node || node.crashed ? 'dead' : node.state;
-    const owner = OWNER_COLOURS[askerColour(role, i + 1, model.protocol) - 1];
+    const owner = OWNER_COLORS[proposerColor(role, i + 1, model.protocol) - 1];
     return text(
       id,
-      NAMES - 12,
+      NAMES_WIDTH - 12,
       rowY(i, ids.length, size) + 4.5,
       13,
-      colours[owner ?? /** @type {keyof Colours} */ (`${inkOf(role)}-ink`)],
+      colors[owner ?? /** @type {keyof Colors} */ (`${roleStyle(role)}-ink`)],
       {
         'text-anchor': 'end',
         'font-weight': 620,
@@ -220,16 +222,16 @@ function diagram(model, journal, sheet, colours) {
   });
   const bottom = size.height + 4;
   const clip = `window-${ids.length}`; // Two diagrams of as many nodes have the same one.
-  const axis = axisTicks(journal, sheet.span, size.width).flatMap(({ x, said, anchor }) => [
-    svgElement('path', { d: `M${Math.round(x)} ${bottom}v5`, stroke: colours['ink-3'], 'stroke-width': 1 }),
-    text(said, x, bottom + 18, AXIS_TYPE, colours['ink-3'], { 'text-anchor': anchor }),
+  const axis = axisTicks(journal, sheet.span, size.width).flatMap(({ x, label: said, anchor }) => [
+    svgElement('path', { d: `M${Math.round(x)} ${bottom}v5`, stroke: colors['ink-3'], 'stroke-width': 1 }),
+    text(said, x, bottom + 18, AXIS_FONT_SIZE, colors['ink-3'], { 'text-anchor': anchor }),
   ]);
   const x = toX(sheet.span, model.p, size.width);
   const here =
     x >= -1 && x <= size.width + 1
       ? [
-          svgElement('path', { d: `M${x.toFixed(1)} 20V${bottom}`, stroke: colours.ink, 'stroke-width': 1.4 }),
-          svgElement('path', { d: `M${(x - 5).toFixed(1)} 13h10l-5 7z`, fill: colours.ink }),
+          svgElement('path', { d: `M${x.toFixed(1)} 20V${bottom}`, stroke: colors.ink, 'stroke-width': 1.4 }),
+          svgElement('path', { d: `M${(x - 5).toFixed(1)} 13h10l-5 7z`, fill: colors.ink }),
         ]
       : [];
   return {
@@ -240,20 +242,20 @@ function diagram(model, journal, sheet, colours) {
           svgElement('rect', { x: -4, y: 0, width: size.width + 8, height: size.height }),
         ]),
       ]),
-      svgElement('g', { transform: `translate(${NAMES} 0)` }, [
-        svgElement('g', { 'clip-path': `url(#${clip})` }, pen.parts()),
-        svgElement('path', { d: `M0 ${bottom}H${size.width}`, stroke: colours.line, 'stroke-width': 1 }),
+      svgElement('g', { transform: `translate(${NAMES_WIDTH} 0)` }, [
+        svgElement('g', { 'clip-path': `url(#${clip})` }, canvas.parts()),
+        svgElement('path', { d: `M0 ${bottom}H${size.width}`, stroke: colors.line, 'stroke-width': 1 }),
         ...axis,
         ...here,
       ]),
     ],
-    height: size.height + AXIS,
+    height: size.height + AXIS_HEIGHT,
   };
 }
 
 /**
  * @param {Model} model
- * @param {Sheet} sheet
+ * @param {FigureOptions} sheet
  * @returns {string} The figure's alt text.
  */
 export function describeFigure(model, sheet) {
@@ -269,17 +271,17 @@ export function describeFigure(model, sheet) {
  * Assembles the SVG document, with the legend below the contents.
  * @param {Contents} contents
  * @param {number} width The figure's width, px.
- * @param {Set<string>|null} signs The symbols to list in the legend; null for no legend.
- * @param {Colours} colours
+ * @param {Set<string>|null} symbols The symbols to list in the legend; null for no legend.
+ * @param {Colors} colors
  * @returns {Figure}
  */
-function framed({ parts, height: high, title, says }, width, signs, colours) {
+function assembleSvg({ parts, height: high, title, description: says }, width, symbols, colors) {
   const children = [...parts];
   let y = high;
-  const rows = signs && legend(signs, width - 2 * MARGIN, colours);
+  const rows = symbols && legend(symbols, width - 2 * MARGIN, colors);
   if (rows && rows.height > 0) {
     children.push(
-      svgElement('path', { d: `M${MARGIN} ${y}H${width - MARGIN}`, stroke: colours.line, 'stroke-width': 1 }),
+      svgElement('path', { d: `M${MARGIN} ${y}H${width - MARGIN}`, stroke: colors.line, 'stroke-width': 1 }),
       svgElement('g', { transform: `translate(${MARGIN} ${y + 12})` }, [rows.part]),
     );
     y += rows.height + 12;
@@ -294,12 +296,12 @@ function framed({ parts, height: high, title, says }, width, signs, colours) {
       viewBox: `0 0 ${width} ${height}`,
       role: 'img',
       'aria-labelledby': 'title desc',
-      'font-family': FACES.sans,
+      'font-family': FONT_FAMILIES.sans,
     },
     [
       svgElement('title', { id: 'title' }, [title]),
       svgElement('desc', { id: 'desc' }, [says]),
-      svgElement('rect', { width, height, fill: colours.card }),
+      svgElement('rect', { width, height, fill: colors.card }),
       ...children,
     ],
   );
@@ -308,11 +310,11 @@ function framed({ parts, height: high, title, says }, width, signs, colours) {
 
 /**
  * @param {Journal} journal
- * @param {Sheet} sheet
+ * @param {FigureOptions} sheet
  * @returns {{
  *   draw: (model: Model, signs?: Set<string>) => Figure,
  *   contents: (model: Model) => Contents,
- *   colours: Colours,
+ *   colours: Colors,
  *   signs: (model: Model) => Set<string>,
  *   size: (model: Model) => {width: number, height: number},
  *   close: () => void,
@@ -320,37 +322,37 @@ function framed({ parts, height: high, title, says }, width, signs, colours) {
  *   `draw` renders the figure for one moment. If `signs` is given, the legend lists exactly those symbols, so that all
  *   frames of a video share one legend.
  */
-export function createFigureMaker(journal, sheet) {
-  const studio = createOffscreenStage(sheet.theme);
-  const colours = readColours(studio.root);
-  const staged = sheet.what !== 'diagram';
+export function createFigureRenderer(journal, sheet) {
+  const stage = createOffscreenStage(sheet.theme);
+  const colors = readColors(stage.root);
+  const hasStage = sheet.what !== 'diagram';
 
   /** @param {Model} model */
   function signs(model) {
     return new Set([
-      ...(staged ? signsOnStage(model) : []),
-      ...(sheet.what !== 'stage' ? signsInDiagram(model, sheet.span, sheet.seen) : []),
+      ...(hasStage ? symbolsOnStage(model) : []),
+      ...(sheet.what !== 'stage' ? symbolsInDiagram(model, sheet.span, sheet.seen) : []),
       ...(sheet.what !== 'stage' && isStretched(journal, sheet.span) ? ['stretched'] : []),
     ]);
   }
 
   /** @param {Model} model @returns {Contents} */
   function contents(model) {
-    const said = headlineOf(model, sheet.name);
-    const parts = head(said, colours);
+    const heading = headlineOf(model, sheet.name);
+    const parts = drawHeading(heading, colors);
     let y = 76;
-    if (staged) {
-      studio.draw(model, { width: WIDTH - 2 * MARGIN, height: STAGE });
-      parts.push(svgElement('g', { transform: `translate(${MARGIN} ${y})` }, copyStage(studio)));
-      y += STAGE + 12;
+    if (hasStage) {
+      stage.draw(model, { width: WIDTH - 2 * MARGIN, height: STAGE_HEIGHT });
+      parts.push(svgElement('g', { transform: `translate(${MARGIN} ${y})` }, copyStage(stage)));
+      y += STAGE_HEIGHT + 12;
     }
     if (sheet.what !== 'stage') {
-      const made = diagram(model, journal, sheet, colours);
+      const made = diagram(model, journal, sheet, colors);
       parts.push(svgElement('g', { transform: `translate(${MARGIN} ${y})` }, made.parts));
       y += made.height + 12;
     }
-    const title = `${said.title}: ${said.where}, ${said.when}`;
-    return { parts, height: y, title, says: describeFigure(model, sheet) };
+    const title = `${heading.title}: ${heading.where}, ${heading.when}`;
+    return { parts, height: y, title, description: describeFigure(model, sheet) };
   }
 
   /**
@@ -358,28 +360,31 @@ export function createFigureMaker(journal, sheet) {
    * @param {Set<string>} [shown]
    * @returns {Figure}
    */
-  const draw = (model, shown = signs(model)) => framed(contents(model), WIDTH, sheet.legend ? shown : null, colours);
+  const draw = (model, shown = signs(model)) =>
+    assembleSvg(contents(model), WIDTH, sheet.legend ? shown : null, colors);
 
-  return { draw, contents, colours, signs, size: (model) => draw(model), close: studio.close };
+  return { draw, contents, colours: colors, signs, size: (model) => draw(model), close: stage.close };
 }
 
 /**
- * @param {Array<{model: Model, journal: Journal, sheet: Sheet}>} runs
+ * @param {Array<{model: Model, journal: Journal, sheet: FigureOptions}>} runs
  * @returns {Figure} One figure with the runs side by side and a shared legend.
  */
 export function drawSideBySide(runs) {
-  const makers = runs.map(({ journal, sheet }) => createFigureMaker(journal, sheet));
+  const renderers = runs.map(({ journal, sheet }) => createFigureRenderer(journal, sheet));
   try {
-    const columns = makers.map((maker, i) => maker.contents(runs[i].model));
-    const signs = runs[0].sheet.legend ? makers.flatMap((maker, i) => [...maker.signs(runs[i].model)]) : null;
+    const columns = renderers.map((renderer, i) => renderer.contents(runs[i].model));
+    const symbols = runs[0].sheet.legend
+      ? renderers.flatMap((renderer, i) => [...renderer.signs(runs[i].model)])
+      : null;
     const whole = {
       parts: columns.map(({ parts }, i) => svgElement('g', { transform: `translate(${i * WIDTH} 0)` }, parts)),
       height: Math.max(...columns.map(({ height }) => height)),
       title: columns.map(({ title }) => title).join(' | '),
-      says: columns.map(({ says }) => says).join(' | '),
+      description: columns.map(({ description: says }) => says).join(' | '),
     };
-    return framed(whole, runs.length * WIDTH, signs && new Set(signs), makers[0].colours);
+    return assembleSvg(whole, runs.length * WIDTH, symbols && new Set(symbols), renderers[0].colours);
   } finally {
-    for (const maker of makers) maker.close();
+    for (const renderer of renderers) renderer.close();
   }
 }

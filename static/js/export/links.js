@@ -7,10 +7,10 @@
 import { withAncestorsOnly } from '../store/saved_run.js';
 
 /** The maximum length of a link, in characters. Some programs truncate longer ones. */
-export const LONGEST_LINK = 8000;
+export const MAX_LINK_LENGTH = 8000;
 
 /** The maximum uncompressed size of a run that is sent to the server or embedded in a link, in bytes. */
-export const LONGEST_SESSION = 6_000_000;
+export const MAX_SESSION_BYTES = 6_000_000;
 
 /**
  * @param {import('../store/saved_run.js').SavedRun} run
@@ -19,7 +19,7 @@ export const LONGEST_SESSION = 6_000_000;
  */
 export function fitToServer(run) {
   const fits = (/** @type {typeof run} */ each) =>
-    new TextEncoder().encode(JSON.stringify(each)).length <= LONGEST_SESSION;
+    new TextEncoder().encode(JSON.stringify(each)).length <= MAX_SESSION_BYTES;
   return [run, withAncestorsOnly(run)].find(fits) ?? null;
 }
 
@@ -63,7 +63,7 @@ export async function unpack(text) {
     const { done, value } = await reader.read();
     if (done) break;
     size += value.length;
-    if (size > LONGEST_SESSION) {
+    if (size > MAX_SESSION_BYTES) {
       await reader.cancel();
       throw new Error('too long');
     }
@@ -76,12 +76,12 @@ export async function unpack(text) {
  * @param {string} fragment A URL fragment, including the "#".
  * @returns {string|null} The encoded run in the fragment; null if there is none.
  */
-export function packedIn(fragment) {
+export function parseRunFragment(fragment) {
   return /^#s=([\w-]+)$/.exec(fragment)?.[1] ?? null;
 }
 
 /**
- * @typedef {object} Place
+ * @typedef {object} LinkTarget
  * @property {string} origin For example "https://raft.example".
  * @property {string|null} room
  * @property {{id: string, step: number}|null} lesson The lesson id and 0-based step, if the lesson's own run is
@@ -93,29 +93,29 @@ export function packedIn(fragment) {
 
 /**
  * @param {string|null|undefined} compare
- * @param {string} sign The separator before the parameter: "?" or "&".
+ * @param {string} separator The separator before the parameter: "?" or "&".
  * @returns {string}
  */
-const beside = (compare, sign) => (compare ? `${sign}compare=${encodeURIComponent(compare)}` : '');
+const compareParam = (compare, separator) => (compare ? `${separator}compare=${encodeURIComponent(compare)}` : '');
 
-/** @param {Place} place @returns {string|null} A link to watch the room live; null if there is no room. */
+/** @param {LinkTarget} place @returns {string|null} A link to watch the room live; null if there is no room. */
 export function liveLink({ origin, room, compare }) {
-  return room === null ? null : `${origin}/room/${encodeURIComponent(room)}${beside(compare, '?')}`;
+  return room === null ? null : `${origin}/room/${encodeURIComponent(room)}${compareParam(compare, '?')}`;
 }
 
 /**
- * @param {Place} place
+ * @param {LinkTarget} target
  * @returns {string|null} A link to the exact moment. A lesson link opens a new room; any other link opens this room, as
  *   does a comparison with a branch.
  */
-export function momentLink(place) {
-  const { origin, lesson, branch, event, compare } = place;
+export function momentLink(target) {
+  const { origin, lesson, branch, event, compare } = target;
   if (lesson && !compare?.startsWith('branch:')) {
     const step = `${origin}/lesson/${encodeURIComponent(lesson.id)}?step=${lesson.step + 1}`;
-    return `${step}&event=${event}${beside(compare, '&')}`;
+    return `${step}&event=${event}${compareParam(compare, '&')}`;
   }
-  const live = liveLink({ ...place, compare: null });
-  return live && `${live}?branch=${encodeURIComponent(branch)}&event=${event}${beside(compare, '&')}`;
+  const live = liveLink({ ...target, compare: null });
+  return live && `${live}?branch=${encodeURIComponent(branch)}&event=${event}${compareParam(compare, '&')}`;
 }
 
 /**

@@ -5,7 +5,7 @@
  */
 
 import { flightsAt, nodesAt, stepAt } from '../store/queries.js';
-import { endOf } from '../views/parts/diagram.js';
+import { arrowEndTime } from '../views/parts/diagram.js';
 
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../store/journal.js').Journal} Journal */
@@ -77,23 +77,23 @@ export function stepSpan(model, journal) {
  * @param {number} last The last event shown.
  * @returns {Span} The window with its empty tail trimmed, leaving room for in-flight messages.
  */
-export function withoutEmptyEnd(model, journal, { p0, p1 }, last) {
+export function trimEmptyEnd(model, journal, { p0, p1 }, last) {
   let end = Math.max(model.p, journal.pOf(last));
   for (const arrow of model.arrows) {
     if (arrow.sentSeq > last) break;
-    end = Math.max(end, endOf(arrow, last));
+    end = Math.max(end, arrowEndTime(arrow, last));
   }
   return { p0, p1: Math.max(p0 + 1000, Math.min(p1, end + (end - p0) * 0.02)) };
 }
 
 /** The minimum time window of the diagram in a video, µs of presentation time. */
-const BEFORE = 80_000;
+const MIN_VIDEO_WINDOW = 80_000;
 
 /**
  * @param {Span} filmed
  * @returns {Span} The diagram's time window for a video. It starts slightly early to show where arriving messages came
  *   from.
  */
-export function filmWindow({ p0, p1 }) {
-  return { p0: Math.max(0, Math.min(p0 - (p1 - p0) * 0.06, p1 - BEFORE)), p1: p1 + (p1 - p0) * 0.02 };
+export function videoWindow({ p0, p1 }) {
+  return { p0: Math.max(0, Math.min(p0 - (p1 - p0) * 0.06, p1 - MIN_VIDEO_WINDOW)), p1: p1 + (p1 - p0) * 0.02 };
 }

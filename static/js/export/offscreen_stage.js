@@ -7,12 +7,12 @@
 
 import { attr, html, style, svg } from '../lib/dom.js';
 import { createClients } from '../views/stage/clients.js';
-import { createLayouts } from '../views/stage/layout.js';
+import { createLayoutCache } from '../views/stage/layout.js';
 import { createLinks } from '../views/stage/links.js';
 import { createMessages } from '../views/stage/messages.js';
 import { createNodes } from '../views/stage/nodes.js';
 import { createSides, sideLayers } from '../views/stage/sides.js';
-import { createStops } from '../views/stage/wall.js';
+import { createWallStops } from '../views/stage/wall.js';
 
 /** @typedef {import('../types.js').Model} Model */
 /**
@@ -29,14 +29,14 @@ import { createStops } from '../views/stage/wall.js';
  * @property {(model: Model, size: Size) => void} draw
  */
 
-const nothing = () => {};
+const noop = () => {};
 
 /**
  * Creates a non-interactive stage.
  * @param {HTMLElement} root The container element.
  * @returns {Stage}
  */
-export function createStillStage(root) {
+export function createStaticStage(root) {
   const layer = (/** @type {string} */ name) => svg('g', { class: `layer-${name}` });
   const layers = {
     ...sideLayers(),
@@ -68,12 +68,12 @@ export function createStillStage(root) {
   root.append(dials, picture, air);
 
   const sides = createSides(layers);
-  const links = createLinks(layers.links, layers.marks, nothing);
-  const nodes = createNodes(layers.nodes, dials, nothing);
-  const messages = createMessages(air, nothing, nothing);
-  const clients = createClients(layers.clientLines, layers.clients, nothing);
-  const layouts = createLayouts();
-  const stops = createStops();
+  const links = createLinks(layers.links, layers.marks, noop);
+  const nodes = createNodes(layers.nodes, dials, noop);
+  const messages = createMessages(air, noop, noop);
+  const clients = createClients(layers.clientLines, layers.clients, noop);
+  const layouts = createLayoutCache();
+  const stops = createWallStops();
 
   return {
     root,
@@ -84,7 +84,7 @@ export function createStillStage(root) {
       const layout = layouts(model, { width, height, scale, least });
       for (const each of [picture, dials]) attr(each, 'viewBox', `0 0 ${width} ${height}`);
       clients.update(model, layout);
-      const { wall, boxes, standing } = sides(model, layout, clients.boxes());
+      const { wall, boxes, wallAreas: standing } = sides(model, layout, clients.boxes());
       const written = [...layout.outlines, ...clients.boxes(), ...boxes];
       links.update(model, layout, written, wall);
       nodes.update(model, layout);
@@ -100,13 +100,13 @@ export function createStillStage(root) {
 export function createOffscreenStage(theme) {
   const root = html('div', { class: 'stage studio', 'data-scheme': theme, 'aria-hidden': 'true', inert: true });
   document.body.append(root);
-  const still = createStillStage(root);
+  const stage = createStaticStage(root);
   return {
-    ...still,
+    ...stage,
     draw(model, size) {
       style(root, 'width', `${size.width}px`);
       style(root, 'height', `${size.height}px`);
-      still.draw(model, size);
+      stage.draw(model, size);
     },
     close: () => root.remove(),
   };

@@ -7,13 +7,13 @@
 import { html, text } from '../lib/dom.js';
 import { speedText } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
-import { webmKind } from './video_recorder.js';
-import { FILM_RATES } from './video_speed.js';
+import { webmMimeType } from './video_recorder.js';
+import { VIDEO_RATES } from './video_speed.js';
 
 /** @typedef {[value: string, name: string]} Option */
 
 /** The duration of a video that starts at the cursor, in seconds. */
-export const SECONDS = 2;
+export const CLIP_SECONDS = 2;
 
 /** The available scale factors for images and videos. */
 const SCALES = Object.freeze({ png: ['1', '2', '3'], film: ['0.75', '1', '1.5'] });
@@ -34,7 +34,7 @@ export const chosen = {
 /** @typedef {keyof typeof chosen} Choice */
 
 /** @returns {boolean} Whether a video format is selected. */
-export const isFilm = () => chosen.as === 'gif' || chosen.as === 'webm';
+export const isVideo = () => chosen.as === 'gif' || chosen.as === 'webm';
 
 /** @returns {boolean} Whether an image or video format is selected, rather than a text file. */
 export const isFigure = () => chosen.as !== 'session' && chosen.as !== 'lesson';
@@ -74,7 +74,7 @@ export function createOptions(changed) {
     ['svg', 'SVG'],
     ['png', 'PNG'],
     ['gif', 'GIF'],
-    ...(webmKind() ? [/** @type {Option} */ (['webm', 'WebM'])] : []),
+    ...(webmMimeType() ? [/** @type {Option} */ (['webm', 'WebM'])] : []),
     ['session', t('takeaway.as.session')],
     ['lesson', t('takeaway.as.lesson')],
   ]);
@@ -91,11 +91,11 @@ export function createOptions(changed) {
   ]);
   const take = choices('take', t('takeaway.take'), [
     ['step', t('takeaway.span.step')],
-    ['here', t('takeaway.take.here', { count: SECONDS })],
+    ['here', t('takeaway.take.here', { count: CLIP_SECONDS })],
     ['between', t('takeaway.span.between')],
   ]);
   const pngScale = choices('png', t('takeaway.scale'), scaleOptions(SCALES.png));
-  const filmScale = choices('film', t('takeaway.scale'), scaleOptions(SCALES.film));
+  const videoScale = choices('film', t('takeaway.scale'), scaleOptions(SCALES.film));
   const theme = choices('theme', t('takeaway.theme'), [
     ['screen', t('takeaway.theme.screen')],
     ['light', t('takeaway.theme.light')],
@@ -106,7 +106,7 @@ export function createOptions(changed) {
   const rate = html('select', { 'aria-describedby': 'takeaway-length', onchange: () => choose('speed', rate.value) }, [
     html('option', { value: 'follow', text: t('takeaway.speed.follow') }),
     pageSpeed,
-    ...FILM_RATES.map((each) => html('option', { value: String(each), text: speedText(each) })),
+    ...VIDEO_RATES.map((each) => html('option', { value: String(each), text: speedText(each) })),
   ]);
   const length = html('p', { class: 'takeaway-length', id: 'takeaway-length', 'aria-live': 'polite' });
   const pace = html('div', { class: 'takeaway-pace' }, [
@@ -136,7 +136,7 @@ export function createOptions(changed) {
   });
   const legend = html('label', { class: 'tick' }, [withLegend, html('span', { text: t('takeaway.legend') })]);
 
-  const fields = [as, what, span, take, between, pace, pngScale, filmScale, theme, legend];
+  const fields = [as, what, span, take, between, pace, pngScale, videoScale, theme, legend];
   const radios = () =>
     /** @type {HTMLInputElement[]} */ (fields.flatMap((each) => [...each.querySelectorAll('input[type=radio]')]));
 
@@ -156,11 +156,11 @@ export function createOptions(changed) {
       }
       withLegend.checked = chosen.legend;
       what.hidden = theme.hidden = legend.hidden = !isFigure();
-      span.hidden = !isFigure() || isFilm() || chosen.what === 'stage';
-      take.hidden = !isFilm();
+      span.hidden = !isFigure() || isVideo() || chosen.what === 'stage';
+      take.hidden = !isVideo();
       between.hidden = !((!span.hidden && chosen.span === 'between') || (!take.hidden && chosen.take === 'between'));
       pngScale.hidden = chosen.as !== 'png';
-      filmScale.hidden = pace.hidden = !isFilm();
+      videoScale.hidden = pace.hidden = !isVideo();
       rate.value = chosen.speed;
       text(pageSpeed, t('takeaway.speed.page', { rate: speedText(model.rate) }));
     },
@@ -179,11 +179,11 @@ export function createOptions(changed) {
       const high = to.valueAsNumber;
       return low >= 0 && high > low ? [low, high] : null;
     },
-    /** @param {string} words */
-    sayLength: (words) => text(length, words),
+    /** @param {string} message */
+    sayLength: (message) => text(length, message),
     /** @param {boolean} disabled */
     disable(disabled) {
-      for (const each of [as, what, span, take, pngScale, filmScale, theme]) each.disabled = disabled;
+      for (const each of [as, what, span, take, pngScale, videoScale, theme]) each.disabled = disabled;
       rate.disabled = disabled;
     },
     focus: () =>

@@ -8,74 +8,82 @@
  * @module export/portable_text
  */
 
-import { FACES, svgElement } from './svg_markup.js';
+import { FONT_FAMILIES, svgElement } from './svg_markup.js';
 
 /** @typedef {import('./svg_markup.js').Part} Part */
 
 /** The page's font families. */
-const PAGE = Object.freeze({
-  sans: `'Inter Variable', ${FACES.sans}`,
-  mono: `'JetBrains Mono Variable', ${FACES.mono}`,
+const PAGE_FONTS = Object.freeze({
+  sans: `'Inter Variable', ${FONT_FAMILIES.sans}`,
+  mono: `'JetBrains Mono Variable', ${FONT_FAMILIES.mono}`,
 });
 
 /** The font size used for measuring, px. It is large because small glyphs may be snapped to whole pixels. */
-const LARGE = 100;
+const MEASURE_SIZE = 100;
 
 /** Cached widths, by font, weight and text. @type {Map<string, number>} */
-const known = new Map();
+const widthCache = new Map();
 
 /** @type {OffscreenCanvasRenderingContext2D|null} */
 let context = null;
 
 /**
- * @typedef {(said: string, size: number, weight: number, mono: boolean) => number} Measure Returns the width of a
+ * @typedef {(text: string, size: number, weight: number, mono: boolean) => number} Measure Returns the width of a
  *   string, px.
  */
 
 /** @type {Measure} */
-function measure(said, size, weight, mono) {
-  const font = `${weight} ${LARGE}px ${mono ? PAGE.mono : PAGE.sans}`;
-  const key = `${mono} ${weight} ${said}`;
-  let width = known.get(key);
+function measure(text, size, weight, mono) {
+  const font = `${weight} ${MEASURE_SIZE}px ${mono ? PAGE_FONTS.mono : PAGE_FONTS.sans}`;
+  const key = `${mono} ${weight} ${text}`;
+  let width = widthCache.get(key);
   if (width === undefined) {
     context ??= new OffscreenCanvas(1, 1).getContext('2d');
     if (!context) throw new Error('no canvas');
     context.font = font;
-    width = context.measureText(said).width;
-    known.set(key, width);
+    width = context.measureText(text).width;
+    widthCache.set(key, width);
   }
-  return (width * size) / LARGE;
+  return (width * size) / MEASURE_SIZE;
 }
 
 /**
  * @param {Part} tree
- * @param {Measure} [of]
+ * @param {Measure} [measureText]
  * @returns {Part} A copy of the tree in which every text element has a fixed width.
  */
-export function withFixedWidths(tree, of = measure) {
+export function withFixedWidths(tree, measureText = measure) {
   const { name, attributes, children } = tree;
   if (name !== 'text') {
-    return { ...tree, children: children.map((each) => (typeof each === 'string' ? each : withFixedWidths(each, of))) };
+    return {
+      ...tree,
+      children: children.map((each) => (typeof each === 'string' ? each : withFixedWidths(each, measureText))),
+    };
   }
-  const mono = attributes['font-family'] === FACES.mono;
-  const wide = of(children.join(''), Number(attributes['font-size']), Number(attributes['font-weight'] ?? 400), mono);
-  return svgElement(name, { ...attributes, textLength: wide, lengthAdjust: 'spacingAndGlyphs' }, children);
+  const mono = attributes['font-family'] === FONT_FAMILIES.mono;
+  const width = measureText(
+    children.join(''),
+    Number(attributes['font-size']),
+    Number(attributes['font-weight'] ?? 400),
+    mono,
+  );
+  return svgElement(name, { ...attributes, textLength: width, lengthAdjust: 'spacingAndGlyphs' }, children);
 }
 
 /**
  * @param {Part['attributes']} attributes The text's attributes, without a stroke.
- * @param {string} said
- * @param {string} colour
- * @param {number} wide How far the halo extends around each glyph, px.
+ * @param {string} text
+ * @param {string} color
+ * @param {number} radius How far the halo extends around each glyph, px.
  * @returns {{halo: Part, letters: Part}} The halo and the text, in drawing order.
  */
-export function withHalo(attributes, said, colour, wide) {
+export function withHalo(attributes, text, color, radius) {
   return {
     halo: svgElement(
       'text',
-      { ...attributes, fill: colour, stroke: colour, 'stroke-width': 2 * wide, 'stroke-linejoin': 'round' },
-      [said],
+      { ...attributes, fill: color, stroke: color, 'stroke-width': 2 * radius, 'stroke-linejoin': 'round' },
+      [text],
     ),
-    letters: svgElement('text', attributes, [said]),
+    letters: svgElement('text', attributes, [text]),
   };
 }

@@ -6,33 +6,33 @@
  */
 
 import { html } from '../lib/dom.js';
-import { sharedPage } from '../lib/urls.js';
+import { sharedPageUrl } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
-import { USUAL, followCursor } from '../store/time_window.js';
-import { documentLines, lineText } from '../views/notation.js';
+import { DEFAULT_WINDOW, followCursor } from '../store/time_window.js';
+import { notationLines, lineText } from '../views/notation.js';
 import { revealLimit } from '../views/parts/reveal_limit.js';
 import { richText } from '../views/parts/rich_text.js';
 import { bothRuns } from './compared_run.js';
-import { createFigureMaker, headline } from './figure.js';
-import { modelAt, withoutEmptyEnd } from './model_at.js';
+import { createFigureRenderer, headline } from './figure.js';
+import { modelAt, trimEmptyEnd } from './model_at.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
 /**
- * @typedef {object} Printed The page state that printing needs.
+ * @typedef {object} PrintSource The page state that printing needs.
  * @property {() => Model} model
  * @property {() => import('../store/journal.js').Journal} journal
  * @property {() => import('./model_at.js').Span|null} window Returns the displayed time window of the space-time
  *   diagram.
  * @property {() => string[]} lines Returns the cluster state as lines of text.
- * @property {() => import('./compared_run.js').Beside|null} beside
+ * @property {() => import('./compared_run.js').ComparedRun|null} beside
  */
 
 /**
  * @param {Model} model
  * @returns {HTMLElement} The text of the current step, or else the narration of the current event.
  */
-function story(model) {
+function narration(model) {
   const root = html('div', { class: 'print-story' });
   const step = model.lesson?.steps[model.step];
   if (step) {
@@ -42,31 +42,31 @@ function story(model) {
     return root;
   }
   const event = model.event(model.seq);
-  const said = event && model.explain(event)?.text;
-  if (said) root.append(html('p', { text: said }));
+  const sentence = event && model.explain(event)?.text;
+  if (sentence) root.append(html('p', { text: sentence }));
   return root;
 }
 
 /** @param {import('./compared_run.js').Run} run */
 function figureOf({ model, journal, sheet }) {
-  const press = createFigureMaker(journal, sheet);
-  const { svg } = press.draw(model);
-  press.close();
+  const renderer = createFigureRenderer(journal, sheet);
+  const { svg } = renderer.draw(model);
+  renderer.close();
   return document.importNode(new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement, true);
 }
 
 /** @param {Model} model @returns {string[]} */
-const linesOf = ({ view, nodes, protocol }) => documentLines(view, nodes, protocol).map(lineText);
+const linesOf = ({ view, nodes, protocol }) => notationLines(view, nodes, protocol).map(lineText);
 
 /**
- * @param {Printed} source
+ * @param {PrintSource} source
  * @returns {HTMLElement}
  */
 function sheetOf(source) {
   const model = source.model();
   const journal = source.journal();
   const seen = revealLimit(model);
-  const window = source.window() ?? followCursor(null, model.span, model.p, USUAL, 0);
+  const window = source.window() ?? followCursor(null, model.span, model.p, DEFAULT_WINDOW, 0);
   /** @type {import('./compared_run.js').Run} */
   const run = {
     model: { ...modelAt(model, journal, model.p, model.seq), flights: model.flights },
@@ -75,7 +75,7 @@ function sheetOf(source) {
       what: 'both',
       theme: 'light',
       legend: true,
-      span: withoutEmptyEnd(model, journal, window, seen),
+      span: trimEmptyEnd(model, journal, window, seen),
       seen,
     },
   };
@@ -83,7 +83,7 @@ function sheetOf(source) {
   const { title } = headline(model);
   return html('article', { class: 'print-sheet', 'aria-hidden': 'true' }, [
     html('h1', { text: title }),
-    story(model),
+    narration(model),
     ...(beside ? bothRuns(run, beside) : [run]).flatMap((each) => [
       html('div', { class: 'print-figure' }, [figureOf(each)]),
       html('section', { class: 'print-state' }, [
@@ -93,26 +93,26 @@ function sheetOf(source) {
         ),
       ]),
     ]),
-    html('p', { class: 'print-foot', text: sharedPage() }),
+    html('p', { class: 'print-foot', text: sharedPageUrl() }),
   ]);
 }
 
 /**
- * @param {Printed} source
+ * @param {PrintSource} source
  * @returns {{print: () => void}}
  */
 export function createPrint(source) {
   /** @type {HTMLElement|null} */
   let sheet = null;
 
-  function lay() {
+  function attachSheet() {
     sheet?.remove();
     sheet = sheetOf(source);
     document.body.append(sheet);
   }
 
   // Once this module is loaded, the browser's own print command prints the same sheet.
-  addEventListener('beforeprint', lay);
+  addEventListener('beforeprint', attachSheet);
   addEventListener('afterprint', () => {
     sheet?.remove();
     sheet = null;
@@ -120,7 +120,7 @@ export function createPrint(source) {
 
   return {
     print() {
-      lay();
+      attachSheet();
       window.print();
     },
   };

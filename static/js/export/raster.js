@@ -4,7 +4,7 @@
  * @module export/raster
  */
 
-import { isHeldInPage } from '../lib/fetching.js';
+import { isEmbedded } from '../lib/fetching.js';
 
 /** @typedef {import('./figure.js').Figure} Figure */
 
@@ -14,7 +14,7 @@ const FONTS = /** @type {const} */ ([
 ]);
 
 /** @param {Blob} blob @returns {Promise<string>} The blob as a data URL. */
-function dataAddress(blob) {
+function toDataUrl(blob) {
   return new Promise((resolve, reject) => {
     const reader = new FileReader();
     reader.onload = () => resolve(String(reader.result));
@@ -24,31 +24,31 @@ function dataAddress(blob) {
 }
 
 /** @param {string} svg @returns {Promise<HTMLImageElement>} The decoded image. */
-async function loaded(svg) {
-  const address = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
+async function loadSvgImage(svg) {
+  const url = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
   const image = new Image();
   try {
-    image.src = address;
+    image.src = url;
     await image.decode();
     return image;
   } finally {
-    URL.revokeObjectURL(address);
+    URL.revokeObjectURL(url);
   }
 }
 
 /** @type {Promise<string>|null} */
-let faces = null;
+let fontStylePromise = null;
 
 /** @returns {Promise<string>} A style element that embeds the page's fonts; empty if they are not available. */
 export function fontStyle() {
   // A page opened from disk cannot fetch neighboring files.
-  if (isHeldInPage('recording')) return Promise.resolve('');
-  faces ??= Promise.all(
+  if (isEmbedded('recording')) return Promise.resolve('');
+  fontStylePromise ??= Promise.all(
     FONTS.map(async ([name, weights]) => {
       const { fontUrl } = await import('./font_urls.js');
-      const answer = await fetch(fontUrl(name));
-      if (!answer.ok) throw new Error(answer.url);
-      const source = `url(${await dataAddress(await answer.blob())}) format('woff2')`;
+      const response = await fetch(fontUrl(name));
+      if (!response.ok) throw new Error(response.url);
+      const source = `url(${await toDataUrl(await response.blob())}) format('woff2')`;
       return `@font-face{font-family:'${name}';font-weight:${weights};src:${source}}`;
     }),
   )
@@ -56,19 +56,21 @@ export function fontStyle() {
       const style = `<style>${rules.join('')}</style>`;
       // Safari draws the first image before its fonts are ready, so load a dummy image first.
       const letters = FONTS.map(([name]) => `<text y="9" font-family="${name}">a</text>`);
-      await loaded(`<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9">${style}${letters.join('')}</svg>`);
+      await loadSvgImage(
+        `<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9">${style}${letters.join('')}</svg>`,
+      );
       return style;
     })
     .catch(() => '');
-  return faces;
+  return fontStylePromise;
 }
 
 /**
  * @param {Figure} figure
  * @returns {Promise<HTMLImageElement>} The decoded image of the figure, with fonts embedded.
  */
-async function loadPicture({ svg }) {
-  return loaded(svg.replace('<title', `${await fontStyle()}<title`));
+async function loadFigureImage({ svg }) {
+  return loadSvgImage(svg.replace('<title', `${await fontStyle()}<title`));
 }
 
 /**
@@ -78,7 +80,7 @@ async function loadPicture({ svg }) {
  * @returns {Promise<HTMLCanvasElement>}
  */
 export async function paintFigure(figure, scale, canvas = document.createElement('canvas')) {
-  const image = await loadPicture(figure);
+  const image = await loadFigureImage(figure);
   const width = Math.round(figure.width * scale);
   const height = Math.round(figure.height * scale);
   if (canvas.width !== width) canvas.width = width;

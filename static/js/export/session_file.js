@@ -8,15 +8,15 @@ import { html } from '../lib/dom.js';
 import { readText } from '../lib/text_file.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
-import { LONGEST_SESSION, pack, runLink } from './links.js';
+import { MAX_SESSION_BYTES, pack, runLink } from './links.js';
 
 /**
  * The maximum file size, in bytes. It exceeds the session limit, because a file may contain extra whitespace.
  */
-const LONGEST_FILE = 8 * LONGEST_SESSION;
+const MAX_FILE_BYTES = 8 * MAX_SESSION_BYTES;
 
 /** Matches a line that occurs in lesson files but never in session files. */
-const LESSON = /^(?:id|title|steps):/m;
+const LESSON_PATTERN = /^(?:id|title|steps):/m;
 
 /**
  * Starts the download of a file.
@@ -24,28 +24,28 @@ const LESSON = /^(?:id|title|steps):/m;
  * @param {string} name
  */
 export function download(blob, name) {
-  const address = URL.createObjectURL(blob);
-  const link = html('a', { href: address, download: name, class: 'visually-hidden' });
+  const url = URL.createObjectURL(blob);
+  const link = html('a', { href: url, download: name, class: 'visually-hidden' });
   document.body.append(link);
   link.click();
   link.remove();
-  setTimeout(() => URL.revokeObjectURL(address), 60_000);
+  setTimeout(() => URL.revokeObjectURL(url), 60_000);
 }
 
 /**
  * @param {string} title
- * @param {string} more A suffix for the name, for example "event-41".
- * @param {string} ending
+ * @param {string} suffix A suffix for the name, for example "event-41".
+ * @param {string} extension
  * @returns {string} A file name that is valid on every operating system.
  */
-export function fileName(title, more, ending) {
-  const plain = title
+export function fileName(title, suffix, extension) {
+  const slug = title
     .normalize('NFKC')
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]+/gu, '-')
     .replace(/^-+|-+$/g, '')
     .slice(0, 60);
-  return `${['raftviz', plain, more].filter(Boolean).join('-')}.${ending}`;
+  return `${['raftviz', slug, suffix].filter(Boolean).join('-')}.${extension}`;
 }
 
 /**
@@ -70,20 +70,20 @@ export function downloadSession(session, title) {
  *   validation.
  */
 export async function readSession(file) {
-  const large = (/** @type {number} */ bytes) =>
-    new Error(t('takeaway.file.large', { size: Math.ceil(bytes / 1000), most: LONGEST_SESSION / 1000 }));
-  if (file.size > LONGEST_FILE) throw large(file.size);
+  const tooLargeError = (/** @type {number} */ bytes) =>
+    new Error(t('takeaway.file.large', { size: Math.ceil(bytes / 1000), most: MAX_SESSION_BYTES / 1000 }));
+  if (file.size > MAX_FILE_BYTES) throw tooLargeError(file.size);
   const text = await readText(file);
   if (text.trim() === '') throw new Error(t('takeaway.file.empty'));
   let session;
   try {
     session = JSON.parse(text);
   } catch {
-    throw new Error(t(LESSON.test(text) ? 'takeaway.file.lesson' : 'takeaway.file.json'));
+    throw new Error(t(LESSON_PATTERN.test(text) ? 'takeaway.file.lesson' : 'takeaway.file.json'));
   }
   if (session?.format !== 'raftviz-session') throw new Error(t('takeaway.file.format'));
   const { size } = new Blob([JSON.stringify(session)]);
-  if (size > LONGEST_SESSION) throw large(size);
+  if (size > MAX_SESSION_BYTES) throw tooLargeError(size);
   return session;
 }
 
@@ -102,48 +102,49 @@ async function openFile(file) {
  * @param {HTMLElement} [surface] The drop target; defaults to the picker itself.
  * @returns {HTMLElement}
  */
-export function createOpener(surface) {
+export function createSessionPicker(surface) {
   const input = html('input', {
     type: 'file',
     accept: '.json,application/json',
     class: 'visually-hidden',
     id: 'session-file',
   });
-  const complaint = html('p', { class: 'complaint', role: 'alert' });
+  const errorMessage = html('p', { class: 'complaint', role: 'alert' });
   const root = html('div', { class: 'opener' }, [
     input,
     html('label', { for: 'session-file', class: 'button' }, [t('takeaway.open.choose')]),
     html('span', { class: 'opener-hint', text: t('takeaway.open.drop') }),
-    complaint,
+    errorMessage,
   ]);
-  const over = surface ?? root;
-  const take = async (/** @type {File|undefined} */ file) => {
+  const dropTarget = surface ?? root;
+  const handleFile = async (/** @type {File|undefined} */ file) => {
     if (!file) return;
-    complaint.textContent = '';
+    errorMessage.textContent = '';
     try {
       await openFile(file);
     } catch (error) {
-      complaint.textContent = error instanceof Error ? error.message : String(error);
+      errorMessage.textContent = error instanceof Error ? error.message : String(error);
     }
     input.value = '';
   };
-  input.addEventListener('change', () => void take(input.files?.[0]));
-  const held = (/** @type {DragEvent} */ event) => event.dataTransfer?.types.includes('Files') ?? false;
+  input.addEventListener('change', () => void handleFile(input.files?.[0]));
+  const hasFiles = (/** @type {DragEvent} */ event) => event.dataTransfer?.types.includes('Files') ?? false;
   for (const name of /** @type {const} */ (['dragenter', 'dragover'])) {
-    over.addEventListener(name, (event) => {
-      if (!held(event)) return;
+    dropTarget.addEventListener(name, (event) => {
+      if (!hasFiles(event)) return;
       event.preventDefault();
       root.toggleAttribute('data-over', true);
     });
   }
-  over.addEventListener('dragleave', (event) => {
-    if (!(event.relatedTarget instanceof Node && over.contains(event.relatedTarget))) root.removeAttribute('data-over');
+  dropTarget.addEventListener('dragleave', (event) => {
+    if (!(event.relatedTarget instanceof Node && dropTarget.contains(event.relatedTarget)))
+      root.removeAttribute('data-over');
   });
-  over.addEventListener('drop', (event) => {
-    if (!held(event)) return;
+  dropTarget.addEventListener('drop', (event) => {
+    if (!hasFiles(event)) return;
     event.preventDefault();
     root.removeAttribute('data-over');
-    void take(event.dataTransfer?.files[0]);
+    void handleFile(event.dataTransfer?.files[0]);
   });
   return root;
 }

@@ -5,16 +5,16 @@
  */
 
 import { html, text } from '../lib/dom.js';
-import { sharedHome } from '../lib/urls.js';
+import { sharedBaseUrl } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { copy } from '../ui/clipboard.js';
-import { LONGEST_LINK, liveLink, momentLink, pack, runLink } from './links.js';
+import { MAX_LINK_LENGTH, liveLink, momentLink, pack, runLink } from './links.js';
 import { downloadSession } from './session_file.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
 /** How long a button shows "Copied", ms. */
-const TOLD = 2500;
+const COPIED_DURATION = 2500;
 
 /**
  * @param {{
@@ -23,7 +23,7 @@ const TOLD = 2500;
  *   takeAway: () => void,
  *   teach: () => void,
  * }} source
- * @returns {{show: (near: Element|null) => void}}
+ * @returns {{show: (anchor: Element|null) => void}}
  */
 export function createShare({ model, ask, takeAway, teach }) {
   const root = html('div', {
@@ -50,7 +50,7 @@ export function createShare({ model, ask, takeAway, teach }) {
     button.addEventListener('click', async () => {
       text(button, t((await copy(link.value)) ? 'share.copied' : 'share.by-hand'));
       link.select();
-      setTimeout(() => text(button, t('share.copy')), TOLD);
+      setTimeout(() => text(button, t('share.copy')), COPIED_DURATION);
     });
     const root = html('section', { class: 'share-row', 'data-link': name }, [
       html('h3', { text: title }),
@@ -73,7 +73,7 @@ export function createShare({ model, ask, takeAway, teach }) {
       takeAway();
     },
   });
-  const lecture = html('button', {
+  const teachButton = html('button', {
     type: 'button',
     text: t('teach.button'),
     title: t('teach.button.hint'),
@@ -84,7 +84,7 @@ export function createShare({ model, ask, takeAway, teach }) {
   });
   root.append(
     html('h2', { class: 'visually-hidden', id: 'share-title', text: t('header.share') }),
-    lecture,
+    teachButton,
     live.root,
     moment.root,
     run.root,
@@ -98,11 +98,11 @@ export function createShare({ model, ask, takeAway, teach }) {
     if (saved) downloadSession(saved, model().session.title);
   });
 
-  /** @param {ReturnType<typeof row>} of @param {string|null} address */
-  function fill(of, address) {
-    of.link.value = address ?? '';
-    of.button.disabled = address === null;
-    /** @type {HTMLElement} */ (of.link.parentElement).hidden = address === null;
+  /** @param {ReturnType<typeof row>} of @param {string|null} url */
+  function fill(of, url) {
+    of.link.value = url ?? '';
+    of.button.disabled = url === null;
+    /** @type {HTMLElement} */ (of.link.parentElement).hidden = url === null;
   }
 
   async function fillRun() {
@@ -112,9 +112,9 @@ export function createShare({ model, ask, takeAway, teach }) {
     text(run.words, t('share.run.making'));
     try {
       saved = (await ask('save', { moment: { branch, seq } })).session;
-      const address = runLink(sharedHome(), await pack(saved));
-      const short = address.length <= LONGEST_LINK;
-      fill(run, short ? address : null);
+      const url = runLink(sharedBaseUrl(), await pack(saved));
+      const short = url.length <= MAX_LINK_LENGTH;
+      fill(run, short ? url : null);
       file.hidden = short;
       text(run.words, short ? t('share.run.hint') : t('share.run.long'));
     } catch (error) {
@@ -123,23 +123,23 @@ export function createShare({ model, ask, takeAway, teach }) {
   }
 
   return {
-    show(near) {
+    show(anchor) {
       if (root.matches(':popover-open')) {
         root.hidePopover();
         return;
       }
       const now = model();
-      lecture.hidden = now.role === 'viewer';
-      const place = {
-        origin: sharedHome(),
+      teachButton.hidden = now.role === 'viewer';
+      const target = {
+        origin: sharedBaseUrl(),
         room: now.room,
         branch: now.branch,
         event: now.seq,
         compare: now.compare,
         lesson: now.lesson ? { id: now.lesson.id, step: Math.max(0, now.step) } : null,
       };
-      fill(live, liveLink(place));
-      fill(moment, momentLink(place));
+      fill(live, liveLink(target));
+      fill(moment, momentLink(target));
       text(moment.words, t(now.lesson ? 'share.moment.lesson' : 'share.moment.room', { event: now.seq }));
       void fillRun();
       root.showPopover();
@@ -147,7 +147,7 @@ export function createShare({ model, ask, takeAway, teach }) {
       root.addEventListener(
         'toggle',
         () => {
-          if (near instanceof HTMLElement && document.activeElement === document.body) near.focus();
+          if (anchor instanceof HTMLElement && document.activeElement === document.body) anchor.focus();
         },
         { once: true },
       );

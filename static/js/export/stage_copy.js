@@ -7,7 +7,7 @@
 
 import { shapeOf, shapePath } from '../geometry/message_shapes.js';
 import { withHalo } from './portable_text.js';
-import { FACES, svgColour, svgElement } from './svg_markup.js';
+import { FONT_FAMILIES, svgColor, svgElement } from './svg_markup.js';
 
 /** @typedef {import('./svg_markup.js').Part} Part */
 /** @typedef {import('./offscreen_stage.js').Stage} Stage */
@@ -15,7 +15,7 @@ import { FACES, svgColour, svgElement } from './svg_markup.js';
 const SHAPES = new Set(['circle', 'rect', 'path', 'line', 'text', 'polygon', 'polyline', 'ellipse']);
 
 /** The geometry attributes to copy. */
-const PLACES = [
+const GEOMETRY_ATTRIBUTES = [
   'd',
   'x',
   'y',
@@ -45,9 +45,9 @@ const unitless = (value) =>
     .filter((each) => !Number.isNaN(each));
 
 /** @param {CSSStyleDeclaration} css @returns {Record<string, string|number|null>} The SVG font attributes. */
-function letters(css) {
+function fontAttributes(css) {
   return {
-    'font-family': /mono/i.test(css.fontFamily) ? FACES.mono : null,
+    'font-family': /mono/i.test(css.fontFamily) ? FONT_FAMILIES.mono : null,
     'font-size': parseFloat(css.fontSize),
     'font-weight': css.fontWeight === '400' ? null : css.fontWeight,
   };
@@ -59,13 +59,13 @@ function letters(css) {
  * @returns {Record<string, string|number|null>|null} The SVG fill and stroke attributes; null if the element is
  *   invisible.
  */
-function inked(css, filled) {
+function paintAttributes(css, filled) {
   const fill = !filled
     ? { paint: 'none', opacity: 1 }
     : css.fill.startsWith('url')
       ? { paint: css.fill.replace(/url\(["']?[^#]*#([\w-]+)["']?\).*/, 'url(#$1)'), opacity: 1 }
-      : svgColour(css.fill);
-  const stroke = svgColour(css.stroke);
+      : svgColor(css.fill);
+  const stroke = svgColor(css.stroke);
   const width = parseFloat(css.strokeWidth);
   const drawsStroke = stroke.paint !== 'none' && width > 0;
   if (fill.paint === 'none' && !drawsStroke) return null;
@@ -91,7 +91,7 @@ function inked(css, filled) {
  * @param {CSSStyleDeclaration} css
  * @returns {string|null} The element's SVG transform. A CSS transform is applied around the element's center.
  */
-function turned(element, css) {
+function transformOf(element, css) {
   const own = element.getAttribute('transform');
   if (own !== null || css.transform === 'none') return own;
   const { x, y, width, height } = /** @type {SVGGraphicsElement} */ (element).getBBox();
@@ -105,47 +105,51 @@ function turned(element, css) {
  * Returns the arc for a timer. On screen a timer is a partly stroked circle, which few programs other than browsers
  * support.
  * @param {number} r
- * @param {number} share The fraction of a full circle, from 0 to 1.
+ * @param {number} fraction The fraction of a full circle, from 0 to 1.
  * @returns {string} The path data, clockwise from the top.
  */
-export function arcPath(r, share) {
-  const angle = Math.min(share, 0.9999) * Math.PI * 2;
+export function arcPath(r, fraction) {
+  const angle = Math.min(fraction, 0.9999) * Math.PI * 2;
   const x = r * Math.sin(angle);
   const y = -r * Math.cos(angle);
-  return `M0 ${-r}A${r} ${r} 0 ${share > 0.5 ? 1 : 0} 1 ${Math.round(x * 100) / 100} ${Math.round(y * 100) / 100}`;
+  return `M0 ${-r}A${r} ${r} 0 ${fraction > 0.5 ? 1 : 0} 1 ${Math.round(x * 100) / 100} ${Math.round(y * 100) / 100}`;
 }
 
 /**
  * @param {Element} element
- * @param {Record<string, any>} ink
+ * @param {Record<string, any>} paint
  * @param {CSSStyleDeclaration} css
  * @returns {Part}
  */
-function shape(element, ink, css) {
+function shape(element, paint, css) {
   const name = element.localName;
   const opacity = Number(css.opacity) < 1 ? Number(css.opacity) : null;
-  const transform = turned(element, css);
+  const transform = transformOf(element, css);
   if (element.hasAttribute('pathLength')) {
     const [dash] = unitless(element.getAttribute('stroke-dasharray') ?? '100');
     return svgElement('path', {
       d: arcPath(Number(element.getAttribute('r')), dash / 100),
-      ...ink,
+      ...paint,
       'stroke-dasharray': null,
       opacity,
     });
   }
   /** @type {Record<string, string|number|null>} */
-  const places = {};
-  for (const each of PLACES) places[each] = element.getAttribute(each);
-  if (name === 'rect' && css.rx !== 'auto') places.rx = parseFloat(css.rx) || null;
-  if (name !== 'text') return svgElement(name, { ...places, ...ink, transform, opacity });
-  const said = element.textContent ?? '';
-  const { stroke, 'stroke-width': wide, 'stroke-linejoin': _, ...plain } = ink;
-  const look = { ...places, 'text-anchor': css.textAnchor === 'start' ? null : css.textAnchor, ...letters(css) };
+  const geometry = {};
+  for (const each of GEOMETRY_ATTRIBUTES) geometry[each] = element.getAttribute(each);
+  if (name === 'rect' && css.rx !== 'auto') geometry.rx = parseFloat(css.rx) || null;
+  if (name !== 'text') return svgElement(name, { ...geometry, ...paint, transform, opacity });
+  const text = element.textContent ?? '';
+  const { stroke, 'stroke-width': wide, 'stroke-linejoin': _, ...plain } = paint;
+  const look = {
+    ...geometry,
+    'text-anchor': css.textAnchor === 'start' ? null : css.textAnchor,
+    ...fontAttributes(css),
+  };
   if (!stroke || !css.paintOrder.startsWith('stroke')) {
-    return svgElement('text', { ...look, ...ink, transform, opacity }, [said]);
+    return svgElement('text', { ...look, ...paint, transform, opacity }, [text]);
   }
-  const { halo, letters: over } = withHalo({ ...look, ...plain }, said, stroke, Math.max(HALO, wide / 2));
+  const { halo, letters: over } = withHalo({ ...look, ...plain }, text, stroke, Math.max(HALO, wide / 2));
   return svgElement('g', { transform, opacity }, [halo, over]);
 }
 
@@ -153,27 +157,27 @@ function shape(element, ink, css) {
  * @param {Element} element
  * @returns {Part|null} A copy of the element's visible content; null if there is none.
  */
-function taken(element) {
+function copyElement(element) {
   const name = element.localName;
   if (name === 'defs' || name === 'title') return null;
   const css = getComputedStyle(element);
   if (css.display === 'none' || css.opacity === '0') return null;
   if (SHAPES.has(name)) {
     if (css.visibility !== 'visible' || (name === 'text' && !element.textContent?.trim())) return null;
-    const ink = inked(css, name !== 'line');
+    const ink = paintAttributes(css, name !== 'line');
     return ink && shape(element, ink, css);
   }
-  const children = [...element.children].map(taken).filter((each) => each !== null);
+  const children = [...element.children].map(copyElement).filter((each) => each !== null);
   if (children.length === 0) return null;
   return svgElement(
     'g',
-    { transform: turned(element, css), opacity: Number(css.opacity) < 1 ? Number(css.opacity) : null },
+    { transform: transformOf(element, css), opacity: Number(css.opacity) < 1 ? Number(css.opacity) : null },
     children,
   );
 }
 
 /** @param {Element} element @returns {[number, number]} The element's x and y translation, px. */
-function moved(element) {
+function translationOf(element) {
   const { transform, translate } = getComputedStyle(element);
   const { e, f } = new DOMMatrix(transform);
   const [x = 0, y = 0] = unitless(translate);
@@ -185,25 +189,25 @@ function moved(element) {
  * @param {string} card
  * @returns {Part[]} A message's shapes, relative to its center.
  */
-function mark(element, card) {
+function copyMessageShape(element, card) {
   const css = getComputedStyle(element);
   const half = parseFloat(css.width) / 2;
   const edge = parseFloat(css.borderTopWidth) || 0;
-  const fill = svgColour(css.backgroundColor);
+  const fill = svgColor(css.backgroundColor);
   const ink =
     edge > 0
-      ? { fill: fill.paint, stroke: svgColour(css.borderTopColor).paint, 'stroke-width': edge }
+      ? { fill: fill.paint, stroke: svgColor(css.borderTopColor).paint, 'stroke-width': edge }
       : { fill: fill.paint };
   const r = half - edge / 2;
   const shape = shapeOf(element.closest('.message')?.getAttribute('data-type') ?? '');
   if (shape === 'up' || shape === 'down') {
-    const colour = svgColour(css.color).paint;
+    const color = svgColor(css.color).paint;
     const hollow = element.closest('[data-reply]') !== null;
     return [
       svgElement('path', {
         d: shapePath(shape, half * 0.92),
-        fill: hollow ? card : colour,
-        stroke: hollow ? colour : card,
+        fill: hollow ? card : color,
+        stroke: hollow ? color : card,
         'stroke-width': hollow ? half * 0.42 : 1.5,
         'stroke-linejoin': 'round',
       }),
@@ -225,7 +229,7 @@ function mark(element, card) {
  * @param {string} card
  * @returns {ReturnType<typeof withHalo>|null}
  */
-function words(element, box, align, card) {
+function copyMessageLabel(element, box, align, card) {
   const css = getComputedStyle(element);
   if (!element.textContent || css.display === 'none') return null;
   const at = element.getBoundingClientRect();
@@ -233,7 +237,13 @@ function words(element, box, align, card) {
   const x = at.left - box.left + { start: 0, middle: at.width / 2, end: at.width }[anchor];
   const y = at.top - box.top + at.height / 2 + parseFloat(css.fontSize) * 0.35;
   return withHalo(
-    { x, y, 'text-anchor': anchor === 'start' ? null : anchor, ...letters(css), fill: svgColour(css.color).paint },
+    {
+      x,
+      y,
+      'text-anchor': anchor === 'start' ? null : anchor,
+      ...fontAttributes(css),
+      fill: svgColor(css.color).paint,
+    },
     element.textContent,
     card,
     HALO + 1,
@@ -241,22 +251,22 @@ function words(element, box, align, card) {
 }
 
 /**
- * @param {HTMLElement} air
+ * @param {HTMLElement} layer
  * @param {string} card
  * @returns {Part[]} All halos, then the shapes, then the labels, so that no halo covers a shape.
  */
-function messages(air, card) {
-  const box = air.getBoundingClientRect();
+function copyMessages(layer, card) {
+  const box = layer.getBoundingClientRect();
   /** @type {Part[]} */
   const halos = [];
   /** @type {Part[]} */
   const marks = [];
   /** @type {Part[]} */
   const names = [];
-  const below = [...air.querySelectorAll('.message[data-weight="light"]')];
-  for (const element of [...below, ...air.querySelectorAll('.message:not([data-weight="light"])')]) {
+  const below = [...layer.querySelectorAll('.message[data-weight="light"]')];
+  for (const element of [...below, ...layer.querySelectorAll('.message:not([data-weight="light"])')]) {
     const { opacity } = /** @type {HTMLElement} */ (element).style;
-    const [x, y] = moved(element);
+    const [x, y] = translationOf(element);
     const death = element.querySelector('.message-death');
     const dot = element.querySelector('.message-dot');
     const label = /** @type {HTMLElement|null} */ (element.querySelector('.message-label'));
@@ -266,12 +276,12 @@ function messages(air, card) {
     const dim = dot && getComputedStyle(dot).opacity;
     marks.push(
       svgElement('g', { opacity: faded.opacity ?? (dim === '1' ? null : dim), transform: `translate(${x} ${y})` }, [
-        ...(dot ? mark(dot, card) : []),
+        ...(dot ? copyMessageShape(dot, card) : []),
         dead
           ? svgElement('path', {
               d: 'M-6.800 -6.800L6.800 6.800M6.800 -6.800L-6.800 6.800',
               fill: 'none',
-              stroke: svgColour(getComputedStyle(death).stroke).paint,
+              stroke: svgColor(getComputedStyle(death).stroke).paint,
               'stroke-width': 3.4,
               'stroke-linecap': 'round',
             })
@@ -280,7 +290,7 @@ function messages(air, card) {
     );
     if (folded) continue;
     const lines = [...label.children]
-      .map((each) => words(each, box, label.style.alignItems, card))
+      .map((each) => copyMessageLabel(each, box, label.style.alignItems, card))
       .filter((each) => each !== null);
     halos.push(
       svgElement(
@@ -305,7 +315,7 @@ function messages(air, card) {
  * @returns {Part[]} The stage's visible elements, from back to front.
  */
 export function copyStage({ root, dials, picture, air }) {
-  const card = svgColour(getComputedStyle(root).backgroundColor).paint;
+  const card = svgColor(getComputedStyle(root).backgroundColor).paint;
   const line = picture.querySelector('.hatch-line');
   const hatched = [...picture.querySelectorAll('.node-hatch')].some(
     (each) => getComputedStyle(each).visibility === 'visible',
@@ -323,7 +333,7 @@ export function copyStage({ root, dials, picture, air }) {
                   y1: 0,
                   x2: 0,
                   y2: 7,
-                  stroke: svgColour(getComputedStyle(line).stroke).paint,
+                  stroke: svgColor(getComputedStyle(line).stroke).paint,
                   'stroke-width': 2,
                 }),
               ],
@@ -331,5 +341,5 @@ export function copyStage({ root, dials, picture, air }) {
           ]),
         ]
       : [];
-  return [...hatch, ...[dials, picture].map(taken).filter((each) => each !== null), ...messages(air, card)];
+  return [...hatch, ...[dials, picture].map(copyElement).filter((each) => each !== null), ...copyMessages(air, card)];
 }

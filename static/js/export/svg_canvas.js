@@ -4,12 +4,12 @@
  * @module export/svg_canvas
  */
 
-import { decimals, svgColour, svgElement } from './svg_markup.js';
+import { decimals, svgColor, svgElement } from './svg_markup.js';
 
 /** @typedef {import('./svg_markup.js').Part} Part */
 
 /** The initial drawing state. `save` and `restore` cover these fields. */
-const START = Object.freeze({
+const INITIAL_STATE = Object.freeze({
   fillStyle: '#000',
   strokeStyle: '#000',
   lineWidth: 1,
@@ -19,7 +19,7 @@ const START = Object.freeze({
 });
 
 /** A full turn, in radians. An SVG arc cannot end where it starts, so a full circle is drawn as two arcs. */
-const WHOLE = Math.PI * 2;
+const FULL_TURN = Math.PI * 2;
 
 /**
  * @returns {{context: CanvasRenderingContext2D, parts: () => Part[]}} `context` implements the canvas methods that
@@ -31,14 +31,14 @@ export function createSvgCanvas() {
   let path = '';
   /** @type {number[]} */
   let dashes = [];
-  let state = { ...START };
+  let state = { ...INITIAL_STATE };
   /** @type {Array<{state: typeof state, dashes: number[]}>} */
-  const kept = [];
+  const stateStack = [];
 
   /** @param {'fill'|'stroke'} kind @param {string} d */
-  function leave(kind, d) {
+  function emitPath(kind, d) {
     if (d === '') return;
-    const ink = svgColour(String(kind === 'fill' ? state.fillStyle : state.strokeStyle));
+    const ink = svgColor(String(kind === 'fill' ? state.fillStyle : state.strokeStyle));
     const opacity = Math.round(ink.opacity * state.globalAlpha * 1000) / 1000;
     if (ink.paint === 'none' || opacity === 0) return;
     parts.push(
@@ -106,10 +106,10 @@ export function createSvgCanvas() {
       state.lineJoin = value;
     },
     save() {
-      kept.push({ state: { ...state }, dashes });
+      stateStack.push({ state: { ...state }, dashes });
     },
     restore() {
-      const last = kept.pop();
+      const last = stateStack.pop();
       if (last) ({ state, dashes } = last);
     },
     setTransform() {},
@@ -171,7 +171,7 @@ export function createSvgCanvas() {
     arc(x, y, r, from, to) {
       const at = (/** @type {number} */ angle) =>
         `${decimals(x + r * Math.cos(angle))} ${decimals(y + r * Math.sin(angle))}`;
-      const turn = Math.max(-WHOLE, Math.min(WHOLE, to - from));
+      const turn = Math.max(-FULL_TURN, Math.min(FULL_TURN, to - from));
       const sweep = turn >= 0 ? 1 : 0;
       path += `${path === '' || /Z$/.test(path) ? 'M' : 'L'}${at(from)}`;
       for (const share of Math.abs(turn) > Math.PI ? [0.5, 1] : [1]) {
@@ -179,10 +179,10 @@ export function createSvgCanvas() {
       }
     },
     fill() {
-      leave('fill', path);
+      emitPath('fill', path);
     },
     stroke() {
-      leave('stroke', path);
+      emitPath('stroke', path);
     },
     /**
      * @param {number} x
@@ -191,7 +191,7 @@ export function createSvgCanvas() {
      * @param {number} h
      */
     fillRect(x, y, w, h) {
-      leave('fill', box(x, y, w, h));
+      emitPath('fill', box(x, y, w, h));
     },
     /**
      * @param {number} x
@@ -200,7 +200,7 @@ export function createSvgCanvas() {
      * @param {number} h
      */
     strokeRect(x, y, w, h) {
-      leave('stroke', box(x, y, w, h));
+      emitPath('stroke', box(x, y, w, h));
     },
   };
   return { context: /** @type {CanvasRenderingContext2D} */ (/** @type {unknown} */ (context)), parts: () => parts };

@@ -65,14 +65,14 @@ export function toXml({ name, attributes, children }) {
 }
 
 /**
- * @param {string} colour A computed CSS color: "rgb(1, 2, 3)", "rgba(1, 2, 3, 0.5)" or "none".
+ * @param {string} color A computed CSS color: "rgb(1, 2, 3)", "rgba(1, 2, 3, 0.5)" or "none".
  * @returns {{paint: string, opacity: number}} The color in SVG 1.1 form, with a separate opacity.
  */
-export function svgColour(colour) {
-  const found = /^rgba?\(\s*([\d.]+)[, ]+([\d.]+)[, ]+([\d.]+)(?:[,/ ]+([\d.]+)(%?))?\s*\)$/.exec(colour);
+export function svgColor(color) {
+  const found = /^rgba?\(\s*([\d.]+)[, ]+([\d.]+)[, ]+([\d.]+)(?:[,/ ]+([\d.]+)(%?))?\s*\)$/.exec(color);
   if (!found) {
-    const wide = /^color\(srgb\s+([\d.e-]+)\s+([\d.e-]+)\s+([\d.e-]+)(?:\s*\/\s*([\d.]+))?\)$/.exec(colour);
-    if (!wide) return { paint: colour === 'transparent' ? 'none' : colour, opacity: 1 };
+    const wide = /^color\(srgb\s+([\d.e-]+)\s+([\d.e-]+)\s+([\d.e-]+)(?:\s*\/\s*([\d.]+))?\)$/.exec(color);
+    if (!wide) return { paint: color === 'transparent' ? 'none' : color, opacity: 1 };
     return {
       paint: hex(wide.slice(1, 4).map((each) => Number(each) * 255)),
       opacity: wide[4] === undefined ? 1 : Number(wide[4]),
@@ -89,32 +89,32 @@ function hex(channels) {
 }
 
 /** The page's font families, with fallbacks. */
-export const FACES = Object.freeze({
+export const FONT_FAMILIES = Object.freeze({
   sans: "Inter, 'Inter Variable', 'Helvetica Neue', Arial, 'Noto Sans SC', 'Noto Sans CJK SC', 'PingFang SC', 'Microsoft YaHei', sans-serif",
   mono: "'JetBrains Mono', 'JetBrains Mono Variable', Menlo, Consolas, 'DejaVu Sans Mono', monospace",
 });
 
 /**
- * @param {string} said
+ * @param {string} text
  * @param {number} size The font size, px.
  * @param {boolean} [mono]
  * @returns {number} The estimated width of the text, px. CJK characters count as full width.
  */
-export function widthOf(said, size, mono = false) {
+export function widthOf(text, size, mono = false) {
   let width = 0;
-  for (const each of said) width += /[\u2e80-\u9fff\uf900-\ufaff\uff00-\uff60]/.test(each) ? 1 : mono ? 0.61 : 0.55;
+  for (const each of text) width += /[\u2e80-\u9fff\uf900-\ufaff\uff00-\uff60]/.test(each) ? 1 : mono ? 0.61 : 0.55;
   return width * size;
 }
 
 /**
- * @param {string} said
+ * @param {string} text
  * @param {number} width The available width, px.
  * @param {number} size The font size, px.
  * @returns {string} The text, truncated with an ellipsis if it does not fit.
  */
-export function shorten(said, width, size) {
-  if (widthOf(said, size) <= width) return said;
-  const letters = [...said];
+export function shorten(text, width, size) {
+  if (widthOf(text, size) <= width) return text;
+  const letters = [...text];
   while (letters.length > 1 && widthOf(`${letters.join('')}…`, size) > width) letters.pop();
   return `${letters.join('').trimEnd()}…`;
 }

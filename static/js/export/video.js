@@ -13,24 +13,24 @@ import { paintFigure } from './raster.js';
 
 /** The frame rate, and the maximum number of frames (30 seconds). */
 export const FRAMES_PER_SECOND = 20;
-export const MOST_FRAMES = 600;
+export const MAX_FRAMES = 600;
 
 /** How long the last frame is shown before the video loops, ms. */
-export const LAST = 1600;
+export const LAST_FRAME_DURATION = 1600;
 
 /** The duration of a frame, ms. */
-export const FRAME = 1000 / FRAMES_PER_SECOND;
+export const FRAME_DURATION = 1000 / FRAMES_PER_SECOND;
 
 /** The size of the GIF palette. Figures need few colors, plus some for antialiasing. */
-const COLOURS = 256;
+const PALETTE_SIZE = 256;
 
 /**
- * @typedef {{span: Span, rate: number}} Take The time window to record, in µs of presentation time, and the playback
+ * @typedef {{span: Span, rate: number}} Clip The time window to record, in µs of presentation time, and the playback
  *   rate, in virtual seconds per real second.
  */
 
 /**
- * @param {Take} take
+ * @param {Clip} take
  * @returns {number} The number of frames, including both ends.
  */
 export function frameCount({ span, rate }) {
@@ -38,17 +38,17 @@ export function frameCount({ span, rate }) {
 }
 
 /**
- * @param {Take} take
+ * @param {Clip} clip
  * @param {number} index The 0-based frame index.
  * @returns {number} The presentation time of the frame. The first and last frames are at the ends of the window.
  */
-export function frameTime(take, index) {
-  const { p0, p1 } = take.span;
-  return p0 + ((p1 - p0) * index) / (frameCount(take) - 1);
+export function frameTime(clip, index) {
+  const { p0, p1 } = clip.span;
+  return p0 + ((p1 - p0) * index) / (frameCount(clip) - 1);
 }
 
 /**
- * @typedef {object} Making
+ * @typedef {object} EncodeJob
  * @property {number} frames
  * @property {(index: number) => Figure} figure
  * @property {number} scale Output pixels per CSS pixel.
@@ -57,7 +57,7 @@ export function frameTime(take, index) {
  */
 
 /** Yields to the event loop. Avoids timers, which fire only once per second in a background tab. */
-export const breathe = () =>
+export const yieldToEventLoop = () =>
   new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = () => {
@@ -76,16 +76,16 @@ function pixels(canvas) {
 
 /**
  * Builds one palette from a sample of the frames, because per-frame palettes would flicker.
- * @param {Making} making
+ * @param {EncodeJob} making
  */
-async function palette({ frames, figure, scale, signal }) {
+async function buildPalette({ frames, figure, scale, signal }) {
   const chosen = [...new Set([0, 1, 2, 3, 4].map((each) => Math.round(((frames - 1) * each) / 4)))];
   /** @type {Uint8ClampedArray[]} */
   const samples = [];
   for (const index of chosen) {
     signal.throwIfAborted();
     samples.push(pixels(await paintFigure(figure(index), Math.min(scale, 0.75))));
-    await breathe();
+    await yieldToEventLoop();
   }
   const all = new Uint8ClampedArray(samples.reduce((sum, each) => sum + each.length, 0));
   let at = 0;
@@ -93,30 +93,30 @@ async function palette({ frames, figure, scale, signal }) {
     all.set(each, at);
     at += each.length;
   }
-  return gifenc.quantize(all, COLOURS);
+  return gifenc.quantize(all, PALETTE_SIZE);
 }
 
 /**
- * @param {Making} making
+ * @param {EncodeJob} job
  * @returns {Promise<Blob>} The GIF file. Rejects with an AbortError if canceled.
  */
-export async function encodeGif(making) {
-  const { frames, figure, scale, progress, signal } = making;
-  const colours = await palette(making);
+export async function encodeGif(job) {
+  const { frames, figure, scale, progress, signal } = job;
+  const colors = await buildPalette(job);
   const encoder = gifenc.GIFEncoder();
   const canvas = document.createElement('canvas');
   for (let index = 0; index < frames; index += 1) {
     signal.throwIfAborted();
     await paintFigure(figure(index), scale, canvas);
-    const indexed = gifenc.applyPalette(pixels(canvas), colours);
-    const delay = index === frames - 1 ? LAST : FRAME;
+    const indexed = gifenc.applyPalette(pixels(canvas), colors);
+    const delay = index === frames - 1 ? LAST_FRAME_DURATION : FRAME_DURATION;
     encoder.writeFrame(indexed, canvas.width, canvas.height, {
-      palette: index === 0 ? colours : undefined,
+      palette: index === 0 ? colors : undefined,
       delay,
       repeat: 0,
     });
     progress((index + 1) / frames);
-    await breathe();
+    await yieldToEventLoop();
   }
   encoder.finish();
   return new Blob([encoder.bytes()], { type: 'image/gif' });

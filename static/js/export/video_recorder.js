@@ -5,26 +5,26 @@
  */
 
 import { wallNow } from '../store/clock.js';
-import { FRAME, LAST, breathe } from './video.js';
+import { FRAME_DURATION, LAST_FRAME_DURATION, yieldToEventLoop } from './video.js';
 import { paintFigure } from './raster.js';
 
-/** @typedef {import('./video.js').Making} Making */
+/** @typedef {import('./video.js').EncodeJob} EncodeJob */
 
 export const BITS_PER_SECOND = 8_000_000;
 
-const KINDS = ['video/webm;codecs=vp9', 'video/webm;codecs=vp8', 'video/webm'];
+const MIME_TYPES = ['video/webm;codecs=vp9', 'video/webm;codecs=vp8', 'video/webm'];
 
 /** @returns {string|null} The WebM MIME type that this browser can record; null if there is none. */
-export function webmKind() {
+export function webmMimeType() {
   if (typeof MediaRecorder === 'undefined' || !('captureStream' in HTMLCanvasElement.prototype)) return null;
-  return KINDS.find((kind) => MediaRecorder.isTypeSupported(kind)) ?? null;
+  return MIME_TYPES.find((kind) => MediaRecorder.isTypeSupported(kind)) ?? null;
 }
 
 /**
  * @param {number} ms
  * @returns {Promise<unknown>} Resolves after the delay, or earlier if the page's visibility changes.
  */
-const nap = (ms) =>
+const sleep = (ms) =>
   new Promise((resolve) => {
     function wake() {
       document.removeEventListener('visibilitychange', wake);
@@ -38,33 +38,33 @@ const nap = (ms) =>
  * Waits until a deadline. A background tab polls instead of sleeping, because its timers fire only once per second.
  * @param {number} due The deadline, ms of wall time.
  */
-async function until(due) {
-  while (wallNow() < due) await (document.hidden ? breathe() : nap(due - wallNow()));
+async function waitUntil(due) {
+  while (wallNow() < due) await (document.hidden ? yieldToEventLoop() : sleep(due - wallNow()));
 }
 
 /**
- * @param {Making} making
+ * @param {EncodeJob} making
  * @param {HTMLCanvasElement} canvas A canvas that already shows the first frame.
  * @returns {Promise<Blob>} The WebM file. Rejects with an AbortError if canceled.
  */
 export async function recordWebm({ frames, figure, scale, progress, signal }, canvas) {
-  const kind = webmKind();
+  const kind = webmMimeType();
   if (kind === null) throw new Error('no recorder');
   // Build all figures up front, so that only painting can delay the recording.
-  const made = [];
+  const figures = [];
   for (let index = 0; index < frames; index += 1) {
     signal.throwIfAborted();
-    made.push(figure(index));
-    if (index % 4 === 0) await breathe();
+    figures.push(figure(index));
+    if (index % 4 === 0) await yieldToEventLoop();
   }
   const stream = canvas.captureStream(0);
   const [track] = stream.getVideoTracks();
   /** `requestFrame` is on the stream in Firefox, and on the track in other browsers. @type {any} */
-  const taking = 'requestFrame' in track ? track : stream;
+  const frameSource = 'requestFrame' in track ? track : stream;
   const recorder = new MediaRecorder(stream, { mimeType: kind, videoBitsPerSecond: BITS_PER_SECOND });
   /** @type {Blob[]} */
-  const pieces = [];
-  recorder.ondataavailable = ({ data }) => void pieces.push(data);
+  const chunks = [];
+  recorder.ondataavailable = ({ data }) => void chunks.push(data);
   const stopped = new Promise((resolve) => {
     recorder.onstop = resolve;
   });
@@ -73,15 +73,15 @@ export async function recordWebm({ frames, figure, scale, progress, signal }, ca
   });
   const recording = (async () => {
     recorder.start();
-    for (const [index, each] of made.entries()) {
+    for (const [index, each] of figures.entries()) {
       signal.throwIfAborted();
-      const due = wallNow() + (index === frames - 1 ? LAST : FRAME);
+      const due = wallNow() + (index === frames - 1 ? LAST_FRAME_DURATION : FRAME_DURATION);
       await paintFigure(each, scale, canvas);
-      taking.requestFrame();
+      frameSource.requestFrame();
       progress((index + 1) / frames);
-      await until(due);
+      await waitUntil(due);
     }
-    taking.requestFrame();
+    frameSource.requestFrame();
     recorder.stop();
     await stopped;
   })();
@@ -91,5 +91,5 @@ export async function recordWebm({ frames, figure, scale, progress, signal }, ca
     if (recorder.state !== 'inactive') recorder.stop();
     track.stop();
   }
-  return new Blob(pieces, { type: 'video/webm' });
+  return new Blob(chunks, { type: 'video/webm' });
 }

@@ -12,22 +12,22 @@ import { RATES } from '../lib/format.js';
 /**
  * The selectable rates in virtual seconds per real second, slowest first. They include rates slower than the page's.
  */
-export const FILM_RATES = Object.freeze([1 / 1000, 1 / 500, 1 / 200, ...RATES]);
+export const VIDEO_RATES = Object.freeze([1 / 1000, 1 / 500, 1 / 200, ...RATES]);
 
 /** The minimum duration of an automatically paced video, in seconds. */
-const FOLLOWED = 4;
+const MIN_DURATION = 4;
 
 /**
  * @param {string} choice "follow", "page", or one of FILM_RATES.
  * @param {Span|null} span The video's time window; null if the video has a fixed duration.
- * @param {number} page The page's playback rate.
+ * @param {number} pageRate The page's playback rate.
  * @returns {number} The video's rate, in virtual seconds per real second.
  */
-export function filmRate(choice, span, page) {
-  if (choice !== 'follow') return choice === 'page' ? page : Number(choice);
-  if (!span) return page;
-  const slowness = (FOLLOWED * 1e6) / Math.max(1, span.p1 - span.p0);
-  if (slowness * page <= 1) return page;
-  const unit = 10 ** (Math.floor(Math.log10(slowness)) - 1); // Round to two significant digits.
-  return 1 / (Math.ceil(slowness / unit) * unit);
+export function videoRate(choice, span, pageRate) {
+  if (choice !== 'follow') return choice === 'page' ? pageRate : Number(choice);
+  if (!span) return pageRate;
+  const slowdown = (MIN_DURATION * 1e6) / Math.max(1, span.p1 - span.p0);
+  if (slowdown * pageRate <= 1) return pageRate;
+  const unit = 10 ** (Math.floor(Math.log10(slowdown)) - 1); // Round to two significant digits.
+  return 1 / (Math.ceil(slowdown / unit) * unit);
 }

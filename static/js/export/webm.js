@@ -5,12 +5,12 @@
  * @module export/webm
  */
 
-import { FRAME, FRAMES_PER_SECOND, LAST, breathe } from './video.js';
+import { FRAME_DURATION, FRAMES_PER_SECOND, LAST_FRAME_DURATION, yieldToEventLoop } from './video.js';
 import { BITS_PER_SECOND, recordWebm } from './video_recorder.js';
 import { paintFigure } from './raster.js';
 import { webmFile } from './webm_file.js';
 
-/** @typedef {import('./video.js').Making} Making */
+/** @typedef {import('./video.js').EncodeJob} EncodeJob */
 /** @typedef {import('./webm_file.js').Packet} Packet */
 
 /** The codecs in order of preference: VP9 at a level that supports the largest frames, then VP8. */
@@ -20,17 +20,17 @@ const CODECS = /** @type {const} */ ([
 ]);
 
 /** The keyframe interval, in frames. Players can seek to keyframes. */
-const KEY = 5 * FRAMES_PER_SECOND;
+const KEYFRAME_INTERVAL = 5 * FRAMES_PER_SECOND;
 
 /** The maximum number of frames queued for the encoder. */
-const WAITING = 4;
+const MAX_QUEUE_SIZE = 4;
 
 /**
  * @param {{width: number, height: number}} size
  * @returns {Promise<{config: VideoEncoderConfig, codec: 'V_VP8'|'V_VP9'}|null>} The first supported encoder
  *   configuration; null if there is none.
  */
-async function encoding({ width, height }) {
+async function findEncoderConfig({ width, height }) {
   if (typeof VideoEncoder === 'undefined') return null;
   for (const [name, codec] of CODECS) {
     const config = { codec: name, width, height, bitrate: BITS_PER_SECOND, framerate: FRAMES_PER_SECOND };
@@ -41,27 +41,27 @@ async function encoding({ width, height }) {
 }
 
 /**
- * @param {Making} making
+ * @param {EncodeJob} job
  * @returns {Promise<Blob>} The WebM file. Rejects with an AbortError if canceled.
  */
-export async function encodeWebm(making) {
-  const canvas = await paintFigure(making.figure(0), making.scale);
-  const how = await encoding(canvas);
-  return how ? encoded(making, canvas, how) : recordWebm(making, canvas);
+export async function encodeWebm(job) {
+  const canvas = await paintFigure(job.figure(0), job.scale);
+  const encoderConfig = await findEncoderConfig(canvas);
+  return encoderConfig ? encodeFrames(job, canvas, encoderConfig) : recordWebm(job, canvas);
 }
 
 /**
- * @param {Making} making
+ * @param {EncodeJob} making
  * @param {HTMLCanvasElement} canvas
- * @param {NonNullable<Awaited<ReturnType<typeof encoding>>>} how
+ * @param {NonNullable<Awaited<ReturnType<typeof findEncoderConfig>>>} how
  */
-async function encoded({ frames, figure, scale, progress, signal }, canvas, { config, codec }) {
+async function encodeFrames({ frames, figure, scale, progress, signal }, canvas, { config, codec }) {
   /** @type {Packet[]} */
   const packets = [];
   /** @type {Error|null} */
   let failed = null;
   /** @type {(value?: unknown) => void} */
-  let goOn = () => {};
+  let resume = () => {};
   const encoder = new VideoEncoder({
     output(chunk) {
       const data = new Uint8Array(chunk.byteLength);
@@ -70,32 +70,32 @@ async function encoded({ frames, figure, scale, progress, signal }, canvas, { co
     },
     error(error) {
       failed = error;
-      goOn();
+      resume();
     },
   });
-  encoder.addEventListener('dequeue', () => goOn());
-  const take = (/** @type {number} */ at, /** @type {boolean} */ keyFrame) => {
+  encoder.addEventListener('dequeue', () => resume());
+  const encodeFrame = (/** @type {number} */ at, /** @type {boolean} */ keyFrame) => {
     const frame = new VideoFrame(canvas, { timestamp: at * 1000 });
     encoder.encode(frame, { keyFrame });
     frame.close();
   };
-  const duration = (frames - 1) * FRAME + LAST;
+  const duration = (frames - 1) * FRAME_DURATION + LAST_FRAME_DURATION;
   try {
     encoder.configure(config);
     for (let index = 0; index < frames; index += 1) {
       await paintFigure(figure(index), scale, canvas);
-      await breathe();
-      while (encoder.encodeQueueSize > WAITING && !failed) {
+      await yieldToEventLoop();
+      while (encoder.encodeQueueSize > MAX_QUEUE_SIZE && !failed) {
         await new Promise((resolve) => {
-          goOn = resolve;
+          resume = resolve;
         });
       }
       signal.throwIfAborted();
       if (failed) throw failed;
-      take(index * FRAME, index % KEY === 0);
+      encodeFrame(index * FRAME_DURATION, index % KEYFRAME_INTERVAL === 0);
       progress((index + 1) / frames);
     }
-    take(duration - FRAME, false); // Repeat the last frame, because some players stop as soon as it starts.
+    encodeFrame(duration - FRAME_DURATION, false); // Repeat the last frame, because some players stop as soon as it starts.
     await encoder.flush();
   } finally {
     if (encoder.state !== 'closed') encoder.close();

@@ -51,7 +51,7 @@ const ID = Object.freeze({
 });
 
 /** @param {Uint8Array[]} parts @returns {Bytes} */
-function joined(parts) {
+function concatBytes(parts) {
   const all = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
   let at = 0;
   for (const each of parts) {
@@ -63,17 +63,17 @@ function joined(parts) {
 
 /**
  * @param {number} value A non-negative integer.
- * @param {number} [least] The minimum number of bytes.
+ * @param {number} [minBytes] The minimum number of bytes.
  * @returns {Bytes} The integer in big-endian order.
  */
-function whole(value, least = 1) {
+function encodeUint(value, minBytes = 1) {
   const bytes = [];
-  for (let rest = value; rest > 0 || bytes.length < least; rest = Math.floor(rest / 256)) bytes.unshift(rest % 256);
+  for (let rest = value; rest > 0 || bytes.length < minBytes; rest = Math.floor(rest / 256)) bytes.unshift(rest % 256);
   return Uint8Array.from(bytes);
 }
 
 /** @param {number} value @returns {Bytes} */
-function real(value) {
+function encodeFloat(value) {
   const bytes = new Uint8Array(8);
   new DataView(bytes.buffer).setFloat64(0, value);
   return bytes;
@@ -85,14 +85,14 @@ function real(value) {
  * @returns {Bytes}
  */
 function element(name, ...parts) {
-  const held = joined(
+  const payload = concatBytes(
     parts.map((each) =>
-      typeof each === 'number' ? whole(each) : typeof each === 'string' ? new TextEncoder().encode(each) : each,
+      typeof each === 'number' ? encodeUint(each) : typeof each === 'string' ? new TextEncoder().encode(each) : each,
     ),
   );
-  const length = whole(held.length, 8);
+  const length = encodeUint(payload.length, 8);
   length[0] = 1; // This marker byte declares an eight-byte length.
-  return joined([whole(ID[name]), length, held]);
+  return concatBytes([encodeUint(ID[name]), length, payload]);
 }
 
 /**
@@ -105,7 +105,7 @@ function cluster(packets) {
     'Cluster',
     element('Timestamp', begins),
     ...packets.map(({ data, at, key }) =>
-      element('SimpleBlock', Uint8Array.of(0x81), whole(at - begins, 2), Uint8Array.of(key ? 0x80 : 0), data),
+      element('SimpleBlock', Uint8Array.of(0x81), encodeUint(at - begins, 2), Uint8Array.of(key ? 0x80 : 0), data),
     ),
   );
 }
@@ -135,7 +135,7 @@ export function webmFile({ codec, width, height, duration, packets }) {
   const info = element(
     'Info',
     element('TimestampScale', 1_000_000),
-    element('Duration', real(duration)),
+    element('Duration', encodeFloat(duration)),
     element('MuxingApp', 'raftviz'),
     element('WritingApp', 'raftviz'),
   );

@@ -10,8 +10,8 @@
  * @typedef {object} Row One branch of the tree.
  * @property {Branch} branch
  * @property {number} level Depth in the tree; 1 for a root.
- * @property {number} place 1-based position among its siblings.
- * @property {number} of Number of siblings, including this branch.
+ * @property {number} position 1-based position among its siblings.
+ * @property {number} siblingCount Number of siblings, including this branch.
  * @property {boolean[]} rails For each level from 2 to `level`, whether the connector line continues to a later branch.
  */
 
@@ -27,17 +27,20 @@ export function treeRows(branches) {
    * @param {boolean[]} outer
    * @returns {Row[]}
    */
-  const below = (parent, level, outer) => {
-    const here = branches.filter(
+  const subtreeRows = (parent, level, outer) => {
+    const children = branches.filter(
       (each) => (each.parent !== null && known.has(each.parent) ? each.parent : null) === parent,
     );
-    here.sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
-    return here.flatMap((branch, i) => {
-      const rails = level > 1 ? [...outer, i < here.length - 1] : [];
-      return [{ branch, level, place: i + 1, of: here.length, rails }, ...below(branch.id, level + 1, rails)];
+    children.sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
+    return children.flatMap((branch, i) => {
+      const rails = level > 1 ? [...outer, i < children.length - 1] : [];
+      return [
+        { branch, level, position: i + 1, siblingCount: children.length, rails },
+        ...subtreeRows(branch.id, level + 1, rails),
+      ];
     });
   };
-  return below(null, 1, []);
+  return subtreeRows(null, 1, []);
 }
 
 /**
@@ -51,19 +54,19 @@ export function treeStep(tree, id, key) {
   const at = tree.findIndex(({ branch }) => branch.id === id);
   const row = tree[at];
   if (!row) return null;
-  const inner = tree[at + 1]?.level > row.level ? tree[at + 1] : undefined;
-  const outer = tree
+  const firstChild = tree[at + 1]?.level > row.level ? tree[at + 1] : undefined;
+  const parent = tree
     .slice(0, at)
     .reverse()
     .find(({ level }) => level < row.level);
   /** @type {Record<string, Row|undefined>} */
-  const ways = {
+  const targets = {
     ArrowDown: tree[at + 1],
     ArrowUp: tree[at - 1],
     Home: tree[0],
     End: tree[tree.length - 1],
-    ArrowRight: inner,
-    ArrowLeft: outer,
+    ArrowRight: firstChild,
+    ArrowLeft: parent,
   };
-  return ways[key]?.branch.id ?? null;
+  return targets[key]?.branch.id ?? null;
 }

@@ -17,13 +17,13 @@ import { clientBox } from './node_labels.js';
 /** @typedef {Omit<import('../views/stage/layout.js').Layout, 'least'|'gap'|'lane'|'outlines'>} Stage */
 
 /** Maximum number of clients drawn. */
-const MOST = 4;
+const MAX_CLIENTS = 4;
 
 /** Maximum fraction of a node's label that a client's label may cover. The last line under a node is usually empty. */
-const MOST_HIDDEN = 0.4;
+const MAX_LABEL_OVERLAP = 0.4;
 
 /** Center-to-center distance between clients, px. */
-const APART = Object.freeze({ across: 132, least: 92, down: 78, up: 72 });
+const SPACING = Object.freeze({ across: 132, least: 92, down: 78, up: 72 });
 
 /**
  * @param {Box} box
@@ -44,19 +44,19 @@ function touchesNode({ x, y, width, height }, { ids, ring: { places }, radius, s
  * @param {Middle[]} corners The unobstructed corners.
  * @returns {Middle} The client's center: in a corner, in a column at the left edge, or in a row at the bottom.
  */
-function placeOf(index, count, { ring: { client, narrow, slim }, width, scale }, corners) {
+function clientPosition(index, count, { ring: { client, narrow, slim }, width, scale }, corners) {
   if (count <= corners.length) return corners[index];
   const middle = index - (count - 1) / 2;
   if (narrow) return { x: client.x + (middle * (width - 40)) / count, y: client.y };
-  if (!slim) return { x: client.x, y: client.y + middle * APART.down * scale };
+  if (!slim) return { x: client.x, y: client.y + middle * SPACING.down * scale };
   const right = client.x > width / 2;
   const room = count > 1 ? (width - 2 * (right ? width - client.x : client.x)) / (count - 1) : 0;
-  const apart = Math.min(APART.across * scale, Math.max(APART.least * scale, room));
-  return { x: client.x + (right ? -index : index) * apart, y: client.y };
+  const spacing = Math.min(SPACING.across * scale, Math.max(SPACING.least * scale, room));
+  return { x: client.x + (right ? -index : index) * spacing, y: client.y };
 }
 
 /** @param {ClientView} client @returns {number} Time of the client's last request or response, µs. */
-const lastHeard = ({ sent, done }) => Math.max(sent, done ?? 0);
+const lastActivity = ({ sent, done }) => Math.max(sent, done ?? 0);
 
 /**
  * @param {Record<string, ClientView>} clients
@@ -66,14 +66,14 @@ const lastHeard = ({ sent, done }) => Math.max(sent, done ?? 0);
  */
 export function placeClients(clients, stage) {
   const { ring, scale } = stage;
-  const silent = Object.values(clients).sort((a, b) => lastHeard(a) - lastHeard(b));
-  const shown = new Set(silent.slice(-MOST).map(({ id }) => id));
+  const byActivity = Object.values(clients).sort((a, b) => lastActivity(a) - lastActivity(b));
+  const shown = new Set(byActivity.slice(-MAX_CLIENTS).map(({ id }) => id));
   const corners = ring.corners.filter(
     (each) => !stage.labels.texts.some((label) => overlap(label, clientBox(each, scale))),
   );
   const placed = () => {
     const ids = shown.size > 0 ? Object.keys(clients).filter((id) => shown.has(id)) : ['client'];
-    return ids.map((id, i) => ({ id, client: clients[id] ?? null, ...placeOf(i, ids.length, stage, corners) }));
+    return ids.map((id, i) => ({ id, client: clients[id] ?? null, ...clientPosition(i, ids.length, stage, corners) }));
   };
   /** @param {PlacedClient[]} list @param {Box[]} labels */
   const isFree = (list, labels) =>
@@ -85,9 +85,9 @@ export function placeClients(clients, stage) {
   while (list.length > 1 && ring.slim && !isFree(list, [])) {
     // A wide, short stage has nodes beside the first client but free space above it.
     const { x, y } = ring.client;
-    const column = list.map((each, i) => ({ ...each, x, y: y - (list.length - 1 - i) * APART.up * scale }));
+    const column = list.map((each, i) => ({ ...each, x, y: y - (list.length - 1 - i) * SPACING.up * scale }));
     if (ring.corners.length === 0 && isFree(column, stage.labels.texts)) return column;
-    shown.delete(/** @type {ClientView} */ (silent.find(({ id }) => shown.has(id))).id);
+    shown.delete(/** @type {ClientView} */ (byActivity.find(({ id }) => shown.has(id))).id);
     list = placed();
   }
   return list;
@@ -101,7 +101,7 @@ export function placeClients(clients, stage) {
  * @param {Stage} stage
  * @returns {Box[]} Candidate boxes for the client's label: above, below, beside, then farther away.
  */
-function wordPlaces(item, width, height, row, stage) {
+function labelCandidates(item, width, height, row, stage) {
   const { scale } = stage;
   const own = clientBox(item, scale);
   const gap = (stage.ring.corners.length > 0 ? 3 : 8) * scale;
@@ -136,22 +136,25 @@ function wordPlaces(item, width, height, row, stage) {
  * @param {PlacedClient} item
  * @param {string[]} texts Candidate label texts, longest first.
  * @param {PlacedClient[]} clients All visible clients.
- * @param {Box[]} spoken The other clients' labels.
+ * @param {Box[]} otherLabels The other clients' labels.
  * @param {Stage} stage
  * @returns {{said: string, box: Box}|null} The longest text that leaves the nodes and their labels readable, and its
  *   box; null if none fits.
  */
-export function placeWord(item, texts, clients, spoken, stage) {
+export function placeClientLabel(item, texts, clients, otherLabels, stage) {
   const row = clients.length > 1 && (stage.ring.slim || stage.ring.narrow);
-  const taken = [...clients.filter((each) => each !== item).map((each) => clientBox(each, stage.scale)), ...spoken];
+  const taken = [
+    ...clients.filter((each) => each !== item).map((each) => clientBox(each, stage.scale)),
+    ...otherLabels,
+  ];
   const inside = (/** @type {Box} */ { x, y, width, height }) =>
     x >= 0 && y >= 0 && x + width <= stage.width && y + height <= stage.height;
   const covered = (/** @type {Box} */ box) => stage.obstacles.reduce((sum, each) => sum + sharedArea(each, box), 0);
   const hides = (/** @type {Box} */ box) =>
-    stage.labels.texts.some((label) => sharedArea(label, box) > MOST_HIDDEN * label.width * label.height);
+    stage.labels.texts.some((label) => sharedArea(label, box) > MAX_LABEL_OVERLAP * label.width * label.height);
   for (const said of texts.filter(Boolean)) {
     const width = textWidth(said, 12 * stage.scale, true) + 20 * stage.scale;
-    const open = wordPlaces(item, width, 24 * stage.scale, row, stage)
+    const open = labelCandidates(item, width, 24 * stage.scale, row, stage)
       .filter((box) => inside(box) && !touchesNode(box, stage) && !taken.some((each) => overlap(each, box)))
       .map((box) => ({ box, covered: covered(box) }));
     const { box } = open.reduce((best, each) => (each.covered < best.covered ? each : best), open[0]) ?? {};

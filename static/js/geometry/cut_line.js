@@ -36,7 +36,7 @@ export function crossedLinks(from, to, ids, places) {
  * @returns {Plan}
  */
 export function planCut(pairs, links) {
-  const whole = pairs.filter(([a, b]) => !links[`${a}>${b}`]?.cut || !links[`${b}>${a}`]?.cut);
-  if (whole.length > 0) return { kind: 'cut', pairs: whole, commands: whole.map((pair) => ({ cut: pair })) };
+  const uncut = pairs.filter(([a, b]) => !links[`${a}>${b}`]?.cut || !links[`${b}>${a}`]?.cut);
+  if (uncut.length > 0) return { kind: 'cut', pairs: uncut, commands: uncut.map((pair) => ({ cut: pair })) };
   return { kind: pairs.length > 0 ? 'mend' : 'none', pairs, commands: pairs.map((pair) => ({ heal: pair })) };
 }

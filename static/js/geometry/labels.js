@@ -12,7 +12,7 @@
  * @property {string|number} id
  * @property {number} weight Priority. Higher weights are placed first, and list order breaks ties.
  * @property {Box[]} places Candidate positions, best first.
- * @property {number} [held] Index of the position used in the previous frame. It is reused if still free, to avoid
+ * @property {number} [previous] Index of the position used in the previous frame. It is reused if still free, to avoid
  *   flicker.
  */
 
@@ -39,21 +39,22 @@ export function sharedArea(a, b) {
 /**
  * @param {Label[]} labels
  * @param {Box[]} taken The areas that no label may cover.
- * @param {Box} [within] The area that all labels must stay within.
+ * @param {Box} [bounds] The area that all labels must stay within.
  * @returns {Map<string|number, number>} The index of the chosen position, by label id. Hidden labels are omitted.
  */
-export function placeLabels(labels, taken, within) {
+export function placeLabels(labels, taken, bounds) {
   const covered = [...taken];
   /** @type {Map<string|number, number>} */
   const shown = new Map();
   const order = labels.map((label, i) => ({ label, i }));
   order.sort((a, b) => b.label.weight - a.label.weight || a.i - b.i);
   for (const { label } of order) {
-    const held = label.held ?? -1;
-    const tries = held >= 0 && held < label.places.length ? [held, ...label.places.keys()] : label.places.keys();
+    const previous = label.previous ?? -1;
+    const tries =
+      previous >= 0 && previous < label.places.length ? [previous, ...label.places.keys()] : label.places.keys();
     for (const index of tries) {
       const box = label.places[index];
-      if (within && !inside(box, within)) continue;
+      if (bounds && !isInside(box, bounds)) continue;
       if (covered.some((each) => overlap(box, each))) continue;
       covered.push(box);
       shown.set(label.id, index);
@@ -65,19 +66,19 @@ export function placeLabels(labels, taken, within) {
 
 /**
  * @param {Box} box
- * @param {Box} within
+ * @param {Box} bounds
  */
-function inside(box, within) {
+function isInside(box, bounds) {
   return (
-    box.x >= within.x &&
-    box.y >= within.y &&
-    box.x + box.width <= within.x + within.width &&
-    box.y + box.height <= within.y + within.height
+    box.x >= bounds.x &&
+    box.y >= bounds.y &&
+    box.x + box.width <= bounds.x + bounds.width &&
+    box.y + box.height <= bounds.y + bounds.height
   );
 }
 
 /** Full-width characters: Chinese, Japanese and Korean scripts and their punctuation. */
-const SQUARE = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]/g;
+const FULL_WIDTH = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]/g;
 
 /**
  * @param {string} text
@@ -86,6 +87,6 @@ const SQUARE = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe
  * @returns {number} The estimated text width, px; accurate enough for collision checks.
  */
 export function textWidth(text, size, mono = false) {
-  const square = text.match(SQUARE)?.length ?? 0;
-  return (square + (text.length - square) * (mono ? 0.61 : 0.56)) * size;
+  const fullWidth = text.match(FULL_WIDTH)?.length ?? 0;
+  return (fullWidth + (text.length - fullWidth) * (mono ? 0.61 : 0.56)) * size;
 }

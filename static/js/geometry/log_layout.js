@@ -9,24 +9,24 @@
  * @param {number} width The visible width, px.
  * @param {number} cell The width of a column, px.
  * @param {number} count The number of columns.
- * @param {number} [spare] Number of extra columns to render on each side.
+ * @param {number} [overscan] Number of extra columns to render on each side.
  * @returns {{first: number, last: number}} The visible columns as 1-based indices; last < first if there are none.
  */
-export function visibleColumns(scroll, width, cell, count, spare = 2) {
-  const first = Math.max(1, Math.floor(scroll / cell) + 1 - spare);
-  const last = Math.min(count, Math.ceil((scroll + width) / cell) + spare);
+export function visibleColumns(scroll, width, cell, count, overscan = 2) {
+  const first = Math.max(1, Math.floor(scroll / cell) + 1 - overscan);
+  const last = Math.min(count, Math.ceil((scroll + width) / cell) + overscan);
   return { first, last };
 }
 
 /**
  * @param {number[]} lengths The lengths of all logs.
  * @param {number[]} next The nextIndex of each follower, if there is a leader.
- * @param {number} least Minimum number of columns.
- * @param {number} [most] Maximum log length.
+ * @param {number} min Minimum number of columns.
+ * @param {number} [max] Maximum log length.
  * @returns {number} The number of columns in the log panel.
  */
-export function columnCount(lengths, next, least, most = Infinity) {
-  return Math.min(most, Math.max(least, 1, ...lengths.map((each) => each + 1), ...next));
+export function columnCount(lengths, next, min, max = Infinity) {
+  return Math.min(max, Math.max(min, 1, ...lengths.map((each) => each + 1), ...next));
 }
 
 /**
@@ -46,20 +46,21 @@ export function scrollToTail({ scroll, width, before, after }) {
  * If they do not all fit, reveals as many as possible. Keeps the current position if no other shows more.
  * @param {number} scroll The scroll position, px.
  * @param {number} size The visible width or height, px.
- * @param {Array<[from: number, to: number]>} spots The ranges to reveal, px. A duplicate counts twice.
+ * @param {Array<[from: number, to: number]>} ranges The ranges to reveal, px. A duplicate counts twice.
  * @returns {number} The new scroll position.
  */
-export function scrollToShow(scroll, size, spots) {
-  const seen = (/** @type {number} */ at) => spots.filter(([from, to]) => from >= at && to <= at + size).length;
-  const least = Math.min(...spots.map(([from]) => from));
-  const most = Math.max(...spots.map(([, to]) => to));
-  if (spots.length === 0 || (least >= scroll && most <= scroll + size)) return scroll;
-  if (most - least <= size) return least < scroll ? least : most - size;
+export function scrollToShow(scroll, size, ranges) {
+  const countVisible = (/** @type {number} */ at) =>
+    ranges.filter(([from, to]) => from >= at && to <= at + size).length;
+  const start = Math.min(...ranges.map(([from]) => from));
+  const end = Math.max(...ranges.map(([, to]) => to));
+  if (ranges.length === 0 || (start >= scroll && end <= scroll + size)) return scroll;
+  if (end - start <= size) return start < scroll ? start : end - size;
   let best = scroll;
-  let count = seen(scroll);
-  for (const [, to] of spots) {
+  let count = countVisible(scroll);
+  for (const [, to] of ranges) {
     const at = Math.max(0, to - size);
-    const there = seen(at);
+    const there = countVisible(at);
     if (there > count || (there === count && best !== scroll && at > best)) [best, count] = [at, there];
   }
   return best;
@@ -74,13 +75,13 @@ const SPACING = Object.freeze([
 ]);
 
 /** The limits of a row's height, px at the normal font size. */
-const ROW = Object.freeze({ least: 15, most: 56 });
+const ROW_HEIGHT = Object.freeze({ least: 15, most: 56 });
 
 /**
  * Extra height of the leader's row for the replica indicators: a fraction of the row height, and a minimum in px at
  * normal font size.
  */
-const COPIES = Object.freeze({ share: 0.3, least: 8 });
+const REPLICA_ROW = Object.freeze({ share: 0.3, least: 8 });
 
 /**
  * @typedef {{head: number, gap: number, row: number, counted: number}} Rows Heights, px; `counted` is the height of the
@@ -99,16 +100,16 @@ export function rowHeights(count, height, scale) {
   const all = Math.max(1, count);
   const fitted = SPACING.map(({ head, gap }) => {
     const room = height - head * scale - (all - 1) * gap;
-    const row = Math.floor(Math.min(room / (all + COPIES.share), (room - COPIES.least * scale) / all));
+    const row = Math.floor(Math.min(room / (all + REPLICA_ROW.share), (room - REPLICA_ROW.least * scale) / all));
     return { head: head * scale, gap, row };
   });
-  const { head, gap, row } = fitted.find((each) => each.row >= ROW.least * scale) ?? fitted[1];
-  const within = Math.max(ROW.least * scale, Math.min(ROW.most * scale, row));
+  const { head, gap, row } = fitted.find((each) => each.row >= ROW_HEIGHT.least * scale) ?? fitted[1];
+  const clamped = Math.max(ROW_HEIGHT.least * scale, Math.min(ROW_HEIGHT.most * scale, row));
   return {
     head,
     gap,
-    row: within,
-    counted: within + Math.max(COPIES.least * scale, Math.round(within * COPIES.share)),
+    row: clamped,
+    counted: clamped + Math.max(REPLICA_ROW.least * scale, Math.round(clamped * REPLICA_ROW.share)),
   };
 }
 
@@ -116,15 +117,18 @@ export function rowHeights(count, height, scale) {
  * Entry font size: the default and maximum (px at normal font size), and its ratio to the height of short and tall
  * rows.
  */
-const TYPE = Object.freeze({ usual: 11, most: 17, low: 0.66, high: 0.36 });
+const FONT_SIZE = Object.freeze({ usual: 11, most: 17, low: 0.66, high: 0.36 });
 
 /**
  * @param {number} row The height of a row, px.
  * @param {number} scale The font scale factor.
  * @returns {number} The font size of the entries, px.
  */
-export function entryType(row, scale) {
-  return Math.max(Math.min(TYPE.usual * scale, row * TYPE.low), Math.min(TYPE.most * scale, row * TYPE.high));
+export function entryFontSize(row, scale) {
+  return Math.max(
+    Math.min(FONT_SIZE.usual * scale, row * FONT_SIZE.low),
+    Math.min(FONT_SIZE.most * scale, row * FONT_SIZE.high),
+  );
 }
 
 /**

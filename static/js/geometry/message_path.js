@@ -40,17 +40,17 @@ export function laneBetween(from, to, gap, offset) {
 }
 
 /**
- * @param {Lane} on
+ * @param {Lane} lane
  * @param {number} fraction 0 at the sender, 1 at the receiver; values outside are clamped.
  * @returns {Point}
  */
-export function pointOnLane(on, fraction) {
+export function pointOnLane(lane, fraction) {
   const at = Math.max(0, Math.min(1, fraction));
-  return { x: on.x1 + (on.x2 - on.x1) * at, y: on.y1 + (on.y2 - on.y1) * at };
+  return { x: lane.x1 + (lane.x2 - lane.x1) * at, y: lane.y1 + (lane.y2 - lane.y1) * at };
 }
 
 /** The space between two messages that pass each other, px. */
-const BETWEEN = 2;
+const MESSAGE_GAP = 2;
 
 /**
  * Computes sideways offsets so that messages in one lane do not overlap.
@@ -61,64 +61,64 @@ const BETWEEN = 2;
  *   The order must be the same in every frame.
  * @returns {number[]} Each message's offset from the lane's center line, px.
  */
-export function sidesteps(messages) {
+export function lateralOffsets(messages) {
   /** @type {number[]} */
-  const aside = [];
+  const offsets = [];
   messages.forEach((one, i) => {
     const needs = messages.slice(0, i).map((other) => {
-      const apart = (one.size + other.size) / 2 + BETWEEN;
-      return Math.sqrt(Math.max(0, apart ** 2 - (one.at - other.at) ** 2));
+      const minDistance = (one.size + other.size) / 2 + MESSAGE_GAP;
+      return Math.sqrt(Math.max(0, minDistance ** 2 - (one.at - other.at) ** 2));
     });
-    const free = (/** @type {number} */ y) => needs.every((need, j) => Math.abs(y - aside[j]) >= need - 1e-6);
-    const places = [0, ...needs.flatMap((need, j) => [aside[j] + need, aside[j] - need])];
-    aside.push(places.filter(free).reduce((best, y) => (Math.abs(y) < Math.abs(best) ? y : best), Infinity));
+    const free = (/** @type {number} */ y) => needs.every((need, j) => Math.abs(y - offsets[j]) >= need - 1e-6);
+    const places = [0, ...needs.flatMap((need, j) => [offsets[j] + need, offsets[j] - need])];
+    offsets.push(places.filter(free).reduce((best, y) => (Math.abs(y) < Math.abs(best) ? y : best), Infinity));
   });
-  return aside;
+  return offsets;
 }
 
 /** Minimum distance from a curve to the edge of the stage, px. */
-const EDGE = 6;
+const EDGE_MARGIN = 6;
 
 /** Cost of each px of missing clearance from a node, in px of curve length. */
-const DETOUR = 60;
+const CLEARANCE_PENALTY = 60;
 
 /** Grid of candidate control points. It extends beyond the stage. */
 const GRID = Object.freeze({ steps: 10, outside: 0.4 });
 
 /** Number of samples used to measure a curve. */
-const POINTS = 16;
+const SAMPLE_COUNT = 16;
 
 /**
  * Finds a curve between two points that avoids the other points.
  * @param {Point} from
  * @param {Point} to
  * @param {Point[]} others
- * @param {number} clear The clearance to keep from the other points, px.
+ * @param {number} clearance The clearance to keep from the other points, px.
  * @param {{width: number, height: number}} stage The area that the curve may not leave.
  * @returns {Point} The control point of the shortest such quadratic curve; the midpoint if the straight line is clear.
  */
-export function bendAround(from, to, others, clear, stage) {
+export function bendAround(from, to, others, clearance, stage) {
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
   let best = middle;
-  let least = Infinity;
+  let minCost = Infinity;
   const measure = (/** @type {Point} */ control) => {
     const half = { x: (middle.x + control.x) / 2, y: (middle.y + control.y) / 2 };
     const shortest = Math.hypot(half.x - from.x, half.y - from.y) + Math.hypot(half.x - to.x, half.y - to.y);
-    if (shortest >= least || !within(half, stage)) return;
+    if (shortest >= minCost || !isOnStage(half, stage)) return;
     let length = 0;
     let room = Infinity;
     let last = from;
-    for (const at of curvePoints(from, control, to, POINTS)) {
-      if (!within(at, stage)) return;
+    for (const at of curvePoints(from, control, to, SAMPLE_COUNT)) {
+      if (!isOnStage(at, stage)) return;
       for (const other of others) room = Math.min(room, Math.hypot(at.x - other.x, at.y - other.y));
       length += Math.hypot(at.x - last.x, at.y - last.y);
       last = at;
     }
-    const cost = length + Math.max(0, clear - room) * DETOUR;
-    if (cost < least) [best, least] = [control, cost];
+    const cost = length + Math.max(0, clearance - room) * CLEARANCE_PENALTY;
+    if (cost < minCost) [best, minCost] = [control, cost];
   };
   measure(middle);
-  if (least <= Math.hypot(to.x - from.x, to.y - from.y) + 0.01) return middle;
+  if (minCost <= Math.hypot(to.x - from.x, to.y - from.y) + 0.01) return middle;
   // Try curves through the gaps between the obstacles.
   const ends = [...others, to];
   ends.forEach((a, i) => {
@@ -133,7 +133,8 @@ export function bendAround(from, to, others, clear, stage) {
 }
 
 /** @param {Point} at @param {{width: number, height: number}} stage */
-const within = ({ x, y }, { width, height }) => x >= EDGE && y >= EDGE && x <= width - EDGE && y <= height - EDGE;
+const isOnStage = ({ x, y }, { width, height }) =>
+  x >= EDGE_MARGIN && y >= EDGE_MARGIN && x <= width - EDGE_MARGIN && y <= height - EDGE_MARGIN;
 
 /**
  * @param {Point} from
@@ -172,9 +173,9 @@ export function linesCross(a, b, c, d) {
  * @param {number} time The current time, µs.
  * @returns {number} 1 if the timer was just set (or waits for a command), 0 if it is due.
  */
-export function timerShareLeft(timer, time) {
+export function timerFractionLeft(timer, time) {
   if (timer.due === null) return 1;
-  const whole = timer.due - timer.set;
-  if (whole <= 0) return 0;
-  return Math.max(0, Math.min(1, (timer.due - time) / whole));
+  const duration = timer.due - timer.set;
+  if (duration <= 0) return 0;
+  return Math.max(0, Math.min(1, (timer.due - time) / duration));
 }

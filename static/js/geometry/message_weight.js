@@ -18,7 +18,7 @@ export function isQuiet(message) {
 }
 
 /** Density of quiet arrows, per px of diagram width, above which they start to fade. */
-const SPARSE = 0.04;
+const SPARSE_DENSITY = 0.04;
 
 /** Maximum and minimum opacity of quiet arrows. */
 const OPACITY = Object.freeze({ most: 0.62, least: 0.05 });
@@ -29,12 +29,12 @@ const OPACITY = Object.freeze({ most: 0.62, least: 0.05 });
  * @returns {number} The opacity of quiet arrows, which decreases with their density.
  */
 export function quietOpacity(count, width) {
-  const dense = count / Math.max(1, width);
-  return Math.max(OPACITY.least, OPACITY.most * Math.min(1, (SPARSE / dense) ** 0.75));
+  const density = count / Math.max(1, width);
+  return Math.max(OPACITY.least, OPACITY.most * Math.min(1, (SPARSE_DENSITY / density) ** 0.75));
 }
 
 /** Density of crosses, per px, above which they start to shrink. */
-const FEW_CROSSES = 0.03;
+const SPARSE_CROSS_DENSITY = 0.03;
 
 /**
  * @param {number} count The number of lost messages.
@@ -42,11 +42,11 @@ const FEW_CROSSES = 0.03;
  * @returns {number} The scale of the crosses that mark lost messages, from 0.4 to 1. It decreases with their density.
  */
 export function crossSize(count, width) {
-  return Math.max(0.4, Math.min(1, (FEW_CROSSES / (count / Math.max(1, width))) ** 0.5));
+  return Math.max(0.4, Math.min(1, (SPARSE_CROSS_DENSITY / (count / Math.max(1, width))) ** 0.5));
 }
 
 /**
  * @param {number} opacity The opacity of quiet arrows.
  * @returns {number} The scale of the dots at the ends of quiet arrows, from 0 to 1. Faint arrows have no dots.
  */
-export const quietDots = (opacity) => Math.max(0, Math.min(1, (opacity - 0.2) / 0.2));
+export const quietDotSize = (opacity) => Math.max(0, Math.min(1, (opacity - 0.2) / 0.2));

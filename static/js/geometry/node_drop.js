@@ -4,7 +4,7 @@
  * @module geometry/node_drop
  */
 
-import { convexHull, distanceFrom, distanceOutside } from './sides.js';
+import { convexHull, distanceToSegment, distanceOutside } from './sides.js';
 
 /** @typedef {import('./message_path.js').Point} Point */
 /** @typedef {Record<string, {cut: boolean}>} Links The links by "from>to". */
@@ -15,7 +15,7 @@ import { convexHull, distanceFrom, distanceOutside } from './sides.js';
  */
 
 /**
- * @typedef {object} Ground The stage geometry needed to resolve a drop.
+ * @typedef {object} DropContext The stage geometry needed to resolve a drop.
  * @property {Record<string, Point>} places
  * @property {Point} center
  * @property {number} radius The radius of a node, px.
@@ -26,18 +26,18 @@ import { convexHull, distanceFrom, distanceOutside } from './sides.js';
  * @param {Point} at Where the node was dropped.
  * @param {string} id
  * @param {string[][]} groups The current sides; one group if there is no partition.
- * @param {Ground} ground
+ * @param {DropContext} ground
  * @returns {Target}
  */
 export function dropTarget(at, id, groups, { places, center, radius, margin }) {
-  const away = (/** @type {Point} */ point) => Math.hypot(point.x - at.x, point.y - at.y);
-  if (away(places[id]) < radius * 1.25) return { kind: 'stay' };
-  if (groups.length > 1 && away(center) < radius) return { kind: 'all' };
+  const distanceTo = (/** @type {Point} */ point) => Math.hypot(point.x - at.x, point.y - at.y);
+  if (distanceTo(places[id]) < radius * 1.25) return { kind: 'stay' };
+  if (groups.length > 1 && distanceTo(center) < radius) return { kind: 'all' };
   const near = groupsWithout(id, groups)
     .map((ids) => ({
       ids,
       far: distanceOutside(convexHull(ids.map((each) => places[each])), at),
-      nearest: Math.min(...ids.map((each) => away(places[each]))),
+      nearest: Math.min(...ids.map((each) => distanceTo(places[each]))),
     }))
     .filter(({ far }) => far <= margin)
     .sort((a, b) => a.far - b.far || a.nearest - b.nearest);
@@ -78,10 +78,10 @@ export function regroup(id, groups, target) {
  * @returns {{moved: string[], side: string[]}} The nodes that change sides, and the nodes of the side that they join.
  */
 export function sweptNodes(from, to, between, places, radius) {
-  const away = (/** @type {string} */ id) => Math.hypot(places[id].x - from.x, places[id].y - from.y);
-  const touched = between.flat().filter((id) => distanceFrom(places[id], from, to) < radius);
+  const distanceTo = (/** @type {string} */ id) => Math.hypot(places[id].x - from.x, places[id].y - from.y);
+  const touched = between.flat().filter((id) => distanceToSegment(places[id], from, to) < radius);
   if (touched.length === 0) return { moved: [], side: [] };
-  const first = touched.reduce((best, each) => (away(each) < away(best) ? each : best));
+  const first = touched.reduce((best, each) => (distanceTo(each) < distanceTo(best) ? each : best));
   const [home, side] = between[0].includes(first) ? between : [between[1], between[0]];
   return { moved: touched.filter((id) => home.includes(id)), side };
 }

@@ -10,7 +10,7 @@ import { placeLabels, textWidth } from './labels.js';
 
 /** @typedef {import('./labels.js').Box} Box */
 /** @typedef {import('./ring.js').Ring} Ring */
-/** @typedef {import('./ring.js').Place} Place */
+/** @typedef {import('./ring.js').NodePosition} NodePosition */
 
 /**
  * @typedef {object} NodeLabels
@@ -22,7 +22,7 @@ import { placeLabels, textWidth } from './labels.js';
  */
 
 /**
- * @typedef {object} LabelPlaces
+ * @typedef {object} LabelLayout
  * @property {Record<string, NodeLabels>} of
  * @property {boolean} short Whether terms are written as "T1" instead of "term 1".
  * @property {Box[]} boxes The areas that the nodes and labels cover.
@@ -33,7 +33,7 @@ import { placeLabels, textWidth } from './labels.js';
 const RIM = 9;
 
 /** Space below a node for the disk icon, px. */
-const SIGN = 8;
+const DISK_ICON_SPACE = 8;
 
 /** Number of text lines next to a node: its vote, its commit index, and a status note. */
 const ROWS = 3;
@@ -53,30 +53,30 @@ export function clientBox({ x, y, width: own }, scale) {
 }
 
 /** Space reserved next to a client for its response label, px. */
-const ANSWER = 32;
+const RESPONSE_SPACE = 32;
 
 /** The height of a line, px. */
-const LINE = 17;
+const LINE_HEIGHT = 17;
 
 /**
- * @param {Pick<Place, 'x'|'side'>} place
+ * @param {Pick<NodePosition, 'x'|'side'>} place
  * @param {number} center The x coordinate of the ring's center.
  * @returns {1|-1}
  */
-function outward({ x, side }, center) {
+function outwardDirection({ x, side }, center) {
   return side === 'left' || (side === 'below' && x < center - 1) ? -1 : 1;
 }
 
 /**
- * @param {Place} place
+ * @param {NodePosition} place
  * @param {number} edge Distance from the node's center to the outside of its rings, px.
  * @param {number} width
  * @param {number} height
  * @param {number} center The x coordinate of the ring's center.
  * @returns {Box[]} Candidate boxes for the term label, best first.
  */
-function pillPlaces({ x, y, side }, edge, width, height, center) {
-  const out = outward({ x, side }, center);
+function pillCandidates({ x, y, side }, edge, width, height, center) {
+  const out = outwardDirection({ x, side }, center);
   const box = (/** @type {number} */ dx, /** @type {number} */ dy) => ({
     x: x + dx - width / 2,
     y: y + dy - height / 2,
@@ -105,7 +105,7 @@ function pillPlaces({ x, y, side }, edge, width, height, center) {
 }
 
 /**
- * @param {Place} place
+ * @param {NodePosition} place
  * @param {number} edge
  * @param {number} width
  * @param {number} line The height of a line.
@@ -113,13 +113,13 @@ function pillPlaces({ x, y, side }, edge, width, height, center) {
  * @returns {Array<Box & {anchor: 'start'|'middle'|'end'}>} Candidate boxes for the first text line; further lines go
  *   below it.
  */
-function linePlaces({ x, y, side }, edge, width, line, center) {
+function lineCandidates({ x, y, side }, edge, width, line, center) {
   const height = line;
   const left = { x: x - edge - width - 7, y: y - line, width, height, anchor: /** @type {const} */ ('end') };
   const right = { x: x + edge + 7, y: y - line, width, height, anchor: /** @type {const} */ ('start') };
   const below = {
     x: x - width / 2,
-    y: y + edge + (SIGN * line) / LINE,
+    y: y + edge + (DISK_ICON_SPACE * line) / LINE_HEIGHT,
     width,
     height,
     anchor: /** @type {const} */ ('middle'),
@@ -136,50 +136,50 @@ function linePlaces({ x, y, side }, edge, width, line, center) {
  * @param {number} width The width of the stage, px.
  * @param {number} height
  * @param {number} [scale] The label scale factor.
- * @returns {LabelPlaces}
+ * @returns {LabelLayout}
  */
-export function labelPlaces(ring, width, height, scale = 1) {
+export function layoutNodeLabels(ring, width, height, scale = 1) {
   const places = Object.values(ring.places);
   const edge = ring.radius + RIM * scale;
   const discs = places.map(({ x, y }) => ({ x: x - edge, y: y - edge, width: edge * 2, height: edge * 2 }));
-  const within = { x: 2, y: 2, width: width - 4, height: height - 4 };
-  const high = 24 * scale;
+  const bounds = { x: 2, y: 2, width: width - 4, height: height - 4 };
+  const pillHeight = 24 * scale;
 
   // On a small stage, clients in the top corners show responses below them. Term labels avoid that space if possible.
-  const answers = ring.corners
+  const responseBoxes = ring.corners
     .filter(({ y, width: slender }) => y < ring.center.y && !slender)
     .map((each) => clientBox(each, scale))
-    .map((box) => ({ ...box, height: box.height + ANSWER * scale }));
+    .map((box) => ({ ...box, height: box.height + RESPONSE_SPACE * scale }));
 
   /**
    * @param {boolean} short
-   * @param {number} [answer] Space to reserve above the client.
+   * @param {number} [responseSpace] Space to reserve above the client.
    * @param {boolean} [lastFirst] Whether to place the labels in reverse order.
    */
-  const pills = (short, answer = 0, lastFirst = false) => {
-    const wide =
+  const pills = (short, responseSpace = 0, lastFirst = false) => {
+    const pillWidth =
       textWidth(short ? t('fact.term.short', { term: 88 }) : t('fact.term', { term: 8 }), 12.5 * scale, true) +
       18 * scale;
     const labels = places.map((place, i) => ({
       id: place.id,
       weight: -i,
-      places: pillPlaces(place, edge, wide, high, ring.center.x),
+      places: pillCandidates(place, edge, pillWidth, pillHeight, ring.center.x),
     }));
     // The term may overlap its own node, but never another one.
     const shown = new Map();
     /** @type {Box[]} */
     const taken = [];
     const client = clientBox(ring.client, scale);
-    const above = answer * scale;
-    const standing =
+    const above = responseSpace * scale;
+    const clientBoxes =
       ring.slim && !ring.narrow ? [{ ...client, y: client.y - above, height: client.height + above }] : [];
     const order = [...labels.entries()];
     for (const [i, label] of lastFirst ? order.reverse() : order) {
-      const firm = [...standing, ...discs.filter((_, at) => at !== i), ...taken];
+      const obstacles = [...clientBoxes, ...discs.filter((_, at) => at !== i), ...taken];
       const outward = { ...label, places: label.places.slice(0, 2) };
       const at =
-        placeLabels([outward], [...firm, ...answers], within).get(label.id) ??
-        placeLabels([label], firm, within).get(label.id);
+        placeLabels([outward], [...obstacles, ...responseBoxes], bounds).get(label.id) ??
+        placeLabels([label], obstacles, bounds).get(label.id);
       if (at === undefined) continue;
       shown.set(label.id, at);
       taken.push(label.places[at]);
@@ -188,26 +188,26 @@ export function labelPlaces(ring, width, height, scale = 1) {
   };
 
   let short = ring.bare;
-  let found = pills(short, ANSWER);
+  let found = pills(short, RESPONSE_SPACE);
   if (found.shown.size < places.length) found = pills(short);
   if (found.shown.size < places.length) {
     short = true;
     found = pills(short);
   }
   if (found.shown.size < places.length) {
-    const turned = pills(short, 0, true);
-    if (turned.shown.size > found.shown.size) found = turned;
+    const reversed = pills(short, 0, true);
+    if (reversed.shown.size > found.shown.size) found = reversed;
   }
   const lineWidth = textWidth('votedFor 8', 12 * scale, true);
   // Three lines next to each node; two if there is no space for three.
   const wanted = (ring.bare ? [] : places).map((place) => ({
     id: place.id,
     weight: 0,
-    places: linePlaces(place, edge, lineWidth, LINE * scale, ring.center.x).flatMap((box) =>
-      [ROWS, ROWS - 1].map((rows) => ({ ...box, height: rows * LINE * scale, rows })),
+    places: lineCandidates(place, edge, lineWidth, LINE_HEIGHT * scale, ring.center.x).flatMap((box) =>
+      [ROWS, ROWS - 1].map((rows) => ({ ...box, height: rows * LINE_HEIGHT * scale, rows })),
     ),
   }));
-  const shown = placeLabels(wanted, [...discs, ...found.taken], within);
+  const shown = placeLabels(wanted, [...discs, ...found.taken], bounds);
   const boxes = [...discs, ...found.taken];
   /** @type {Record<string, NodeLabels>} */
   const of = {};
@@ -230,7 +230,7 @@ export function labelPlaces(ring, width, height, scale = 1) {
         line && x !== null
           ? { x: x - place.x, y: line.y - place.y + 13 * scale, anchor: line.anchor, rows: line.rows }
           : null,
-      out: outward(place, ring.center.x),
+      out: outwardDirection(place, ring.center.x),
     };
   });
   return { of, short, boxes, texts: boxes.slice(places.length) };

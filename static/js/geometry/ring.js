@@ -7,7 +7,7 @@
 import { linesCross } from './message_path.js';
 
 /**
- * @typedef {object} Place
+ * @typedef {object} NodePosition
  * @property {string} id
  * @property {number} x
  * @property {number} y
@@ -22,7 +22,7 @@ import { linesCross } from './message_path.js';
 
 /**
  * @typedef {object} Ring
- * @property {Record<string, Place>} places
+ * @property {Record<string, NodePosition>} places
  * @property {number} radius The radius of a node, px.
  * @property {{x: number, y: number}} center
  * @property {{x: number, y: number}} client The position of the first client.
@@ -37,7 +37,7 @@ import { linesCross } from './message_path.js';
 const NARROW = 520;
 
 /** Stage width below which labels do not fit under the nodes either, px. */
-const SLENDER_STAGE = 250;
+const TINY_STAGE_WIDTH = 250;
 
 /** Stage width below which clients move from beside the ring to the bottom left corner, px. */
 const SLIM = 700;
@@ -55,31 +55,31 @@ const TERM = Object.freeze({ width: 46, covers: 0.28 });
 const CLIENT_BOX = Object.freeze({ width: 88, height: 36, margin: 8 });
 
 /** Widths to try for additional clients on a small stage, px. */
-const SLENDER = Object.freeze([88, 72, 56]);
+const CLIENT_WIDTHS = Object.freeze([88, 72, 56]);
 
 /** The space for the lanes of a link, px. */
 const LANE = 10;
 
 /** Height of a client's response label, px. */
-const ANSWER = 30;
+const RESPONSE_HEIGHT = 30;
 
 /** In the compact layout, the maximum node radius is the stage's shorter side divided by this number. */
-const SHARE = 6.8;
+const RADIUS_DIVISOR = 6.8;
 
 /** Minimum gap between nodes on a small stage, with many nodes, and on the smallest stages, px. */
-const LINK = Object.freeze({ usual: 40, crowd: 26, tiny: 10 });
+const MIN_NODE_GAP = Object.freeze({ usual: 40, crowd: 26, tiny: 10 });
 
 /**
  * Crowding thresholds. With more than `nodes` nodes on a stage shorter than `height` px, only term labels are shown.
- * With more than `evenly` nodes, a wide stage may space them evenly.
+ * With more than `evenLayout` nodes, a wide stage may space them evenly.
  */
 const CROWD = Object.freeze({ nodes: 6, height: 400, evenly: 5 });
 
 /** Width-to-height ratio above which a crowded ring is spaced evenly. */
-const LYING = 1.8;
+const WIDE_ASPECT_RATIO = 1.8;
 
 /** Gap that two nodes need for their timer arcs, px. */
-const RIMS = 20;
+const TIMER_CLEARANCE = 20;
 
 /** Height below which a narrow or a wide stage has no space under its nodes, px. */
 const FLAT = Object.freeze({ narrow: 340, wide: 250 });
@@ -88,16 +88,16 @@ const FLAT = Object.freeze({ narrow: 340, wide: 250 });
 const LOW = 210;
 
 /** Minimum stage height for the compact layout, which puts clients in the corners, px. */
-const LEAST_COMPACT = 150;
+const MIN_COMPACT_HEIGHT = 150;
 
 /** Height-to-width ratio above which a small stage puts labels under the nodes. */
-const UPRIGHT = 0.95;
+const PORTRAIT_RATIO = 0.95;
 
 /** The space for the clients at the left edge, px. */
 const CLIENT = 96;
 
 /** The angle of the first node for each number of nodes, in degrees clockwise from the right. */
-const START = /** @type {Record<number, number>} */ ({ 1: 0, 2: 180, 4: -135, 6: -120, 8: -112.5 });
+const START_ANGLES = /** @type {Record<number, number>} */ ({ 1: 0, 2: 180, 4: -135, 6: -120, 8: -112.5 });
 
 /**
  * @param {number} count
@@ -108,7 +108,7 @@ export function ringAngles(count) {
   if (count === 3) {
     degrees.push(-120, 120, 0);
   } else {
-    for (let i = 0; i < count; i += 1) degrees.push((START[count] ?? -90) + (360 / count) * i);
+    for (let i = 0; i < count; i += 1) degrees.push((START_ANGLES[count] ?? -90) + (360 / count) * i);
   }
   return degrees.map((each) => (each * Math.PI) / 180);
 }
@@ -130,10 +130,10 @@ function nodeRadius(count, width, height, scale = 1) {
  * Returns the scale and offset that fit a unit ring into a box, with a limited aspect ratio.
  * @param {Array<{x: number, y: number}>} units
  * @param {{left: number, right: number, top: number, bottom: number}} box
- * @param {number} widest The largest allowed ratio of width to height.
+ * @param {number} maxAspectRatio The largest allowed ratio of width to height.
  * @returns {{scaleX: number, scaleY: number, x: number, y: number}}
  */
-function fit(units, box, widest) {
+function fit(units, box, maxAspectRatio) {
   const xs = units.map((each) => each.x);
   const ys = units.map((each) => each.y);
   const left = Math.min(...xs);
@@ -145,7 +145,7 @@ function fit(units, box, widest) {
   let scaleX = right > left ? wide / (right - left) : 0;
   let scaleY = bottom > top ? high / (bottom - top) : 0;
   if (scaleX && scaleY) {
-    scaleX = Math.min(scaleX, scaleY * widest);
+    scaleX = Math.min(scaleX, scaleY * maxAspectRatio);
     scaleY = Math.min(scaleY, scaleX * 1.35);
   }
   return {
@@ -164,33 +164,36 @@ function fit(units, box, widest) {
  * @returns {Ring}
  */
 export function ringLayout(ids, width, height, scale = 1) {
-  const usual = shrunk(nodeRadius(ids.length, width, height, scale), (radius) => {
-    const made = lay(ids, width, height, scale, radius);
-    return apart(made) >= 26 * scale ? made : null;
+  const standard = shrinkToFit(nodeRadius(ids.length, width, height, scale), (radius) => {
+    const ring = standardLayout(ids, width, height, scale, radius);
+    return minNodeGap(ring) >= 26 * scale ? ring : null;
   });
   const compact =
-    isSmall(width, height, scale) && height >= LEAST_COMPACT * scale
-      ? shrunk(Math.round(Math.min(height, width) / SHARE), (radius) => {
-          const made = layCompact(ids, width, height, scale, radius);
-          return apart(made) >= (ids.length > CROWD.nodes ? LINK.crowd : LINK.usual) * scale && made.corners.length > 0
-            ? made
+    isSmall(width, height, scale) && height >= MIN_COMPACT_HEIGHT * scale
+      ? shrinkToFit(Math.round(Math.min(height, width) / RADIUS_DIVISOR), (radius) => {
+          const ring = compactLayout(ids, width, height, scale, radius);
+          return minNodeGap(ring) >= (ids.length > CROWD.nodes ? MIN_NODE_GAP.crowd : MIN_NODE_GAP.usual) * scale &&
+            ring.corners.length > 0
+            ? ring
             : null;
         })
       : null;
-  if (compact && compact.radius >= (usual?.radius ?? LEAST)) return compact;
+  if (compact && compact.radius >= (standard?.radius ?? MIN_RADIUS)) return compact;
   const tiny = () =>
-    shrunk(
-      LEAST,
+    shrinkToFit(
+      MIN_RADIUS,
       (radius) => {
-        const made = layCompact(ids, width, height, scale, radius, 0);
-        return apart(made) >= LINK.tiny * scale ? made : null;
+        const ring = compactLayout(ids, width, height, scale, radius, 0);
+        return minNodeGap(ring) >= MIN_NODE_GAP.tiny * scale ? ring : null;
       },
-      TINY,
+      TINY_RADIUS,
     );
-  const low = isSmall(width, height, scale) && height < LEAST_COMPACT;
-  const found = usual ?? (low ? tiny() : null) ?? lay(ids, width, height, scale, LEAST);
-  const crowded = ids.length > CROWD.evenly && width > height * LYING && height < FLAT.wide;
-  return (crowded && apart(found) < RIMS * scale ? evenly(ids, width, height, scale) : null) ?? found;
+  const low = isSmall(width, height, scale) && height < MIN_COMPACT_HEIGHT;
+  const found = standard ?? (low ? tiny() : null) ?? standardLayout(ids, width, height, scale, MIN_RADIUS);
+  const crowded = ids.length > CROWD.evenly && width > height * WIDE_ASPECT_RATIO && height < FLAT.wide;
+  return (
+    (crowded && minNodeGap(found) < TIMER_CLEARANCE * scale ? evenLayout(ids, width, height, scale) : null) ?? found
+  );
 }
 
 /**
@@ -202,36 +205,36 @@ export function ringLayout(ids, width, height, scale = 1) {
  * @param {number} scale
  * @returns {Ring|null}
  */
-function evenly(ids, width, height, scale) {
+function evenLayout(ids, width, height, scale) {
   /** @param {number} spare Space above the ring for term labels. */
-  const made = (spare) =>
-    shrunk(
-      LEAST,
+  const build = (spare) =>
+    shrinkToFit(
+      MIN_RADIUS,
       (radius) => {
-        const ring = layCompact(ids, width, height, scale, radius, spare, true);
-        return apart(ring) >= RIMS * scale && ring.corners.length > 0 ? ring : null;
+        const ring = compactLayout(ids, width, height, scale, radius, spare, true);
+        return minNodeGap(ring) >= TIMER_CLEARANCE * scale && ring.corners.length > 0 ? ring : null;
       },
-      TINY,
+      TINY_RADIUS,
     );
-  return made(12) ?? made(0);
+  return build(12) ?? build(0);
 }
 
 /**
- * @param {number} most
+ * @param {number} maxRadius
  * @param {(radius: number) => Ring|null} make Builds a ring, or returns null if the radius is too large.
- * @param {number} [least]
+ * @param {number} [minRadius]
  * @returns {Ring|null} The ring with the largest node radius that fits, or null if none does.
  */
-function shrunk(most, make, least = LEAST) {
-  for (let radius = most; radius >= least; radius -= 1) {
-    const made = make(radius);
-    if (made) return made;
+function shrinkToFit(maxRadius, make, minRadius = MIN_RADIUS) {
+  for (let radius = maxRadius; radius >= minRadius; radius -= 1) {
+    const ring = make(radius);
+    if (ring) return ring;
   }
   return null;
 }
 
 /** @param {Ring} ring @returns {number} The smallest distance between the edges of two nodes. */
-const apart = ({ places, radius }) => nearest(Object.values(places)) - radius * 2;
+const minNodeGap = ({ places, radius }) => minCenterDistance(Object.values(places)) - radius * 2;
 
 /**
  * @param {number} width
@@ -240,27 +243,28 @@ const apart = ({ places, radius }) => nearest(Object.values(places)) - radius * 
  * @returns {boolean} Whether the stage is so small that only short term labels fit.
  */
 const isSmall = (width, height, scale) =>
-  width < SLENDER_STAGE * scale || (width < NARROW * scale && height < Math.max(FLAT.narrow * scale, width * UPRIGHT));
+  width < TINY_STAGE_WIDTH * scale ||
+  (width < NARROW * scale && height < Math.max(FLAT.narrow * scale, width * PORTRAIT_RATIO));
 
 /** Number of segments used to measure the ellipse. A multiple of 4 keeps the result symmetric. */
 const STEPS = 720;
 
 /** Minimum node radius, px. Nodes may overlap instead of shrinking further. */
-const LEAST = 18;
+const MIN_RADIUS = 18;
 
 /** Minimum node radius when two stages share a phone screen, px. */
-const TINY = 14;
+const TINY_RADIUS = 14;
 
 /**
- * @param {Place[]} places
+ * @param {NodePosition[]} places
  * @returns {number} The smallest center-to-center distance between two nodes.
  */
-function nearest(places) {
-  let least = Infinity;
+function minCenterDistance(places) {
+  let min = Infinity;
   places.forEach((a, i) => {
-    for (const b of places.slice(i + 1)) least = Math.min(least, Math.hypot(a.x - b.x, a.y - b.y));
+    for (const b of places.slice(i + 1)) min = Math.min(min, Math.hypot(a.x - b.x, a.y - b.y));
   });
-  return least;
+  return min;
 }
 
 /**
@@ -271,7 +275,7 @@ function nearest(places) {
  * @param {number} radius
  * @returns {Ring}
  */
-function lay(ids, width, height, scale, radius) {
+function standardLayout(ids, width, height, scale, radius) {
   const small = width < NARROW * scale;
   const flat = small ? isSmall(width, height, scale) : height < FLAT.wide * scale;
   const narrow = small && !flat;
@@ -288,7 +292,7 @@ function lay(ids, width, height, scale, radius) {
         top: reach + (low ? 14 : 30) * scale,
         bottom: height - reach - (low ? 14 * scale : flat ? 52 * scale : bare ? 28 * scale : slim ? 88 * scale : 48),
       };
-  const { places, center } = stand(ids, box, low ? 3 : bare ? 2.2 : 1.7, narrow);
+  const { places, center } = placeOnRing(ids, box, low ? 3 : bare ? 2.2 : 1.7, narrow);
   const middle = round((box.top + Math.max(box.top, box.bottom)) / 2);
   const corner = { x: (slim ? 58 : 64) * scale, y: slim ? height - 26 * scale : middle };
   const client = narrow ? { x: round(width / 2), y: height - 30 * scale } : corner;
@@ -299,15 +303,15 @@ function lay(ids, width, height, scale, radius) {
  * Places the nodes on a ring that fits in a box.
  * @param {string[]} ids
  * @param {{left: number, right: number, top: number, bottom: number}} box
- * @param {number} widest The largest allowed ratio of width to height.
+ * @param {number} maxAspectRatio The largest allowed ratio of width to height.
  * @param {boolean} narrow
  * @returns {Pick<Ring, 'places'|'center'>}
  */
-function stand(ids, { left, right, top, bottom }, widest, narrow) {
+function placeOnRing(ids, { left, right, top, bottom }, maxAspectRatio, narrow) {
   const units = ringAngles(ids.length).map((angle) => ({ x: Math.cos(angle), y: Math.sin(angle) }));
   // Keep the box's size nonnegative, even on a tiny stage.
-  const place = fit(units, { left, top, right: Math.max(left, right), bottom: Math.max(top, bottom) }, widest);
-  /** @type {Record<string, Place>} */
+  const place = fit(units, { left, top, right: Math.max(left, right), bottom: Math.max(top, bottom) }, maxAspectRatio);
+  /** @type {Record<string, NodePosition>} */
   const places = {};
   ids.forEach((id, i) => {
     const unit = units[i];
@@ -323,23 +327,23 @@ function stand(ids, { left, right, top, bottom }, widest, narrow) {
  * @param {{left: number, right: number, top: number, bottom: number}} box
  * @returns {Pick<Ring, 'places'|'center'>}
  */
-function standEvenly(ids, { left, right, top, bottom }) {
+function placeOnEllipse(ids, { left, right, top, bottom }) {
   const center = { x: round((left + right) / 2), y: round((top + bottom) / 2) };
   const [wide, high] = [Math.max(0, right - left) / 2, Math.max(0, bottom - top) / 2];
   const at = (/** @type {number} */ turn) => ({
     x: center.x + Math.sin(turn * 2 * Math.PI) * wide,
     y: center.y - Math.cos(turn * 2 * Math.PI) * high,
   });
-  const walked = [0];
+  const arcLengths = [0];
   for (let i = 1; i <= STEPS; i += 1) {
     const [a, b] = [at((i - 1) / STEPS), at(i / STEPS)];
-    walked.push(walked[i - 1] + Math.hypot(b.x - a.x, b.y - a.y));
+    arcLengths.push(arcLengths[i - 1] + Math.hypot(b.x - a.x, b.y - a.y));
   }
-  /** @type {Record<string, Place>} */
+  /** @type {Record<string, NodePosition>} */
   const places = {};
   ringAngles(ids.length).forEach((angle, i) => {
-    const share = (angle / (2 * Math.PI) + 1.25) % 1; // From the top.
-    const { x, y } = at(walked.findIndex((far) => far >= share * walked[STEPS]) / STEPS);
+    const fraction = (angle / (2 * Math.PI) + 1.25) % 1; // From the top.
+    const { x, y } = at(arcLengths.findIndex((far) => far >= fraction * arcLengths[STEPS]) / STEPS);
     places[ids[i]] = { id: ids[i], x: round(x), y: round(y), side: x < center.x - 1 ? 'left' : 'right' };
   });
   return { places, center };
@@ -356,7 +360,7 @@ function standEvenly(ids, { left, right, top, bottom }) {
  * @param {boolean} [even] Whether to space the nodes evenly, regardless of the stage's width.
  * @returns {Ring} On the smallest stages, `corners` is empty because no client fits.
  */
-function layCompact(ids, width, height, scale, radius, spare = 12, even = false) {
+function compactLayout(ids, width, height, scale, radius, spare = 12, even = false) {
   const reach = radius + 10 * scale;
   const beside = reach + Math.max(8, TERM.width * scale - TERM.covers * reach);
   const box = {
@@ -365,7 +369,7 @@ function layCompact(ids, width, height, scale, radius, spare = 12, even = false)
     top: reach + spare * scale,
     bottom: height - reach - spare * scale,
   };
-  const { places, center } = even ? standEvenly(ids, box) : stand(ids, box, 2.6, false);
+  const { places, center } = even ? placeOnEllipse(ids, box) : placeOnRing(ids, box, 2.6, false);
   const [high, margin] = [(CLIENT_BOX.height / 2) * scale, CLIENT_BOX.margin * scale];
   const ends = Object.values(places);
   /** @param {Corner} at @param {number} wide Half the width. @param {number} more The space above or below it. */
@@ -401,12 +405,12 @@ function layCompact(ids, width, height, scale, radius, spare = 12, even = false)
   };
   const all = spots(CLIENT_BOX.width, 0);
   // Prefer corners with space for a response label.
-  const answered = all.filter((each) => free(each, (CLIENT_BOX.width / 2) * scale, ANSWER * scale));
+  const roomy = all.filter((each) => free(each, (CLIENT_BOX.width / 2) * scale, RESPONSE_HEIGHT * scale));
   /** @type {Corner[]} */
-  const corners = [...answered, ...(even ? [] : all.filter((each) => !answered.includes(each)))];
+  const corners = [...roomy, ...(even ? [] : all.filter((each) => !roomy.includes(each)))];
   // Additional clients get narrower boxes or sit beside the others. In the even layout, term labels need the space, so
   // this also applies to the first client.
-  for (const client of even ? SLENDER.slice(1) : corners.length > 0 ? SLENDER : []) {
+  for (const client of even ? CLIENT_WIDTHS.slice(1) : corners.length > 0 ? CLIENT_WIDTHS : []) {
     for (const inward of [0, (CLIENT_BOX.width + CLIENT_BOX.margin) * scale]) {
       for (const { x, y } of spots(client, inward)) {
         const apart = ((CLIENT_BOX.width + client) / 2 + CLIENT_BOX.margin / 2) * scale;
@@ -425,24 +429,24 @@ function layCompact(ids, width, height, scale, radius, spare = 12, even = false)
  * Interpolates between two ring layouts, for example while the nodes make room for a new one.
  * @param {Ring} from
  * @param {Ring} to Must contain every node of `from`.
- * @param {number} share 0 gives `from`, 1 gives `to`.
+ * @param {number} fraction 0 gives `from`, 1 gives `to`.
  * @returns {Ring} A layout of the nodes in `from`.
  */
-export function ringBetween(from, to, share) {
-  const mix = (/** @type {number} */ a, /** @type {number} */ b) => round(a + (b - a) * share);
+export function interpolateRing(from, to, fraction) {
+  const lerp = (/** @type {number} */ a, /** @type {number} */ b) => round(a + (b - a) * fraction);
   const point = (/** @type {{x: number, y: number}} */ a, /** @type {{x: number, y: number}} */ b) => ({
-    x: mix(a.x, b.x),
-    y: mix(a.y, b.y),
+    x: lerp(a.x, b.x),
+    y: lerp(a.y, b.y),
   });
-  const later = share < 0.5 ? from : to;
-  /** @type {Record<string, Place>} */
+  const nearer = fraction < 0.5 ? from : to;
+  /** @type {Record<string, NodePosition>} */
   const places = {};
   for (const [id, place] of Object.entries(from.places)) {
-    places[id] = { id, side: later.places[id].side, ...point(place, to.places[id]) };
+    places[id] = { id, side: nearer.places[id].side, ...point(place, to.places[id]) };
   }
   return {
     places,
-    radius: mix(from.radius, to.radius),
+    radius: lerp(from.radius, to.radius),
     center: point(from.center, to.center),
     client: point(from.client, to.client),
     corners: to.corners,

@@ -45,16 +45,19 @@ export function partitionSides(ids, links, voting = null) {
     else groups.push([i]);
   });
   if (groups.length < 2) return [];
-  const halves = [voting?.members.length ? voting.members : ids, ...(voting?.old.length ? [voting.old] : [])];
-  const count = (/** @type {number[]} */ group, /** @type {string[]} */ half) =>
-    group.filter((i) => half.includes(ids[i])).length;
-  const wins = (/** @type {number[]} */ group) => halves.every((half) => count(group, half) * 2 > half.length);
-  const decided = groups.some(wins);
+  const configurations = [voting?.members.length ? voting.members : ids, ...(voting?.old.length ? [voting.old] : [])];
+  const count = (/** @type {number[]} */ group, /** @type {string[]} */ configuration) =>
+    group.filter((i) => configuration.includes(ids[i])).length;
+  const hasMajority = (/** @type {number[]} */ group) =>
+    configurations.every((configuration) => count(group, configuration) * 2 > configuration.length);
+  const anyMajority = groups.some(hasMajority);
   return groups.map((group) => {
-    const kind = wins(group) ? 'majority' : decided ? 'minority' : 'none';
+    const kind = hasMajority(group) ? 'majority' : anyMajority ? 'minority' : 'none';
     const members = group.map((i) => ids[i]);
     const title = t(`side.${kind}`);
-    const counts = [...halves].reverse().map((half) => t('side.count', { here: count(group, half), of: half.length }));
+    const counts = [...configurations]
+      .reverse()
+      .map((configuration) => t('side.count', { here: count(group, configuration), of: configuration.length }));
     const brief = counts.join(t('comma.clause'));
     return { key: members.join(' '), ids: members, kind, name: `${title} · ${brief}`, brief };
   });
@@ -72,7 +75,7 @@ export function convexHull(points) {
     /** @type {Point[]} */
     const out = [];
     for (const point of row) {
-      while (out.length > 1 && turn(out[out.length - 2], out[out.length - 1], point) <= 0) out.pop();
+      while (out.length > 1 && crossProduct(out[out.length - 2], out[out.length - 1], point) <= 0) out.pop();
       out.push(point);
     }
     out.pop();
@@ -87,7 +90,7 @@ export function convexHull(points) {
  * @param {Point} b
  * @param {Point} c
  */
-function turn(a, b, c) {
+function crossProduct(a, b, c) {
   return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
 }
 
@@ -97,7 +100,7 @@ function turn(a, b, c) {
  * @param {Point} b
  * @returns {number} The distance from the point to the segment a–b.
  */
-export function distanceFrom(point, a, b) {
+export function distanceToSegment(point, a, b) {
   const dx = b.x - a.x;
   const dy = b.y - a.y;
   const along = ((point.x - a.x) * dx + (point.y - a.y) * dy) / (dx * dx + dy * dy || 1);
@@ -111,8 +114,9 @@ export function distanceFrom(point, a, b) {
  * @returns {number} The distance of the point from the shape; 0 if it is inside.
  */
 export function distanceOutside(shape, point) {
-  if (shape.length > 2 && shape.every((each, i) => turn(each, shape[(i + 1) % shape.length], point) >= 0)) return 0;
-  return Math.min(...shape.map((each, i) => distanceFrom(point, each, shape[(i + 1) % shape.length])));
+  if (shape.length > 2 && shape.every((each, i) => crossProduct(each, shape[(i + 1) % shape.length], point) >= 0))
+    return 0;
+  return Math.min(...shape.map((each, i) => distanceToSegment(point, each, shape[(i + 1) % shape.length])));
 }
 
 /**

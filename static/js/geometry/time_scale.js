@@ -31,34 +31,34 @@ export function toP(window, x, width) {
  * @template Item
  * @param {Item[]} items
  * @param {number} value
- * @param {(item: Item) => number} of
+ * @param {(item: Item) => number} keyOf
  * @returns {number} items.length if there is none.
  */
-export function firstAtLeast(items, value, of) {
+export function firstAtLeast(items, value, keyOf) {
   let low = 0;
   let high = items.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (of(items[middle]) < value) low = middle + 1;
+    if (keyOf(items[middle]) < value) low = middle + 1;
     else high = middle;
   }
   return low;
 }
 
 /**
- * @param {number} held How long a drag has been at an end of the scrub bar, ms.
+ * @param {number} heldMs How long a drag has been at an end of the scrub bar, ms.
  * @returns {number} The auto-scroll speed, in visible ranges per second. It increases the longer the drag is held.
  */
-export const paceBeyond = (held) => Math.min(12, 0.3 + (held / 1000) * 1.5);
+export const autoScrollSpeed = (heldMs) => Math.min(12, 0.3 + (heldMs / 1000) * 1.5);
 
 /**
  * Returns the sampling step for arrows that are too dense to distinguish.
  * @param {number} count The number of arrows in the window.
- * @param {number} most The maximum number of arrows to draw.
+ * @param {number} max The maximum number of arrows to draw.
  * @returns {number} The step n: only every nth low-priority arrow is drawn.
  */
-export function everyNth(count, most) {
-  return Math.max(1, Math.ceil(count / most));
+export function samplingStep(count, max) {
+  return Math.max(1, Math.ceil(count / max));
 }
 
 /**
@@ -70,7 +70,7 @@ export function everyNth(count, most) {
  * @param {(item: Item) => number} width The width of a mark's label, px.
  * @returns {Set<Item>} The marks to label.
  */
-export function marksToName(marks, x, weight, width) {
+export function marksToLabel(marks, x, weight, width) {
   /** @type {Array<[number, number]>} */
   const taken = [];
   /** @type {Set<Item>} */

@@ -11,10 +11,10 @@
 const DOT = Object.freeze({ most: 3.2, least: 1.6, apart: 10.5 });
 
 /** Spacing below which dots are hard to count at a glance, px at normal font size. */
-const DENSE = 8.5;
+const MIN_READABLE_SPACING = 8.5;
 
 /** The smallest space between two dots, including their borders, px at the normal font size. */
-const BETWEEN = 2.2;
+const MIN_GAP = 2.2;
 
 /** The smallest space between a dot and the edge of the node, px at the normal font size. */
 const RIM = 1;
@@ -22,7 +22,7 @@ const RIM = 1;
 /**
  * Half the length of the majority line, in dot radii, for one row and for two rows.
  */
-const LINE = Object.freeze({ alone: 2.2, between: 1.5 });
+const MAJORITY_LINE = Object.freeze({ alone: 2.2, between: 1.5 });
 
 /**
  * @typedef {object} Votes
@@ -40,17 +40,17 @@ const LINE = Object.freeze({ alone: 2.2, between: 1.5 });
  */
 export function voteDots(count, radius, top, scale) {
   const single = Math.min(DOT.apart * scale, (radius * 1.5) / count);
-  if (single >= DENSE * scale) {
-    return place([count], single, Math.min(DOT.most * scale, single * 0.36), radius * 0.66, 0);
+  if (single >= MIN_READABLE_SPACING * scale) {
+    return placeDots([count], single, Math.min(DOT.most * scale, single * 0.36), radius * 0.66, 0);
   }
   const rows = [majorityOf(count), count - majorityOf(count)];
   let r = DOT.most * scale;
   let fitted = fit(rows, r, radius, top, scale);
-  while (fitted.gap < 2 * r + BETWEEN * scale && r > DOT.least * scale) {
+  while (fitted.gap < 2 * r + MIN_GAP * scale && r > DOT.least * scale) {
     r -= 0.1 * scale;
     fitted = fit(rows, r, radius, top, scale);
   }
-  return place(rows, fitted.gap, r, fitted.y, fitted.down);
+  return placeDots(rows, fitted.gap, r, fitted.y, fitted.down);
 }
 
 /** @param {number} count @returns {number} */
@@ -67,12 +67,13 @@ const majorityOf = (count) => Math.floor(count / 2) + 1;
  */
 function fit(rows, r, radius, top, scale) {
   const y = top + r;
-  const down = 2 * r + BETWEEN * scale;
+  const down = 2 * r + MIN_GAP * scale;
   const reach = radius - r - RIM * scale;
   // The majority line sits half a gap after the last dot of the first row.
   const gaps = rows.map(
-    (many, row) =>
-      (2 * Math.sqrt(Math.max(0, reach ** 2 - (y + row * down) ** 2))) / Math.max(1, row === 0 ? many : many - 1),
+    (rowCount, row) =>
+      (2 * Math.sqrt(Math.max(0, reach ** 2 - (y + row * down) ** 2))) /
+      Math.max(1, row === 0 ? rowCount : rowCount - 1),
   );
   return { gap: Math.min(DOT.apart * scale, ...gaps), y, down };
 }
@@ -85,11 +86,11 @@ function fit(rows, r, radius, top, scale) {
  * @param {number} down The distance between rows.
  * @returns {Votes}
  */
-function place(rows, gap, r, y, down) {
+function placeDots(rows, gap, r, y, down) {
   const majority = majorityOf(rows.reduce((all, each) => all + each, 0));
-  const line = r * (rows.length > 1 ? LINE.between : LINE.alone);
-  const dots = rows.flatMap((many, row) =>
-    Array.from({ length: many }, (_, i) => ({ x: (i - (many - 1) / 2) * gap, y: y + row * down })),
+  const line = r * (rows.length > 1 ? MAJORITY_LINE.between : MAJORITY_LINE.alone);
+  const dots = rows.flatMap((rowCount, row) =>
+    Array.from({ length: rowCount }, (_, i) => ({ x: (i - (rowCount - 1) / 2) * gap, y: y + row * down })),
   );
   return { r, dots, majority: { x: (majority - rows[0] / 2) * gap, top: y - line, bottom: y + line } };
 }

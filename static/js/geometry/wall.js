@@ -23,13 +23,13 @@
 /**
  * @typedef {object} Wall
  * @property {Arm[]} arms
- * @property {boolean} whole Whether the wall separates the sides completely, as opposed to only marking the gaps.
+ * @property {boolean} isComplete Whether the wall separates the sides completely, as opposed to only marking the gaps.
  * @property {Map<string, number>} stops Where messages stop on each cut lane, by "from>to": 0 is the sender, 1 the
  *   receiver.
  */
 
 /**
- * @typedef {object} Ground The positions of the nodes and their labels.
+ * @typedef {object} StageGeometry The positions of the nodes and their labels.
  * @property {string[]} ids The nodes in ring order.
  * @property {Record<string, Point>} places
  * @property {Point} center
@@ -42,78 +42,78 @@
  */
 
 /** The distance between the wall and the edge of a node, px. */
-const CLEAR = 17;
+const NODE_CLEARANCE = 17;
 
 /** Clearance between the wall and a label, px. */
-const BESIDE = 7;
+const TEXT_CLEARANCE = 7;
 
 /** The distance between two points of the wall, px. */
 const STEP = 7;
 
 /** Candidate crossing points in a gap, best first; 0 and 1 are the two nodes. */
-const SHARES = [0.5, 0.45, 0.55, 0.4, 0.6];
+const GAP_FRACTIONS = [0.5, 0.45, 0.55, 0.4, 0.6];
 
 /** Minimum number of wall points outside the ring, so that the wall crosses the links in its gaps. */
-const LEAST = 2;
+const MIN_OUTER_POINTS = 2;
 
 /** Candidate curvatures for a wall between two gaps, as fractions of their distance. */
-const BOWS = [0.25, 0.4, 0.55, 0.1, 0.75, 1, 1.3];
+const CURVATURES = [0.25, 0.4, 0.55, 0.1, 0.75, 1, 1.3];
 
 /** Candidate angles at which the wall leaves the ring, in radians. */
-const TURNS = [0, 0.3, -0.3, 0.6, -0.6, 0.95, -0.95];
+const EXIT_ANGLES = [0, 0.3, -0.3, 0.6, -0.6, 0.95, -0.95];
 
 /**
  * @param {Point} a
  * @param {Point} b
- * @param {number} share
+ * @param {number} fraction
  * @returns {Point}
  */
-const mix = (a, b, share) => ({ x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share });
+const lerp = (a, b, fraction) => ({ x: a.x + (b.x - a.x) * fraction, y: a.y + (b.y - a.y) * fraction });
 
 /**
  * @param {Point} from
- * @param {Point} way
- * @param {number} far
+ * @param {Point} direction
+ * @param {number} length
  * @returns {Point}
  */
-const ahead = (from, way, far) => ({ x: from.x + way.x * far, y: from.y + way.y * far });
+const advance = (from, direction, length) => ({ x: from.x + direction.x * length, y: from.y + direction.y * length });
 
 /** @param {Point} a @param {Point} b */
-const far = (a, b) => Math.hypot(a.x - b.x, a.y - b.y);
+const distance = (a, b) => Math.hypot(a.x - b.x, a.y - b.y);
 
 /**
  * @param {Point[]} bends The four control points of a cubic Bézier curve.
  * @returns {Point[]} Points on the curve, without the first.
  */
 function curve([a, b, c, d]) {
-  const steps = Math.max(2, Math.ceil((far(a, b) + far(b, c) + far(c, d)) / STEP));
+  const steps = Math.max(2, Math.ceil((distance(a, b) + distance(b, c) + distance(c, d)) / STEP));
   return Array.from({ length: steps }, (_, i) => {
     const t = (i + 1) / steps;
-    const ab = mix(a, b, t);
-    const bc = mix(b, c, t);
-    const cd = mix(c, d, t);
-    return mix(mix(ab, bc, t), mix(bc, cd, t), t);
+    const ab = lerp(a, b, t);
+    const bc = lerp(b, c, t);
+    const cd = lerp(c, d, t);
+    return lerp(lerp(ab, bc, t), lerp(bc, cd, t), t);
   });
 }
 
 /**
  * @param {Point} at
- * @param {Ground} ground
+ * @param {StageGeometry} ground
  * @returns {number} How far the point intrudes into the clearance around a node, a label or the stage's edge, px.
  */
-function tightness(at, { ids, places, radius, scale, texts, width, height }) {
-  let most = Math.max(0, 5 - at.x, 5 - at.y, at.x + 5 - width, at.y + 5 - height);
-  const clear = radius + CLEAR * scale;
+function clearanceViolation(at, { ids, places, radius, scale, texts, width, height }) {
+  let worst = Math.max(0, 5 - at.x, 5 - at.y, at.x + 5 - width, at.y + 5 - height);
+  const clear = radius + NODE_CLEARANCE * scale;
   for (const id of ids) {
     const [dx, dy] = [places[id].x - at.x, places[id].y - at.y];
     const square = dx * dx + dy * dy;
-    if (square < clear * clear) most = Math.max(most, clear - Math.sqrt(square));
+    if (square < clear * clear) worst = Math.max(worst, clear - Math.sqrt(square));
   }
   for (const { x, y, width: wide, height: high } of texts) {
     const away = Math.max(x - at.x, at.x - x - wide, y - at.y, at.y - y - high);
-    if (BESIDE * scale - away > most) most = BESIDE * scale - away;
+    if (TEXT_CLEARANCE * scale - away > worst) worst = TEXT_CLEARANCE * scale - away;
   }
-  return most;
+  return worst;
 }
 
 /**
@@ -127,40 +127,47 @@ function tightness(at, { ids, places, radius, scale, texts, width, height }) {
 /**
  * @param {string} before
  * @param {string} after
- * @param {Ground} ground
+ * @param {StageGeometry} geometry
  * @returns {Gap}
  */
-function gapBetween(before, after, ground) {
-  const { places, center, scale } = ground;
+function gapBetween(before, after, geometry) {
+  const { places, center, scale } = geometry;
   const [a, b] = [places[before], places[after]];
-  const length = far(a, b) || 1;
+  const length = distance(a, b) || 1;
   const up = { x: (b.y - a.y) / length, y: (a.x - b.x) / length };
   const away = (a.x / 2 + b.x / 2 - center.x) * up.x + (a.y / 2 + b.y / 2 - center.y) * up.y;
   const out = away < -1 ? { x: -up.x, y: -up.y } : up;
   const tight = (/** @type {Point} */ at) =>
-    Math.max(...[-1, 0, 1, 2].map((steps) => tightness(ahead(at, out, steps * 12 * scale), ground)));
-  const at = SHARES.map((share) => mix(a, b, share)).reduce((best, each) => (tight(each) < tight(best) ? each : best));
+    Math.max(...[-1, 0, 1, 2].map((steps) => clearanceViolation(advance(at, out, steps * 12 * scale), geometry)));
+  const at = GAP_FRACTIONS.map((fraction) => lerp(a, b, fraction)).reduce((best, each) =>
+    tight(each) < tight(best) ? each : best,
+  );
   return { at, out, before, after };
 }
 
 /**
  * @param {Gap} gap
- * @param {Ground} ground
+ * @param {StageGeometry} geometry
  * @returns {Point[]} The part of the wall outside the ring, extending outward from the gap as far as space allows.
  */
-function endOf({ at, out }, ground) {
-  const reach = ground.radius * 1.3 + 34 * ground.scale;
+function outerEnd({ at, out }, geometry) {
+  const reach = geometry.radius * 1.3 + 34 * geometry.scale;
   /** @type {Point[]} */
   let best = [];
-  let most = -Infinity;
-  for (const turn of TURNS) {
+  let bestScore = -Infinity;
+  for (const turn of EXIT_ANGLES) {
     const [sin, cos] = [Math.sin(turn), Math.cos(turn)];
-    const way = { x: out.x * cos - out.y * sin, y: out.x * sin + out.y * cos };
-    const points = curve([at, ahead(at, out, reach * 0.4), ahead(at, out, reach * 0.4), ahead(at, way, reach)]);
-    const stop = points.findIndex((each) => tightness(each, ground) > 0);
-    const free = stop < 0 ? points : points.slice(0, Math.max(LEAST, stop));
-    const worth = free.length - Math.abs(turn) * 8;
-    if (worth > most) [best, most] = [free, worth];
+    const direction = { x: out.x * cos - out.y * sin, y: out.x * sin + out.y * cos };
+    const points = curve([
+      at,
+      advance(at, out, reach * 0.4),
+      advance(at, out, reach * 0.4),
+      advance(at, direction, reach),
+    ]);
+    const stop = points.findIndex((each) => clearanceViolation(each, geometry) > 0);
+    const free = stop < 0 ? points : points.slice(0, Math.max(MIN_OUTER_POINTS, stop));
+    const score = free.length - Math.abs(turn) * 8;
+    if (score > bestScore) [best, bestScore] = [free, score];
   }
   return best;
 }
@@ -171,7 +178,7 @@ function endOf({ at, out }, ground) {
  * @param {Point} b
  * @returns {number[]} Where the polyline crosses the segment a–b, as fractions: 0 is at a, 1 at b.
  */
-export function meetings(points, a, b) {
+export function intersections(points, a, b) {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const side = (/** @type {Point} */ { x, y }) => dx * (y - a.y) - dy * (x - a.x);
   /** @type {number[]} */
@@ -180,9 +187,9 @@ export function meetings(points, a, b) {
   for (let i = 1; i < points.length; i += 1) {
     const now = side(points[i]);
     if (last < 0 !== now < 0) {
-      const at = mix(points[i - 1], points[i], last / (last - now));
-      const share = ((at.x - a.x) * dx + (at.y - a.y) * dy) / (dx * dx + dy * dy);
-      if (share > 0 && share < 1) found.push(share);
+      const at = lerp(points[i - 1], points[i], last / (last - now));
+      const fraction = ((at.x - a.x) * dx + (at.y - a.y) * dy) / (dx * dx + dy * dy);
+      if (fraction > 0 && fraction < 1) found.push(fraction);
     }
     last = now;
   }
@@ -192,40 +199,47 @@ export function meetings(points, a, b) {
 /**
  * @param {Gap} from
  * @param {Gap} to
- * @param {Ground} ground
- * @param {Array<[Point, Point]>} whole The links that still work.
+ * @param {StageGeometry} geometry
+ * @param {Array<[Point, Point]>} workingLinks The links that still work.
  * @returns {Point[]} The wall's path inside the ring between two gaps, as straight as possible while avoiding nodes,
  *   labels and working links.
  */
-function inside(from, to, ground, whole) {
-  const apart = far(from.at, to.at);
+function innerCurve(from, to, geometry, workingLinks) {
+  const apart = distance(from.at, to.at);
   if (apart < 1) return [from.at];
   let best = [from.at];
-  let least = Infinity;
-  for (const bow of BOWS) {
-    const points = curve([from.at, ahead(from.at, from.out, -bow * apart), ahead(to.at, to.out, -bow * apart), to.at]);
+  let minCost = Infinity;
+  for (const curvature of CURVATURES) {
+    const points = curve([
+      from.at,
+      advance(from.at, from.out, -curvature * apart),
+      advance(to.at, to.out, -curvature * apart),
+      to.at,
+    ]);
     const some = points.filter((_, i) => i % 2 === 0);
-    const tight = some.reduce((sum, each) => sum + tightness(each, ground) ** 2, 0) / some.length;
-    if (tight >= least) continue;
+    const tight = some.reduce((sum, each) => sum + clearanceViolation(each, geometry) ** 2, 0) / some.length;
+    if (tight >= minCost) continue;
     const cost =
-      tight + whole.reduce((sum, link) => sum + meetings(points, ...link).length, 0) * 30 + Math.abs(bow - BOWS[0]) * 6;
-    if (cost < least) [best, least] = [[from.at, ...points], cost];
+      tight +
+      workingLinks.reduce((sum, link) => sum + intersections(points, ...link).length, 0) * 30 +
+      Math.abs(curvature - CURVATURES[0]) * 6;
+    if (cost < minCost) [best, minCost] = [[from.at, ...points], cost];
   }
   return best;
 }
 
 /** Number of smoothing passes over a wall's corners. */
-const ROUNDS = 6;
+const SMOOTHING_PASSES = 6;
 
 /**
  * @param {Point[]} points
  * @returns {Point[]} The polyline with its corners smoothed.
  */
-function rounded(points) {
+function smooth(points) {
   let line = points;
-  for (let i = 0; i < ROUNDS; i += 1) {
+  for (let i = 0; i < SMOOTHING_PASSES; i += 1) {
     const last = line;
-    line = last.map((at, n) => (n && n < last.length - 1 ? mix(at, mix(last[n - 1], last[n + 1], 0.5), 0.5) : at));
+    line = last.map((at, n) => (n && n < last.length - 1 ? lerp(at, lerp(last[n - 1], last[n + 1], 0.5), 0.5) : at));
   }
   return line;
 }
@@ -236,19 +250,19 @@ function rounded(points) {
  * @param {Links} links
  * @returns {boolean} Whether every link from the first side to the second is cut.
  */
-const closed = (from, to, links) => from.every((a) => to.every((b) => links[`${a}>${b}`]?.cut));
+const isBlocked = (from, to, links) => from.every((a) => to.every((b) => links[`${a}>${b}`]?.cut));
 
 /**
  * @param {string} lane "from>to".
  * @param {Arm[]} arms
- * @param {Ground} ground
+ * @param {StageGeometry} ground
  * @returns {number} Where a message on this lane stops at the wall: 0 at the sender, 1 at the receiver.
  */
-function stopOn(lane, arms, { places, gap }) {
+function stopFraction(lane, arms, { places, gap }) {
   const [a, b] = lane.split('>').map((id) => places[id]);
-  const found = arms.flatMap(({ points }) => meetings(points, a, b));
+  const found = arms.flatMap(({ points }) => intersections(points, a, b));
   if (found.length === 0) return 0.5;
-  const length = far(a, b);
+  const length = distance(a, b);
   const at = (Math.min(...found) * length - gap - STEP) / Math.max(1, length - 2 * gap);
   return Math.max(0.02, Math.min(0.98, at));
 }
@@ -256,13 +270,13 @@ function stopOn(lane, arms, { places, gap }) {
 /**
  * @param {string[][]} sides The nodes of each side, in ring order.
  * @param {Links} links
- * @param {Ground} ground
+ * @param {StageGeometry} geometry
  * @returns {Wall|null} The partition wall. Null if there is no partition, or if three or more sides include a one-way
  *   connection, which a wall cannot show.
  */
-export function wallBetween(sides, links, ground) {
+export function wallBetween(sides, links, geometry) {
   if (sides.length < 2) return null;
-  const { ids, places } = ground;
+  const { ids, places } = geometry;
   const home = new Map(sides.flatMap((side) => side.map((id) => /** @type {[string, string[]]} */ ([id, side]))));
   const sideOf = (/** @type {string} */ id) => /** @type {string[]} */ (home.get(id));
   /** @type {string[]} */
@@ -270,28 +284,28 @@ export function wallBetween(sides, links, ground) {
   for (const from of sides) {
     for (const to of sides) {
       if (from === to) continue;
-      if (closed(from, to, links)) lanes.push(...from.flatMap((a) => to.map((b) => `${a}>${b}`)));
+      if (isBlocked(from, to, links)) lanes.push(...from.flatMap((a) => to.map((b) => `${a}>${b}`)));
       else if (sides.length > 2) return null;
     }
   }
   const gaps = ids.flatMap((id, i) => {
     const next = ids[(i + 1) % ids.length];
-    return sideOf(id) === sideOf(next) ? [] : [gapBetween(id, next, ground)];
+    return sideOf(id) === sideOf(next) ? [] : [gapBetween(id, next, geometry)];
   });
-  const whole = gaps.length === sides.length;
+  const isComplete = gaps.length === sides.length;
   /** @param {Gap} gap @param {Point[]} points The points, starting outside the ring. @returns {Arm} */
   const arm = ({ before, after, at, out }, points) => {
     const [a, b] = [sideOf(before), sideOf(after)];
     const right = out.y * (places[before].x - at.x) - out.x * (places[before].y - at.y) > 0 ? 1 : -1;
-    const open = !closed(b, a, links) ? right : !closed(a, b, links) ? /** @type {1|-1} */ (-right) : 0;
+    const open = !isBlocked(b, a, links) ? right : !isBlocked(a, b, links) ? /** @type {1|-1} */ (-right) : 0;
     return { points, between: [a, b], open };
   };
-  const ends = gaps.map((gap) => endOf(gap, ground).reverse());
+  const ends = gaps.map((gap) => outerEnd(gap, geometry).reverse());
   /** @type {Arm[]} */
   let arms;
-  if (!whole) {
-    const half = 20 * ground.scale;
-    arms = gaps.map((gap) => arm(gap, [ahead(gap.at, gap.out, half), gap.at, ahead(gap.at, gap.out, -half)]));
+  if (!isComplete) {
+    const half = 20 * geometry.scale;
+    arms = gaps.map((gap) => arm(gap, [advance(gap.at, gap.out, half), gap.at, advance(gap.at, gap.out, -half)]));
   } else if (sides.length === 2) {
     const working = ids.flatMap((a, i) =>
       ids
@@ -299,20 +313,20 @@ export function wallBetween(sides, links, ground) {
         .flatMap((b) => (sideOf(a) === sideOf(b) ? [/** @type {[Point, Point]} */ ([places[a], places[b]])] : [])),
     );
     const [from, to] = gaps;
-    arms = [arm(from, rounded([...ends[0], ...inside(from, to, ground, working), ...ends[1].reverse()]))];
+    arms = [arm(from, smooth([...ends[0], ...innerCurve(from, to, geometry, working), ...ends[1].reverse()]))];
   } else {
-    const sum = gaps.reduce((all, { at }) => ahead(all, at, 1), { x: 0, y: 0 });
+    const sum = gaps.reduce((all, { at }) => advance(all, at, 1), { x: 0, y: 0 });
     const hub = { x: sum.x / gaps.length, y: sum.y / gaps.length };
     arms = gaps.map((gap, i) => {
-      const bend = ahead(gap.at, gap.out, -0.35 * far(gap.at, hub));
-      return arm(gap, [...ends[i], gap.at, ...curve([gap.at, bend, mix(bend, hub, 0.5), hub])]);
+      const bend = advance(gap.at, gap.out, -0.35 * distance(gap.at, hub));
+      return arm(gap, [...ends[i], gap.at, ...curve([gap.at, bend, lerp(bend, hub, 0.5), hub])]);
     });
   }
-  return { arms, whole, stops: new Map(lanes.map((lane) => [lane, stopOn(lane, arms, ground)])) };
+  return { arms, isComplete, stops: new Map(lanes.map((lane) => [lane, stopFraction(lane, arms, geometry)])) };
 }
 
 /** Number of wall segments per bounding box. */
-const TOGETHER = 3;
+const SEGMENTS_PER_BOX = 3;
 
 /**
  * @param {Arm[]} arms
@@ -322,8 +336,8 @@ const TOGETHER = 3;
 export function wallBoxes(arms, half) {
   return arms.flatMap(({ points }) =>
     points.flatMap((from, i) => {
-      if (i % TOGETHER !== 0 || i === points.length - 1) return [];
-      const to = points[Math.min(i + TOGETHER, points.length - 1)];
+      if (i % SEGMENTS_PER_BOX !== 0 || i === points.length - 1) return [];
+      const to = points[Math.min(i + SEGMENTS_PER_BOX, points.length - 1)];
       return {
         x: Math.min(from.x, to.x) - half,
         y: Math.min(from.y, to.y) - half,
@@ -335,7 +349,7 @@ export function wallBoxes(arms, half) {
 }
 
 /** Dash and gap lengths of a one-way wall, px. */
-const PIECE = Object.freeze({ solid: 26, gap: 20 });
+const DASH = Object.freeze({ solid: 26, gap: 20 });
 
 /**
  * @param {Arm} arm
@@ -346,27 +360,29 @@ const PIECE = Object.freeze({ solid: 26, gap: 20 });
 export function wallPath({ points, open }, scale) {
   const write = (/** @type {Point} */ { x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`;
   if (!open) return { path: `M${points.map(write).join('L')}`, arrows: [] };
-  const solid = PIECE.solid * scale;
-  const gap = PIECE.gap * scale;
-  const lengths = points.map((each, i) => (i ? far(points[i - 1], each) : 0));
-  const whole = lengths.reduce((sum, each) => sum + each, 0);
+  const solid = DASH.solid * scale;
+  const gap = DASH.gap * scale;
+  const lengths = points.map((each, i) => (i ? distance(points[i - 1], each) : 0));
+  const totalLength = lengths.reduce((sum, each) => sum + each, 0);
   const at = (/** @type {number} */ along) => {
     let left = along;
     for (let i = 1; i < points.length; i += 1) {
-      if (left <= lengths[i]) return mix(points[i - 1], points[i], lengths[i] ? left / lengths[i] : 0);
+      if (left <= lengths[i]) return lerp(points[i - 1], points[i], lengths[i] ? left / lengths[i] : 0);
       left -= lengths[i];
     }
     return points[points.length - 1];
   };
-  const count = Math.max(1, Math.round((whole - solid) / (solid + gap)));
-  const stride = (whole - solid) / count;
-  const parts = Array.from({ length: count + 1 }, (_, i) => [0, 0.5, 1].map((share) => at(i * stride + share * solid)));
+  const count = Math.max(1, Math.round((totalLength - solid) / (solid + gap)));
+  const stride = (totalLength - solid) / count;
+  const parts = Array.from({ length: count + 1 }, (_, i) =>
+    [0, 0.5, 1].map((fraction) => at(i * stride + fraction * solid)),
+  );
   return {
     path: parts.map((part) => `M${part.map(write).join('L')}`).join(''),
     arrows: Array.from({ length: count }, (_, i) => {
       const [from, to] = [solid, stride].map((each) => at(i * stride + each));
       const along = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
-      return { ...mix(from, to, 0.5), angle: along + 90 * open };
+      return { ...lerp(from, to, 0.5), angle: along + 90 * open };
     }),
   };
 }

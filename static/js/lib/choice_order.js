@@ -10,7 +10,7 @@
 const ORDERED = /^[\d.,]+( ?%| ms)?$/;
 
 /** @param {string} text @returns {number} A deterministic 32-bit hash of the text, based on FNV-1a. */
-function mixed(text) {
+function hashText(text) {
   let hash = 0x811c9dc5;
   for (const letter of text) hash = Math.imul(hash ^ /** @type {number} */ (letter.codePointAt(0)), 0x01000193);
   hash ^= hash >>> 15;
@@ -24,8 +24,8 @@ function mixed(text) {
  * @returns {number[]} The indexes of the choices in the lesson, in display order.
  */
 export function choiceOrder(choices, room, step) {
-  const places = choices.map((_, place) => place);
-  if (choices.every((each) => ORDERED.test(each))) return places;
-  const drawn = places.map((place) => mixed(`${room ?? ''}/${step}/${place}`));
-  return places.sort((a, b) => drawn[a] - drawn[b] || a - b);
+  const indexes = choices.map((_, index) => index);
+  if (choices.every((each) => ORDERED.test(each))) return indexes;
+  const sortKeys = indexes.map((index) => hashText(`${room ?? ''}/${step}/${index}`));
+  return indexes.sort((a, b) => sortKeys[a] - sortKeys[b] || a - b);
 }

@@ -4,7 +4,7 @@
  * @module lib/client_icons
  */
 
-export const CLIENT_SIGNS = Object.freeze({
+export const CLIENT_ICONS = Object.freeze({
   request: '●',
   retry: '◉',
   redirect: '↪',
@@ -14,4 +14,4 @@ export const CLIENT_SIGNS = Object.freeze({
   unknown: '?',
 });
 
-/** @typedef {keyof typeof CLIENT_SIGNS} ClientSign */
+/** @typedef {keyof typeof CLIENT_ICONS} ClientIcon */

@@ -24,17 +24,17 @@ const written = {
 const texts = new WeakMap();
 
 /**
- * @param {Written} memory
+ * @param {Written} cache
  * @param {Element} element
  * @param {string} name
  * @param {any} value
  * @returns {boolean} Whether the value differs from the cached one, which it replaces.
  */
-function differs(memory, element, name, value) {
-  let known = memory.get(element);
+function differs(cache, element, name, value) {
+  let known = cache.get(element);
   if (!known) {
     known = new Map();
-    memory.set(element, known);
+    cache.set(element, known);
   }
   if (known.get(name) === value && (value !== undefined || known.has(name))) return false;
   known.set(name, value);
@@ -159,36 +159,36 @@ export function html(tag, attributes = {}, children = []) {
  */
 export function keyed(parent, keyOf, create, update, { anew = false } = {}) {
   /** @type {Map<string|number, Child>} */
-  let held = new Map();
+  let children = new Map();
   return (items) => {
     const list = [...items];
     // Remove stale children first, so that the ones after them do not have to move.
-    const wanted = new Set(list.map(keyOf));
-    const before = held.size;
+    const keys = new Set(list.map(keyOf));
+    const before = children.size;
     /** @type {Child[]} */
-    const gone = [];
-    for (const [key, child] of held) {
-      if (wanted.has(key)) continue;
-      gone.push(child);
-      held.delete(key);
+    const removed = [];
+    for (const [key, child] of children) {
+      if (keys.has(key)) continue;
+      removed.push(child);
+      children.delete(key);
     }
-    const spare = anew && gone.length === before ? gone.splice(0, wanted.size).reverse() : [];
-    for (const child of gone) child.remove();
+    const spare = anew && removed.length === before ? removed.splice(0, keys.size).reverse() : [];
+    for (const child of removed) child.remove();
     /** @type {Map<string|number, Child>} */
     const next = new Map();
     let index = 0;
-    let place = parent.firstElementChild;
+    let cursor = parent.firstElementChild;
     for (const item of list) {
       const key = keyOf(item);
       if (next.has(key)) continue;
-      const child = held.get(key) ?? spare.pop() ?? create(item);
+      const child = children.get(key) ?? spare.pop() ?? create(item);
       next.set(key, child);
-      held.delete(key);
-      if (child === place) place = place.nextElementSibling;
-      else parent.insertBefore(child, place);
+      children.delete(key);
+      if (child === cursor) cursor = cursor.nextElementSibling;
+      else parent.insertBefore(child, cursor);
       update(child, item, index);
       index += 1;
     }
-    held = next;
+    children = next;
   };
 }

@@ -9,7 +9,7 @@ import { readStored, writeStored } from './storage.js';
 const KEY = 'raftviz:draft';
 
 /** The maximum size of a lesson that the server accepts, in bytes. */
-export const LONGEST_DRAFT = 60_000;
+export const MAX_DRAFT_BYTES = 60_000;
 
 /** @returns {string} The saved draft; empty if there is none. */
 export const readDraft = () => readStored(KEY) ?? '';

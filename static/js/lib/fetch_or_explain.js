@@ -8,12 +8,12 @@ import { fetchResource } from './fetching.js';
 import { t } from './i18n.js';
 
 /**
- * @param {string} address
+ * @param {string} url
  * @returns {Promise<Response>} The response. Rejects with a user-facing message if the server is unreachable.
  */
-export async function fetchOrExplain(address) {
+export async function fetchOrExplain(url) {
   try {
-    return await fetchResource(address);
+    return await fetchResource(url);
   } catch {
     throw new Error(t('error.unreached'));
   }

@@ -5,26 +5,26 @@
  */
 
 /**
- * @param {string} address
+ * @param {string} url
  * @returns {HTMLScriptElement|null} The element that embeds the resource for this URL; null if there is none.
  */
-function heldInPage(address) {
-  return globalThis.document?.querySelector(`script[data-baked="${CSS.escape(address)}"]`) ?? null;
+function findEmbedded(url) {
+  return globalThis.document?.querySelector(`script[data-baked="${CSS.escape(url)}"]`) ?? null;
 }
 
 /**
- * @param {string} address
+ * @param {string} url
  * @returns {boolean} Whether the resource is embedded in the page.
  */
-export function isHeldInPage(address) {
-  return heldInPage(address) !== null;
+export function isEmbedded(url) {
+  return findEmbedded(url) !== null;
 }
 
 /**
- * @param {string} address
+ * @param {string} url
  * @returns {Promise<Response>} The embedded resource if there is one, otherwise the server's response.
  */
-export async function fetchResource(address) {
-  const element = heldInPage(address);
-  return element ? new Response(element.textContent) : fetch(address);
+export async function fetchResource(url) {
+  const element = findEmbedded(url);
+  return element ? new Response(element.textContent) : fetch(url);
 }

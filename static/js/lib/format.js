@@ -11,14 +11,14 @@ import { t } from './i18n.js';
 /** @typedef {import('../types.js').Message} Message */
 
 /** A narrow no-break space. */
-const THIN = '\u202f';
+const THIN_SPACE = '\u202f';
 
 /**
  * @param {number} us Virtual time, µs.
  * @returns {string} The time in ms, for example "1 284 ms".
  */
 export function milliseconds(us) {
-  return `${withThousands(Math.floor(us / 1000))}${THIN}ms`;
+  return `${withThousands(Math.floor(us / 1000))}${THIN_SPACE}ms`;
 }
 
 /**
@@ -26,7 +26,7 @@ export function milliseconds(us) {
  * @returns {string} The number with a narrow space as the thousands separator.
  */
 export function withThousands(value) {
-  return String(value).replace(/\B(?=(\d{3})+$)/g, THIN);
+  return String(value).replace(/\B(?=(\d{3})+$)/g, THIN_SPACE);
 }
 
 /** The preset playback rates for the keyboard shortcuts, slowest first, in virtual seconds per real second. */
@@ -42,14 +42,14 @@ export function speedText(rate) {
 }
 
 /** The distance, on a log10 scale, within which a rate snaps to one of RATES. */
-const NEAR = 0.02;
+const SNAP_DISTANCE = 0.02;
 
 /**
  * @param {number} rate The rate selected on the slider.
  * @returns {number} The nearby preset rate if there is one, otherwise the rate clamped to the range of the presets.
  */
 export function snapRate(rate) {
-  const near = RATES.find((each) => Math.abs(Math.log10(each / rate)) < NEAR);
+  const near = RATES.find((each) => Math.abs(Math.log10(each / rate)) < SNAP_DISTANCE);
   return near ?? Math.min(RATES[RATES.length - 1], Math.max(RATES[0], rate));
 }
 
@@ -82,19 +82,19 @@ export function value(value) {
 }
 
 /**
- * @typedef {object} Cut How to abbreviate all the labels in a log.
- * @property {number} letters The number of characters to keep from each key.
- * @property {boolean} runs Whether consecutive members are written as "1–3" instead of "1,2,3".
+ * @typedef {object} Abbreviation How to abbreviate all the labels in a log.
+ * @property {number} keyLength The number of characters to keep from each key.
+ * @property {boolean} ranges Whether consecutive members are written as "1–3" instead of "1,2,3".
  */
 
-/** @type {Readonly<Cut>} */
-export const WHOLE = Object.freeze({ letters: Infinity, runs: false });
+/** @type {Readonly<Abbreviation>} */
+export const NO_ABBREVIATION = Object.freeze({ keyLength: Infinity, ranges: false });
 
-/** @type {Readonly<Cut>} */
-export const SHORTEST = Object.freeze({ letters: 1, runs: true });
+/** @type {Readonly<Abbreviation>} */
+export const MAX_ABBREVIATION = Object.freeze({ keyLength: 1, ranges: true });
 
 /** The minimum number of consecutive members written as a range. */
-const ROW = 3;
+const MIN_RANGE_LENGTH = 3;
 
 /**
  * @param {string[]} ids Node names.
@@ -112,25 +112,25 @@ function members(ids, runs) {
     if (row && each === row[row.length - 1] + 1) row.push(each);
     else rows.push([each]);
   }
-  return `[${rows.map((row) => (row.length < ROW ? row.join(',') : `${row[0]}–${row[row.length - 1]}`)).join(',')}]`;
+  return `[${rows.map((row) => (row.length < MIN_RANGE_LENGTH ? row.join(',') : `${row[0]}–${row[row.length - 1]}`)).join(',')}]`;
 }
 
 /**
  * @param {Entry} entry
- * @param {Cut} [cut]
+ * @param {Abbreviation} [cut]
  * @returns {string} A short label for the entry's command: "key=value", "k…=value", "del key", "cas key: 1→2",
  *   "[1,2,3]" for a configuration, "[1,2]→[1,3]" for a joint configuration, or "no-op".
  */
-export function entryLabel(entry, { letters, runs } = WHOLE) {
+export function entryLabel(entry, { keyLength: letters, ranges: runs } = NO_ABBREVIATION) {
   // Replacing a single character with an ellipsis would save no space.
-  const named = (/** @type {string} */ key) => (key.length > letters + 1 ? `${key.slice(0, letters)}…` : key);
+  const shortenKey = (/** @type {string} */ key) => (key.length > letters + 1 ? `${key.slice(0, letters)}…` : key);
   if (entry.set) {
     return Object.entries(entry.set)
-      .map(([key, each]) => `${named(key)}=${value(each)}`)
+      .map(([key, each]) => `${shortenKey(key)}=${value(each)}`)
       .join(' ');
   }
-  if (entry.delete !== undefined) return `del ${named(entry.delete)}`;
-  if (entry.cas) return `cas ${named(entry.cas.key)}: ${value(entry.cas.expected)}→${value(entry.cas.value)}`;
+  if (entry.delete !== undefined) return `del ${shortenKey(entry.delete)}`;
+  if (entry.cas) return `cas ${shortenKey(entry.cas.key)}: ${value(entry.cas.expected)}→${value(entry.cas.value)}`;
   if (entry.configuration) {
     const { members: now, old } = entry.configuration;
     return [old, now]
@@ -155,7 +155,7 @@ export function branchName(name) {
  * @param {Message} reply
  * @returns {boolean} Whether the reply's term is later than the request's, which makes it a rejection.
  */
-const outdated = (reply) => reply.term > (reply.requestTerm ?? reply.term);
+const isStaleReply = (reply) => reply.term > (reply.requestTerm ?? reply.term);
 
 /**
  * @param {Message} message
@@ -166,7 +166,8 @@ export function messageLabel(message) {
   if (message.type === 'RequestVote') return t(message.voteGranted ? 'message.vote.yes' : 'message.vote.no');
   if (message.type === 'PreVote') return t(message.voteGranted ? 'message.prevote.yes' : 'message.prevote.no');
   if (message.type === 'AppendEntries') return t(message.success ? 'message.reply.ok' : 'message.reply.no');
-  if (message.type === 'InstallSnapshot') return t(outdated(message) ? 'message.snapshot.no' : 'message.snapshot.ok');
+  if (message.type === 'InstallSnapshot')
+    return t(isStaleReply(message) ? 'message.snapshot.no' : 'message.snapshot.ok');
   if (message.type === 'Prepare') return t(message.promised ? 'message.promise' : 'message.refused');
   if (message.type === 'Accept') return t(message.accepted ? 'message.accepted' : 'message.refused');
   return t('message.reply', { type: message.type });
@@ -174,26 +175,26 @@ export function messageLabel(message) {
 
 /**
  * @param {Message} message
- * @param {boolean} [places] Whether to include the previous log index or the match index.
+ * @param {boolean} [withIndexes] Whether to include the previous log index or the match index.
  * @returns {string} A summary of the key fields, for example "term 2" or "+1 entry · prev 0/0".
  */
-export function messageDetail(message, places = true) {
+export function messageDetail(message, withIndexes = true) {
   const parts = [];
   if (message.type === 'AppendEntries' && !message.reply) {
     const entries = Array.isArray(message.entries) ? message.entries.length : 0;
     parts.push(entries ? t('message.entries', { count: entries }) : t('message.heartbeat'));
-    if (places) parts.push(`prev ${message.prevLogIndex}/${message.prevLogTerm}`);
-  } else if (places && message.type === 'AppendEntries' && message.success && message.matchIndex !== undefined) {
+    if (withIndexes) parts.push(`prev ${message.prevLogIndex}/${message.prevLogTerm}`);
+  } else if (withIndexes && message.type === 'AppendEntries' && message.success && message.matchIndex !== undefined) {
     parts.push(`match ${message.matchIndex}`);
   } else if (message.type === 'InstallSnapshot' && !message.reply) {
     parts.push(`1–${message.lastIncludedIndex} · ${t('fact.term', { term: message.lastIncludedTerm })}`);
-  } else if (places && message.type === 'InstallSnapshot' && !outdated(message)) {
+  } else if (withIndexes && message.type === 'InstallSnapshot' && !isStaleReply(message)) {
     parts.push(`match ${message.lastIncludedIndex}`);
   } else {
     parts.push(termText(protocolOfMessage(message.type), message.term));
     if (message.leadershipTransfer) parts.push(t('message.transfer'));
-    const brings = message.entries?.filter((/** @type {Entry} */ { gap }) => !gap).length;
-    if (brings) parts.push(t('message.entries', { count: brings }));
+    const entryCount = message.entries?.filter((/** @type {Entry} */ { gap }) => !gap).length;
+    if (entryCount) parts.push(t('message.entries', { count: entryCount }));
     else if (isHeartbeat(message)) parts.push(t('message.heartbeat'));
   }
   return parts.join(' · ');

@@ -8,17 +8,17 @@
 import { onceIdle } from './idle.js';
 
 /** The frame interval above which the browser counts as busy, ms. */
-const SLOW = 60;
+const SLOW_FRAME = 60;
 
 /** The maximum time that the loop yields to other work, ms. */
-const PATIENCE = 200;
+const MAX_YIELD = 200;
 
 /**
  * @typedef {object} FrameLoop
  * @property {() => void} request Schedules one frame.
  * @property {() => void} stop Cancels drawing until the next request.
- * @property {() => void} hold Suspends drawing while the page is in the background.
- * @property {() => void} goOn Resumes drawing, and schedules a frame if one was requested in the meantime.
+ * @property {() => void} suspend Suspends drawing while the page is in the background.
+ * @property {() => void} resume Resumes drawing, and schedules a frame if one was requested in the meantime.
  */
 
 /**
@@ -33,61 +33,61 @@ export function createFrameLoop(
   draw,
   schedule = (callback) => requestAnimationFrame(callback),
   cancel = (handle) => cancelAnimationFrame(handle),
-  idle = (callback) => onceIdle(callback, PATIENCE),
+  idle = (callback) => onceIdle(callback, MAX_YIELD),
 ) {
   /** @type {number|null} */
   let pending = null;
-  let held = false;
-  let asked = false;
+  let suspended = false;
+  let requested = false;
   /** The previous frame's timestamp while frames run back to back. @type {number|null} */
-  let before = null;
+  let previousTime = null;
   /** Whether the next frame is deferred until the browser is idle. */
-  let waits = false;
+  let yielding = false;
 
   /** @param {number} time */
   function frame(time) {
     pending = null;
-    const slow = before !== null && time - before > SLOW;
-    const goesOn = draw(time);
-    before = goesOn && !slow ? time : null;
-    if (goesOn && slow) giveWay();
-    else if (goesOn) request();
+    const slow = previousTime !== null && time - previousTime > SLOW_FRAME;
+    const needsFrame = draw(time);
+    previousTime = needsFrame && !slow ? time : null;
+    if (needsFrame && slow) yieldUntilIdle();
+    else if (needsFrame) request();
   }
 
   /**
    * Defers the next frame until idle. Browsers render before they deliver messages, so a slow page would fall behind.
    */
-  function giveWay() {
-    waits = true;
+  function yieldUntilIdle() {
+    yielding = true;
     idle(() => {
-      if (!waits) return;
-      waits = false;
+      if (!yielding) return;
+      yielding = false;
       request();
     });
   }
 
   function request() {
-    asked = held;
-    if (!held && !waits && pending === null) pending = schedule(frame);
+    requested = suspended;
+    if (!suspended && !yielding && pending === null) pending = schedule(frame);
   }
 
   function stop() {
     if (pending !== null) cancel(pending);
     pending = null;
-    before = null;
-    waits = false;
+    previousTime = null;
+    yielding = false;
   }
 
-  function hold() {
-    asked = pending !== null || waits;
+  function suspend() {
+    requested = pending !== null || yielding;
     stop();
-    held = true;
+    suspended = true;
   }
 
-  function goOn() {
-    held = false;
-    if (asked) request();
+  function resume() {
+    suspended = false;
+    if (requested) request();
   }
 
-  return { request, stop, hold, goOn };
+  return { request, stop, suspend, resume };
 }

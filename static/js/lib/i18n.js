@@ -7,7 +7,7 @@
 
 import { fetchResource } from './fetching.js';
 
-/** @typedef {keyof typeof import('../../words/en.json')} Word */
+/** @typedef {keyof typeof import('../../words/en.json')} TranslationKey */
 
 /**
  * A translation: a string, or one string per plural form.
@@ -15,24 +15,24 @@ import { fetchResource } from './fetching.js';
  */
 
 /** @type {Record<string, Text>} */
-let words = {};
-let spoken = 'en';
-let plurals = new Intl.PluralRules(spoken);
+let translations = {};
+let currentLanguage = 'en';
+let plurals = new Intl.PluralRules(currentLanguage);
 
 /**
  * Sets the page's language and catalog. Call it once, before anything is drawn.
  * @param {string} language For example "zh".
- * @param {Record<string, Text>} catalogue
+ * @param {Record<string, Text>} catalog
  */
-export function setLanguage(language, catalogue) {
-  words = catalogue;
-  spoken = language;
+export function setLanguage(language, catalog) {
+  translations = catalog;
+  currentLanguage = language;
   plurals = new Intl.PluralRules(language);
 }
 
 /** @returns {string} The page's language. */
 export function language() {
-  return spoken;
+  return currentLanguage;
 }
 
 /**
@@ -40,41 +40,41 @@ export function language() {
  * @param {Record<string, string|number>} params
  * @returns {string}
  */
-export function fillIn(template, params) {
+export function interpolate(template, params) {
   return template.replace(/\{(\w+)\}/g, (whole, name) => (Object.hasOwn(params, name) ? String(params[name]) : whole));
 }
 
 /**
  * Returns the translation for a key. Never call it at module load time, because the catalog is not loaded yet.
- * @param {Word} key
+ * @param {TranslationKey} key
  * @param {Record<string, string|number>} [params] The placeholder values; `count` also selects the plural form.
  * @returns {string} The translation, or the key itself if the catalog lacks it.
  */
 export function t(key, params) {
-  const text = words[key];
+  const text = translations[key];
   if (text === undefined) return key;
-  if (typeof text === 'string') return params ? fillIn(text, params) : text;
+  if (typeof text === 'string') return params ? interpolate(text, params) : text;
   const form = plurals.select(Number(params?.count));
-  return fillIn(text[form] ?? text.other ?? key, params ?? {});
+  return interpolate(text[form] ?? text.other ?? key, params ?? {});
 }
 
 /**
  * @param {string} key
- * @returns {key is Word} Whether the catalog has this key. Use it for keys built at run time.
+ * @returns {key is TranslationKey} Whether the catalog has this key. Use it for keys built at run time.
  */
-export function isWord(key) {
-  return Object.hasOwn(words, key);
+export function hasTranslation(key) {
+  return Object.hasOwn(translations, key);
 }
 
 /**
- * @param {string} address
+ * @param {string} url
  * @returns {Promise<Record<string, Text>>} The catalog; empty if it is unavailable, in which case the page shows the
  *   keys.
  */
-export async function fetchWords(address) {
+export async function fetchTranslations(url) {
   try {
-    const answer = await fetchResource(address);
-    return answer.ok ? await answer.json() : {};
+    const response = await fetchResource(url);
+    return response.ok ? await response.json() : {};
   } catch {
     return {};
   }

@@ -6,7 +6,7 @@
  */
 
 /** The maximum wait for idle time, ms. A page that is playing may never be idle. */
-const PATIENCE = 4000;
+const IDLE_TIMEOUT = 4000;
 
 /** @type {Promise<void>} */
 let drawn = Promise.resolve();
@@ -15,27 +15,27 @@ let drawn = Promise.resolve();
  * Defers idle callbacks until the page's first draw.
  * @returns {() => void} The function to call once the page is drawn. The wait times out if it is not called.
  */
-export function untilDrawn() {
+export function deferIdleUntilDrawn() {
   let done = () => {};
   drawn = new Promise((resolve) => {
     done = resolve;
-    setTimeout(resolve, PATIENCE);
+    setTimeout(resolve, IDLE_TIMEOUT);
   });
   return done;
 }
 
 /**
- * @param {() => void} call Called when the browser is idle.
- * @param {number} longest The maximum wait, ms.
+ * @param {() => void} callback Called when the browser is idle.
+ * @param {number} timeout The maximum wait, ms.
  */
-export function onceIdle(call, longest) {
-  if (typeof requestIdleCallback === 'function') requestIdleCallback(() => call(), { timeout: longest });
-  else setTimeout(call, longest / 10);
+export function onceIdle(callback, timeout) {
+  if (typeof requestIdleCallback === 'function') requestIdleCallback(() => callback(), { timeout });
+  else setTimeout(callback, timeout / 10);
 }
 
-/** Runs a callback when the browser is idle, after the page has loaded and been drawn. @param {() => void} call */
-export function whenIdle(call) {
-  const soon = () => onceIdle(call, PATIENCE);
+/** Runs a callback when the browser is idle, after the page has loaded and been drawn. @param {() => void} callback */
+export function whenIdle(callback) {
+  const soon = () => onceIdle(callback, IDLE_TIMEOUT);
   if (document.readyState === 'complete') void drawn.then(soon);
   else addEventListener('load', () => void drawn.then(soon), { once: true });
 }
@@ -43,19 +43,19 @@ export function whenIdle(call) {
 /**
  * @template Loaded
  * @param {() => Promise<Loaded>} load For example `() => import('./dialog.js')`.
- * @param {(call: () => void) => void} [idle]
+ * @param {(callback: () => void) => void} [idle]
  * @returns {() => Promise<Loaded>} A function that returns the loaded value, and starts loading it immediately if
  *   necessary. After a failure, the next call retries.
  */
 export function fetchWhenIdle(load, idle = whenIdle) {
   /** @type {Promise<Loaded>|null} */
-  let coming = null;
+  let pending = null;
   function get() {
-    coming ??= load().catch((error) => {
-      coming = null;
+    pending ??= load().catch((error) => {
+      pending = null;
       throw error;
     });
-    return coming;
+    return pending;
   }
   // Ignore a failed prefetch. The next call retries and reports its own failure.
   idle(() => void get().catch(() => {}));
@@ -66,7 +66,7 @@ export function fetchWhenIdle(load, idle = whenIdle) {
  * @template {unknown[]} Shown
  * @param {() => Promise<{update: (...shown: Shown) => void}>} create
  * @param {(...shown: Shown) => boolean} needed Returns whether the view has anything to show.
- * @param {(call: () => void) => void} [idle]
+ * @param {(callback: () => void) => void} [idle]
  * @returns {{update: (...shown: Shown) => void}} A view that is created when the browser is idle, or as soon as it has
  *   something to show.
  */

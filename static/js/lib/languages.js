@@ -18,15 +18,15 @@ export function languageLinks(name = '') {
   return html(
     'span',
     { class: `languages ${name}`, role: 'group', 'aria-label': t('header.language') },
-    others.map(([code, called]) => {
-      const link = html('a', { class: 'button quiet', href: '', hreflang: code, lang: code, text: String(called) });
-      const aim = () => {
-        const there = new URL(location.href);
-        there.searchParams.set('lang', code);
-        link.setAttribute('href', `${there.pathname}${there.search}${there.hash}`);
+    others.map(([code, label]) => {
+      const link = html('a', { class: 'button quiet', href: '', hreflang: code, lang: code, text: String(label) });
+      const updateHref = () => {
+        const url = new URL(location.href);
+        url.searchParams.set('lang', code);
+        link.setAttribute('href', `${url.pathname}${url.search}${url.hash}`);
       };
-      aim();
-      for (const event of ['pointerdown', 'focus', 'click']) link.addEventListener(event, aim);
+      updateHref();
+      for (const event of ['pointerdown', 'focus', 'click']) link.addEventListener(event, updateHref);
       link.addEventListener('click', (event) => {
         if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
         event.preventDefault();

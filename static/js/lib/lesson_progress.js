@@ -26,13 +26,13 @@ import { browserStorage, readStoredValue, writeStoredValue } from './storage.js'
 
 /** @typedef {Required<Omit<Progress, 'at'>>} Reached */
 
-export const PROGRESS = 'raftviz:progress';
+export const PROGRESS_KEY = 'raftviz:progress';
 
 /**
  * @param {any} value
  * @returns {boolean} Whether the value is a valid `Progress` record.
  */
-function fits(value) {
+function isValidProgress(value) {
   const counts = [value?.step, value?.of, value?.right, value?.asked, value?.at];
   const { seen = [], answers = {}, done } = value ?? {};
   const more = [...(Array.isArray(seen) ? seen : [NaN]), ...Object.values(answers ?? { none: NaN })];
@@ -40,11 +40,13 @@ function fits(value) {
 }
 
 /**
- * @param {import('./storage.js').StorageArea} [shelf]
+ * @param {import('./storage.js').StorageArea} [storage]
  * @returns {Record<string, Progress>} The saved progress by lesson id, without invalid records.
  */
-export function readProgress(shelf = browserStorage) {
-  return Object.fromEntries(Object.entries(readStoredValue(PROGRESS, shelf) ?? {}).filter(([, value]) => fits(value)));
+export function readProgress(storage = browserStorage) {
+  return Object.fromEntries(
+    Object.entries(readStoredValue(PROGRESS_KEY, storage) ?? {}).filter(([, value]) => isValidProgress(value)),
+  );
 }
 
 /**
@@ -106,20 +108,20 @@ export const seenSteps = ({ seen, step }) => seen ?? Array.from({ length: step }
 /**
  * Returns the viewed steps and answers to restore when a lesson is reopened.
  * @param {LessonInfo} lesson
- * @param {boolean} named Whether the URL specifies a step. If not, the answers of a completed lesson are reset.
- * @param {import('./storage.js').StorageArea} [shelf]
+ * @param {boolean} urlHasStep Whether the URL specifies a step. If not, the answers of a completed lesson are reset.
+ * @param {import('./storage.js').StorageArea} [storage]
  * @returns {{seen: number[], answers: Record<string, number>}}
  */
-export function progressToRestore(lesson, named, shelf = browserStorage) {
-  const kept = readProgress(shelf)[lesson.id];
-  if (!kept || kept.of !== lesson.steps.length) return { seen: [], answers: {} };
-  const answers = Object.entries(kept.answers ?? {}).filter(([index, given]) => {
+export function progressToRestore(lesson, urlHasStep, storage = browserStorage) {
+  const saved = readProgress(storage)[lesson.id];
+  if (!saved || saved.of !== lesson.steps.length) return { seen: [], answers: {} };
+  const answers = Object.entries(saved.answers ?? {}).filter(([index, given]) => {
     const step = lesson.steps[Number(index)];
     return (step?.ask ?? step?.predict)?.choices[given] !== undefined;
   });
   return {
-    seen: kept.done ? lesson.steps.map((_, index) => index) : seenSteps(kept),
-    answers: named || !kept.done ? Object.fromEntries(answers) : {},
+    seen: saved.done ? lesson.steps.map((_, index) => index) : seenSteps(saved),
+    answers: urlHasStep || !saved.done ? Object.fromEntries(answers) : {},
   };
 }
 
@@ -151,30 +153,30 @@ export function mergeProgress(before, reached, at) {
  * @param {string} lesson The lesson id.
  * @param {Reached} reached
  * @param {number} at The current time, ms since the epoch.
- * @param {import('./storage.js').StorageArea} [shelf]
+ * @param {import('./storage.js').StorageArea} [storage]
  */
-export function storeProgress(lesson, reached, at, shelf = browserStorage) {
-  const all = readProgress(shelf);
-  writeStoredValue(PROGRESS, { ...all, [lesson]: mergeProgress(all[lesson], reached, at) }, shelf);
+export function storeProgress(lesson, reached, at, storage = browserStorage) {
+  const all = readProgress(storage);
+  writeStoredValue(PROGRESS_KEY, { ...all, [lesson]: mergeProgress(all[lesson], reached, at) }, storage);
 }
 
 /**
  * Creates a view that saves the user's lesson progress whenever it changes.
  * @param {() => number} now Returns the current time, ms since the epoch.
- * @param {import('./storage.js').StorageArea} [shelf]
+ * @param {import('./storage.js').StorageArea} [storage]
  * @returns {import('../types.js').ViewPart}
  */
-export function createProgress(now, shelf) {
-  let kept = '';
+export function createProgress(now, storage) {
+  let lastSaved = '';
   return {
     update(model) {
       const { lesson } = model;
       if (!lesson || model.step < 0) return;
       const reached = currentProgress(model, lesson);
-      const told = JSON.stringify([lesson.id, reached]);
-      if (told === kept) return;
-      kept = told;
-      storeProgress(lesson.id, reached, now(), shelf);
+      const serialized = JSON.stringify([lesson.id, reached]);
+      if (serialized === lastSaved) return;
+      lastSaved = serialized;
+      storeProgress(lesson.id, reached, now(), storage);
     },
   };
 }

@@ -25,13 +25,13 @@ export function lastIndex(node) {
 }
 
 /** The reasons for a commit index change that mean that the node learned of the commit from another node. */
-const HEARD = new Set(['leader_commit', 'leader_chosen', 'learned']);
+const LEARNED_REASONS = new Set(['leader_commit', 'leader_chosen', 'learned']);
 
 /**
  * @param {Record<string, any>} data The data of an `index_changed` event.
  * @returns {boolean} Whether the node itself determined that entries are committed.
  */
-export const isDecided = ({ what, why }) => what === 'commitIndex' && !HEARD.has(why);
+export const isDecided = ({ what, why }) => what === 'commitIndex' && !LEARNED_REASONS.has(why);
 
 /**
  * @param {NodeView} node

@@ -5,7 +5,7 @@
  */
 
 import { html, svg } from './dom.js';
-import { hasLeaders, knows } from './protocol.js';
+import { hasLeaders, supportsCommand } from './protocol.js';
 import { STAGES } from './icon_shapes.js';
 
 /** @typedef {keyof typeof STAGES} Stage */
@@ -28,7 +28,7 @@ export const LOG_MARKS = /** @type {const} */ ([
 /** @typedef {(typeof LOG_MARKS)[number]} LogMark */
 
 /** The protocol feature that each optional icon requires. @type {Partial<Record<LogMark, string>>} */
-const ONLY_WITH = {
+const REQUIRED_FEATURE = {
   next: 'matching',
   match: 'confirming',
   count: 'leader',
@@ -41,9 +41,9 @@ const ONLY_WITH = {
  * @param {import('./protocol.js').Protocol} protocol
  */
 function isUsed(mark, protocol) {
-  const needed = ONLY_WITH[mark];
+  const needed = REQUIRED_FEATURE[mark];
   if (needed === 'matching' || needed === 'confirming') return protocol[needed] === true;
-  return !needed || (needed === 'leader' ? hasLeaders(protocol) : knows(protocol, needed));
+  return !needed || (needed === 'leader' ? hasLeaders(protocol) : supportsCommand(protocol, needed));
 }
 
 /**
@@ -64,28 +64,28 @@ const COUNT = '●●|○';
 const MEMBERS = '[1,2]';
 
 /** @returns {SVGElement} An icon for an entry's progress; blank until its path is set. */
-export function makeStage() {
+export function createStageIcon() {
   return svg('svg', { class: 'log-stage', viewBox: '-5 -5 10 10', 'aria-hidden': 'true' }, [svg('path', {})]);
 }
 
 /** @param {Stage} stage */
-function stageSign(stage) {
-  const sign = makeStage();
-  sign.setAttribute('data-stage', stage);
-  sign.firstElementChild?.setAttribute('d', STAGES[stage]);
-  return sign;
+function stageIcon(stage) {
+  const icon = createStageIcon();
+  icon.setAttribute('data-stage', stage);
+  icon.firstElementChild?.setAttribute('d', STAGES[stage]);
+  return icon;
 }
 
 /**
  * @param {LogMark} mark
  * @returns {HTMLElement}
  */
-export function logSign(mark) {
+export function logIcon(mark) {
   if (mark === 'next') return html('span', { class: 'log-next', text: '▲' });
   if (mark === 'match') return html('span', { class: 'log-match', text: '●' });
   if (mark === 'count') return html('span', { class: 'log-count', text: COUNT });
   if (mark === 'members') return html('span', { class: 'log-members', text: MEMBERS });
   if (mark === 'open') return html('span', { class: 'key' });
-  if (mark === 'applied' || mark === 'answered') return html('span', {}, [stageSign(mark)]);
-  return html('span', { class: `key ${mark}` }, mark === 'committed' ? [stageSign(mark)] : []);
+  if (mark === 'applied' || mark === 'answered') return html('span', {}, [stageIcon(mark)]);
+  return html('span', { class: `key ${mark}` }, mark === 'committed' ? [stageIcon(mark)] : []);
 }

@@ -8,20 +8,20 @@
 import { style } from './dom.js';
 
 /** The nominal duration of an animation, ms. Animations are always paused. */
-const WAY = 1000;
+const DURATION = 1000;
 
-/** @typedef {{from: string, to: string, at: number, animation: Animation}} Way */
+/** @typedef {{from: string, to: string, at: number, animation: Animation}} Motion */
 
-/** @type {Map<Element, Way>} */
-const ways = new Map();
+/** @type {Map<Element, Motion>} */
+const motions = new Map();
 
 /**
  * Cancels an element's animation. Otherwise the browser would keep the paused animation and its element in memory.
  * @param {Element} element
  */
-function end(element) {
-  ways.get(element)?.animation.cancel();
-  ways.delete(element);
+function cancelMotion(element) {
+  motions.get(element)?.animation.cancel();
+  motions.delete(element);
 }
 
 /**
@@ -29,25 +29,25 @@ function end(element) {
  * @param {HTMLElement} element
  * @param {string} from The CSS transform at the start.
  * @param {string} to The CSS transform at the end, using the same functions.
- * @param {number} share The progress, from 0 at the start to 1 at the end.
+ * @param {number} fraction The progress, from 0 at the start to 1 at the end.
  */
-export function moveAlong(element, from, to, share) {
-  const at = Math.round(Math.max(0, Math.min(1, share)) * 1e5) / 1e5;
-  let way = ways.get(element);
-  if (!way || way.from !== from || way.to !== to) {
-    end(element);
+export function moveAlong(element, from, to, fraction) {
+  const at = Math.round(Math.max(0, Math.min(1, fraction)) * 1e5) / 1e5;
+  let motion = motions.get(element);
+  if (!motion || motion.from !== from || motion.to !== to) {
+    cancelMotion(element);
     // Clean up detached elements here, so that callers can remove elements without canceling their animations.
-    for (const each of ways.keys()) {
-      if (!each.isConnected) end(each);
+    for (const each of motions.keys()) {
+      if (!each.isConnected) cancelMotion(each);
     }
-    const animation = element.animate([{ transform: from }, { transform: to }], { duration: WAY, fill: 'both' });
+    const animation = element.animate([{ transform: from }, { transform: to }], { duration: DURATION, fill: 'both' });
     animation.pause();
-    way = { from, to, at: -1, animation };
-    ways.set(element, way);
+    motion = { from, to, at: -1, animation };
+    motions.set(element, motion);
   }
-  if (way.at === at) return;
-  way.at = at;
-  way.animation.currentTime = at * WAY;
+  if (motion.at === at) return;
+  motion.at = at;
+  motion.animation.currentTime = at * DURATION;
 }
 
 /**
@@ -56,6 +56,6 @@ export function moveAlong(element, from, to, share) {
  * @param {string} transform
  */
 export function moveTo(element, transform) {
-  end(element);
+  cancelMotion(element);
   style(element, 'transform', transform);
 }

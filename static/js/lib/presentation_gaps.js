@@ -11,4 +11,4 @@ export const COMMAND_GAP = 4000;
 export const ARRIVAL_GAP = 12000;
 
 /** The minimum time that a message is visible if a command delivers or drops it early. */
-export const SHORTEST_FLIGHT = 10000;
+export const MIN_FLIGHT_TIME = 10000;

@@ -4,7 +4,7 @@
  * @module lib/property_names
  */
 
-import { isWord, t } from './i18n.js';
+import { hasTranslation, t } from './i18n.js';
 
 /** @param {string} name @returns {string} The name as it appears in translation keys. */
 const slug = (name) => name.toLowerCase().replaceAll(' ', '-');
@@ -15,7 +15,7 @@ const slug = (name) => name.toLowerCase().replaceAll(' ', '-');
  */
 export function propertyName(name) {
   const key = `promise.${slug(name)}`;
-  return isWord(key) ? t(key) : name;
+  return hasTranslation(key) ? t(key) : name;
 }
 
 /**
@@ -24,5 +24,5 @@ export function propertyName(name) {
  */
 export function propertyText({ name, text }) {
   const key = `promise.${slug(name)}.text`;
-  return isWord(key) ? t(key) : text;
+  return hasTranslation(key) ? t(key) : text;
 }

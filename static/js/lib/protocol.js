@@ -51,18 +51,18 @@ import { t } from './i18n.js';
  */
 
 /** The default protocol. */
-const USUAL = 'raft';
+const DEFAULT_PROTOCOL = 'raft';
 
 /**
  * @param {string|undefined} name
  * @returns {Protocol} The protocol with this name, or the default protocol if there is none.
  */
 export function protocolNamed(name) {
-  return PROTOCOLS[name ?? USUAL] ?? PROTOCOLS[USUAL];
+  return PROTOCOLS[name ?? DEFAULT_PROTOCOL] ?? PROTOCOLS[DEFAULT_PROTOCOL];
 }
 
 /** @param {Protocol} protocol @returns {string|null} The protocol's display name; null for the default protocol. */
-export const unusualName = ({ name }) => (name === USUAL ? null : t(`protocol.${name}`));
+export const nonDefaultName = ({ name }) => (name === DEFAULT_PROTOCOL ? null : t(`protocol.${name}`));
 
 /**
  * @param {number} count The number of nodes.
@@ -70,7 +70,7 @@ export const unusualName = ({ name }) => (name === USUAL ? null : t(`protocol.${
  * @returns {string} The sandbox's title.
  */
 export function sandboxTitle(count, run) {
-  const protocol = unusualName(run);
+  const protocol = nonDefaultName(run);
   return protocol === null ? t('sandbox.title', { count }) : t('sandbox.title.protocol', { protocol, count });
 }
 
@@ -80,13 +80,13 @@ export function sandboxTitle(count, run) {
  */
 const ROLES = Object.assign({}, ...Object.values(PROTOCOLS).map(({ roles }) => roles));
 
-/** @typedef {'follower'|'precandidate'|'candidate'|'leader'} Ink */
+/** @typedef {'follower'|'precandidate'|'candidate'|'leader'} RoleStyle */
 
 /**
  * @param {string} role A role, or another node state such as "crashed".
  * @returns {string} The name of the role's color and style, which is that of the equivalent Raft role.
  */
-export function inkOf(role) {
+export function roleStyle(role) {
   const found = ROLES[role];
   if (!found) return role;
   if (found.tentative) return 'precandidate';
@@ -113,7 +113,7 @@ export const hasRules = ({ options }) => options.some((name) => name !== 'bugs')
  * @param {string} action
  * @returns {boolean} Whether the action applies to the protocol. "nextElection" requires a protocol with elections.
  */
-export const hasPlace = ({ moments }, action) => action !== 'nextElection' || moments.includes('role');
+export const supportsAction = ({ moments }, action) => action !== 'nextElection' || moments.includes('role');
 
 /** @param {string} role @returns {boolean} Whether a node in this role is collecting votes, promises or acceptances. */
 export const isAsking = (role) => kindOf(role) === 'asking';
@@ -122,7 +122,7 @@ export const isAsking = (role) => kindOf(role) === 'asking';
  * @param {NodeView} node
  * @returns {string[]} The nodes that have supported the node's current request.
  */
-export function agreed(node) {
+export function supportersOf(node) {
   const found = /** @type {Record<string, any>} */ (node)[ROLES[node.state]?.counts ?? ''] ?? [];
   return Array.isArray(found) ? found : (Object.values(found)[0] ?? []);
 }
@@ -146,12 +146,12 @@ export const MESSAGE_TYPES = Object.values(PROTOCOLS)
   .filter((type, place, all) => all.indexOf(type) === place);
 
 /** The protocol of each message type. No two protocols share a type. @type {Record<string, Protocol>} */
-const OF_MESSAGE = Object.fromEntries(
+const PROTOCOL_BY_MESSAGE = Object.fromEntries(
   Object.values(PROTOCOLS).flatMap((protocol) => Object.keys(protocol.messages).map((type) => [type, protocol])),
 );
 
 /** @param {string} type A message type. @returns {Purpose} */
-export const purposeOf = (type) => OF_MESSAGE[type]?.messages[type] ?? 'tells';
+export const purposeOf = (type) => PROTOCOL_BY_MESSAGE[type]?.messages[type] ?? 'tells';
 
 const HEARTBEATS = new Set(Object.values(PROTOCOLS).map(({ heartbeat }) => heartbeat));
 
@@ -159,7 +159,7 @@ const HEARTBEATS = new Set(Object.values(PROTOCOLS).map(({ heartbeat }) => heart
 export const isHeartbeat = ({ type, reply, entries }) => !reply && HEARTBEATS.has(type) && !entries?.length;
 
 /** @param {string} type A message type. @returns {Protocol} */
-export const protocolOfMessage = (type) => OF_MESSAGE[type] ?? PROTOCOLS[USUAL];
+export const protocolOfMessage = (type) => PROTOCOL_BY_MESSAGE[type] ?? PROTOCOLS[DEFAULT_PROTOCOL];
 
 /**
  * @param {Protocol} protocol
@@ -172,7 +172,7 @@ export function termText({ term: name }, term, short = false) {
 }
 
 /** The number of term colors, after which they repeat. */
-const TERM_COLOURS = 8;
+const TERM_COLORS = 8;
 
 /**
  * @param {number} term
@@ -180,9 +180,9 @@ const TERM_COLOURS = 8;
  * @returns {number} The term's color index, from 1 to TERM_COLORS; 0 for term 0. A term that belongs to a node has that
  *   node's color.
  */
-export function termColour(term, { owned }) {
+export function termColor(term, { owned }) {
   const which = owned ? term % 10 : term;
-  return which > 0 ? ((which - 1) % TERM_COLOURS) + 1 : 0;
+  return which > 0 ? ((which - 1) % TERM_COLORS) + 1 : 0;
 }
 
 /**
@@ -191,19 +191,19 @@ export function termColour(term, { owned }) {
  */
 export function ownerOf({ type, term }) {
   const protocol = protocolOfMessage(type);
-  return protocol.owned ? termColour(term, protocol) : 0;
+  return protocol.owned ? termColor(term, protocol) : 0;
 }
 
 /**
  * @param {string} role A role, or another node state such as "crashed".
- * @param {number} place The node's 1-based ring position. Its current term cannot be used, because it may belong to
+ * @param {number} position The node's 1-based ring position. Its current term cannot be used, because it may belong to
  *   another node.
  * @param {Pick<Protocol, 'owned'>} protocol
  * @returns {number} The color index of a node that is proposing with its own term; 0 for other nodes, which use their
  *   role's color.
  */
-export const askerColour = (role, place, protocol) =>
-  protocol.owned && isAsking(role) ? termColour(place, protocol) : 0;
+export const proposerColor = (role, position, protocol) =>
+  protocol.owned && isAsking(role) ? termColor(position, protocol) : 0;
 
 /** @type {Set<string>} */
 const OWNED = new Set(
@@ -213,10 +213,10 @@ const OWNED = new Set(
 );
 
 /**
- * @param {string} sign A role or a message type.
+ * @param {string} symbol A role or a message type.
  * @returns {boolean} Whether it is drawn in the color of the term's owner.
  */
-export const hasOwnersColour = (sign) => OWNED.has(sign);
+export const hasOwnerColor = (symbol) => OWNED.has(symbol);
 
 /**
  * @param {Protocol} protocol
@@ -226,11 +226,11 @@ export const hasOwnersColour = (sign) => OWNED.has(sign);
 export const fieldLabel = ({ line }, field) => line.find(({ name }) => name === field)?.label ?? field;
 
 /** @type {Set<string>} */
-const ORDERS = new Set(Object.values(PROTOCOLS).flatMap(({ orders }) => orders));
+const PROTOCOL_COMMANDS = new Set(Object.values(PROTOCOLS).flatMap(({ orders }) => orders));
 
 /**
  * @param {Protocol} protocol
  * @param {string} command A command name.
  * @returns {boolean} Whether the protocol supports the command. Most commands work with every protocol.
  */
-export const knows = ({ orders }, command) => !ORDERS.has(command) || orders.includes(command);
+export const supportsCommand = ({ orders }, command) => !PROTOCOL_COMMANDS.has(command) || orders.includes(command);

@@ -9,4 +9,4 @@
  * @returns {string} A key that changes when the page switches branches, loads earlier events, or shows a prediction's
  *   outcome instead of the lesson.
  */
-export const shownRun = ({ branch, first, aside }) => `${branch} ${first} ${aside ? aside.end : ''}`;
+export const displayedRunKey = ({ branch, first, aside }) => `${branch} ${first} ${aside ? aside.end : ''}`;

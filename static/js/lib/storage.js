@@ -18,12 +18,12 @@ export const tabStorage = () => sessionStorage;
 
 /**
  * @param {string} key
- * @param {StorageArea} [shelf]
+ * @param {StorageArea} [storage]
  * @returns {string|null} The stored string; null if there is none or storage is blocked.
  */
-export function readStored(key, shelf = browserStorage) {
+export function readStored(key, storage = browserStorage) {
   try {
-    return shelf().getItem(key);
+    return storage().getItem(key);
   } catch {
     return null;
   }
@@ -32,13 +32,13 @@ export function readStored(key, shelf = browserStorage) {
 /**
  * @param {string} key
  * @param {string|null} text The string to store; null removes the key.
- * @param {StorageArea} [shelf]
+ * @param {StorageArea} [storage]
  * @returns {boolean} Whether the write succeeded.
  */
-export function writeStored(key, text, shelf = browserStorage) {
+export function writeStored(key, text, storage = browserStorage) {
   try {
-    if (text === null) shelf().removeItem(key);
-    else shelf().setItem(key, text);
+    if (text === null) storage().removeItem(key);
+    else storage().setItem(key, text);
     return true;
   } catch {
     return false;
@@ -47,12 +47,12 @@ export function writeStored(key, text, shelf = browserStorage) {
 
 /**
  * @param {string} key
- * @param {StorageArea} [shelf]
+ * @param {StorageArea} [storage]
  * @returns {any} The parsed JSON value; null if it is missing or corrupt.
  */
-export function readStoredValue(key, shelf = browserStorage) {
+export function readStoredValue(key, storage = browserStorage) {
   try {
-    return JSON.parse(readStored(key, shelf) ?? 'null');
+    return JSON.parse(readStored(key, storage) ?? 'null');
   } catch {
     return null;
   }
@@ -61,9 +61,9 @@ export function readStoredValue(key, shelf = browserStorage) {
 /**
  * @param {string} key
  * @param {any} value Any JSON-serializable value; null removes the key.
- * @param {StorageArea} [shelf]
+ * @param {StorageArea} [storage]
  * @returns {boolean} Whether the write succeeded.
  */
-export function writeStoredValue(key, value, shelf = browserStorage) {
-  return writeStored(key, value === null ? null : JSON.stringify(value), shelf);
+export function writeStoredValue(key, value, storage = browserStorage) {
+  return writeStored(key, value === null ? null : JSON.stringify(value), storage);
 }

@@ -6,17 +6,17 @@
 
 import { browserStorage, readStoredValue, writeStoredValue } from './storage.js';
 
-/** @typedef {{room: string, title: string}} Taught */
+/** @typedef {{room: string, title: string}} TaughtRoom */
 
 const KEY = 'raftviz:classes';
-const MOST = 10;
+const MAX_ROOMS = 10;
 
-/** @returns {Taught[]} The recorded rooms, most recent first. */
+/** @returns {TaughtRoom[]} The recorded rooms, most recent first. */
 export const taughtRooms = () => readStoredValue(KEY, browserStorage) ?? [];
 
 /** @param {string} room @param {string} [title] The room's title. If omitted, the room is removed from the list. */
 export function rememberTaught(room, title) {
   const others = taughtRooms().filter((each) => each.room !== room);
   const all = title === undefined ? others : [{ room, title }, ...others];
-  writeStoredValue(KEY, all.slice(0, MOST), browserStorage);
+  writeStoredValue(KEY, all.slice(0, MAX_ROOMS), browserStorage);
 }

@@ -5,25 +5,25 @@
  */
 
 /** @param {'base'|'shared'} name @returns {string} The URL setting that the server rendered into the page. */
-const told = (name) => globalThis.document?.documentElement?.dataset?.[name] ?? '';
+const pageSetting = (name) => globalThis.document?.documentElement?.dataset?.[name] ?? '';
 
 /**
  * @param {string} path A server-relative path, such as "/edit".
  * @returns {string} The path with the base prefix, such as "/raft/edit".
  */
-export const urlOf = (path) => `${told('base')}${path}`;
+export const urlOf = (path) => `${pageSetting('base')}${path}`;
 
 /** Matches loopback host names, which other machines cannot reach. */
-const LOCAL = /^(localhost|127\.[\d.]+|\[::1\])$/;
+const LOOPBACK_HOST = /^(localhost|127\.[\d.]+|\[::1\])$/;
 
 /** @returns {string} The origin to use in shared links. */
-const sharedOrigin = () => (LOCAL.test(location.hostname) && told('shared')) || location.origin;
+const sharedOrigin = () => (LOOPBACK_HOST.test(location.hostname) && pageSetting('shared')) || location.origin;
 
 /** @returns {boolean} Whether the page is on a loopback host and the server has no shareable URL. */
-export const isOnlyHere = () => LOCAL.test(location.hostname) && !told('shared');
+export const isLocalOnly = () => LOOPBACK_HOST.test(location.hostname) && !pageSetting('shared');
 
 /** @returns {string} The base URL for shared links. */
-export const sharedHome = () => `${sharedOrigin()}${told('base')}`;
+export const sharedBaseUrl = () => `${sharedOrigin()}${pageSetting('base')}`;
 
 /** @returns {string} The shareable URL of the current page. */
-export const sharedPage = () => location.href.replace(location.origin, sharedOrigin());
+export const sharedPageUrl = () => location.href.replace(location.origin, sharedOrigin());

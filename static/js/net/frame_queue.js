@@ -10,7 +10,7 @@
 /**
  * The maximum number of buffered frames. Further frames are dropped, because the resync response includes their events.
  */
-const MOST_WAITING = 256;
+const MAX_BUFFERED = 256;
 
 /**
  * @typedef {object} FrameQueue
@@ -32,35 +32,35 @@ export function createFrameQueue({ last, deliver, gap }) {
   const waiting = new Map();
 
   /** @param {Frame} frame */
-  function hand(frame) {
-    const held = last(frame.branch);
-    if (frame.first > held + 1) return false;
-    if (frame.events.length && frame.last <= held) return true;
-    const events = frame.events.filter((event) => event.seq > held);
-    deliver(events.length === frame.events.length ? frame : { ...frame, first: held + 1, events });
+  function tryDeliver(frame) {
+    const lastStored = last(frame.branch);
+    if (frame.first > lastStored + 1) return false;
+    if (frame.events.length && frame.last <= lastStored) return true;
+    const events = frame.events.filter((event) => event.seq > lastStored);
+    deliver(events.length === frame.events.length ? frame : { ...frame, first: lastStored + 1, events });
     return true;
   }
 
   /** @param {Frame} frame */
   function accept(frame) {
-    const early = waiting.get(frame.branch);
-    if (!early) {
-      if (hand(frame)) return;
+    const buffered = waiting.get(frame.branch);
+    if (!buffered) {
+      if (tryDeliver(frame)) return;
       waiting.set(frame.branch, [frame]);
       gap(frame.branch, last(frame.branch));
       return;
     }
-    early.push(frame);
-    early.sort((a, b) => a.first - b.first);
-    if (hand(early[0])) filled(frame.branch);
-    else if (early.length > MOST_WAITING) early.pop();
+    buffered.push(frame);
+    buffered.sort((a, b) => a.first - b.first);
+    if (tryDeliver(buffered[0])) filled(frame.branch);
+    else if (buffered.length > MAX_BUFFERED) buffered.pop();
   }
 
   /** @param {string} branch */
   function filled(branch) {
-    const early = waiting.get(branch) ?? [];
+    const buffered = waiting.get(branch) ?? [];
     waiting.delete(branch);
-    for (const frame of early) accept(frame);
+    for (const frame of buffered) accept(frame);
   }
 
   return { accept, filled, clear: () => waiting.clear() };

@@ -5,14 +5,15 @@
  * @module net/offline_link
  */
 
-import { fetchResource, isHeldInPage } from '../lib/fetching.js';
+import { fetchResource, isEmbedded } from '../lib/fetching.js';
 import { t } from '../lib/i18n.js';
 import { REQUEST, RequestError } from './protocol.js';
 import { unpack } from './socket.js';
 
 /** @typedef {import('./socket.js').Link} Link */
 /**
- * @typedef {{open: any, branches: Record<string, any>, save: any, why: Record<string, Baked>}} Recorded The recorded
+ * @typedef {{open: any, branches: Record<string, any>, save: any, why: Record<string, RecordedWaits>}} Recorded The
+ *   recorded
  *   responses, by request.
  */
 
@@ -22,14 +23,14 @@ import { unpack } from './socket.js';
  *   last: number,
  *   waits: Array<import('../store/waits.js').Wait>,
  *   changes: Array<[seq: number, waiting: number[]]>,
- * }} Baked
+ * }} RecordedWaits
  */
 
 /** The URL under which the recording is embedded in the page. */
-const ADDRESS = 'recording';
+const RECORDING_URL = 'recording';
 
 /**
- * @param {Baked} baked
+ * @param {RecordedWaits} baked
  * @param {number} seq
  * @returns {{ok: true, waits: import('../store/waits.js').Wait[]}} The response to a `why` request at event `seq`.
  *   Throws a RequestError if the recording does not cover that event.
@@ -39,19 +40,19 @@ export function waitsAt({ last, waits, changes }, seq) {
     throw new RequestError({ code: 'recorded', message: t('recording.why', { last }), remedy: t('recording.remedy') });
   }
   const waiting = changes.findLast(([from]) => from <= seq)?.[1] ?? [];
-  return { ok: true, waits: waiting.map((place) => waits[place]) };
+  return { ok: true, waits: waiting.map((index) => waits[index]) };
 }
 
 /** @returns {boolean} */
-export const isOfflinePage = () => isHeldInPage(ADDRESS);
+export const isOfflinePage = () => isEmbedded(RECORDING_URL);
 
 /** @returns {Link} */
 export function createOfflineLink() {
   /** @type {Promise<Recorded>|null} */
-  let kept = null;
+  let recording = null;
   const recorded = () =>
-    (kept ??= fetchResource(ADDRESS)
-      .then((answer) => answer.text())
+    (recording ??= fetchResource(RECORDING_URL)
+      .then((response) => response.text())
       .then(unpack));
   /** @type {() => void} */
   let connected = () => {};
@@ -70,12 +71,12 @@ export function createOfflineLink() {
   return {
     request,
     on() {},
-    onConnect(take) {
-      connected = take;
+    onConnect(callback) {
+      connected = callback;
     },
     onDisconnect() {},
-    onUnreached() {},
-    onRefused() {},
+    onUnreachable() {},
+    onRejected() {},
     start: () => connected(),
     stop() {},
   };

@@ -12,19 +12,19 @@
 const ID_BYTES = 4;
 
 /** The maximum size of an uncompressed deflate block, in bytes. */
-const BLOCK = 0xffff;
+const MAX_BLOCK_BYTES = 0xffff;
 
 /**
  * @param {Uint8Array} dictionary
  * @returns {Uint8Array} The dictionary as the first block of a deflate stream. Browsers do not support preset
  *   dictionaries, but later blocks can refer back to this one.
  */
-function asBeginning(dictionary) {
-  if (dictionary.length > BLOCK) throw new Error('the dictionary is too long');
+function toStoredBlock(dictionary) {
+  if (dictionary.length > MAX_BLOCK_BYTES) throw new Error('the dictionary is too long');
   const head = new DataView(new ArrayBuffer(5));
   head.setUint8(0, 0); // A non-final, uncompressed block.
   head.setUint16(1, dictionary.length, true);
-  head.setUint16(3, ~dictionary.length & BLOCK, true);
+  head.setUint16(3, ~dictionary.length & MAX_BLOCK_BYTES, true);
   const whole = new Uint8Array(5 + dictionary.length);
   whole.set(new Uint8Array(head.buffer));
   whole.set(dictionary, 5);
@@ -37,11 +37,11 @@ function asBeginning(dictionary) {
  * @param {number} first The sequence number of the first event.
  * @returns {WireEvent[]}
  */
-export function wholeEvents(events, first) {
+export function expandEvents(events, first) {
   let time = 0;
-  return events.map(([since, kind, node, back, data, changes, say], place) => {
+  return events.map(([since, kind, node, back, data, changes, say], index) => {
     time += since;
-    const seq = first + place;
+    const seq = first + index;
     const cause = back === null ? null : seq - back;
     return { seq, time, kind, node, cause, data, changes, ...(say !== undefined && { say }) };
   });
@@ -54,7 +54,7 @@ export function wholeEvents(events, first) {
  * @param {number} skipped The number of leading output bytes to discard.
  * @returns {Promise<string>}
  */
-async function inflated(parts, skipped) {
+async function inflate(parts, skipped) {
   const { readable, writable } = new DecompressionStream('deflate-raw');
   const writer = writable.getWriter();
   const written = Promise.all([...parts.map((part) => writer.write(/** @type {any} */ (part))), writer.close()]);
@@ -77,15 +77,15 @@ async function inflated(parts, skipped) {
  */
 export function createUnpacker(fetchDictionary) {
   /** @type {Map<string, Promise<{beginning: Uint8Array, length: number}>>} */
-  const known = new Map();
+  const dictionaries = new Map();
 
   /** @param {string} id */
   function dictionaryOf(id) {
-    let found = known.get(id);
+    let found = dictionaries.get(id);
     if (!found) {
-      found = fetchDictionary(id).then((text) => ({ beginning: asBeginning(text), length: text.length }));
-      known.set(id, found);
-      found.catch(() => known.delete(id)); // Retry with the next frame.
+      found = fetchDictionary(id).then((text) => ({ beginning: toStoredBlock(text), length: text.length }));
+      dictionaries.set(id, found);
+      found.catch(() => dictionaries.delete(id)); // Retry with the next frame.
     }
     return found;
   }
@@ -94,8 +94,8 @@ export function createUnpacker(fetchDictionary) {
     const bytes = new Uint8Array(packed);
     const id = [...bytes.subarray(0, ID_BYTES)].map((each) => each.toString(16).padStart(2, '0')).join('');
     const { beginning, length } = await dictionaryOf(id);
-    const text = await inflated([beginning, bytes.subarray(ID_BYTES)], length);
+    const text = await inflate([beginning, bytes.subarray(ID_BYTES)], length);
     const frame = JSON.parse(text);
-    return { ...frame, events: wholeEvents(frame.events, frame.first) };
+    return { ...frame, events: expandEvents(frame.events, frame.first) };
   };
 }

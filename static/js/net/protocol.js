@@ -4,7 +4,7 @@
  * @module net/protocol
  */
 
-import { describe } from '../lib/error_text.js';
+import { describeError } from '../lib/error_text.js';
 
 /** The version of the socket protocol. */
 export const PROTOCOL = 1;
@@ -55,10 +55,10 @@ export const PUSH = Object.freeze({
  * Request timeouts, ms. They allow for the server to run a whole lesson for `open`, or to replay a run under other
  * rules for `variant`. Replaying a `session` that lasted hours takes minutes.
  */
-export const PATIENCE = Object.freeze({ open: 30000, session: 900000, variant: 30000, other: 10000 });
+export const REQUEST_TIMEOUT = Object.freeze({ open: 30000, session: 900000, variant: 30000, other: 10000 });
 
 /** The maximum request size, in bytes. The server accepts at most 512 KiB. */
-export const LONGEST_REQUEST = 520_000;
+export const MAX_REQUEST_BYTES = 520_000;
 
 /** @typedef {import('../types.js').WireError} WireError */
 
@@ -66,7 +66,7 @@ export const LONGEST_REQUEST = 520_000;
 export class RequestError extends Error {
   /** @param {WireError} error */
   constructor(error) {
-    super(describe(error));
+    super(describeError(error));
     this.name = 'RequestError';
     this.code = error.code;
     this.where = error.where ?? null;

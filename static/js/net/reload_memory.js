@@ -8,9 +8,9 @@
 import { browserStorage, readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js';
 
 /** The maximum number of stored tokens. The oldest belong to rooms that expired long ago. */
-const MOST_TOKENS = 50;
+const MAX_TOKENS = 50;
 
-const TOKENS = 'raftviz:tokens';
+const TOKENS_KEY = 'raftviz:tokens';
 
 /**
  * @typedef {{
@@ -21,11 +21,11 @@ const TOKENS = 'raftviz:tokens';
  *   rate: number,
  *   answers: Record<string, number>,
  *   compare?: string|null,
- * }} Place A saved position. `compare` is the comparison target, in URL form.
+ * }} SavedPosition A saved position. `compare` is the comparison target, in URL form.
  */
 
 /** The id of the lesson's own branch. */
-const OWN = 'main';
+const LESSON_BRANCH = 'main';
 
 /**
  * Returns a timestamp that identifies the current history entry, to distinguish sandboxes with the same URL. A reload,
@@ -34,7 +34,7 @@ const OWN = 'main';
  * @param {number} now The current time, ms since the epoch.
  * @returns {number} The time at which the history entry was first opened.
  */
-export function openingOf(history, now) {
+export function historyEntryTime(history, now) {
   const known = history.state?.opened;
   if (known) return known;
   history.replaceState({ ...history.state, opened: now }, '');
@@ -45,17 +45,18 @@ export function openingOf(history, now) {
  * @param {string} page A key for the displayed page. Each key has its own room.
  * @param {string} [edition] The lesson's edition on the server; empty for the first.
  */
-export function createReloadMemory(page, edition = '') {
+export function createReloadStorage(page, edition = '') {
   const key = `raftviz:place:${page}`;
   return {
     /**
-     * @returns {Place|null} The saved position. Its room is cleared if it was saved for another edition of the lesson.
+     * @returns {SavedPosition|null} The saved position. Its room is cleared if it was saved for another edition of the
+     *   lesson.
      */
     place() {
       const place = readStoredValue(key, tabStorage);
-      return place?.branch === OWN && (place.edition ?? '') !== edition ? { ...place, room: '' } : place;
+      return place?.branch === LESSON_BRANCH && (place.edition ?? '') !== edition ? { ...place, room: '' } : place;
     },
-    /** @param {Place} place */
+    /** @param {SavedPosition} place */
     keep: (place) => writeStoredValue(key, { ...place, ...(edition && { edition }) }, tabStorage),
     forget: () => writeStoredValue(key, null, tabStorage),
     /**
@@ -64,7 +65,7 @@ export function createReloadMemory(page, edition = '') {
      */
     token(room) {
       /** @type {Array<[string, string]>} */
-      const tokens = readStoredValue(TOKENS, browserStorage) ?? [];
+      const tokens = readStoredValue(TOKENS_KEY, browserStorage) ?? [];
       return tokens.find(([each]) => each === room)?.[1] ?? null;
     },
     /**
@@ -73,9 +74,9 @@ export function createReloadMemory(page, edition = '') {
      */
     keepToken(room, token) {
       /** @type {Array<[string, string]>} */
-      const tokens = readStoredValue(TOKENS, browserStorage) ?? [];
+      const tokens = readStoredValue(TOKENS_KEY, browserStorage) ?? [];
       const others = tokens.filter(([each]) => each !== room);
-      writeStoredValue(TOKENS, [[room, token], ...others].slice(0, MOST_TOKENS), browserStorage);
+      writeStoredValue(TOKENS_KEY, [[room, token], ...others].slice(0, MAX_TOKENS), browserStorage);
     },
   };
 }

@@ -5,7 +5,7 @@
  * @module net/room
  */
 
-import { describe } from '../lib/error_text.js';
+import { describeError } from '../lib/error_text.js';
 import { t } from '../lib/i18n.js';
 import { createFrameQueue } from './frame_queue.js';
 import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
@@ -20,7 +20,7 @@ import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
 
 /**
  * The room to join, and what to create if it does not exist.
- * @typedef {object} Wanted
+ * @typedef {object} JoinOptions
  * @property {string|null} room
  * @property {string|null} token
  * @property {(
@@ -30,7 +30,8 @@ import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
  *   | {draft: string}
  *   | null
  * )} fresh What to create if the room does not exist; null to create nothing.
- * @property {boolean} [kept] Whether the browser has a saved run for this room. If so, no new room is created until the
+ * @property {boolean} [hasSavedRun] Whether the browser has a saved run for this room. If so, no new room is created
+ *   until the
  *   user asks for one.
  */
 
@@ -50,8 +51,9 @@ import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
 /**
  * Callbacks for classroom updates.
  * @typedef {object} ClassListeners
- * @property {(told: import('../store/classroom.js').Told) => void} classTold
- * @property {(place: import('../store/classroom.js').Place) => void} placed Called when the teacher's position changes.
+ * @property {(told: import('../store/classroom.js').ClassState) => void} classChanged
+ * @property {(place: import('../store/classroom.js').TeacherPosition) => void} teacherMoved Called when the teacher's
+ *   position changes.
  * @property {() => void} dismissed Called when this page's co-presenter access is revoked.
  * @property {() => void} ended Called when the teacher ends the class.
  * @property {() => void} slow Called when the server skipped updates because the connection is too slow.
@@ -64,41 +66,47 @@ import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
  * @property {(id: string) => Promise<void>} visit Shows a branch on this page only.
  * @property {() => void} start
  * @property {() => void} again Retries a busy server immediately.
- * @property {(next: Wanted) => void} carryOn Joins a replacement for a room that no longer exists.
+ * @property {(next: JoinOptions) => void} carryOn Joins a replacement for a room that no longer exists.
  */
 
 /** How long a request waits for the room to be joined before it fails as offline, ms. */
-const ENTRANCE_WAIT = 10_000;
+const JOIN_TIMEOUT = 10_000;
 
 /** The retry delay for a busy server, ms. The text `veil.busy.words` mentions this value. */
-const BUSY_WAIT = 10_000;
+const BUSY_RETRY_DELAY = 10_000;
 
 /**
  * @param {Link} link
  * @param {Store} store
- * @param {Wanted} wanted
+ * @param {JoinOptions} options
  * @param {Listeners & Partial<ClassListeners>} listeners
- * @param {(callback: () => void, ms: number) => void} [later]
+ * @param {(callback: () => void, ms: number) => void} [schedule]
  * @returns {Room}
  */
-export function createRoom(link, store, wanted, listeners, later = (callback, ms) => void setTimeout(callback, ms)) {
-  let { room, token } = wanted;
+export function createRoom(
+  link,
+  store,
+  options,
+  listeners,
+  schedule = (callback, ms) => void setTimeout(callback, ms),
+) {
+  let { room, token } = options;
   /** Whether this page has ever joined the room. If so, it does not fall back to a new room. */
-  let entered = false;
-  let over = false;
+  let hasJoined = false;
+  let closed = false;
   /** Whether the room has been joined on the current connection. Requests wait until then. */
-  let inside = false;
+  let joined = false;
   /** The requests that are waiting for the room to be joined. @type {Set<(error?: RequestError) => void>} */
   const waiting = new Set();
   /** Whether the page is joining a replacement for a room that no longer exists. */
-  let carrying = false;
+  let replacing = false;
   /** The room's active branch, shared by all clients. */
-  let common = '';
+  let sharedBranch = '';
   /** Messages that arrived while the join response was being decompressed. @type {Array<() => void>} */
-  let early = [];
+  let buffered = [];
 
   /** @param {() => void} change */
-  function growing(change) {
+  function notifyGrowth(change) {
     const branch = store.active();
     const before = store.last(branch);
     change();
@@ -107,24 +115,24 @@ export function createRoom(link, store, wanted, listeners, later = (callback, ms
 
   const queue = createFrameQueue({
     last: store.last,
-    deliver: (/** @type {Frame} */ frame) => growing(() => store.frame(frame)),
-    gap: (branch, have) => void fill(branch, have),
+    deliver: (/** @type {Frame} */ frame) => notifyGrowth(() => store.frame(frame)),
+    gap: (branch, have) => void resync(branch, have),
   });
 
-  const ended = () => new RequestError({ code: 'gone', message: t('error.over'), remedy: t('error.over.remedy') });
-  const away = () =>
+  const goneError = () => new RequestError({ code: 'gone', message: t('error.over'), remedy: t('error.over.remedy') });
+  const offlineError = () =>
     new RequestError({ code: 'offline', message: t('error.offline'), remedy: t('error.offline.remedy') });
 
   /**
    * @param {RequestError} [error] The reason that joining failed. If omitted, the waiting requests proceed.
    */
-  function admit(error) {
-    inside = !error;
+  function releaseWaiting(error) {
+    joined = !error;
     for (const go of [...waiting]) go(error);
   }
 
   /** @returns {Promise<void>} Resolves when the room is joined; rejects on timeout. */
-  function entrance() {
+  function waitForJoin() {
     return new Promise((resolve, reject) => {
       const go = (/** @type {RequestError|undefined} */ error) => {
         waiting.delete(go);
@@ -132,7 +140,7 @@ export function createRoom(link, store, wanted, listeners, later = (callback, ms
         else resolve();
       };
       waiting.add(go);
-      later(() => waiting.has(go) && go(away()), ENTRANCE_WAIT);
+      schedule(() => waiting.has(go) && go(offlineError()), JOIN_TIMEOUT);
     });
   }
 
@@ -142,15 +150,15 @@ export function createRoom(link, store, wanted, listeners, later = (callback, ms
    */
   async function request(name, message) {
     for (;;) {
-      if (over) throw ended();
+      if (closed) throw goneError();
       // Fail fast, because the page can save the run without the server.
-      if (!inside && name === REQUEST.save) throw away();
-      if (!inside) await entrance();
+      if (!joined && name === REQUEST.save) throw offlineError();
+      if (!joined) await waitForJoin();
       try {
         return await link.request(name, message);
       } catch (error) {
         if (!(error instanceof RequestError) || error.code !== 'unsent') throw error;
-        inside = false;
+        joined = false;
       }
     }
   }
@@ -159,11 +167,11 @@ export function createRoom(link, store, wanted, listeners, later = (callback, ms
    * @param {string} branch
    * @param {number} have
    */
-  async function fill(branch, have) {
+  async function resync(branch, have) {
     try {
-      const answer = await link.request(REQUEST.resync, { branch, have });
-      growing(() => store.loaded(branch, answer, answer.now));
-      if (answer.slow) listeners.slow?.();
+      const response = await link.request(REQUEST.resync, { branch, have });
+      notifyGrowth(() => store.loaded(branch, response, response.now));
+      if (response.slow) listeners.slow?.();
       queue.filled(branch);
     } catch {
       queue.clear();
@@ -171,46 +179,46 @@ export function createRoom(link, store, wanted, listeners, later = (callback, ms
   }
 
   /** @returns {Record<string, any>} */
-  function opening() {
+  function openRequest() {
     const request = { protocol: PROTOCOL };
-    if (!room) return { ...request, ...wanted.fresh };
-    const have = entered ? { branch: store.active(), seq: store.last(store.active()) } : null;
+    if (!room) return { ...request, ...options.fresh };
+    const have = hasJoined ? { branch: store.active(), seq: store.last(store.active()) } : null;
     return { ...request, room, ...(token ? { token } : {}), ...(have ? { have } : {}) };
   }
 
   async function open() {
     try {
-      enter(await link.request(REQUEST.open, opening()));
+      onJoined(await link.request(REQUEST.open, openRequest()));
     } catch (error) {
-      refused(/** @type {RequestError} */ (error));
+      onJoinRejected(/** @type {RequestError} */ (error));
     }
   }
 
-  /** @param {Opened} answer */
-  function enter(answer) {
-    const again = entered && answer.room === room;
-    room = answer.room;
-    token = answer.token ?? token;
-    entered = true;
-    carrying = false;
+  /** @param {Opened} response */
+  function onJoined(response) {
+    const again = hasJoined && response.room === room;
+    room = response.room;
+    token = response.token ?? token;
+    hasJoined = true;
+    replacing = false;
     queue.clear();
     const branch = store.active();
     const before = store.last(branch);
-    const visits = again && branch !== common && answer.branches.some(({ id }) => id === branch);
-    store.opened(answer);
-    common = answer.branch;
-    if (visits) store.activate(branch);
+    const isVisiting = again && branch !== sharedBranch && response.branches.some(({ id }) => id === branch);
+    store.opened(response);
+    sharedBranch = response.branch;
+    if (isVisiting) store.activate(branch);
     listeners.connection('open', null);
-    listeners.opened(answer, again);
+    listeners.opened(response, again);
     if (again && store.active() === branch) listeners.grew(before);
     else if (again) listeners.switched();
-    for (const take of early.splice(0)) take();
-    admit();
+    for (const handler of buffered.splice(0)) handler();
+    releaseWaiting();
   }
 
   /** @param {RequestError} error */
-  function refused(error) {
-    if (error.code === 'gone' && !entered && wanted.fresh && !wanted.kept) {
+  function onJoinRejected(error) {
+    if (error.code === 'gone' && !hasJoined && options.fresh && !options.hasSavedRun) {
       room = null;
       token = null;
       void open();
@@ -220,12 +228,12 @@ export function createRoom(link, store, wanted, listeners, later = (callback, ms
       listeners.connection('reconnecting', null);
       if (error.code === 'timeout') void open();
     } else if (error.code === 'busy' || (error.code === 'limit' && error.where === null)) {
-      wait(error.message, open);
-    } else if (carrying) {
+      retryWhenBusy(error.message, open);
+    } else if (replacing) {
       finish(error.message);
     } else {
-      over = true;
-      admit(ended());
+      closed = true;
+      releaseWaiting(goneError());
       listeners.connection('error', error.message);
       link.stop();
     }
@@ -239,103 +247,104 @@ export function createRoom(link, store, wanted, listeners, later = (callback, ms
    * @param {string} message
    * @param {() => void} ask
    */
-  function wait(message, ask) {
-    const mine = () => {
-      if (retry !== mine || over) return;
+  function retryWhenBusy(message, ask) {
+    const attempt = () => {
+      if (retry !== attempt || closed) return;
       retry = null;
       ask();
     };
-    retry = mine;
+    retry = attempt;
     listeners.connection('busy', message);
-    later(mine, BUSY_WAIT);
+    schedule(attempt, BUSY_RETRY_DELAY);
   }
 
   /** @param {string} message */
   function finish(message) {
-    over = true;
-    admit(ended());
+    closed = true;
+    releaseWaiting(goneError());
     listeners.connection('gone', message);
     link.stop();
   }
 
-  link.onRefused((message) => wait(message, link.start));
+  link.onRejected((message) => retryWhenBusy(message, link.start));
   link.onConnect(() => {
-    inside = false;
+    joined = false;
     retry = null;
-    early = [];
+    buffered = [];
     void open();
   });
-  link.onUnreached(() => {
-    if (!entered) listeners.connection('connecting', t('banner.unreached'));
+  link.onUnreachable(() => {
+    if (!hasJoined) listeners.connection('connecting', t('banner.unreached'));
   });
   link.onDisconnect(() => {
-    inside = false;
-    if (!over) listeners.connection('reconnecting', null);
+    joined = false;
+    if (!closed) listeners.connection('reconnecting', null);
   });
   /**
    * @template Message
-   * @param {(message: Message) => void} take
+   * @param {(message: Message) => void} handler
    * @returns {(message: Message) => void} A handler that buffers messages until the room is first joined.
    */
-  const once = (take) => (message) => {
-    if (entered) take(message);
-    else early.push(() => take(message));
+  const afterJoin = (handler) => (message) => {
+    if (hasJoined) handler(message);
+    else buffered.push(() => handler(message));
   };
   link.on(
     PUSH.frame,
-    once((/** @type {Frame} */ frame) => queue.accept(frame)),
+    afterJoin((/** @type {Frame} */ frame) => queue.accept(frame)),
   );
   link.on(
     PUSH.branch,
-    once((/** @type {{branch: Branch, active: string, gone?: string}} */ { branch, active, gone }) => {
+    afterJoin((/** @type {{branch: Branch, active: string, gone?: string}} */ { branch, active, gone }) => {
       store.branched(branch, active, gone);
-      common = active;
-      const held = store.last(active);
-      const reached = store.branches().find(({ id }) => id === active)?.last ?? held;
-      if (held < reached) void fill(active, held).then(listeners.switched);
+      sharedBranch = active;
+      const lastStored = store.last(active);
+      const reached = store.branches().find(({ id }) => id === active)?.last ?? lastStored;
+      if (lastStored < reached) void resync(active, lastStored).then(listeners.switched);
       else listeners.switched();
     }),
   );
   link.on(
     PUSH.playing,
-    once((/** @type {Playing} */ playing) => {
+    afterJoin((/** @type {Playing} */ playing) => {
       store.setPlaying(playing);
       listeners.playing(playing);
     }),
   );
   link.on(
     PUSH.class,
-    once((told) => listeners.classTold?.(told)),
+    afterJoin((payload) => listeners.classChanged?.(payload)),
   );
   link.on(
     PUSH.place,
-    once((place) => listeners.placed?.(place)),
+    afterJoin((place) => listeners.teacherMoved?.(place)),
   );
   link.on(
     PUSH.role,
-    once(() => listeners.dismissed?.()),
+    afterJoin(() => listeners.dismissed?.()),
   );
-  link.on(PUSH.notice, (told) => listeners.notice(describe(told), told.lasts));
-  link.on(PUSH.gone, (told) => {
-    if (told.kind === 'gone.class') listeners.ended?.();
-    finish(describe(told));
+  link.on(PUSH.notice, (payload) => listeners.notice(describeError(payload), payload.lasts));
+  link.on(PUSH.gone, (payload) => {
+    if (payload.kind === 'gone.class') listeners.ended?.();
+    finish(describeError(payload));
   });
 
   /** @type {Room['switchTo']} */
   async function switchTo(id) {
-    const answer = await request(REQUEST.branch, { id, have: store.last(id) });
-    if (answer.events || answer.snapshot) store.loaded(id, { ...answer, events: answer.events ?? [] }, answer.now);
+    const response = await request(REQUEST.branch, { id, have: store.last(id) });
+    if (response.events || response.snapshot)
+      store.loaded(id, { ...response, events: response.events ?? [] }, response.now);
     store.activate(id);
-    common = id;
-    if (answer.playing) store.setPlaying(answer.playing);
+    sharedBranch = id;
+    if (response.playing) store.setPlaying(response.playing);
     queue.filled(id);
     listeners.switched();
   }
 
   /** @type {Room['visit']} */
   async function visit(id) {
-    const answer = await request(REQUEST.resync, { branch: id, have: store.last(id) });
-    store.loaded(id, answer, answer.now);
+    const response = await request(REQUEST.resync, { branch: id, have: store.last(id) });
+    store.loaded(id, response, response.now);
     store.activate(id);
     queue.filled(id);
     listeners.switched();
@@ -351,10 +360,10 @@ export function createRoom(link, store, wanted, listeners, later = (callback, ms
     },
     again: () => retry?.(),
     carryOn(next) {
-      wanted = next;
+      options = next;
       ({ room, token } = next);
-      entered = over = false;
-      carrying = true;
+      hasJoined = closed = false;
+      replacing = true;
       listeners.connection('connecting', null);
       link.start();
     },

@@ -5,12 +5,12 @@
  */
 
 import { io } from 'socket.io-client';
-import { describe } from '../lib/error_text.js';
+import { describeError } from '../lib/error_text.js';
 import { readStoredValue, tabStorage, writeStoredValue } from '../lib/storage.js';
 import { urlOf } from '../lib/urls.js';
 import { language, t } from '../lib/i18n.js';
 import { createUnpacker } from './packed_frames.js';
-import { LONGEST_REQUEST, PATIENCE, PUSH, RequestError } from './protocol.js';
+import { MAX_REQUEST_BYTES, REQUEST_TIMEOUT, PUSH, RequestError } from './protocol.js';
 
 /**
  * @typedef {object} Link
@@ -19,9 +19,9 @@ import { LONGEST_REQUEST, PATIENCE, PUSH, RequestError } from './protocol.js';
  * @property {(name: string, take: (message: any) => void) => void} on
  * @property {(take: () => void) => void} onConnect Registers a callback for every successful connection.
  * @property {(take: () => void) => void} onDisconnect
- * @property {(take: () => void) => void} onUnreached Registers a callback for when several connection attempts have
+ * @property {(take: () => void) => void} onUnreachable Registers a callback for when several connection attempts have
  *   failed. The attempts continue.
- * @property {(take: (message: string) => void) => void} onRefused Registers a callback for when the server rejects the
+ * @property {(take: (message: string) => void) => void} onRejected Registers a callback for when the server rejects the
  *   connection. Only `start` retries.
  * @property {() => void} start
  * @property {() => void} stop
@@ -37,15 +37,15 @@ export function unpack(packed) {
 }
 
 /** The length from which a session is sent compressed, in characters. */
-const LONG_SESSION = 100_000;
+const COMPRESS_THRESHOLD = 100_000;
 
 /**
  * @param {Record<string, any>} request
  * @returns {Promise<Record<string, any>>} The request with a large session compressed, so that it fits in one message.
  */
-async function withShortSession({ session, ...request }) {
+async function compressSession({ session, ...request }) {
   const text = JSON.stringify(session);
-  if (text.length < LONG_SESSION) return { ...request, session };
+  if (text.length < COMPRESS_THRESHOLD) return { ...request, session };
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate'));
   let binary = '';
   for (const each of new Uint8Array(await new Response(stream).arrayBuffer())) binary += String.fromCharCode(each);
@@ -56,33 +56,35 @@ async function withShortSession({ session, ...request }) {
  * The storage key that records a WebSocket failure. Some network filters reject WebSockets; others accept them but
  * deliver nothing. Later pages in this tab then start with polling and upgrade if possible.
  */
-const BLOCKED = 'raftviz:websocket-blocked';
+const WEBSOCKET_BLOCKED_KEY = 'raftviz:websocket-blocked';
 
 /**
  * The number of failed connection attempts before the page reports the problem. The first attempt uses a WebSocket, and
  * the next uses polling.
  */
-const TRIES = 3;
+const ATTEMPTS_BEFORE_WARNING = 3;
 
 /**
  * Connection timeouts, ms: for the first attempt, after a disconnect, and after a failed attempt. A proxy may take 6 s
  * to detect a frozen server process and try another.
  */
-const TIMEOUT = Object.freeze({ first: 5000, again: 8000, later: 20000 });
+const CONNECT_TIMEOUT = Object.freeze({ first: 5000, again: 8000, later: 20000 });
 
 /** @returns {Link} */
 export function createLink() {
   const socket = io({
     path: urlOf('/socket.io'),
-    transports: readStoredValue(BLOCKED, tabStorage) ? ['polling', 'websocket'] : ['websocket', 'polling'],
-    timeout: TIMEOUT.first,
+    transports: readStoredValue(WEBSOCKET_BLOCKED_KEY, tabStorage)
+      ? ['polling', 'websocket']
+      : ['websocket', 'polling'],
+    timeout: CONNECT_TIMEOUT.first,
     autoConnect: false,
     reconnectionDelay: 300,
     reconnectionDelayMax: 4000,
   });
 
   /** The frame handler. @type {(frame: any) => void} */
-  let takeFrame = () => {};
+  let onFrame = () => {};
   /**
    * The tail of the queue that keeps messages in order while a frame is being decompressed.
    * @type {Promise<void>|null}
@@ -93,22 +95,22 @@ export function createLink() {
    */
   let connections = 0;
 
-  /** @param {() => void|Promise<void>} take */
-  function after(take) {
+  /** @param {() => void|Promise<void>} callback */
+  function enqueue(callback) {
     const from = connections;
-    const mine = (unpacking ?? Promise.resolve())
-      .then(() => (from === connections ? take() : undefined))
+    const task = (unpacking ?? Promise.resolve())
+      .then(() => (from === connections ? callback() : undefined))
       .catch(() => {}); // The frame queue requests a missing frame again.
-    unpacking = mine;
-    void mine.then(() => {
-      if (unpacking === mine) unpacking = null;
+    unpacking = task;
+    void task.then(() => {
+      if (unpacking === task) unpacking = null;
     });
   }
 
   const unpackFrame = createUnpacker(async (id) => {
-    const answer = await fetch(urlOf(`/api/frames/${id}.txt`));
-    if (!answer.ok) throw new Error(`no dictionary ${id}`);
-    return new Uint8Array(await answer.arrayBuffer());
+    const response = await fetch(urlOf(`/api/frames/${id}.txt`));
+    if (!response.ok) throw new Error(`no dictionary ${id}`);
+    return new Uint8Array(await response.arrayBuffer());
   });
   // Socket.IO supports binary data only as attachments. A standalone binary message is a compressed frame.
   const { decoder } = /** @type {any} */ (socket.io);
@@ -116,72 +118,72 @@ export function createLink() {
   decoder.add = (/** @type {any} */ data) => {
     if (data instanceof ArrayBuffer) {
       const from = connections;
-      after(async () => {
+      enqueue(async () => {
         const frame = await unpackFrame(data);
-        if (from === connections) takeFrame(frame);
+        if (from === connections) onFrame(frame);
       });
     } else decode(data);
   };
 
   socket.on('disconnect', () => (connections += 1));
 
-  const through = () => writeStoredValue(BLOCKED, null, tabStorage);
-  let failed = 0;
+  const clearBlockedFlag = () => writeStoredValue(WEBSOCKET_BLOCKED_KEY, null, tabStorage);
+  let failedAttempts = 0;
   let unreached = () => {};
-  function missed() {
-    failed += 1;
-    if (failed >= TRIES) unreached();
-    writeStoredValue(BLOCKED, true, tabStorage);
+  function onAttemptFailed() {
+    failedAttempts += 1;
+    if (failedAttempts >= ATTEMPTS_BEFORE_WARNING) unreached();
+    writeStoredValue(WEBSOCKET_BLOCKED_KEY, true, tabStorage);
     socket.io.opts.transports = ['polling', 'websocket'];
-    socket.io.timeout(TIMEOUT.later);
+    socket.io.timeout(CONNECT_TIMEOUT.later);
   }
   socket.on('connect_error', () => {
-    if (socket.active) missed(); // Otherwise the server was reached but rejected the connection.
+    if (socket.active) onAttemptFailed(); // Otherwise the server was reached but rejected the connection.
   });
   // Socket.IO waits forever on a connection that opens but delivers nothing.
   socket.io.on('open', () => {
     const { engine } = socket.io;
-    const silent = setTimeout(() => {
-      missed();
+    const silenceTimer = setTimeout(() => {
+      onAttemptFailed();
       engine.close();
     }, Number(socket.io.timeout()));
-    const over = () => clearTimeout(silent);
-    socket.once('connect', over);
-    engine.once('close', over);
+    const cancelTimer = () => clearTimeout(silenceTimer);
+    socket.once('connect', cancelTimer);
+    engine.once('close', cancelTimer);
   });
   socket.on('connect', () => {
-    failed = 0;
-    socket.io.timeout(TIMEOUT.again);
+    failedAttempts = 0;
+    socket.io.timeout(CONNECT_TIMEOUT.again);
     const { engine } = socket.io;
-    if (engine.transport.name === 'websocket') through();
-    else engine.once('upgrade', through);
+    if (engine.transport.name === 'websocket') clearBlockedFlag();
+    else engine.once('upgrade', clearBlockedFlag);
   });
   // Drop buffered requests, which Socket.IO would resend before the room is rejoined. `request` reports the failure.
   socket.on('disconnect', () => void (socket.sendBuffer = []));
 
   /** @type {Link['request']} */
   async function request(name, given) {
-    const message = name === 'open' && given.session ? await withShortSession(given) : given;
+    const message = name === 'open' && given.session ? await compressSession(given) : given;
     const size = new TextEncoder().encode(JSON.stringify(message)).length;
-    if (size > LONGEST_REQUEST) {
+    if (size > MAX_REQUEST_BYTES) {
       throw new RequestError({
         code: 'limit',
         message: t('error.long', { bytes: size.toLocaleString(language()) }),
-        remedy: t('error.long.remedy', { bytes: LONGEST_REQUEST.toLocaleString(language()) }),
+        remedy: t('error.long.remedy', { bytes: MAX_REQUEST_BYTES.toLocaleString(language()) }),
       });
     }
     if (!socket.connected) {
       throw new RequestError({ code: 'offline', message: t('error.offline'), remedy: t('error.offline.remedy') });
     }
     const kind = given.session ? 'session' : name;
-    const patience = PATIENCE[/** @type {keyof typeof PATIENCE} */ (kind)] ?? PATIENCE.other;
-    const asked = name === 'open' ? { ...message, packed: true, frames: true } : message;
-    const held = socket.sendBuffer.length;
-    const answered = socket.timeout(patience).emitWithAck(name, asked);
-    const unsent = socket.sendBuffer.length > held;
-    let answer;
+    const timeout = REQUEST_TIMEOUT[/** @type {keyof typeof REQUEST_TIMEOUT} */ (kind)] ?? REQUEST_TIMEOUT.other;
+    const payload = name === 'open' ? { ...message, packed: true, frames: true } : message;
+    const bufferedBefore = socket.sendBuffer.length;
+    const acknowledged = socket.timeout(timeout).emitWithAck(name, payload);
+    const unsent = socket.sendBuffer.length > bufferedBefore;
+    let response;
     try {
-      answer = await answered;
+      response = await acknowledged;
     } catch {
       if (unsent) {
         throw new RequestError({ code: 'unsent', message: t('error.offline'), remedy: t('error.offline.remedy') });
@@ -191,39 +193,39 @@ export function createLink() {
       }
       throw new RequestError({
         code: 'timeout',
-        message: t('error.timeout', { seconds: patience / 1000 }),
+        message: t('error.timeout', { seconds: timeout / 1000 }),
         remedy: t('error.again'),
       });
     }
-    if (!answer || answer.ok !== true) {
-      throw new RequestError(answer?.error ?? { code: 'internal', message: t('error.nonsense') });
+    if (!response || response.ok !== true) {
+      throw new RequestError(response?.error ?? { code: 'internal', message: t('error.nonsense') });
     }
-    return typeof answer.packed === 'string' ? unpack(answer.packed) : answer;
+    return typeof response.packed === 'string' ? unpack(response.packed) : response;
   }
 
   return {
     request,
-    on(name, take) {
-      if (name === PUSH.frame) takeFrame = take;
+    on(name, callback) {
+      if (name === PUSH.frame) onFrame = callback;
       socket.on(name, (message) => {
-        if (unpacking) after(() => take(message));
-        else take(message);
+        if (unpacking) enqueue(() => callback(message));
+        else callback(message);
       });
     },
-    onConnect: (take) => void socket.on('connect', take),
-    onDisconnect(take) {
+    onConnect: (callback) => void socket.on('connect', callback),
+    onDisconnect(callback) {
       socket.on('disconnect', (reason) => {
-        take();
+        callback();
         if (reason === 'io server disconnect') socket.connect();
       });
     },
-    onUnreached(take) {
-      unreached = take;
+    onUnreachable(callback) {
+      unreached = callback;
     },
-    onRefused(take) {
+    onRejected(callback) {
       socket.on('connect_error', (error) => {
-        const { data } = /** @type {Error & {data?: import('../types.js').Said}} */ (error);
-        if (!socket.active) take(data ? describe(data) : error.message);
+        const { data } = /** @type {Error & {data?: import('../types.js').ErrorInfo}} */ (error);
+        if (!socket.active) callback(data ? describeError(data) : error.message);
       });
     },
     start: () => void socket.connect(),

@@ -8,50 +8,50 @@ import { browserStorage, readStored, readStoredValue, writeStored, writeStoredVa
 
 /** @typedef {import('../lib/storage.js').StorageArea} StorageArea */
 
-const RUN = 'raftviz:run:';
+const RUN_KEY_PREFIX = 'raftviz:run:';
 
 /** The storage key for the list of rooms with a stored run, most recent first. */
-const RUNS = 'raftviz:runs';
+const RUNS_KEY = 'raftviz:runs';
 
-const CARRIED = 'raftviz:carried';
+const SUCCESSORS_KEY = 'raftviz:carried';
 
 /** The maximum number of stored runs. */
-const MOST_RUNS = 8;
+const MAX_RUNS = 8;
 
 /** The maximum number of recorded room replacements. */
-const MOST_CARRIED = 20;
+const MAX_SUCCESSORS = 20;
 
 /**
  * The maximum length of a stored run, in characters; no room allows a longer one. Browsers allow about five million
  * characters per site.
  */
-const LONGEST_RUN = 500_000;
+const MAX_RUN_LENGTH = 500_000;
 
 /** @param {unknown} value @returns {value is string} */
 const isText = (value) => typeof value === 'string';
 
-/** @param {StorageArea} shelf @returns {string[]} */
-function rooms(shelf) {
-  const list = readStoredValue(RUNS, shelf);
+/** @param {StorageArea} storage @returns {string[]} */
+function rooms(storage) {
+  const list = readStoredValue(RUNS_KEY, storage);
   return Array.isArray(list) ? list.filter(isText) : [];
 }
 
-/** @param {StorageArea} shelf @returns {string[][]} Pairs of a room and its replacement. */
-function carried(shelf) {
-  const list = readStoredValue(CARRIED, shelf);
+/** @param {StorageArea} storage @returns {string[][]} Pairs of a room and its replacement. */
+function readSuccessors(storage) {
+  const list = readStoredValue(SUCCESSORS_KEY, storage);
   return Array.isArray(list) ? list.filter((each) => Array.isArray(each) && each.every(isText)) : [];
 }
 
 /**
  * @param {string} room
- * @param {StorageArea} [shelf]
+ * @param {StorageArea} [storage]
  */
-export function forgetRun(room, shelf = browserStorage) {
-  writeStored(RUN + room, null, shelf);
+export function deleteRun(room, storage = browserStorage) {
+  writeStored(RUN_KEY_PREFIX + room, null, storage);
   writeStoredValue(
-    RUNS,
-    rooms(shelf).filter((each) => each !== room),
-    shelf,
+    RUNS_KEY,
+    rooms(storage).filter((each) => each !== room),
+    storage,
   );
 }
 
@@ -59,48 +59,48 @@ export function forgetRun(room, shelf = browserStorage) {
  * Stores a room's run, evicting the oldest runs if there is not enough space.
  * @param {string} room
  * @param {Record<string, any>} session
- * @param {StorageArea} [shelf]
+ * @param {StorageArea} [storage]
  * @returns {boolean} Whether the run was stored.
  */
-export function storeRun(room, session, shelf = browserStorage) {
+export function storeRun(room, session, storage = browserStorage) {
   const text = JSON.stringify(session);
-  const others = rooms(shelf).filter((each) => each !== room);
-  let stays = text.length <= LONGEST_RUN;
-  while (others.length >= MOST_RUNS) forgetRun(others.pop() ?? '', shelf);
-  while (stays && !writeStored(RUN + room, text, shelf)) {
+  const others = rooms(storage).filter((each) => each !== room);
+  let fits = text.length <= MAX_RUN_LENGTH;
+  while (others.length >= MAX_RUNS) deleteRun(others.pop() ?? '', storage);
+  while (fits && !writeStored(RUN_KEY_PREFIX + room, text, storage)) {
     const oldest = others.pop();
-    if (oldest === undefined) stays = false;
-    else forgetRun(oldest, shelf);
+    if (oldest === undefined) fits = false;
+    else deleteRun(oldest, storage);
   }
-  if (stays) writeStoredValue(RUNS, [room, ...others], shelf);
-  else forgetRun(room, shelf);
-  return stays;
+  if (fits) writeStoredValue(RUNS_KEY, [room, ...others], storage);
+  else deleteRun(room, storage);
+  return fits;
 }
 
 /**
  * @param {string} room
- * @param {StorageArea} [shelf]
+ * @param {StorageArea} [storage]
  * @returns {string|null} The room's stored run as unparsed JSON; null if there is none.
  */
-export const storedRun = (room, shelf = browserStorage) => readStored(RUN + room, shelf);
+export const storedRun = (room, storage = browserStorage) => readStored(RUN_KEY_PREFIX + room, storage);
 
 /**
  * @param {string} room
- * @param {StorageArea} [shelf]
+ * @param {StorageArea} [storage]
  * @returns {string|null} The room in which another page of this browser resumed the run; null if there is none.
  */
-export const successorOf = (room, shelf = browserStorage) =>
-  carried(shelf).find(([from]) => from === room)?.[1] ?? null;
+export const successorOf = (room, storage = browserStorage) =>
+  readSuccessors(storage).find(([from]) => from === room)?.[1] ?? null;
 
 /**
  * @param {string} room
  * @param {string} to
- * @param {StorageArea} [shelf]
+ * @param {StorageArea} [storage]
  */
-export function noteSuccessor(room, to, shelf = browserStorage) {
+export function recordSuccessor(room, to, storage = browserStorage) {
   writeStoredValue(
-    CARRIED,
-    [[room, to], ...carried(shelf).filter(([from]) => from !== room)].slice(0, MOST_CARRIED),
-    shelf,
+    SUCCESSORS_KEY,
+    [[room, to], ...readSuccessors(storage).filter(([from]) => from !== room)].slice(0, MAX_SUCCESSORS),
+    storage,
   );
 }

@@ -10,7 +10,7 @@ import { urlOf } from '../lib/urls.js';
 import { language, t } from '../lib/i18n.js';
 import { storedRun, successorOf } from '../net/stored_runs.js';
 import { parseRun } from '../store/saved_run.js';
-import { LONGEST_SESSION, fitToServer, pack, runLink } from '../export/links.js';
+import { MAX_SESSION_BYTES, fitToServer, pack, runLink } from '../export/links.js';
 import { downloadSession } from '../export/session_file.js';
 
 /** @typedef {import('../store/saved_run.js').SavedRun} SavedRun */
@@ -19,28 +19,28 @@ import { downloadSession } from '../export/session_file.js';
  * @param {string} path The path of the page's URL.
  * @returns {string|null} The room id in the path; null if there is none.
  */
-export const roomIn = (path) => /\/room\/([\w-]+)$/.exec(path)?.[1] ?? null;
+export const roomIdFromPath = (path) => /\/room\/([\w-]+)$/.exec(path)?.[1] ?? null;
 
 /**
  * @param {string} room
  * @param {Element} actions The container of the page's buttons.
  */
-export function offerKeptRun(room, actions) {
+export function offerSavedRun(room, actions) {
   const run = parseRun(storedRun(room));
   if (!run) return;
-  const there = successorOf(room);
-  const complaint = html('p', { class: 'complaint', role: 'alert' });
-  async function carryOn(/** @type {SavedRun} */ all) {
+  const successor = successorOf(room);
+  const errorMessage = html('p', { class: 'complaint', role: 'alert' });
+  async function resumeRun(/** @type {SavedRun} */ all) {
     const fits = fitToServer(all);
-    if (there) location.assign(urlOf(`/room/${encodeURIComponent(there)}`));
+    if (successor) location.assign(urlOf(`/room/${encodeURIComponent(successor)}`));
     else if (fits) location.assign(runLink(urlOf(''), await pack(fits)));
-    else complaint.textContent = t('carry.long', { most: (LONGEST_SESSION / 1000).toLocaleString(language()) });
+    else errorMessage.textContent = t('carry.long', { most: (MAX_SESSION_BYTES / 1000).toLocaleString(language()) });
   }
   actions.before(html('p', { class: 'remedy', text: t('kept.page') }));
   actions.prepend(
-    html('button', { type: 'button', class: 'primary', text: t('veil.carry'), onclick: () => void carryOn(run) }),
+    html('button', { type: 'button', class: 'primary', text: t('veil.carry'), onclick: () => void resumeRun(run) }),
     html('button', { type: 'button', text: t('veil.save'), onclick: () => downloadSession(run, run.title ?? '') }),
   );
   actions.querySelector('a.primary')?.classList.remove('primary');
-  actions.after(complaint);
+  actions.after(errorMessage);
 }

@@ -8,17 +8,17 @@
 import { attr, html, style, text } from '../lib/dom.js';
 import { createFrameLoop } from '../lib/frame_loop.js';
 import { urlOf } from '../lib/urls.js';
-import { fetchWords, setLanguage, t } from '../lib/i18n.js';
+import { fetchTranslations, setLanguage, t } from '../lib/i18n.js';
 import { goToEvent, goToStep, isOutsideStep } from '../controllers/start_position.js';
 import { wallNow } from '../store/clock.js';
 import { createLessonPlayer } from '../store/lesson_player.js';
-import { fetchTexts } from '../store/lesson_texts.js';
+import { fetchLessonTranslation } from '../store/lesson_texts.js';
 import { createModel, createUiState } from '../store/model.js';
 import { createPlayer } from '../store/player.js';
 import { createStore } from '../store/store.js';
-import { createStillStage } from '../export/offscreen_stage.js';
+import { createStaticStage } from '../export/offscreen_stage.js';
 import { icon } from '../views/parts/icons.js';
-import { besideInWords } from '../views/parts/narration.js';
+import { comparisonText } from '../views/parts/narration.js';
 import { prefersLessMotion } from '../views/parts/when_visible.js';
 import { describeNode } from '../views/stage/node_description.js';
 
@@ -30,38 +30,38 @@ const RATE = 1 / 50;
 /**
  * The minimum layout size of the stage, px. In less space the stage is scaled down, so that labels do not overlap.
  */
-const LEAST = Object.freeze({ width: 530, height: 320 });
+const MIN_STAGE_SIZE = Object.freeze({ width: 530, height: 320 });
 
 const page = document.body.dataset;
-const tongue = document.documentElement.lang;
-const [catalogue, texts] = await Promise.all([
-  fetchWords(urlOf(`/static/words/${tongue}.json`)),
-  fetchTexts(page.texts),
+const pageLanguage = document.documentElement.lang;
+const [catalog, texts] = await Promise.all([
+  fetchTranslations(urlOf(`/static/words/${pageLanguage}.json`)),
+  fetchLessonTranslation(page.texts),
 ]);
-setLanguage(tongue, catalogue);
+setLanguage(pageLanguage, catalog);
 
 const system = matchMedia('(prefers-color-scheme: dark)');
-function dress() {
-  const wish = page.themeWish;
+function applyTheme() {
+  const preference = page.themeWish;
   document.documentElement.dataset.theme =
-    wish === 'light' || wish === 'dark' ? wish : system.matches ? 'dark' : 'light';
+    preference === 'light' || preference === 'dark' ? preference : system.matches ? 'dark' : 'light';
 }
-system.addEventListener('change', dress);
-dress();
+system.addEventListener('change', applyTheme);
+applyTheme();
 
 /** @param {string} id */
-const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
 const count = html('span', { class: 'embed-count' });
 const title = html('h2');
 /** The notice that the step in the URL does not exist. It disappears on the first navigation. */
 const note = html('p', { class: 'embed-note', role: 'status', hidden: true });
-const words = html('div', { class: 'embed-text', role: 'group', 'aria-label': t('lesson.body'), tabindex: 0 });
-part('words').append(html('p', { class: 'embed-step' }, [count]), note, title, words);
+const stepText = html('div', { class: 'embed-text', role: 'group', 'aria-label': t('lesson.body'), tabindex: 0 });
+byId('words').append(html('p', { class: 'embed-step' }, [count]), note, title, stepText);
 
 const back = html(
   'button',
-  { type: 'button', class: 'icon', 'aria-label': t('embed.back'), onclick: () => act(() => lessonPlayer.back()) },
+  { type: 'button', class: 'icon', 'aria-label': t('embed.back'), onclick: () => navigate(() => lessonPlayer.back()) },
   [icon('back')],
 );
 const play = html(
@@ -69,20 +69,20 @@ const play = html(
   {
     type: 'button',
     class: 'icon',
-    onclick: () => act(() => (lessonPlayer.playing() ? lessonPlayer.stop() : lessonPlayer.play(wallNow()))),
+    onclick: () => navigate(() => (lessonPlayer.playing() ? lessonPlayer.stop() : lessonPlayer.play(wallNow()))),
   },
   [icon('play')],
 );
 const next = html(
   'button',
-  { type: 'button', class: 'primary', onclick: () => act(() => lessonPlayer.next(wallNow())) },
+  { type: 'button', class: 'primary', onclick: () => navigate(() => lessonPlayer.next(wallNow())) },
   [html('span', { text: t('embed.next') })],
 );
 const bar = html('progress', { max: 1, value: 0, 'aria-hidden': 'true' });
-part('transport').append(back, play, next, bar);
+byId('transport').append(back, play, next, bar);
 
 let store = createStore(texts);
-const still = createStillStage(part('stage'));
+const stage = createStaticStage(byId('stage'));
 let player = createPlayer(store.journal(), RATE, prefersLessMotion);
 /** Questions are treated as answered, because there is no space to show them. */
 let lessonPlayer = createLessonPlayer(player, store.lesson, () => true);
@@ -92,7 +92,7 @@ let drawnStep = -2;
 let drawnPlaying = '';
 
 /** @param {() => void} move */
-function act(move) {
+function navigate(move) {
   uiState.notice = null;
   move();
   loop.request();
@@ -105,7 +105,7 @@ function paragraphs(markup) {
 }
 
 /** @param {import('../types.js').Model} model */
-function tell(model) {
+function renderStep(model) {
   note.hidden = !uiState.notice;
   text(note, uiState.notice ?? '');
   const step = model.lesson?.steps[model.step];
@@ -119,16 +119,16 @@ function tell(model) {
   drawnStep = model.step;
   text(count, t('embed.step', { number: step.index + 1, of: model.lesson.steps.length }));
   text(title, step.title);
-  const said = [...paragraphs(step.html), ...(step.beside ? [besideInWords(step.beside)] : [])];
-  words.replaceChildren(...said.map((each) => html('p', { text: each })));
-  words.scrollTop = 0;
+  const lines = [...paragraphs(step.html), ...(step.beside ? [comparisonText(step.beside)] : [])];
+  stepText.replaceChildren(...lines.map((each) => html('p', { text: each })));
+  stepText.scrollTop = 0;
   bar.value = (step.index + 1) / model.lesson.steps.length;
   back.disabled = step.index === 0;
   next.disabled = step.index === model.lesson.steps.length - 1;
   if (!page.draft) {
-    attr(part('open'), 'href', urlOf(`/lesson/${encodeURIComponent(model.lesson.id)}?step=${step.index + 1}`));
+    attr(byId('open'), 'href', urlOf(`/lesson/${encodeURIComponent(model.lesson.id)}?step=${step.index + 1}`));
   }
-  text(part('announce'), step.title);
+  text(byId('announce'), step.title);
 }
 
 /** @param {number} now */
@@ -136,19 +136,19 @@ function draw(now) {
   lessonPlayer.tick(now);
   player.tick(now);
   const model = createModel(store, player, lessonPlayer, uiState, () => null);
-  if (size.width > 0) still.draw({ ...model, playing: false }, size);
+  if (size.width > 0) stage.draw({ ...model, playing: false }, size);
   if (!player.moving()) {
     const nodes = model.nodes.map((id) => (model.view.nodes[id] ? describeNode(id, model) : ''));
-    attr(part('picture'), 'aria-label', `${t('embed.stage')}. ${nodes.join('. ')}`);
+    attr(byId('picture'), 'aria-label', `${t('embed.stage')}. ${nodes.join('. ')}`);
   }
-  tell(model);
+  renderStep(model);
   return player.moving() || player.fading() || lessonPlayer.playing();
 }
 
 const loop = createFrameLoop(draw);
 
 /** @param {Pick<Opened, 'session'|'events'>} told */
-function take({ session, events }) {
+function loadRun({ session, events }) {
   store = createStore(texts);
   store.opened({
     ok: true,
@@ -167,7 +167,7 @@ function take({ session, events }) {
 }
 
 /** Goes to the step and event specified in the URL. */
-function stand() {
+function goToUrlPosition() {
   const lesson = store.lesson();
   if (lesson) goToStep(lesson, lessonPlayer, uiState, page.step);
   if (page.event && !isOutsideStep(lesson, page.step, Number(page.event))) {
@@ -178,8 +178,8 @@ function stand() {
 }
 
 /** Starts fitting the stage to the available space. */
-function unfold() {
-  style(part('stage'), '--k', 1);
+function fitStage() {
+  style(byId('stage'), '--k', 1);
   new ResizeObserver(
     ([
       {
@@ -187,52 +187,52 @@ function unfold() {
       },
     ]) => {
       if (width < 40 || height < 40) return;
-      const smaller = Math.max(1, LEAST.width / width, LEAST.height / height);
+      const smaller = Math.max(1, MIN_STAGE_SIZE.width / width, MIN_STAGE_SIZE.height / height);
       size = { width: Math.round(width * smaller), height: Math.round(height * smaller) };
-      style(part('stage'), 'width', `${size.width}px`);
-      style(part('stage'), 'height', `${size.height}px`);
-      style(part('stage'), 'transform', `scale(${1 / smaller})`);
+      style(byId('stage'), 'width', `${size.width}px`);
+      style(byId('stage'), 'height', `${size.height}px`);
+      style(byId('stage'), 'transform', `scale(${1 / smaller})`);
       loop.request();
     },
-  ).observe(part('picture'));
+  ).observe(byId('picture'));
   loop.request();
   document.body.dataset.ready = '';
 }
 
 /** Listens to the lesson editor, which sends the run and the step to show after each edit. */
-function listen() {
+function listenToEditor() {
   const ready = () => window.parent.postMessage({ raftviz: 'ready' }, location.origin);
   addEventListener('message', ({ origin, source, data }) => {
     if (origin !== location.origin || source !== window.parent) return;
     if (data.raftviz === 'ready?') ready();
     if (data.theme === 'light' || data.theme === 'dark') {
       page.themeWish = data.theme;
-      dress();
+      applyTheme();
     }
     const at = Math.max(0, Number.isInteger(data.step) ? data.step : lessonPlayer.step());
     const first = !document.body.dataset.ready;
-    if (data.run) take(data.run);
+    if (data.run) loadRun(data.run);
     if (!store.lesson()) return;
-    if (data.run && first) unfold();
+    if (data.run && first) fitStage();
     if (data.run || data.step !== lessonPlayer.step()) {
-      act(() => lessonPlayer.go(Math.min(at, (store.lesson()?.steps.length ?? 1) - 1)));
+      navigate(() => lessonPlayer.go(Math.min(at, (store.lesson()?.steps.length ?? 1) - 1)));
     }
   });
   ready();
 }
 
 if (page.draft) {
-  listen();
+  listenToEditor();
 } else {
   fetch(urlOf(`/api/lessons/${encodeURIComponent(page.lesson ?? '')}/run.json`))
     .then((answer) => (answer.ok ? answer.json() : Promise.reject(new Error(String(answer.status)))))
     .then((told) => {
-      take(told);
-      stand();
-      unfold();
+      loadRun(told);
+      goToUrlPosition();
+      fitStage();
     })
     .catch((error) => {
       console.error(error);
-      part('words').replaceChildren(html('p', { class: 'embed-problem', role: 'alert', text: t('embed.offline') }));
+      byId('words').replaceChildren(html('p', { class: 'embed-problem', role: 'alert', text: t('embed.offline') }));
     });
 }

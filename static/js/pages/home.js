@@ -7,20 +7,20 @@
 
 import { createCards } from '../catalog/cards.js';
 import { createFinder } from '../catalog/finder.js';
-import { createPictures } from '../catalog/thumbnails.js';
+import { createThumbnails } from '../catalog/thumbnails.js';
 import { fetchWhenIdle } from '../lib/idle.js';
 import { taughtRooms } from '../lib/taught_rooms.js';
 import { urlOf } from '../lib/urls.js';
-import { fetchWords, setLanguage } from '../lib/i18n.js';
+import { fetchTranslations, setLanguage } from '../lib/i18n.js';
 import { createTheme } from '../ui/theme.js';
 
 const theme = createTheme(() => {});
 document.getElementById('theme')?.addEventListener('click', theme.flip);
 
-const tongue = document.documentElement.lang;
-setLanguage(tongue, await fetchWords(urlOf(`/static/words/${tongue}.json`)));
+const pageLanguage = document.documentElement.lang;
+setLanguage(pageLanguage, await fetchTranslations(urlOf(`/static/words/${pageLanguage}.json`)));
 
-const [finder, found, walked, nothing, said, resume] = [
+const [finder, found, walked, nothing, liveRegion, resume] = [
   'finder-form',
   'found',
   'walked',
@@ -28,31 +28,31 @@ const [finder, found, walked, nothing, said, resume] = [
   'said',
   'resume',
 ].map((id) => document.getElementById(id));
-if (finder instanceof HTMLFormElement && found && walked && nothing && said) {
+if (finder instanceof HTMLFormElement && found && walked && nothing && liveRegion) {
   const cards = [...document.querySelectorAll('.card')].map((each) => /** @type {HTMLElement} */ (each));
   createFinder(cards, { form: finder, found, nothing });
   createCards(cards, {
     walked,
     resume: resume instanceof HTMLAnchorElement ? resume : null,
     say: (line) => {
-      said.textContent = line;
+      liveRegion.textContent = line;
     },
   });
-  createPictures(cards);
+  createThumbnails(cards);
 }
 
 const [actions] = document.querySelectorAll('.page-error .page-actions');
 if (actions) {
   import('./closed_room.js').then(
-    ({ offerKeptRun, roomIn }) => offerKeptRun(roomIn(location.pathname) ?? '', actions),
+    ({ offerSavedRun, roomIdFromPath }) => offerSavedRun(roomIdFromPath(location.pathname) ?? '', actions),
     () => {}, // The user left the page, or the server is unreachable.
   );
 }
 
-const places = document.getElementById('open-rooms');
-if (places && taughtRooms().length > 0) {
+const roomList = document.getElementById('open-rooms');
+if (roomList && taughtRooms().length > 0) {
   import('./open_rooms.js').then(
-    ({ offerOpenRooms }) => offerOpenRooms(places, taughtRooms()),
+    ({ offerOpenRooms }) => offerOpenRooms(roomList, taughtRooms()),
     () => {}, // The page works without the room list.
   );
 }
@@ -61,8 +61,8 @@ const opener = document.getElementById('opener');
 const form = document.querySelector('.sandbox-form');
 fetchWhenIdle(async () => {
   if (opener) {
-    const { createOpener } = await import('../export/session_file.js');
-    opener.append(createOpener(document.body));
+    const { createSessionPicker } = await import('../export/session_file.js');
+    opener.append(createSessionPicker(document.body));
   }
   if (form instanceof HTMLFormElement) {
     const { fillSandboxForm } = await import('./sandbox_form.js');

@@ -9,27 +9,27 @@ import { createHandlers } from '../controllers/actions.js';
 import { withClassActions } from '../controllers/class_actions.js';
 import { createClassView } from '../controllers/class_view.js';
 import { createDialogs } from '../controllers/dialogs.js';
-import { START_RATE, followRoom } from '../controllers/follow_room.js';
+import { DEFAULT_RATE, followRoom } from '../controllers/follow_room.js';
 import { withLessonActions } from '../controllers/lesson_actions.js';
-import { createLessonAddress } from '../controllers/lesson_url.js';
+import { createLessonUrlSync } from '../controllers/lesson_url.js';
 import { createDispatch } from '../lib/dispatch.js';
 import { readDraft } from '../lib/draft.js';
 import { createFrameLoop } from '../lib/frame_loop.js';
-import { untilDrawn, whenIdle } from '../lib/idle.js';
+import { deferIdleUntilDrawn, whenIdle } from '../lib/idle.js';
 import { createProgress } from '../lib/lesson_progress.js';
 import { urlOf } from '../lib/urls.js';
-import { fetchWords, language, setLanguage, t } from '../lib/i18n.js';
+import { fetchTranslations, language, setLanguage, t } from '../lib/i18n.js';
 import { createOfflineLink, isOfflinePage } from '../net/offline_link.js';
-import { createReloadMemory, openingOf } from '../net/reload_memory.js';
+import { createReloadStorage, historyEntryTime } from '../net/reload_memory.js';
 import { createRoom } from '../net/room.js';
 import { createLink } from '../net/socket.js';
 import { openLinkedRun } from '../controllers/linked_run.js';
-import { createRunKeeper } from '../controllers/run_autosave.js';
+import { createRunAutosave } from '../controllers/run_autosave.js';
 import { comparisonToRestore } from '../controllers/start_position.js';
 import { createPageTime, dateNow, wallNow } from '../store/clock.js';
 import { createCursors } from '../store/cursors.js';
 import { createLessonPlayer } from '../store/lesson_player.js';
-import { fetchTexts } from '../store/lesson_texts.js';
+import { fetchLessonTranslation } from '../store/lesson_texts.js';
 import { createModel, createUiState } from '../store/model.js';
 import { createObserverModel } from '../store/observer.js';
 import { createPlayer } from '../store/player.js';
@@ -39,43 +39,43 @@ import { listenToQuestions } from '../ui/ask_why.js';
 import { copy } from '../ui/clipboard.js';
 import { firstTime } from '../ui/first_time.js';
 import { listenToKeys } from '../ui/keys.js';
-import { createPhrases, fetchCatalogue } from '../ui/phrases.js';
+import { createPhrases, fetchCatalog } from '../ui/phrases.js';
 import { createTheme } from '../ui/theme.js';
 import { createViews } from '../views/index.js';
-import { documentLines, lineText } from '../views/notation.js';
+import { notationLines, lineText } from '../views/notation.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
 /** The time in the background after which the page skips missed events instead of replaying them, ms. */
-const LONG_AWAY = 1000;
+const MAX_REPLAY_GAP = 1000;
 
 /** How long the page waits for the room before drawing an empty one, ms. Drawing earlier would delay connecting. */
-const EMPTY_AFTER = 300;
+const EMPTY_ROOM_DELAY = 300;
 
 /** How long after page load the tour may still open automatically, ms. */
-const TOUR_UNTIL = 120_000;
+const TOUR_DEADLINE = 120_000;
 
-const tongue = document.documentElement.lang;
+const pageLanguage = document.documentElement.lang;
 const page = document.body.dataset;
-const [words, lessonTexts] = await Promise.all([
-  fetchWords(urlOf(`/static/words/${tongue}.json`)),
-  fetchTexts(page.texts),
+const [translations, lessonTexts] = await Promise.all([
+  fetchTranslations(urlOf(`/static/words/${pageLanguage}.json`)),
+  fetchLessonTranslation(page.texts),
   'popover' in document.body || import('@oddbird/popover-polyfill'),
 ]);
-setLanguage(tongue, words);
+setLanguage(pageLanguage, translations);
 
 /** The run embedded in the URL. */
 const packed = page.kind === 'run' ? await openLinkedRun(location.hash) : null;
-const texts = packed ? await fetchTexts(packed.texts) : lessonTexts;
+const texts = packed ? await fetchLessonTranslation(packed.texts) : lessonTexts;
 
 /** Returns a query parameter of the URL. @param {string} name */
-const asked = (name) => new URLSearchParams(location.search).get(name);
+const queryParam = (name) => new URLSearchParams(location.search).get(name);
 
 /** Returns the reload storage for the current page. Call it again when the room in the URL changes. */
 function openMemory() {
   const { kind, lesson, step, room: id, config, branch, event, edition } = page;
-  const compare = asked('compare');
-  return createReloadMemory(
+  const compare = queryParam('compare');
+  return createReloadStorage(
     [
       kind,
       lesson,
@@ -85,7 +85,7 @@ function openMemory() {
       branch,
       event,
       ...(compare ? [compare] : []),
-      ...(kind === 'sandbox' ? [openingOf(history, dateNow())] : []),
+      ...(kind === 'sandbox' ? [historyEntryTime(history, dateNow())] : []),
       location.hash.slice(-24),
     ].join(':'),
     edition,
@@ -102,11 +102,11 @@ phone.addEventListener('change', () => {
   uiState.phone = phone.matches;
   changed();
 });
-const still = matchMedia('(prefers-reduced-motion: reduce)');
+const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 const player = createPlayer(
   store.journal(),
-  before?.rate ?? (page.kind === 'sandbox' ? START_RATE.sandbox : START_RATE.lesson),
-  () => still.matches,
+  before?.rate ?? (page.kind === 'sandbox' ? DEFAULT_RATE.sandbox : DEFAULT_RATE.lesson),
+  () => reducedMotion.matches,
 );
 const lessonPlayer = createLessonPlayer(player, store.lesson, (step) => String(step) in uiState.answers);
 const cursors = createCursors(player, lessonPlayer, store);
@@ -115,8 +115,8 @@ const link = isOfflinePage() ? createOfflineLink() : createLink();
 /** @type {Model|null} */
 let shown = null;
 let dirty = true;
-let early = true;
-const isDrawn = untilDrawn();
+let awaitingRoom = true;
+const markDrawn = deferIdleUntilDrawn();
 let explain = createPhrases({});
 
 /** @returns {Model} */
@@ -130,7 +130,7 @@ const asObserved = createObserverModel();
 
 /** @param {number} wall Wall time of the frame, ms. */
 function draw(wall) {
-  if (early && uiState.connection === 'connecting') return false;
+  if (awaitingRoom && uiState.connection === 'connecting') return false;
   const now = pageTime.at(wall);
   const stepped = lessonPlayer.tick(now);
   const moved = player.tick(now);
@@ -146,7 +146,7 @@ function draw(wall) {
       }
     }
     shown = next;
-    if (next.last > 0) isDrawn();
+    if (next.last > 0) markDrawn();
   }
   return player.moving() || player.fading() || lessonPlayer.playing();
 }
@@ -154,20 +154,20 @@ function draw(wall) {
 const loop = createFrameLoop(draw);
 
 /** Resumes the page in the foreground. After a long absence, a live page jumps to the present. */
-function lookedAtAgain() {
-  const missed = pageTime.goOn(wallNow());
-  if (missed > LONG_AWAY && player.following()) {
+function onVisible() {
+  const missed = pageTime.resume(wallNow());
+  if (missed > MAX_REPLAY_GAP && player.following()) {
     player.seekSeq(player.journal().last());
     if (store.playing().on) player.live(pageNow());
   }
-  loop.goOn();
+  loop.resume();
 }
 document.addEventListener('visibilitychange', () => {
   if (document.hidden) {
-    pageTime.hold(wallNow());
-    loop.hold();
+    pageTime.pause(wallNow());
+    loop.suspend();
   } else {
-    lookedAtAgain();
+    onVisible();
   }
 });
 
@@ -176,7 +176,7 @@ function changed() {
   loop.request();
 }
 
-/** @returns {import('../net/room.js').Wanted['fresh']} What the server should create if there is no room yet. */
+/** @returns {import('../net/room.js').JoinOptions['fresh']} What the server should create if there is no room yet. */
 function newRoom() {
   if (page.kind === 'lesson' && page.lesson) return { lesson: page.lesson };
   if (packed?.session) return { session: packed.session };
@@ -187,7 +187,7 @@ function newRoom() {
 /** Returns whether no virtual time has passed in the room yet. */
 const isUntouched = () => store.journal().timeAt(store.journal().end()) === 0;
 
-const runKeeper = createRunKeeper({ store, player, lessonPlayer, uiState, changed }, before, {
+const runKeeper = createRunAutosave({ store, player, lessonPlayer, uiState, changed }, before, {
   room: () => room,
   memory: () => memory,
 });
@@ -204,35 +204,35 @@ const listeners = followRoom(context, {
     return place;
   },
   welcome({ playing, role, branches }) {
-    const compared = comparisonToRestore(before, asked('compare'), branches);
+    const compared = comparisonToRestore(before, queryParam('compare'), branches);
     dialogs.beginComparing(compared);
     if (!compared && page.kind === 'sandbox' && role === 'presenter' && !playing.on && isUntouched()) {
-      if (!/^(no|0|false)$/i.test(asked('play') ?? '')) dispatch({ type: 'begin' });
+      if (!/^(no|0|false)$/i.test(queryParam('play') ?? '')) dispatch({ type: 'begin' });
     }
   },
   reason: (playing) => explain(/** @type {any} */ ({ ...playing, kind: '' }))?.text ?? '',
   noticed: () => noticed(),
   longest: () => longest(),
 });
-const wantedRoom = page.room || before?.room || null;
-const handedOn = /^#steer=([\w-]+)$/.exec(location.hash)?.[1];
-if (wantedRoom && handedOn) {
-  memory.keepToken(wantedRoom, handedOn);
+const roomId = page.room || before?.room || null;
+const presenterKey = /^#steer=([\w-]+)$/.exec(location.hash)?.[1];
+if (roomId && presenterKey) {
+  memory.keepToken(roomId, presenterKey);
   history.replaceState(null, '', location.pathname + location.search); // Remove the secret key from the address bar.
 }
 const room = createRoom(
   link,
   store,
-  { room: wantedRoom, token: wantedRoom && memory.token(wantedRoom), fresh: newRoom(), kept: runKeeper.kept },
+  { room: roomId, token: roomId && memory.token(roomId), fresh: newRoom(), hasSavedRun: runKeeper.kept },
   {
     ...listeners,
     opened(answer, again) {
       if (answer.token) memory.keepToken(answer.room, answer.token);
       listeners.opened(answer, again);
-      classroom.opened(answer, again, Boolean(page.event || page.branch), asked('class'));
+      classroom.opened(answer, again, Boolean(page.event || page.branch), queryParam('class'));
     },
-    classTold: (told) => classroom.told(told),
-    placed: (place) => classroom.placed(place),
+    classChanged: (told) => classroom.told(told),
+    teacherMoved: (place) => classroom.placed(place),
     dismissed: () => classroom.dismissed(),
     ended: () => classroom.ended(),
     slow() {
@@ -255,7 +255,7 @@ if (problem) {
 function stateLines() {
   const now = model();
   const step = now.lesson?.steps[now.step];
-  return step && step.end === now.seq ? step.lines : documentLines(now.view, now.nodes, now.protocol).map(lineText);
+  return step && step.end === now.seq ? step.lines : notationLines(now.view, now.nodes, now.protocol).map(lineText);
 }
 
 /** @returns {Promise<boolean>} */
@@ -311,7 +311,7 @@ const dispatch = createDispatch(handlers, (action) => {
   // Offer the tour to a first-time presenter at the first pause, after something has happened. Later, or during a
   // comparison, it would be an interruption.
   const pauses = action.type === 'pause' || (action.type === 'toggle' && shown?.playing);
-  const welcome = performance.now() < TOUR_UNTIL && uiState.compare === null;
+  const welcome = performance.now() < TOUR_DEADLINE && uiState.compare === null;
   if (pauses && welcome && store.role() === 'presenter' && firstTime('tour')) whenIdle(dialogs.tour);
 });
 const region = document.getElementById('announce');
@@ -323,7 +323,7 @@ const parts = [
   createProgress(dateNow),
   ...(page.kind === 'lesson' && !isOfflinePage()
     ? [
-        createLessonAddress(page, () => {
+        createLessonUrlSync(page, () => {
           memory.forget();
           memory = openMemory();
         }),
@@ -343,21 +343,21 @@ addEventListener('pagehide', () => {
     room: uiState.room,
     branch: store.active(),
     seq: onItsWay ?? player.seq(),
-    step: lessonPlayer.stood(),
+    step: lessonPlayer.lastStep(),
     rate: player.rate(),
     answers: uiState.answers,
     compare: uiState.compare,
   });
 });
-fetchCatalogue(urlOf(`/api/phrases/${language()}.json`)).then((catalogue) => {
+fetchCatalog(urlOf(`/api/phrases/${language()}.json`)).then((catalogue) => {
   explain = createPhrases(catalogue);
   changed();
 });
 if (page.kind === 'run') addEventListener('hashchange', () => location.reload());
 setTimeout(() => {
-  early = false;
+  awaitingRoom = false;
   changed();
-}, EMPTY_AFTER);
+}, EMPTY_ROOM_DELAY);
 changed();
 
 /** A console API, also used for benchmarks: `raftviz.seek(p)` moves the cursor and draws immediately. */

@@ -10,17 +10,17 @@ import { rememberTaught } from '../lib/taught_rooms.js';
 import { urlOf } from '../lib/urls.js';
 
 /** The maximum number of rooms listed. */
-const MOST = 3;
+const MAX_ROOMS = 3;
 
 /**
  * @param {HTMLElement} root The paragraph to which the links are appended.
- * @param {import('../lib/taught_rooms.js').Taught[]} rooms The candidate rooms, most recent first.
+ * @param {import('../lib/taught_rooms.js').TaughtRoom[]} rooms The candidate rooms, most recent first.
  */
 export async function offerOpenRooms(root, rooms) {
-  for (const { room, title } of rooms.slice(0, MOST)) {
-    const answer = await fetch(urlOf(`/api/rooms/${encodeURIComponent(room)}.json`));
-    if (answer.status === 404) rememberTaught(room);
-    if (!answer.ok) continue;
+  for (const { room, title } of rooms.slice(0, MAX_ROOMS)) {
+    const response = await fetch(urlOf(`/api/rooms/${encodeURIComponent(room)}.json`));
+    if (response.status === 404) rememberTaught(room);
+    if (!response.ok) continue;
     root.append(' ', html('a', { class: 'button', href: urlOf(`/room/${encodeURIComponent(room)}`), text: title }));
     root.hidden = false;
   }

@@ -7,38 +7,38 @@
 import { html } from '../lib/dom.js';
 import { protocolNamed } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
-import { coupleLease, mistakeFields, ruleField } from '../views/parts/rule_fields.js';
+import { linkLeaseRules, bugFields, ruleField } from '../views/parts/rule_fields.js';
 import { RULES } from '../views/parts/rules.js';
 
 /** @param {HTMLFormElement} form */
 export function fillSandboxForm(form) {
   const more = form.querySelector('.more-rules');
-  const ticks = [...form.querySelectorAll('.rules input')].map((each) => /** @type {HTMLInputElement} */ (each));
-  const offered = ticks.map(({ name }) => name);
+  const checkboxes = [...form.querySelectorAll('.rules input')].map((each) => /** @type {HTMLInputElement} */ (each));
+  const offered = checkboxes.map(({ name }) => name);
   const radios = [...form.querySelectorAll('.protocols input')].map((each) => /** @type {HTMLInputElement} */ (each));
   const chosen = () => protocolNamed(radios.find(({ checked }) => checked)?.value);
 
   /** Shows the fields that the selected protocol supports. */
-  function arrange() {
+  function renderFields() {
     const protocol = chosen();
-    for (const tick of ticks) {
-      tick.disabled = !protocol.options.includes(tick.name);
-      const label = tick.closest('label');
-      if (label) label.hidden = tick.disabled;
+    for (const checkbox of checkboxes) {
+      checkbox.disabled = !protocol.options.includes(checkbox.name);
+      const label = checkbox.closest('label');
+      if (label) label.hidden = checkbox.disabled;
     }
     const list = form.querySelector('.rules');
-    if (list instanceof HTMLElement) list.hidden = ticks.every(({ disabled }) => disabled);
+    if (list instanceof HTMLElement) list.hidden = checkboxes.every(({ disabled }) => disabled);
     const fields = RULES.filter(({ name }) => protocol.options.includes(name) && !offered.includes(name)).map((rule) =>
       ruleField(rule),
     );
-    coupleLease([
+    linkLeaseRules([
       ...fields,
       ...RULES.flatMap((rule) => {
-        const control = ticks.find(({ name }) => name === rule.name);
+        const control = checkboxes.find(({ name }) => name === rule.name);
         return control ? [{ rule, control, label: control, value: () => control.checked }] : [];
       }),
     ]);
-    const mistakes = mistakeFields(protocol);
+    const mistakes = bugFields(protocol);
     more?.replaceChildren(
       html(
         'div',
@@ -58,16 +58,16 @@ export function fillSandboxForm(form) {
     return { fields, mistakes };
   }
 
-  let { fields, mistakes } = arrange();
+  let { fields, mistakes } = renderFields();
   for (const each of radios) {
     each.addEventListener('change', () => {
-      ({ fields, mistakes } = arrange());
+      ({ fields, mistakes } = renderFields());
     });
   }
   form.addEventListener('formdata', ({ formData }) => {
     for (const { rule, value } of fields) {
-      const usual = rule.choices ? rule.choices[0][0] : null;
-      if (value() === usual) formData.delete(rule.name);
+      const defaultValue = rule.choices ? rule.choices[0][0] : null;
+      if (value() === defaultValue) formData.delete(rule.name);
     }
     if (chosen() === protocolNamed(undefined)) formData.delete('protocol');
     formData.delete('bugs');

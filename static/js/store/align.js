@@ -18,17 +18,17 @@ import { COMMAND_GAP } from '../lib/presentation_gaps.js';
  * @property {number} [time] The virtual time at which the other run skipped the command, µs.
  */
 
-/** @typedef {{p: number, seq: number}} Spot A presentation time, and the last event to show at that time. */
+/** @typedef {{p: number, seq: number}} Position A presentation time, and the last event to show at that time. */
 
 /**
  * @typedef {object} Alignment
- * @property {(spot: Spot) => Spot} toB Maps a moment of this run to the other run.
+ * @property {(spot: Position) => Position} toB Maps a moment of this run to the other run.
  * @property {(p: number) => number} toA Maps a presentation time of the other run to this run.
  * @property {number} same The length of the runs' common prefix, in events.
  */
 
 /** The tolerance for comparing presentation times, which are whole µs. */
-const NEAR = 0.01;
+const EPSILON = 0.01;
 
 /**
  * @param {WireEvent} a
@@ -36,7 +36,7 @@ const NEAR = 0.01;
  * @returns {boolean} Whether the events are identical. The first event describes how the run was created, so only its
  *   kind is compared.
  */
-function equal(a, b) {
+function isSameEvent(a, b) {
   if (a.seq === 1) return a.kind === b.kind;
   return (
     a.kind === b.kind &&
@@ -52,7 +52,7 @@ function equal(a, b) {
  * @param {WireEvent|undefined} b
  * @returns {boolean} Whether the events are the same apart from their time and state changes.
  */
-function alike(a, b) {
+function isSimilarEvent(a, b) {
   return a?.kind === b?.kind && a?.node === b?.node && JSON.stringify(a?.data) === JSON.stringify(b?.data);
 }
 
@@ -64,10 +64,10 @@ function alike(a, b) {
 export function countSameEvents(a, b, from = 0) {
   let same = Math.max(from, a.first - 1);
   if (a.first !== b.first) return 0;
-  const most = Math.min(a.last(), b.last());
+  const limit = Math.min(a.last(), b.last());
   while (
-    same < most &&
-    equal(/** @type {WireEvent} */ (a.event(same + 1)), /** @type {WireEvent} */ (b.event(same + 1)))
+    same < limit &&
+    isSameEvent(/** @type {WireEvent} */ (a.event(same + 1)), /** @type {WireEvent} */ (b.event(same + 1)))
   ) {
     same += 1;
   }
@@ -131,7 +131,7 @@ export function commonAncestor(branches, one, other) {
    * @param {string} id
    * @returns {Map<string, number>} The branch and its ancestors, each with the last event shared with the branch.
    */
-  function line(id) {
+  function ancestry(id) {
     const found = new Map();
     let at = Infinity;
     for (let branch = branches.find((each) => each.id === id); branch && !found.has(branch.id);) {
@@ -142,8 +142,8 @@ export function commonAncestor(branches, one, other) {
     }
     return found;
   }
-  const theirs = line(other);
-  for (const [branch, at] of line(one)) {
+  const theirs = ancestry(other);
+  for (const [branch, at] of ancestry(one)) {
     const reach = theirs.get(branch);
     if (reach === undefined) continue;
     const last = branches.find((each) => each.id === branch)?.last ?? 0;
@@ -161,7 +161,7 @@ function pAtTime(journal, time) {
   let low = 0;
   let high = journal.end();
   if (journal.timeAt(high) <= time) return high;
-  for (let i = 0; i < 60 && high - low > NEAR; i += 1) {
+  for (let i = 0; i < 60 && high - low > EPSILON; i += 1) {
     const middle = (low + high) / 2;
     if (journal.timeAt(middle) <= time) low = middle;
     else high = middle;
@@ -178,19 +178,19 @@ function pAtTime(journal, time) {
  * @param {number} p
  * @returns {number}
  */
-function carry(anchors, source, target, p) {
+function mapTime(anchors, source, target, p) {
   let next = 0;
   while (next < anchors.length && anchors[next].from <= p) next += 1;
   const before = anchors[next - 1];
   if (!before) return Math.min(pAtTime(target, source.timeAt(p)), anchors[0]?.to ?? Infinity);
   const after = anchors[next];
-  const begun = [source.timeAt(before.from), target.timeAt(before.to)];
+  const startTimes = [source.timeAt(before.from), target.timeAt(before.to)];
   if (after) {
-    const [ours, theirs] = [source.timeAt(after.from) - begun[0], target.timeAt(after.to) - begun[1]];
+    const [ours, theirs] = [source.timeAt(after.from) - startTimes[0], target.timeAt(after.to) - startTimes[1]];
     const share = (p - before.from) / (after.from - before.from);
     if (ours !== theirs || ours === 0) return before.to + share * (after.to - before.to);
   }
-  const there = Math.max(before.to, pAtTime(target, begun[1] + source.timeAt(p) - begun[0]));
+  const there = Math.max(before.to, pAtTime(target, startTimes[1] + source.timeAt(p) - startTimes[0]));
   return Math.min(there, after?.to ?? Infinity);
 }
 
@@ -215,8 +215,8 @@ function anchorsOf(a, b, pairs, tied) {
     if (pair.b === null) {
       // A skipped command takes no time in the other run, where all earlier events have already happened.
       const next = pairs.slice(i).find((each) => each.b !== null)?.b ?? null;
-      const most = next === null ? b.end() : b.pOf(next) - COMMAND_GAP;
-      const waits = Math.min(most, pAtTime(b, pair.time ?? 0));
+      const limit = next === null ? b.end() : b.pOf(next) - COMMAND_GAP;
+      const waits = Math.min(limit, pAtTime(b, pair.time ?? 0));
       add(from - COMMAND_GAP, waits);
       add(from, waits);
       return;
@@ -238,14 +238,14 @@ function anchorsOf(a, b, pairs, tied) {
  */
 export function alignRuns(a, b, { pairs, tied, known = 0 }) {
   const same = countSameEvents(a, b, known);
-  const forth = anchorsOf(a, b, pairs, tied);
-  const back = forth.map(({ from, to }) => ({ from: to, to: from }));
+  const forward = anchorsOf(a, b, pairs, tied);
+  const backward = forward.map(({ from, to }) => ({ from: to, to: from }));
 
   /** Returns the first event at the same moment as event `seq`. @param {Journal} journal @param {number} seq */
   function firstOf(journal, seq) {
     const p = journal.pOf(seq);
     let first = seq;
-    while (first > journal.first && journal.pOf(first - 1) >= p - NEAR) first -= 1;
+    while (first > journal.first && journal.pOf(first - 1) >= p - EPSILON) first -= 1;
     return first;
   }
 
@@ -258,7 +258,7 @@ export function alignRuns(a, b, { pairs, tied, known = 0 }) {
     let reached = firstOf(b, last) - 1;
     for (let ours = firstOf(a, seq); ours <= seq; ours += 1) {
       let theirs = reached + 1;
-      while (theirs <= last && !alike(a.event(ours), b.event(theirs))) theirs += 1;
+      while (theirs <= last && !isSimilarEvent(a.event(ours), b.event(theirs))) theirs += 1;
       if (theirs <= last) reached = theirs;
     }
     return reached;
@@ -267,12 +267,12 @@ export function alignRuns(a, b, { pairs, tied, known = 0 }) {
   /** @type {Alignment['toB']} */
   function toB({ p, seq }) {
     if (seq < same) return { p, seq };
-    const at = Math.min(b.end(), Math.max(0, carry(forth, a, b, p)));
-    const last = Math.max(same, b.first - 1, b.seqAt(at + NEAR));
-    if (seq >= a.seqAt(p + NEAR) || last < b.first) return { p: at, seq: last };
-    if (at - b.pOf(last) > NEAR) return { p: at, seq: last };
+    const at = Math.min(b.end(), Math.max(0, mapTime(forward, a, b, p)));
+    const last = Math.max(same, b.first - 1, b.seqAt(at + EPSILON));
+    if (seq >= a.seqAt(p + EPSILON) || last < b.first) return { p: at, seq: last };
+    if (at - b.pOf(last) > EPSILON) return { p: at, seq: last };
     return { p: at, seq: Math.max(same, inMoment(seq, last)) };
   }
 
-  return { toB, toA: (p) => Math.min(a.end(), Math.max(0, carry(back, b, a, p))), same };
+  return { toB, toA: (p) => Math.min(a.end(), Math.max(0, mapTime(backward, b, a, p))), same };
 }

@@ -23,7 +23,7 @@ export function countUpTo(items, key, keyOf) {
 }
 
 /** @param {number} value */
-const itself = (value) => value;
+const identity = (value) => value;
 
 /**
  * @param {readonly number[]} times Presentation times in non-decreasing order.
@@ -31,5 +31,5 @@ const itself = (value) => value;
  * @returns {number} The number of events at or before `p`.
  */
 export function positionAt(times, p) {
-  return countUpTo(times, p, itself);
+  return countUpTo(times, p, identity);
 }

@@ -5,7 +5,7 @@
  */
 
 import { stepAt } from './queries.js';
-import { lastGivenEvent } from './undo_groups.js';
+import { lastScriptedEvent } from './undo_groups.js';
 
 /** @typedef {import('../types.js').Branch} Branch */
 /** @typedef {import('../types.js').LessonInfo} LessonInfo */
@@ -20,13 +20,13 @@ import { lastGivenEvent } from './undo_groups.js';
  * @param {Branch[]} branches
  * @param {string} branch
  * @param {LessonInfo|null} lesson The session's lesson.
- * @param {number} stood The last displayed step, which breaks the tie if several steps end at the same event.
+ * @param {number} lastStep The last displayed step, which breaks the tie if several steps end at the same event.
  * @returns {Origin}
  */
-export function branchOrigin(branches, branch, lesson, stood) {
-  const seq = lastGivenEvent(branches, branch);
-  if (!lesson || !leftLesson(branches, branch)) return { seq, step: null };
-  const step = lesson.steps[stood]?.end === seq ? stood : stepAt(lesson, seq);
+export function branchOrigin(branches, branch, lesson, lastStep) {
+  const seq = lastScriptedEvent(branches, branch);
+  if (!lesson || !forkedFromLesson(branches, branch)) return { seq, step: null };
+  const step = lesson.steps[lastStep]?.end === seq ? lastStep : stepAt(lesson, seq);
   return { seq, step: lesson.steps[step] ?? null };
 }
 
@@ -35,7 +35,7 @@ export function branchOrigin(branches, branch, lesson, stood) {
  * @param {string} branch
  * @returns {boolean}
  */
-function leftLesson(branches, branch) {
+function forkedFromLesson(branches, branch) {
   const parent = branches.find(({ id }) => id === branches.find((each) => each.id === branch)?.parent);
-  return parent !== undefined && (parent.lesson || leftLesson(branches, parent.id));
+  return parent !== undefined && (parent.lesson || forkedFromLesson(branches, parent.id));
 }

@@ -15,7 +15,7 @@
 export const EMPTY = Object.freeze({ time: 0, seq: 0, options: {}, nodes: {}, messages: {}, links: {}, clients: {} });
 
 /** Optional node fields, which are removed when set to null. @type {ReadonlyArray<string|number>} */
-const RARE = ['backup', 'options'];
+const OPTIONAL_FIELDS = ['backup', 'options'];
 
 /**
  * Sets an own property. Keys are user input and may be "__proto__", which a plain assignment would lose.
@@ -23,7 +23,7 @@ const RARE = ['backup', 'options'];
  * @param {string|number} key
  * @param {any} value
  */
-function put(container, key, value) {
+function setOwnProperty(container, key, value) {
   if (key === '__proto__') {
     Object.defineProperty(container, key, { value, enumerable: true, configurable: true, writable: true });
   } else {
@@ -36,7 +36,7 @@ function put(container, key, value) {
  * @param {Set<object>} owned
  * @returns {any} The container itself if this batch created it, otherwise a shallow copy owned by the batch.
  */
-function own(container, owned) {
+function copyOnWrite(container, owned) {
   if (owned.has(container)) return container;
   const copy = Array.isArray(container) ? container.slice() : { ...container };
   owned.add(copy);
@@ -58,13 +58,13 @@ function applyChange(view, change, owned) {
     const key = path[depth];
     const inner = container[key];
     if (inner === undefined || inner === null) throw new Error(`no such place in the state: ${path.join('/')}`);
-    const next = own(inner, owned);
+    const next = copyOnWrite(inner, owned);
     if (next !== inner) container[key] = next;
     container = next;
   }
   const key = path[end];
-  const sets = value !== null || (end === 2 && path[0] === 'nodes' && !RARE.includes(key));
-  if (sets) put(container, key, value);
+  const sets = value !== null || (end === 2 && path[0] === 'nodes' && !OPTIONAL_FIELDS.includes(key));
+  if (sets) setOwnProperty(container, key, value);
   else if (Array.isArray(container)) container.splice(Number(key), 1);
   else delete container[key];
 }
@@ -77,21 +77,22 @@ function applyChange(view, change, owned) {
  * @param {readonly WireEvent[]} events
  * @param {number} [from] The start index in `events`.
  * @param {number} [to] The end index, exclusive.
- * @param {(event: WireEvent, view: View) => void} [seen] Called after each event with the current state, which it must
+ * @param {(event: WireEvent, view: View) => void} [onEvent] Called after each event with the current state, which it
+ *   must
  *   not retain.
  * @returns {View}
  */
-export function applyEvents(view, events, from = 0, to = events.length, seen) {
+export function applyEvents(view, events, from = 0, to = events.length, onEvent) {
   if (from >= to) return view;
   /** @type {Set<object>} */
   const owned = new Set();
-  const next = /** @type {View} */ (own(view, owned));
+  const next = /** @type {View} */ (copyOnWrite(view, owned));
   for (let position = from; position < to; position += 1) {
     const event = events[position];
     for (const change of event.changes) applyChange(next, change, owned);
     next.time = event.time;
     next.seq = event.seq;
-    if (seen) seen(event, next);
+    if (onEvent) onEvent(event, next);
   }
   return next;
 }

@@ -23,7 +23,7 @@
 
 /**
  * The teacher's position. A null `seq` means the current end of the branch.
- * @typedef {object} Place
+ * @typedef {object} TeacherPosition
  * @property {string} [by] The id of the page that sent the position.
  * @property {string} branch
  * @property {number|null} seq
@@ -41,7 +41,7 @@
  */
 
 /**
- * @typedef {object} Told The class state that the server sends.
+ * @typedef {object} ClassState The class state that the server sends.
  * @property {boolean} taught Whether the room has a join code.
  * @property {boolean} away Whether the teacher is away.
  * @property {string[]} acts The commands that students may send.
@@ -52,8 +52,8 @@
  */
 
 /**
- * @typedef {Told & {
- *   place: Place|null,
+ * @typedef {ClassState & {
+ *   place: TeacherPosition|null,
  *   following: boolean,
  *   helper: boolean,
  *   votes: Record<number, number>,
@@ -67,7 +67,7 @@
  */
 
 /** @returns {Classroom} */
-export const noClassroom = () => ({
+export const emptyClassroom = () => ({
   taught: false,
   away: false,
   acts: [],
@@ -94,4 +94,5 @@ export const hasClass = (classroom, role) => role === 'viewer' || classroom.taug
  * @param {string} command A command name.
  * @returns {boolean} Whether the user may send the command.
  */
-export const mayDo = ({ acts, away }, role, command) => role === 'presenter' || (!away && acts.includes(command));
+export const maySendCommand = ({ acts, away }, role, command) =>
+  role === 'presenter' || (!away && acts.includes(command));

@@ -18,23 +18,23 @@ export function dateNow() {
 /**
  * @typedef {object} PageTime A clock that stops while the page is in the background, which pauses playback.
  * @property {(wall: number) => number} at Converts wall time to page time, ms.
- * @property {(wall: number) => void} hold
- * @property {(wall: number) => number} goOn Resumes the clock, and returns how long it was paused, ms.
+ * @property {(wall: number) => void} pause
+ * @property {(wall: number) => number} resume Resumes the clock, and returns how long it was paused, ms.
  */
 
 /** @returns {PageTime} */
 export function createPageTime() {
-  let away = 0;
+  let pausedTotal = 0;
   /** @type {number|null} */
-  let since = null;
+  let pausedAt = null;
   return {
-    at: (wall) => (since === null ? wall : Math.min(since, wall)) - away,
-    hold: (wall) => void (since ??= wall),
-    goOn(wall) {
-      const held = since === null ? 0 : Math.max(0, wall - since);
-      since = null;
-      away += held;
-      return held;
+    at: (wall) => (pausedAt === null ? wall : Math.min(pausedAt, wall)) - pausedTotal,
+    pause: (wall) => void (pausedAt ??= wall),
+    resume(wall) {
+      const pausedFor = pausedAt === null ? 0 : Math.max(0, wall - pausedAt);
+      pausedAt = null;
+      pausedTotal += pausedFor;
+      return pausedFor;
     },
   };
 }
@@ -49,10 +49,10 @@ const US_PER_MS = 1000;
 export const JITTER = 150;
 
 /** The time over which a live cursor corrects its lag, ms of wall time. */
-const SETTLING = 500;
+const SETTLE_TIME = 500;
 
 /** The correction time when the cursor is far behind, ms of wall time. */
-const CATCHING_UP = 150;
+const CATCH_UP_TIME = 150;
 
 /**
  * @typedef {object} RateClock
@@ -99,7 +99,7 @@ export function createClock(p, rate, now) {
 export function followHead(p, head, rate, elapsed, buffer = JITTER) {
   const pace = rate * US_PER_MS;
   const ahead = (head - p) / pace - buffer;
-  const settling = ahead > 3 * buffer + 100 ? CATCHING_UP : SETTLING;
+  const settling = ahead > 3 * buffer + 100 ? CATCH_UP_TIME : SETTLE_TIME;
   const correction = Math.max(-0.5, ahead / settling);
   return Math.max(p, Math.min(head, p + pace * elapsed * (1 + correction)));
 }

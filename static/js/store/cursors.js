@@ -15,10 +15,10 @@
  * @param {string} from A possible descendant of `branch`.
  * @returns {number|undefined} The event of `branch` at which `from` diverged; undefined if `from` is not a descendant.
  */
-function leftAt(branches, branch, from) {
+function forkPoint(branches, branch, from) {
   const other = branches.find(({ id }) => id === from);
   if (!other?.parent) return undefined;
-  return other.parent === branch ? (other.at ?? undefined) : leftAt(branches, branch, other.parent);
+  return other.parent === branch ? (other.at ?? undefined) : forkPoint(branches, branch, other.parent);
 }
 
 /**
@@ -30,7 +30,7 @@ function leftAt(branches, branch, from) {
  */
 export function createCursors(player, lessonPlayer, store) {
   /** @type {WeakMap<Journal, {seq: number, step: number}>} */
-  const left = new WeakMap();
+  const positions = new WeakMap();
   let shown = '';
   return {
     isOnActive: () => shown === store.active(),
@@ -40,13 +40,13 @@ export function createCursors(player, lessonPlayer, store) {
       const from = shown;
       shown = store.active();
       if (old === journal) return;
-      left.set(old, { seq: player.seq(), step: lessonPlayer.step() });
+      positions.set(old, { seq: player.seq(), step: lessonPlayer.step() });
       player.use(journal);
-      const place = left.get(journal);
+      const position = positions.get(journal);
       // After a reload on a fork, the lesson's branch has no saved position, so use the fork point.
-      const seq = place?.seq ?? (store.lesson() ? leftAt(store.branches(), shown, from) : undefined);
+      const seq = position?.seq ?? (store.lesson() ? forkPoint(store.branches(), shown, from) : undefined);
       if (seq !== undefined) player.seekSeq(seq);
-      lessonPlayer.locate(place?.step ?? lessonPlayer.stood());
+      lessonPlayer.locate(position?.step ?? lessonPlayer.lastStep());
     },
   };
 }

@@ -32,7 +32,7 @@ import { kindOf, voteOf } from '../lib/protocol.js';
 /** @typedef {{p: number, seq: number}} TurningPoint A moment at which a new difference appears. */
 
 /** @param {NodeView} node @returns {'crashed'|'paused'|'up'} */
-const up = (node) => (node.crashed ? 'crashed' : node.paused ? 'paused' : 'up');
+const livenessOf = (node) => (node.crashed ? 'crashed' : node.paused ? 'paused' : 'up');
 
 /**
  * A short summary of the end of a log.
@@ -49,19 +49,23 @@ const commandOf = ({ term, counter, ...command }) => command;
 /**
  * @param {NodeView} a
  * @param {NodeView} b
- * @param {boolean} across Whether the runs use different protocols.
+ * @param {boolean} crossProtocol Whether the runs use different protocols.
  * @returns {{a: LogEnd, b: LogEnd}|null} Summaries of both logs; null if the logs are equal.
  */
-function logs(a, b, across) {
+function diffLogs(a, b, crossProtocol) {
   if (a.log === b.log) return null;
-  const end = (/** @type {NodeView} */ node) => ({ last: lastIndex(node), term: across ? null : lastTerm(node) });
-  const said = (/** @type {import('../types.js').Entry} */ entry) => JSON.stringify(across ? commandOf(entry) : entry);
+  const end = (/** @type {NodeView} */ node) => ({
+    last: lastIndex(node),
+    term: crossProtocol ? null : lastTerm(node),
+  });
+  const serialize = (/** @type {import('../types.js').Entry} */ entry) =>
+    JSON.stringify(crossProtocol ? commandOf(entry) : entry);
   const ours = end(a);
   const theirs = end(b);
-  const held = new Map(a.log.map((entry) => [entry.index, entry]));
+  const byIndex = new Map(a.log.map((entry) => [entry.index, entry]));
   const other = b.log.find((entry) => {
-    const mine = held.get(entry.index);
-    return mine !== undefined && said(mine) !== said(entry);
+    const mine = byIndex.get(entry.index);
+    return mine !== undefined && serialize(mine) !== serialize(entry);
   });
   if (ours.last === theirs.last && ours.term === theirs.term && !other) return null;
   const from = ours.last === theirs.last && ours.term === theirs.term ? (other?.index ?? null) : null;
@@ -69,7 +73,7 @@ function logs(a, b, across) {
 }
 
 /** @param {NodeView} node @returns {string} The node's key-value pairs, sorted by key. */
-const stored = ({ stateMachine }) =>
+const stateMachineText = ({ stateMachine }) =>
   Object.keys(stateMachine)
     .sort()
     .map((key) => `${key}=${JSON.stringify(stateMachine[key])}`)
@@ -79,10 +83,10 @@ const stored = ({ stateMachine }) =>
  * @param {NodeId} id
  * @param {NodeView|undefined} a
  * @param {NodeView|undefined} b
- * @param {boolean} across
+ * @param {boolean} crossProtocol
  * @returns {Difference[]} The node's differences, most important first.
  */
-function ofNode(id, a, b, across) {
+function diffNode(id, a, b, crossProtocol) {
   if (a === b) return [];
   if (!a || !b) return [{ node: id, field: 'there', a: Boolean(a), b: Boolean(b) }];
   /** @type {Difference[]} */
@@ -95,18 +99,18 @@ function ofNode(id, a, b, across) {
   const compare = (field, one, other) => {
     if (one !== other) found.push({ node: id, field, a: one, b: other });
   };
-  compare('up', up(a), up(b));
-  const sameRole = across && kindOf(a.state) === kindOf(b.state);
+  compare('up', livenessOf(a), livenessOf(b));
+  const sameRole = crossProtocol && kindOf(a.state) === kindOf(b.state);
   if (!a.crashed && !b.crashed && !sameRole) compare('state', a.state, b.state);
-  if (!across) {
+  if (!crossProtocol) {
     compare('term', a.term, b.term);
     compare('votedFor', voteOf(a)?.whom ?? null, voteOf(b)?.whom ?? null);
   }
-  const log = logs(a, b, across);
+  const log = diffLogs(a, b, crossProtocol);
   if (log) found.push({ node: id, field: 'log', ...log });
   compare('commitIndex', a.commitIndex, b.commitIndex);
-  if (across) {
-    if (a.commitIndex === b.commitIndex) compare('stateMachine', stored(a), stored(b));
+  if (crossProtocol) {
+    if (a.commitIndex === b.commitIndex) compare('stateMachine', stateMachineText(a), stateMachineText(b));
     return found;
   }
   compare('snapshot', a.snapshot?.index ?? 0, b.snapshot?.index ?? 0);
@@ -116,22 +120,22 @@ function ofNode(id, a, b, across) {
 }
 
 /**
- * @param {boolean} [across] Whether the runs use different protocols.
+ * @param {boolean} [crossProtocol] Whether the runs use different protocols.
  * @returns {(a: View, b: View) => Difference[]} A function that returns the differences of all nodes, in ring order. It
  *   caches the results for unchanged nodes.
  */
-export function createDifferences(across = false) {
+export function createDifferences(crossProtocol = false) {
   /** @type {Map<NodeId, {a: NodeView|undefined, b: NodeView|undefined, found: Difference[]}>} */
-  const known = new Map();
+  const cache = new Map();
   return (a, b) => {
     const ids = [...Object.keys(a.nodes), ...Object.keys(b.nodes).filter((id) => !(id in a.nodes))];
     return ids.flatMap((id) => {
       const ours = a.nodes[id];
       const theirs = b.nodes[id];
-      const last = known.get(id);
+      const last = cache.get(id);
       if (last && last.a === ours && last.b === theirs) return last.found;
-      const found = ofNode(id, ours, theirs, across);
-      known.set(id, { a: ours, b: theirs, found });
+      const found = diffNode(id, ours, theirs, crossProtocol);
+      cache.set(id, { a: ours, b: theirs, found });
       return found;
     });
   };
@@ -144,14 +148,14 @@ const signature = (found) => JSON.stringify(found);
  * @param {Journal} a
  * @param {Journal} b
  * @param {Alignment} alignment
- * @param {boolean} [across] Whether the runs use different protocols.
+ * @param {boolean} [crossProtocol] Whether the runs use different protocols.
  * @returns {TurningPoint[]} All moments of `a` at which a new difference appears, in order.
  */
-export function turningPoints(a, b, alignment, across = false) {
+export function turningPoints(a, b, alignment, crossProtocol = false) {
   const moments = [...a.presentation.times, ...b.presentation.times.map((p) => alignment.toA(p))].sort(
     (one, other) => one - other,
   );
-  const differ = createDifferences(across);
+  const differ = createDifferences(crossProtocol);
   /** @type {TurningPoint[]} */
   const turns = [];
   let before = '[]';

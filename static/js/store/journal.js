@@ -7,7 +7,7 @@
 
 import { positionAt } from './bisect.js';
 import { EMPTY, applyEvents } from './changes.js';
-import { DISTANCE, createKeyframes } from './keyframes.js';
+import { KEYFRAME_INTERVAL, createKeyframes } from './keyframes.js';
 import { addMark, addRole, addRoles } from './marks.js';
 import { createPresentation } from './presentation_time.js';
 
@@ -19,10 +19,10 @@ import { createPresentation } from './presentation_time.js';
 /** @typedef {import('./presentation_time.js').Presentation} Presentation */
 
 /** The number of events above which the oldest are evicted. */
-const MOST = 200_000;
+const MAX_EVENTS = 200_000;
 
 /** The fraction of that limit retained after eviction. */
-const STAYING = 0.75;
+const RETAINED_FRACTION = 0.75;
 
 /**
  * @typedef {object} Journal
@@ -31,7 +31,7 @@ const STAYING = 0.75;
  * @property {Mark[]} marks
  * @property {Record<NodeId, RoleSpan[]>} roles
  * @property {number} first The sequence number of the first stored event.
- * @property {number} most The number of events above which `shorten` evicts.
+ * @property {number} maxEvents The number of events above which `evictOldest` evicts.
  * @property {(events: readonly WireEvent[], start?: View) => Journal} with Returns a new journal with earlier events
  *   prepended. `start` is the state before those events.
  * @property {() => number} last Returns the sequence number of the last stored event; first - 1 if there is none.
@@ -46,7 +46,7 @@ const STAYING = 0.75;
  * @property {(p: number) => number} timeAt Returns the virtual time at a presentation time, µs.
  * @property {(seq: number) => WireEvent|undefined} event
  * @property {(seq: number) => Journal} fork Returns a copy of the journal truncated after `seq`.
- * @property {(seq: number) => void} shorten Evicts the oldest events if there are too many, but none after `seq`.
+ * @property {(seq: number) => void} evictOldest Evicts the oldest events if there are too many, but none after `seq`.
  */
 
 /**
@@ -85,7 +85,7 @@ export function createJournal(start = EMPTY, startP = 0) {
    * @param {WireEvent} event
    * @param {View} view
    */
-  function seen(event, view) {
+  function indexEvent(event, view) {
     const p = presentation.add(event);
     addMark(marks, event, p, known);
     const mark = marks[marks.length - 1];
@@ -103,9 +103,9 @@ export function createJournal(start = EMPTY, startP = 0) {
     });
     for (const event of more) events.push(event);
     while (position < events.length) {
-      const stop = Math.min(events.length, (Math.floor(position / DISTANCE) + 1) * DISTANCE);
-      head = applyEvents(head, events, position, stop, seen);
-      keyframes.keep(head);
+      const stop = Math.min(events.length, (Math.floor(position / KEYFRAME_INTERVAL) + 1) * KEYFRAME_INTERVAL);
+      head = applyEvents(head, events, position, stop, indexEvent);
+      keyframes.record(head);
       position = stop;
     }
     headTime = Math.max(headTime, head.time, now ?? 0);
@@ -143,16 +143,16 @@ export function createJournal(start = EMPTY, startP = 0) {
     return copy;
   }
 
-  /** @type {Journal['shorten']} */
-  function shorten(seq) {
-    if (events.length <= journal.most) return;
-    const most = Math.min(events.length - journal.most * STAYING, seq - base.seq);
-    const count = Math.floor(most / DISTANCE) * DISTANCE;
+  /** @type {Journal['evictOldest']} */
+  function evictOldest(seq) {
+    if (events.length <= journal.maxEvents) return;
+    const evictable = Math.min(events.length - journal.maxEvents * RETAINED_FRACTION, seq - base.seq);
+    const count = Math.floor(evictable / KEYFRAME_INTERVAL) * KEYFRAME_INTERVAL;
     if (count <= 0) return;
     baseP = times[count - 1];
-    base = keyframes.forget(count);
+    base = keyframes.evict(count);
     events.splice(0, count);
-    presentation.forget(base.seq, count);
+    presentation.evict(base.seq, count);
     const later = marks.findIndex((mark) => mark.seq > base.seq);
     marks.splice(0, later < 0 ? marks.length : later);
     for (const spans of Object.values(roles)) {
@@ -168,7 +168,7 @@ export function createJournal(start = EMPTY, startP = 0) {
     const longer = createJournal(start);
     longer.append(before);
     longer.append(events, headTime);
-    longer.most = Math.max(MOST, longer.events.length / STAYING);
+    longer.maxEvents = Math.max(MAX_EVENTS, longer.events.length / RETAINED_FRACTION);
     return longer;
   }
 
@@ -181,7 +181,7 @@ export function createJournal(start = EMPTY, startP = 0) {
     get first() {
       return base.seq + 1;
     },
-    most: MOST,
+    maxEvents: MAX_EVENTS,
     last,
     head: () => head,
     end,
@@ -193,7 +193,7 @@ export function createJournal(start = EMPTY, startP = 0) {
     timeAt,
     event: (seq) => events[seq - base.seq - 1],
     fork,
-    shorten,
+    evictOldest,
     with: withEarlier,
   };
   return journal;

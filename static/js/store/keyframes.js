@@ -10,17 +10,17 @@ import { applyEvents } from './changes.js';
 /** @typedef {import('../types.js').WireEvent} WireEvent */
 
 /** The number of events between keyframes. */
-export const DISTANCE = 256;
+export const KEYFRAME_INTERVAL = 256;
 
 /** The number of recently computed states to cache. */
-const RECENT = 6;
+const CACHE_SIZE = 6;
 
 /**
  * @typedef {object} Keyframes
- * @property {(view: View) => void} keep Stores a state if it falls on a keyframe boundary.
+ * @property {(view: View) => void} record Stores a state if it falls on a keyframe boundary.
  * @property {(position: number, events: readonly WireEvent[]) => View} at Returns the state after `position` events.
  *   The same object is returned while it is cached.
- * @property {(position: number) => View} forget Evicts the states before `position`, which must be a keyframe boundary.
+ * @property {(position: number) => View} evict Evicts the states before `position`, which must be a keyframe boundary.
  *   Returns the state there, which becomes the new base.
  */
 
@@ -30,35 +30,35 @@ const RECENT = 6;
  */
 export function createKeyframes(start) {
   let base = start;
-  const kept = [base];
+  const keyframes = [base];
   /** @type {View[]} Most recent first. */
   let recent = [];
 
   /** @param {View} view */
-  function keep(view) {
+  function record(view) {
     const position = view.seq - base.seq;
-    if (position % DISTANCE === 0) kept[position / DISTANCE] = view;
+    if (position % KEYFRAME_INTERVAL === 0) keyframes[position / KEYFRAME_INTERVAL] = view;
   }
 
   /** @type {Keyframes['at']} */
   function at(position, events) {
     const seq = base.seq + position;
-    let nearest = kept[Math.min(Math.floor(position / DISTANCE), kept.length - 1)];
+    let nearest = keyframes[Math.min(Math.floor(position / KEYFRAME_INTERVAL), keyframes.length - 1)];
     for (const view of recent) {
       if (view.seq <= seq && view.seq > nearest.seq) nearest = view;
     }
     const view = applyEvents(nearest, events, nearest.seq - base.seq, position);
-    if (recent[0] !== view) recent = [view, ...recent.filter((each) => each !== view)].slice(0, RECENT);
+    if (recent[0] !== view) recent = [view, ...recent.filter((each) => each !== view)].slice(0, CACHE_SIZE);
     return view;
   }
 
-  /** @type {Keyframes['forget']} */
-  function forget(position) {
-    kept.splice(0, position / DISTANCE);
-    base = kept[0];
+  /** @type {Keyframes['evict']} */
+  function evict(position) {
+    keyframes.splice(0, position / KEYFRAME_INTERVAL);
+    base = keyframes[0];
     recent = recent.filter((view) => view.seq >= base.seq);
     return base;
   }
 
-  return { keep, at, forget };
+  return { record, at, evict };
 }

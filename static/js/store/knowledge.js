@@ -33,26 +33,35 @@ import { REPLIES, REQUESTS } from './reports.js';
  */
 
 /** @type {Knowledge} */
-export const NOTHING = Object.freeze({});
+export const NO_KNOWLEDGE = Object.freeze({});
 
 /** @type {Omit<Heard, 'at'|'seq'>} */
-const SILENT = { role: null, term: null, votedFor: null, commitIndex: null, last: 0, match: 0, terms: {}, entries: {} };
+const UNKNOWN_PEER = {
+  role: null,
+  term: null,
+  votedFor: null,
+  commitIndex: null,
+  last: 0,
+  match: 0,
+  terms: {},
+  entries: {},
+};
 
 /**
  * @param {Knowledge} known
  * @param {WireEvent} event A message delivery.
  * @returns {Knowledge}
  */
-function hear(known, event) {
+function applyMessage(known, event) {
   const message = event.data;
-  const before = known[message.from] ?? SILENT;
+  const before = known[message.from] ?? UNKNOWN_PEER;
   // Uncommitted entries may have been removed in a new term.
-  const was =
+  const base =
     before.term !== null && message.term > before.term
-      ? { ...SILENT, term: before.term, commitIndex: before.commitIndex }
+      ? { ...UNKNOWN_PEER, term: before.term, commitIndex: before.commitIndex }
       : before;
-  const news = (message.reply ? REPLIES : REQUESTS)[message.type]?.(message, was) ?? {};
-  return { ...known, [message.from]: { ...was, term: message.term, ...news, at: event.time, seq: event.seq } };
+  const update = (message.reply ? REPLIES : REQUESTS)[message.type]?.(message, base) ?? {};
+  return { ...known, [message.from]: { ...base, term: message.term, ...update, at: event.time, seq: event.seq } };
 }
 
 /**
@@ -61,8 +70,8 @@ function hear(known, event) {
  * @returns {Knowledge} The updated knowledge; the same object if the node learned nothing.
  */
 export function learn(known, event) {
-  if (event.kind === 'message_delivered') return hear(known, event);
-  if (event.kind === 'crashed') return NOTHING;
+  if (event.kind === 'message_delivered') return applyMessage(known, event);
+  if (event.kind === 'crashed') return NO_KNOWLEDGE;
   if (event.kind !== 'log_truncated') return known;
   // Truncating the node's own log invalidates match indexes beyond the truncation point.
   const upTo = event.data.from - 1;
@@ -77,16 +86,16 @@ export function learn(known, event) {
  */
 export function createKnowledge() {
   /** @type {readonly WireEvent[]|null} */
-  let held = null;
-  let who = '';
+  let cachedEvents = null;
+  let cachedNode = '';
   let at = 0;
-  let known = NOTHING;
+  let known = NO_KNOWLEDGE;
   return (events, first, id, seq) => {
-    if (held !== events || who !== id || at > seq) {
-      held = events;
-      who = id;
+    if (cachedEvents !== events || cachedNode !== id || at > seq) {
+      cachedEvents = events;
+      cachedNode = id;
       at = first - 1;
-      known = NOTHING;
+      known = NO_KNOWLEDGE;
     }
     for (; at < seq && at + 1 - first < events.length; at += 1) {
       const event = events[at + 1 - first];

@@ -20,10 +20,10 @@ import { stepAt } from './queries.js';
  * The maximum duration of a step, ms. Without it, a step that spans seconds of virtual time would lag far behind its
  * text.
  */
-const LONGEST_STEP = 20_000;
+const MAX_STEP_TIME = 20_000;
 
 /** The maximum duration of a prediction's outcome, ms. */
-const LONGEST_ASIDE = 8000;
+const MAX_OUTCOME_TIME = 8000;
 
 /**
  * The reading time before autoplay advances, ms: the minimum, the time per character and per CJK character, and the
@@ -47,9 +47,9 @@ export function readingTime(step) {
  * @property {() => boolean} ended Returns whether the lesson summary is shown.
  * @property {() => boolean} playing Returns whether autoplay is on.
  * @property {() => 'reading'|'question'|null} waiting Returns what autoplay is waiting for: reading time or an answer.
- * @property {() => number} stood Returns the current step or, outside the lesson, the last step shown.
+ * @property {() => number} lastStep Returns the current step or, outside the lesson, the last step shown.
  * @property {() => ReadonlySet<number>} seen Returns the viewed steps.
- * @property {(steps: Iterable<number>) => void} recall Marks the steps from an earlier visit as viewed.
+ * @property {(steps: Iterable<number>) => void} restoreSeen Marks the steps from an earlier visit as viewed.
  * @property {(now: number) => void} next
  * @property {() => void} back
  * @property {(index: number) => void} go Jumps to the end of a step.
@@ -73,7 +73,7 @@ export function readingTime(step) {
  */
 export function createLessonPlayer(player, lessonOf, isAnswered) {
   let step = -1;
-  let stood = -1;
+  let lastStep = -1;
   /** @type {Set<number>} */
   const seen = new Set();
   let ended = false;
@@ -81,49 +81,49 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
    * The displayed prediction outcome, and the journal to return to.
    * @type {{own: Journal, aside: Aside}|null}
    */
-  let left = null;
+  let outcome = null;
   let playing = false;
   /** When autoplay advances, ms of wall time; null while the cursor is moving. @type {number|null} */
-  let resume = null;
+  let resumeAt = null;
   /** The step whose question paused autoplay; -1 if there is none. */
-  let asked = -1;
+  let pausedAtStep = -1;
 
   function steps() {
     return lessonOf()?.steps ?? [];
   }
 
   /** @param {number} index */
-  function stand(index) {
+  function setStep(index) {
     step = index;
     if (index < 0) return;
-    stood = index;
+    lastStep = index;
     seen.add(index);
   }
 
   function stop() {
     playing = false;
-    resume = null;
-    asked = -1;
+    resumeAt = null;
+    pausedAtStep = -1;
     player.halt();
   }
 
   /** @param {number} [hint] */
   function locate(hint) {
-    if (left) return;
+    if (outcome) return;
     ended = false;
     playing = false;
-    resume = null;
-    asked = -1;
+    resumeAt = null;
+    pausedAtStep = -1;
     const seq = player.seq();
     // The step at which the user left the lesson before a reload.
-    if (hint !== undefined && hint >= 0 && !lessonOf()) stood = hint;
-    stand(hint !== undefined && steps()[hint]?.end === seq ? hint : stepAt(lessonOf(), seq));
+    if (hint !== undefined && hint >= 0 && !lessonOf()) lastStep = hint;
+    setStep(hint !== undefined && steps()[hint]?.end === seq ? hint : stepAt(lessonOf(), seq));
   }
 
   function rejoin() {
-    if (!left) return;
-    const { own, aside } = left;
-    left = null;
+    if (!outcome) return;
+    const { own, aside } = outcome;
+    outcome = null;
     player.use(own);
     player.seekSeq(aside.from);
     player.settle();
@@ -138,12 +138,12 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
     const own = player.journal();
     const other = own.fork(target.end);
     other.append(events, time);
-    left = { own, aside: { step: index, from: target.end, end: other.last() } };
-    stand(index);
+    outcome = { own, aside: { step: index, from: target.end, end: other.last() } };
+    setStep(index);
     ended = false;
     player.use(other);
     player.seekSeq(target.end);
-    player.moveTo(other.last(), now, { longest: LONGEST_ASIDE });
+    player.moveTo(other.last(), now, { longest: MAX_OUTCOME_TIME });
   }
 
   /** @param {number} index */
@@ -153,13 +153,13 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
     rejoin();
     stop();
     ended = false;
-    stand(index);
+    setStep(index);
     player.seekSeq(target.end);
     player.settle();
   }
 
   /** @param {number} index */
-  function asks(index) {
+  function hasOpenQuestion(index) {
     const each = steps()[index];
     return Boolean(each && (each.ask || each.predict)) && !isAnswered(index);
   }
@@ -170,11 +170,11 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
    */
   function moveTo(index, now) {
     ended = false;
-    stand(index);
-    resume = null;
-    asked = -1;
+    setStep(index);
+    resumeAt = null;
+    pausedAtStep = -1;
     const target = steps()[index];
-    player.moveTo(target.end, now, { longest: LONGEST_STEP, arrived: () => arrived(index, now) });
+    player.moveTo(target.end, now, { longest: MAX_STEP_TIME, arrived: () => arrived(index, now) });
   }
 
   /**
@@ -183,9 +183,9 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
    */
   function arrived(index, now) {
     if (!playing) return;
-    if (asks(index)) asked = index;
-    if (index >= steps().length - 1 || asks(index)) playing = false;
-    else resume = Math.max(now, lastTick) + readingTime(steps()[index]);
+    if (hasOpenQuestion(index)) pausedAtStep = index;
+    if (index >= steps().length - 1 || hasOpenQuestion(index)) playing = false;
+    else resumeAt = Math.max(now, lastTick) + readingTime(steps()[index]);
   }
 
   let lastTick = 0;
@@ -196,7 +196,7 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
     if (!all.length) return;
     rejoin();
     playing = false;
-    resume = null;
+    resumeAt = null;
     const here = all[Math.max(0, step)];
     if (player.seq() < here.end && !player.moving()) {
       moveTo(step, now);
@@ -233,35 +233,35 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
 
   /** @type {LessonPlayer['answered']} */
   function answered(index, now) {
-    if (playing && index === step) resume = now + readingTime(steps()[index]);
+    if (playing && index === step) resumeAt = now + readingTime(steps()[index]);
   }
 
   /** @param {number} now */
   function tick(now) {
     lastTick = now;
-    if (!playing || resume === null || now < resume) return false;
+    if (!playing || resumeAt === null || now < resumeAt) return false;
     if (step < steps().length - 1) moveTo(step + 1, now);
     else stop();
     return true;
   }
 
   function waiting() {
-    if (playing) return resume === null ? null : 'reading';
-    return asked === step && asks(step) ? 'question' : null;
+    if (playing) return resumeAt === null ? null : 'reading';
+    return pausedAtStep === step && hasOpenQuestion(step) ? 'question' : null;
   }
 
-  /** @type {LessonPlayer['recall']} */
-  function recall(before) {
+  /** @type {LessonPlayer['restoreSeen']} */
+  function restoreSeen(before) {
     for (const each of before) seen.add(each);
   }
 
   return {
     step: () => step,
-    stood: () => stood,
+    lastStep: () => lastStep,
     seen: () => seen,
-    recall,
+    restoreSeen,
     ended: () => ended,
-    aside: () => left?.aside ?? null,
+    aside: () => outcome?.aside ?? null,
     show,
     rejoin,
     playing: () => playing,

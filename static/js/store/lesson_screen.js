@@ -19,9 +19,9 @@ export const PANELS = Object.freeze({
 });
 
 /** The features other than panels that a lesson can introduce. */
-const OTHERS = ['term', 'votedFor', 'commitIndex', 'nextIndex', 'messages', 'signs', 'time', 'tools'];
+const OTHER_FEATURES = ['term', 'votedFor', 'commitIndex', 'nextIndex', 'messages', 'signs', 'time', 'tools'];
 
-const ALL = [...Object.keys(PANELS), ...OTHERS];
+const ALL_FEATURES = [...Object.keys(PANELS), ...OTHER_FEATURES];
 
 /**
  * @typedef {object} Screen
@@ -44,7 +44,7 @@ const ALL = [...Object.keys(PANELS), ...OTHERS];
  */
 
 /** @type {string[]} */
-const NOTHING = [];
+const NONE = [];
 
 /**
  * @param {LessonStep[]} steps
@@ -53,9 +53,9 @@ const NOTHING = [];
  *   gradually.
  */
 export function notYetShown(steps, at) {
-  if (steps.every(({ shows }) => !shows)) return NOTHING;
+  if (steps.every(({ shows }) => !shows)) return NONE;
   const shown = steps.slice(0, at + 1).flatMap(({ shows }) => shows ?? []);
-  return shown.includes('everything') ? NOTHING : ALL.filter((each) => !shown.includes(each));
+  return shown.includes('everything') ? NONE : ALL_FEATURES.filter((each) => !shown.includes(each));
 }
 
 /**
@@ -79,32 +79,32 @@ export function focusOf(step, phone) {
  */
 export function createScreens() {
   /** @type {(Reader & {steps: LessonStep[]|null, at: number, screen: Screen})|null} */
-  let held = null;
+  let cached = null;
   return (lesson, at, { phone, everything, swapped }) => {
     const steps = lesson?.steps ?? null;
     if (
-      held?.steps === steps &&
-      held.at === at &&
-      held.phone === phone &&
-      held.everything === everything &&
-      held.swapped === swapped
+      cached?.steps === steps &&
+      cached.at === at &&
+      cached.phone === phone &&
+      cached.everything === everything &&
+      cached.swapped === swapped
     ) {
-      return held.screen;
+      return cached.screen;
     }
     const step = steps?.[Math.max(0, at)];
     const focus = focusOf(step, phone);
-    const coming = steps ? notYetShown(steps, Math.max(0, at)) : NOTHING;
-    const unseen = everything ? NOTHING : [...new Set([...coming, ...(step?.hides ?? NOTHING)])];
+    const upcoming = steps ? notYetShown(steps, Math.max(0, at)) : NONE;
+    const unseen = everything ? NONE : [...new Set([...upcoming, ...(step?.hides ?? NONE)])];
     const screen = {
       hidden: unseen,
       absent: unseen.flatMap((each) => PANELS[each] ?? []),
-      gradual: coming.length > 0,
+      gradual: upcoming.length > 0,
       large: (focus !== '') !== (swapped === focus),
       panel: PANELS[focus || (step?.panel ?? '')] ?? null,
-      marked: step?.mark ?? NOTHING,
+      marked: step?.mark ?? NONE,
       beside: step?.beside ?? null,
     };
-    held = { steps, at, phone, everything, swapped, screen };
+    cached = { steps, at, phone, everything, swapped, screen };
     return screen;
   };
 }

@@ -56,12 +56,12 @@ import { fetchResource } from '../lib/fetching.js';
  * @property {number|null} [minutes] The estimated duration, in minutes.
  * @property {string} [recap] A summary of the lesson, as safe HTML.
  * @property {string} [try] Suggested experiments, as safe HTML.
- * @property {Lead[]} [leads] The suggested follow-up lessons.
- * @property {Lead[]} [builds] The prerequisite lessons.
+ * @property {LessonLink[]} [leads] The suggested follow-up lessons.
+ * @property {LessonLink[]} [builds] The prerequisite lessons.
  * @property {LessonStep[]} steps
  */
 
-/** @typedef {{id: string, title: string}} Lead A reference to another lesson. */
+/** @typedef {{id: string, title: string}} LessonLink A reference to another lesson. */
 
 /**
  * A lesson's translation. Each field that is present replaces the lesson's own.
@@ -76,7 +76,7 @@ import { fetchResource } from '../lib/fetching.js';
  * @param {LessonTexts|null} texts
  * @returns {Session} The translated session; the same object if no translation applies.
  */
-export function withTexts(session, texts) {
+export function withTranslation(session, texts) {
   const { lesson } = session;
   if (!lesson || !texts || texts.steps.length !== lesson.steps.length) return session;
   const { title, steps, ...head } = texts;
@@ -88,15 +88,15 @@ export function withTexts(session, texts) {
 }
 
 /**
- * @param {string|undefined} address The URL of the translation; empty if the lesson is written in the page's language.
+ * @param {string|undefined} url The URL of the translation; empty if the lesson is written in the page's language.
  * @returns {Promise<LessonTexts|null>} The translation; null if it is unavailable, in which case the lesson keeps its
  *   original language.
  */
-export async function fetchTexts(address) {
-  if (!address) return null;
+export async function fetchLessonTranslation(url) {
+  if (!url) return null;
   try {
-    const answer = await fetchResource(address);
-    return answer.ok ? await answer.json() : null;
+    const response = await fetchResource(url);
+    return response.ok ? await response.json() : null;
   } catch {
     return null;
   }

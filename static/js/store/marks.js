@@ -7,7 +7,7 @@
 import { isDecided } from '../lib/log.js';
 import { COMMAND_GAP } from '../lib/presentation_gaps.js';
 import { propertyName } from '../lib/property_names.js';
-import { isWord, t } from '../lib/i18n.js';
+import { hasTranslation, t } from '../lib/i18n.js';
 
 /** @typedef {import('../types.js').WireEvent} WireEvent */
 /** @typedef {import('../types.js').View} View */
@@ -20,10 +20,10 @@ import { isWord, t } from '../lib/i18n.js';
  * @returns {string} A key for the event's configuration. Every node reports the same configuration, but only one mark
  *   is needed.
  */
-const configured = ({ data }) => `members ${data.index} ${data.members}`;
+const configurationKey = ({ data }) => `members ${data.index} ${data.members}`;
 
 /** Commands that get no mark, because they only advance time or their effect has its own mark. */
-const TOLD = new Set([
+const UNMARKED_COMMANDS = new Set([
   'advance',
   'run_until',
   'step',
@@ -54,11 +54,11 @@ const TOLD = new Set([
  * @returns {Pick<Mark, 'kind'|'label'>|null} The mark for a command, labeled like its button; null if the command gets
  *   no mark.
  */
-function done(command) {
+function commandMark(command) {
   const [name] = Object.keys(command ?? {});
-  if (name === undefined || TOLD.has(name)) return null;
+  if (name === undefined || UNMARKED_COMMANDS.has(name)) return null;
   const key = `mark.${name}`;
-  return { kind: 'command', label: isWord(key) ? t(key) : name };
+  return { kind: 'command', label: hasTranslation(key) ? t(key) : name };
 }
 
 /** @type {Record<string, (event: WireEvent, known: Set<string>) => Pick<Mark, 'kind'|'label'|'ballot'>|null>} */
@@ -90,7 +90,7 @@ const RULES = {
   configuration_changed(event, known) {
     const { why, old } = event.data;
     if (why === 'truncated') return { kind: 'members', label: t('mark.undone') };
-    if (why !== 'appended' || known.has(configured(event))) return null;
+    if (why !== 'appended' || known.has(configurationKey(event))) return null;
     return { kind: 'members', label: t(old?.length ? 'mark.joint' : 'mark.members') };
   },
   node_added: ({ node }) => ({ kind: 'members', label: t('mark.new', { node: String(node) }) }),
@@ -99,7 +99,7 @@ const RULES = {
   crashed: () => ({ kind: 'crash', label: t('mark.crash') }),
   restarted: () => ({ kind: 'restart', label: t('mark.restart') }),
   voted: ({ data, node }) => (data.granted && data.for !== node ? { kind: 'vote', label: t('mark.vote') } : null),
-  command: ({ data }) => done(data.command),
+  command: ({ data }) => commandMark(data.command),
   invariant_violated: ({ data }) => ({ kind: 'violation', label: propertyName(String(data.property)) }),
 };
 
@@ -126,7 +126,7 @@ export function markOf(event, p, known) {
  */
 export function addMark(marks, event, p, known) {
   const mark = markOf(event, p, known);
-  if (event.kind === 'configuration_changed') known.add(configured(event));
+  if (event.kind === 'configuration_changed') known.add(configurationKey(event));
   if (event.kind === 'link_changed') {
     const key = `${event.data.from}>${event.data.to}`;
     if (event.data.cut) known.add(key);
@@ -134,8 +134,8 @@ export function addMark(marks, event, p, known) {
   }
   if (!mark) return;
   const last = marks[marks.length - 1];
-  const alike = last && last.kind === mark.kind && last.node === mark.node && last.label === mark.label;
-  if (alike && p - last.p <= COMMAND_GAP) return;
+  const isSimilar = last && last.kind === mark.kind && last.node === mark.node && last.label === mark.label;
+  if (isSimilar && p - last.p <= COMMAND_GAP) return;
   marks.push(mark);
 }
 

@@ -10,11 +10,11 @@ import { protocolNamed } from '../lib/protocol.js';
 import { readStored } from '../lib/storage.js';
 import { positionAt } from './bisect.js';
 import { branchOrigin } from './branch_origin.js';
-import { mayDo, noClassroom } from './classroom.js';
+import { maySendCommand, emptyClassroom } from './classroom.js';
 import { shownRound } from './prediction_round.js';
 import { flightsAt, nodesAt } from './queries.js';
 import { createScreens } from './lesson_screen.js';
-import { createStretches } from './time_window.js';
+import { createTimeWindows } from './time_window.js';
 
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../types.js').Session} Session */
@@ -35,11 +35,11 @@ import { createStretches } from './time_window.js';
  *   )
  * > &
  * import('./lesson_screen.js').Reader &
- * {stretches: import('./time_window.js').Stretches, round: import('./prediction_round.js').Round|null}} UiState
+ * {stretches: import('./time_window.js').TimeWindows, round: import('./prediction_round.js').Round|null}} UiState
  */
 
 /** The storage key for the preference to show all features in every lesson. */
-export const EVERYTHING = 'raftviz:everything';
+export const SHOW_EVERYTHING_KEY = 'raftviz:everything';
 
 /** @type {Session} A placeholder shown until the session arrives. */
 const NO_SESSION = {
@@ -74,12 +74,12 @@ export function createUiState() {
     theme: 'light',
     pointed: null,
     moments: ALL_MOMENTS,
-    classroom: noClassroom(),
+    classroom: emptyClassroom(),
     tab: null,
     phone: false,
-    everything: readStored(EVERYTHING) === 'yes',
+    everything: readStored(SHOW_EVERYTHING_KEY) === 'yes',
     swapped: null,
-    stretches: createStretches(),
+    stretches: createTimeWindows(),
     round: null,
   };
 }
@@ -133,7 +133,7 @@ let latest = { round: null, view: null, shown: null };
 const screenOf = createScreens();
 
 /** @param {UiState['round']} round @param {View} view @param {Model['protocol']} protocol */
-function guessed(round, view, protocol) {
+function cachedShownRound(round, view, protocol) {
   if (latest.round !== round || latest.view !== view)
     latest = { round, view, shown: shownRound(round, view, protocol) };
   return latest.shown;
@@ -153,8 +153,8 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
   const view = journal.viewAt(player.seq());
   const session = store.session() ?? NO_SESSION;
   const protocol = protocolNamed(session.cluster?.protocol);
-  const watches = store.role() === 'viewer';
-  const follows = !store.lesson() && (store.playing().on || watches) && !(watches && uiState.classroom.following);
+  const isViewer = store.role() === 'viewer';
+  const follows = !store.lesson() && (store.playing().on || isViewer) && !(isViewer && uiState.classroom.following);
   const { stretches, round, phone, everything, swapped, ...chosen } = uiState;
   const playing = lessonPlayer.playing() || (player.moving() && !(player.following() && !store.playing().on));
   /** @type {[number, number]} */
@@ -163,7 +163,7 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     branch: store.active(),
     span,
     p,
-    going: playing,
+    playing,
     auto: session.timers === 'auto',
     lesson: session.kind === 'lesson',
     arrows: journal.presentation.arrows.length,
@@ -193,16 +193,16 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     step: lessonPlayer.step(),
     ended: lessonPlayer.ended(),
     aside: lessonPlayer.aside(),
-    origin: branchOrigin(store.branches(), store.active(), session.lesson ?? null, lessonPlayer.stood()),
+    origin: branchOrigin(store.branches(), store.active(), session.lesson ?? null, lessonPlayer.lastStep()),
     seen: lessonPlayer.seen(),
-    guess: guessed(round, view, protocol),
+    guess: cachedShownRound(round, view, protocol),
     waiting: lessonPlayer.waiting(),
     playing,
     rate: player.rate(),
     reached: (store.playing().on && store.playing().reached) || null,
     live: player.following() && store.playing().on,
     role: store.role(),
-    may: (command) => mayDo(uiState.classroom, store.role(), command),
+    may: (command) => maySendCommand(uiState.classroom, store.role(), command),
     behind: follows && !player.atHead() && !lessonPlayer.playing() ? store.journal().last() - player.seq() : 0,
     branches: store.branches(),
     branch: store.active(),

@@ -34,7 +34,7 @@ import { createKnowledge } from './knowledge.js';
  *   peer's own report, or from the last entry with the same index and term, which implies that all earlier entries
  *   match (Log Matching, Raft §5.3).
  */
-export function agreement(own, heard) {
+export function knownMatchIndex(own, heard) {
   let upTo = Math.min(heard.match, lastIndex(own));
   for (const [index, term] of Object.entries(heard.terms)) {
     if (Number(index) > upTo && entryAt(own, Number(index))?.term === term) upTo = Number(index);
@@ -50,14 +50,14 @@ export function agreement(own, heard) {
  *   known.
  */
 function logOf(own, heard, { matching }) {
-  const same = matching ? agreement(own, heard) : heard.match;
+  const same = matching ? knownMatchIndex(own, heard) : heard.match;
   return Array.from({ length: heard.last }, (_, i) => {
     const index = i + 1;
     const term = heard.terms[index] ?? 0;
     const mine = entryAt(own, index);
     // In every protocol, entries with the same index and term are identical.
     const known = [index <= same ? mine : null, heard.entries[index], mine].find(
-      (each, place) => each && (place === 0 || each.term === term),
+      (each, rank) => each && (rank === 0 || each.term === term),
     );
     return known ?? { index, term, unknown: true };
   });
@@ -120,16 +120,17 @@ export function createObserverModel() {
    *   | null
    * )}
    */
-  let held = null;
+  let nodeCache = null;
   /** @type {{from: readonly Arrow[], count: number, last: number, observer: string, result: Arrow[]}|null} */
-  let drawn = null;
+  let arrowCache = null;
 
   /** @param {Model} model @param {string} observer */
   function nodesFor({ events, first, seq, view: { nodes }, protocol }, observer) {
     const known = knownAt(events, first, observer, seq);
-    if (held?.nodes === nodes && held.known === known && held.observer === observer) return held.result;
+    if (nodeCache?.nodes === nodes && nodeCache.known === known && nodeCache.observer === observer)
+      return nodeCache.result;
     const own = nodes[observer];
-    const same = held?.observer === observer && held.nodes[observer] === own ? held : null;
+    const same = nodeCache?.observer === observer && nodeCache.nodes[observer] === own ? nodeCache : null;
     const result = Object.fromEntries(
       Object.keys(nodes).map((id) => {
         if (id === observer) return [id, own];
@@ -141,7 +142,7 @@ export function createObserverModel() {
         ];
       }),
     );
-    held = { nodes, known, observer, result };
+    nodeCache = { nodes, known, observer, result };
     return result;
   }
 
@@ -151,14 +152,19 @@ export function createObserverModel() {
    * @returns {Arrow[]} The messages that the observer sent or received.
    */
   function arrowsFor({ arrows, last }, observer) {
-    if (drawn?.from === arrows && drawn.count === arrows.length && drawn.last === last && drawn.observer === observer) {
-      return drawn.result;
+    if (
+      arrowCache?.from === arrows &&
+      arrowCache.count === arrows.length &&
+      arrowCache.last === last &&
+      arrowCache.observer === observer
+    ) {
+      return arrowCache.result;
     }
     const result = arrows.flatMap((arrow) => {
       if (arrow.message.from === observer) return [{ ...arrow, p1: null, end: null, why: null, reach: 1 }];
       return arrow.message.to === observer && arrow.end === 'delivered' ? [arrow] : [];
     });
-    drawn = { from: arrows, count: arrows.length, last, observer, result };
+    arrowCache = { from: arrows, count: arrows.length, last, observer, result };
     return result;
   }
 

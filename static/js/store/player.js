@@ -14,13 +14,13 @@ import { LINGER } from './queries.js';
 /** @typedef {import('./queries.js').Rest} Rest */
 
 /** How long a dropped message takes to fade after the cursor stops, ms of wall time. */
-export const FADING = 1000;
+export const FADE_TIME = 1000;
 
 /** How long the cursor may keep moving after the user pauses a live run, ms of wall time. */
-export const RUN_OUT = 250;
+export const PAUSE_GRACE_TIME = 250;
 
 /** After a pause, the cursor always plays to the end if it is at most this far away, µs of presentation time. */
-const SLIGHT = 50_000;
+const MIN_DRAIN_DISTANCE = 50_000;
 
 /**
  * @typedef {object} Player
@@ -45,7 +45,8 @@ const SLIGHT = 50_000;
  *   the pause left it.
  * @property {() => void} halt Stops at the current position.
  * @property {() => void} finish Jumps to the target of the current movement.
- * @property {(oldLast: number, now: number, longest?: number) => void} grew Notifies the player that the journal has
+ * @property {(oldLast: number, now: number, longest?: number) => void} onGrowth Notifies the player that the journal
+ *   has
  *   grown past `oldLast`. If the cursor was at the end, plays the new events within `longest` ms.
  * @property {(now: number) => boolean} tick Advances the cursor by one frame, and returns whether anything changed.
  * @property {() => Rest} rest Returns where the cursor stopped, and how far the messages dropped there have faded.
@@ -67,10 +68,11 @@ const SLIGHT = 50_000;
 /**
  * @param {Journal} firstJournal
  * @param {number} firstRate
- * @param {() => boolean} [still] Returns whether the user prefers reduced motion, in which case movements become jumps.
+ * @param {() => boolean} [prefersReducedMotion] Returns whether the user prefers reduced motion, in which case
+ *   movements become jumps.
  * @returns {Player}
  */
-export function createPlayer(firstJournal, firstRate, still = () => false) {
+export function createPlayer(firstJournal, firstRate, prefersReducedMotion = () => false) {
   let journal = firstJournal;
   let rate = firstRate;
   let p = journal.end();
@@ -80,10 +82,10 @@ export function createPlayer(firstJournal, firstRate, still = () => false) {
   let mode = 'still';
   /** @type {{seq: number, clock: RateClock, longest: number, arrived: () => void}|null} */
   let move = null;
-  let ticked = 0;
+  let lastTick = 0;
   let buffer = JITTER;
   /** The deadline for stopping after a pause, ms of wall time. */
-  let restBy = Infinity;
+  let stopDeadline = Infinity;
   /** Whether the user has paused but the branch may still grow. */
   let paused = false;
   /** The position at which the cursor stopped after a pause. @type {number|null} */
@@ -91,13 +93,13 @@ export function createPlayer(firstJournal, firstRate, still = () => false) {
   /** @type {Rest} */
   let rest = { p, fade: 1 };
   /** When the fade started, ms of wall time; null before its first frame. @type {number|null} */
-  let faded = null;
+  let fadeStartedAt = null;
 
   /**
    * @param {number} newP
    * @param {number} newSeq
    */
-  function stand(newP, newSeq) {
+  function setPosition(newP, newSeq) {
     p = newP;
     seq = newSeq;
     reveal = Math.max(reveal, seq);
@@ -116,65 +118,65 @@ export function createPlayer(firstJournal, firstRate, still = () => false) {
    * Updates the fade state after a jump. Recently dropped messages stay visible according to their age, except at the
    * end of the branch.
    */
-  function landed() {
+  function afterJump() {
     if (p === rest.p) return;
     if (p >= journal.end()) settle();
     else rest = { p: -Infinity, fade: 0 };
   }
 
   /** Starts fading recently dropped messages after a movement ends. */
-  function arriveAtRest() {
-    const { deaths } = journal.presentation;
+  function startFade() {
+    const { dropped: deaths } = journal.presentation;
     const last = deaths[countUpTo(deaths, p, (arrow) => Number(arrow.p1)) - 1];
     const fresh = last !== undefined && Number(last.p1) > Math.max(rest.p, p - LINGER);
     rest = { p, fade: fresh ? 0 : 1 };
-    faded = null;
+    fadeStartedAt = null;
   }
 
   const fading = () => mode === 'still' && rest.p === p && rest.fade < 1;
 
   /** @param {number} now */
-  function tickRest(now) {
+  function tickFade(now) {
     if (!fading()) return false;
-    faded ??= now;
-    rest = { p, fade: Math.min(1, Math.max(0, (now - faded) / FADING)) };
+    fadeStartedAt ??= now;
+    rest = { p, fade: Math.min(1, Math.max(0, (now - fadeStartedAt) / FADE_TIME)) };
     return true;
   }
 
   /** Hides fading messages when the cursor starts moving again. */
-  function leave() {
+  function endFade() {
     if (rest.fade < 1 && rest.p >= 0) rest = { p: rest.p, fade: 1 };
   }
 
   /** @param {Journal} next */
   function use(next) {
     halt();
-    forgetPause();
+    clearPause();
     journal = next;
     reveal = 0;
-    stand(journal.end(), journal.last());
+    setPosition(journal.end(), journal.last());
     settle();
   }
 
   /** @param {number} to */
-  function placeOf(to) {
+  function timeOfEvent(to) {
     return to >= journal.last() ? journal.end() : journal.pOf(to);
   }
 
   /** @param {number} to */
   function seek(to) {
     halt();
-    const place = Math.min(journal.end(), Math.max(journal.pOf(journal.first - 1), to));
-    stand(place, Math.max(journal.first - 1, journal.seqAt(place)));
-    landed();
+    const position = Math.min(journal.end(), Math.max(journal.pOf(journal.first - 1), to));
+    setPosition(position, Math.max(journal.first - 1, journal.seqAt(position)));
+    afterJump();
   }
 
   /** @param {number} to */
   function seekSeq(to) {
     halt();
     const target = Math.min(journal.last(), Math.max(journal.first - 1, to));
-    stand(placeOf(target), target);
-    landed();
+    setPosition(timeOfEvent(target), target);
+    afterJump();
   }
 
   function finish() {
@@ -182,8 +184,8 @@ export function createPlayer(firstJournal, firstRate, still = () => false) {
     if (!move) return;
     const { seq: target, arrived } = move;
     halt();
-    stand(placeOf(target), target);
-    arriveAtRest();
+    setPosition(timeOfEvent(target), target);
+    startFade();
     arrived();
   }
 
@@ -192,11 +194,11 @@ export function createPlayer(firstJournal, firstRate, still = () => false) {
     const arrived = options.arrived ?? (() => {});
     const target = Math.min(journal.last(), to);
     halt();
-    leave();
-    const distance = placeOf(target) - p;
-    if (target < seq || still() || distance <= 0) {
-      stand(placeOf(target), target);
-      arriveAtRest();
+    endFade();
+    const distance = timeOfEvent(target) - p;
+    if (target < seq || prefersReducedMotion() || distance <= 0) {
+      setPosition(timeOfEvent(target), target);
+      startFade();
       arrived();
       return;
     }
@@ -208,11 +210,11 @@ export function createPlayer(firstJournal, firstRate, still = () => false) {
 
   /** @param {number} now */
   function live(now) {
-    forgetPause();
+    clearPause();
     move = null;
     mode = 'live';
-    leave();
-    ticked = now;
+    endFade();
+    lastTick = now;
   }
 
   function drain() {
@@ -224,28 +226,28 @@ export function createPlayer(firstJournal, firstRate, still = () => false) {
   function pause(now) {
     if (mode !== 'live') return;
     mode = 'draining';
-    restBy = now + RUN_OUT;
+    stopDeadline = now + PAUSE_GRACE_TIME;
     paused = true;
     pausedAt = null;
   }
 
-  function forgetPause() {
-    restBy = Infinity;
+  function clearPause() {
+    stopDeadline = Infinity;
     paused = false;
     pausedAt = null;
   }
 
-  const restsPaused = () => mode === 'still' && pausedAt === p;
+  const isAtPausePoint = () => mode === 'still' && pausedAt === p;
 
   function release() {
-    if (restsPaused()) seekSeq(journal.last());
-    forgetPause();
+    if (isAtPausePoint()) seekSeq(journal.last());
+    clearPause();
   }
 
-  const isFar = () => journal.end() - (pausedAt ?? p) > SLIGHT;
+  const isFar = () => journal.end() - (pausedAt ?? p) > MIN_DRAIN_DISTANCE;
 
-  /** @type {Player['grew']} */
-  function grew(oldLast, now, longest) {
+  /** @type {Player['onGrowth']} */
+  function onGrowth(oldLast, now, longest) {
     if (paused && mode !== 'draining' && isFar()) return;
     if (mode === 'moving' && move && move.seq === oldLast) {
       moveTo(journal.last(), now, { arrived: move.arrived, longest: longest ?? move.longest });
@@ -257,10 +259,10 @@ export function createPlayer(firstJournal, firstRate, still = () => false) {
   /** @param {number} now */
   function tickMove(now) {
     if (!move) return;
-    const end = placeOf(move.seq);
+    const end = timeOfEvent(move.seq);
     const at = move.clock.at(now);
     if (at < end) {
-      stand(at, Math.max(seq, Math.min(move.seq, journal.seqAt(at))));
+      setPosition(at, Math.max(seq, Math.min(move.seq, journal.seqAt(at))));
       return;
     }
     finish();
@@ -268,15 +270,15 @@ export function createPlayer(firstJournal, firstRate, still = () => false) {
 
   /** @param {number} now */
   function tickLive(now) {
-    const elapsed = Math.max(0, now - ticked);
-    ticked = now;
+    const elapsed = Math.max(0, now - lastTick);
+    lastTick = now;
     const head = journal.end();
     const at = followHead(p, head, rate, elapsed, mode === 'live' ? buffer : 0);
-    stand(at, at >= head ? journal.last() : Math.max(seq, journal.seqAt(at)));
-    if (mode === 'draining' && (now >= restBy ? at >= head || isFar() : at >= head && !paused)) {
+    setPosition(at, at >= head ? journal.last() : Math.max(seq, journal.seqAt(at)));
+    if (mode === 'draining' && (now >= stopDeadline ? at >= head || isFar() : at >= head && !paused)) {
       halt();
-      if (restBy < Infinity) pausedAt = p;
-      arriveAtRest();
+      if (stopDeadline < Infinity) pausedAt = p;
+      startFade();
     }
   }
 
@@ -284,7 +286,7 @@ export function createPlayer(firstJournal, firstRate, still = () => false) {
   function tick(now) {
     const before = p;
     const beforeSeq = seq;
-    const fades = tickRest(now);
+    const fades = tickFade(now);
     if (mode === 'moving') tickMove(now);
     else if (mode !== 'still') tickLive(now);
     return fades || p !== before || seq !== beforeSeq;
@@ -312,7 +314,7 @@ export function createPlayer(firstJournal, firstRate, still = () => false) {
     release,
     halt,
     finish,
-    grew,
+    onGrowth,
     tick,
     rest: () => rest,
     settle,
@@ -321,7 +323,7 @@ export function createPlayer(firstJournal, firstRate, still = () => false) {
     following: () => mode === 'live' || mode === 'draining',
     atHead: () =>
       seq >= journal.last() ||
-      restsPaused() ||
+      isAtPausePoint() ||
       mode === 'live' ||
       mode === 'draining' ||
       (move?.seq ?? -1) >= journal.last(),

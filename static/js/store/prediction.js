@@ -29,14 +29,14 @@ import { lastIndex } from '../lib/log.js';
 export const FIELDS = /** @type {const} */ (['state', 'term', 'votedFor', 'log', 'commitIndex']);
 
 /** The maximum number of turns to scan for a visible change. */
-const PATIENCE = 6;
+const MAX_SKIPPED_TURNS = 6;
 
 /**
  * @param {NodeView} node
  * @param {Field} field
  * @returns {string} The field's value as displayed on the stage.
  */
-export function shownAs(node, field) {
+export function displayValue(node, field) {
   if (field === 'state') return node.crashed ? 'crashed' : node.state;
   if (field === 'log') return String(lastIndex(node));
   return String(node[field]);
@@ -51,8 +51,8 @@ export function changesBetween(before, after) {
   return Object.keys(after.nodes).flatMap((node) =>
     FIELDS.flatMap((field) => {
       if (!before.nodes[node] || before.nodes[node] === after.nodes[node]) return [];
-      const from = shownAs(before.nodes[node], field);
-      const to = shownAs(after.nodes[node], field);
+      const from = displayValue(before.nodes[node], field);
+      const to = displayValue(after.nodes[node], field);
       return from === to ? [] : [{ node, field, from, to }];
     }),
   );
@@ -84,7 +84,7 @@ function laterTerms(term, { nodes }, { owned }) {
  * @param {Protocol} protocol
  * @returns {string[]} The plausible next values of the field, excluding the current one.
  */
-export function fittingValues(view, id, field, protocol) {
+export function plausibleValues(view, id, field, protocol) {
   const node = view.nodes[id];
   const others = Object.values(view.nodes);
   /** @type {Array<string|number|null>} */
@@ -99,17 +99,17 @@ export function fittingValues(view, id, field, protocol) {
   } else if (field === 'term') {
     values = laterTerms(node.term, view, protocol);
   } else if (field === 'commitIndex') {
-    values = [0, ...upTo(node.commitIndex + 1, Math.max(...others.map(lastIndex)) + 1)];
+    values = [0, ...inclusiveRange(node.commitIndex + 1, Math.max(...others.map(lastIndex)) + 1)];
   } // A crash resets the commit index to 0.
   else {
-    values = [...upTo(Math.max(0, lastIndex(node) - 2), lastIndex(node) + 2), ...others.map(lastIndex)];
+    values = [...inclusiveRange(Math.max(0, lastIndex(node) - 2), lastIndex(node) + 2), ...others.map(lastIndex)];
   }
   const numbers = field === 'votedFor' || field === 'state' ? values : values.sort((a, b) => Number(a) - Number(b));
-  return [...new Set(numbers.map(String))].filter((each) => each !== shownAs(node, field)).slice(0, 8);
+  return [...new Set(numbers.map(String))].filter((each) => each !== displayValue(node, field)).slice(0, 8);
 }
 
 /** @param {number} low @param {number} high */
-function upTo(low, high) {
+function inclusiveRange(low, high) {
   return Array.from({ length: Math.max(1, high - low + 1) }, (_, i) => low + i);
 }
 
@@ -122,7 +122,7 @@ function upTo(low, high) {
 export function nextTurn(journal, seq) {
   const before = journal.viewAt(seq);
   let end = seq;
-  for (let turns = 0; turns < PATIENCE && end < journal.last(); turns += 1) {
+  for (let turns = 0; turns < MAX_SKIPPED_TURNS && end < journal.last(); turns += 1) {
     end = endOfTurn(journal, end + 1);
     if (changesBetween(before, journal.viewAt(end)).length > 0) break;
   }
@@ -153,7 +153,7 @@ function endOfTurn({ event }, start) {
  * @returns {Mark} `right` if the node, field and value are correct; `partly` if the node changes in another way;
  *   otherwise `wrong`.
  */
-export function judge(guess, changes) {
+export function scoreGuess(guess, changes) {
   if (!guess) return changes.length === 0 ? 'right' : 'wrong';
   const there = changes.filter((each) => each.node === guess.node);
   if (there.some((each) => each.field === guess.field && each.to === guess.value)) return 'right';

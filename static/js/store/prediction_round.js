@@ -4,7 +4,7 @@
  * @module store/prediction_round
  */
 
-import { FIELDS, changesBetween, fittingValues, judge } from './prediction.js';
+import { FIELDS, changesBetween, plausibleValues, scoreGuess } from './prediction.js';
 
 /** @typedef {import('./prediction.js').Field} Field */
 /** @typedef {import('./prediction.js').Guess} Guess */
@@ -30,7 +30,7 @@ import { FIELDS, changesBetween, fittingValues, judge } from './prediction.js';
  * @property {Score} score
  * @property {Turn|null} turn The latest turn.
  * @property {readonly Field[]} fields
- * @property {(node: string, field: Field) => string[]} fitting Returns the plausible next values of a field.
+ * @property {(node: string, field: Field) => string[]} plausibleValues Returns the plausible next values of a field.
  */
 
 /**
@@ -50,7 +50,7 @@ export const newRound = () => ({ score: { right: 0, partly: 0, wrong: 0 }, turn:
 export function withTurn(round, turn, journal) {
   if (journal.last() < turn.to) return { score: round.score, turn: { ...turn, mark: null, changes: [] } };
   const changes = changesBetween(journal.viewAt(turn.from), journal.viewAt(turn.to));
-  const mark = judge(turn.guess, changes);
+  const mark = scoreGuess(turn.guess, changes);
   return { score: { ...round.score, [mark]: round.score[mark] + 1 }, turn: { ...turn, mark, changes } };
 }
 
@@ -61,11 +61,11 @@ export function withTurn(round, turn, journal) {
  * @returns {Guess|null|undefined} The unsubmitted guess if it is still possible; otherwise undefined.
  */
 export function pendingGuess(round, view, protocol) {
-  const weighed = round?.weighed;
-  if (!weighed) return weighed;
-  const fits =
-    view.nodes[weighed.node] && fittingValues(view, weighed.node, weighed.field, protocol).includes(weighed.value);
-  return fits ? weighed : undefined;
+  const draft = round?.weighed;
+  if (!draft) return draft;
+  const isPlausible =
+    view.nodes[draft.node] && plausibleValues(view, draft.node, draft.field, protocol).includes(draft.value);
+  return isPlausible ? draft : undefined;
 }
 
 /**
@@ -79,7 +79,7 @@ export function shownRound(round, view, protocol) {
     round && {
       ...round,
       fields: FIELDS.filter((field) => protocol.line.some(({ name }) => name === field)),
-      fitting: (node, field) => (view.nodes[node] ? fittingValues(view, node, field, protocol) : []),
+      plausibleValues: (node, field) => (view.nodes[node] ? plausibleValues(view, node, field, protocol) : []),
     }
   );
 }

@@ -9,7 +9,7 @@
  * @module store/presentation_time
  */
 
-import { ARRIVAL_GAP, COMMAND_GAP, SHORTEST_FLIGHT } from '../lib/presentation_gaps.js';
+import { ARRIVAL_GAP, COMMAND_GAP, MIN_FLIGHT_TIME } from '../lib/presentation_gaps.js';
 
 /** @typedef {import('../types.js').WireEvent} WireEvent */
 /** @typedef {import('../types.js').Message} Message */
@@ -31,11 +31,11 @@ function gapBefore(event) {
  * @property {Arrow[]} arrows All messages, sorted by p0.
  * @property {Map<number, Arrow>} byId
  * @property {() => number} longest Returns the longest flight time so far, including expected ones, µs.
- * @property {Arrow[]} deaths The dropped messages, sorted by p1.
+ * @property {Arrow[]} dropped The dropped messages, sorted by p1.
  * @property {(event: WireEvent) => number} add Adds an event and returns its presentation time.
  * @property {(messages: Record<string, Message>) => void} adopt Adds the messages that were in flight before the first
  *   event.
- * @property {(seq: number, count: number) => void} forget Evicts the messages that ended by event `seq`, and the times
+ * @property {(seq: number, count: number) => void} evict Evicts the messages that ended by event `seq`, and the times
  *   of the first `count` events.
  */
 
@@ -45,8 +45,8 @@ function gapBefore(event) {
  * @returns {number} The message's position at that time: 0 at the sender, 1 at the receiver.
  */
 export function flightProgress(message, time) {
-  const whole = message.arrives - message.sent;
-  const fraction = whole > 0 ? (time - message.sent) / whole : 0;
+  const duration = message.arrives - message.sent;
+  const fraction = duration > 0 ? (time - message.sent) / duration : 0;
   return Math.min(message.lost ? 0.5 : 1, Math.max(0, fraction));
 }
 
@@ -137,7 +137,7 @@ export function createPresentation(startTime, startP = 0) {
       ended.push(arrow);
       if (event.data.why === 'user') continue;
       if (endsEarly(arrow.message, event.time, event.kind === 'message_delivered')) {
-        p = Math.max(p, arrow.p0 + SHORTEST_FLIGHT);
+        p = Math.max(p, arrow.p0 + MIN_FLIGHT_TIME);
       }
     }
     for (const arrow of ended) close(arrow, event, p);
@@ -170,19 +170,19 @@ export function createPresentation(startTime, startP = 0) {
     }
   }
 
-  /** @type {Presentation['forget']} */
-  function forget(seq, count) {
+  /** @type {Presentation['evict']} */
+  function evict(seq, count) {
     times.splice(0, count);
-    const over = (/** @type {Arrow} */ arrow) => arrow.endSeq !== null && arrow.endSeq <= seq;
-    let kept = 0;
+    const hasEnded = (/** @type {Arrow} */ arrow) => arrow.endSeq !== null && arrow.endSeq <= seq;
+    let retained = 0;
     for (const arrow of arrows) {
-      if (over(arrow)) byId.delete(arrow.id);
-      else arrows[kept++] = arrow;
+      if (hasEnded(arrow)) byId.delete(arrow.id);
+      else arrows[retained++] = arrow;
     }
-    arrows.length = kept;
-    const first = deaths.findIndex((arrow) => !over(arrow));
+    arrows.length = retained;
+    const first = deaths.findIndex((arrow) => !hasEnded(arrow));
     deaths.splice(0, first < 0 ? deaths.length : first);
   }
 
-  return { times, arrows, byId, longest: () => longest, deaths, add, adopt, forget };
+  return { times, arrows, byId, longest: () => longest, dropped: deaths, add, adopt, evict };
 }

@@ -21,7 +21,7 @@ import { flightProgress } from './presentation_time.js';
 /** @typedef {import('./journal.js').Journal} Journal */
 
 /** Interned node lists, so that equal lists are the same object. @type {Map<string, NodeId[]>} */
-const rings = new Map();
+const nodeLists = new Map();
 
 /**
  * @param {View} view
@@ -33,9 +33,9 @@ export function nodesAt(view, session) {
   const found = Object.keys(view.nodes);
   const ids = found.length > 0 ? found : session.nodes;
   const key = ids.join(' ');
-  const known = rings.get(key);
+  const known = nodeLists.get(key);
   if (known) return known;
-  rings.set(key, ids);
+  nodeLists.set(key, ids);
   return ids;
 }
 
@@ -43,7 +43,7 @@ export function nodesAt(view, session) {
 export const LINGER = 5000;
 
 /** The minimum fade of a dropped message, which distinguishes it from an in-flight one. */
-const JUST_DEAD = 0.001;
+const MIN_FADE = 0.001;
 
 /**
  * @typedef {object} Rest The position at which the cursor stopped. Messages dropped there fade even though no time
@@ -53,22 +53,22 @@ const JUST_DEAD = 0.001;
  */
 
 /** @type {Rest} */
-const RESTLESS = Object.freeze({ p: -Infinity, fade: 0 });
+const NOT_RESTING = Object.freeze({ p: -Infinity, fade: 0 });
 
 /**
  * Cached message labels.
  * @type {WeakMap<Message, {label: string, detail: string, plain: string}>}
  */
-const beside = new WeakMap();
+const labelCache = new WeakMap();
 
 /** @param {Message} message */
-function wordsFor(message) {
-  let words = beside.get(message);
-  if (!words) {
-    words = { label: messageLabel(message), detail: messageDetail(message), plain: messageDetail(message, false) };
-    beside.set(message, words);
+function labelsFor(message) {
+  let labels = labelCache.get(message);
+  if (!labels) {
+    labels = { label: messageLabel(message), detail: messageDetail(message), plain: messageDetail(message, false) };
+    labelCache.set(message, labels);
   }
-  return words;
+  return labels;
 }
 
 /**
@@ -89,7 +89,7 @@ function flight(arrow, message, fraction, fade) {
     why: dropped ? arrow.why : null,
     sentSeq: arrow.sentSeq,
     endSeq: arrow.endSeq,
-    ...wordsFor(message),
+    ...labelsFor(message),
   };
 }
 
@@ -103,8 +103,8 @@ function flight(arrow, message, fraction, fade) {
 function fractionAt(arrow, message, p, time) {
   if (arrow.p1 === null) return flightProgress(message, time);
   if (arrow.why === 'user') return Math.min(arrow.reach, flightProgress(message, time));
-  const whole = arrow.p1 - arrow.p0;
-  return arrow.reach * (whole > 0 ? Math.min(1, Math.max(0, (p - arrow.p0) / whole)) : 1);
+  const duration = arrow.p1 - arrow.p0;
+  return arrow.reach * (duration > 0 ? Math.min(1, Math.max(0, (p - arrow.p0) / duration)) : 1);
 }
 
 /**
@@ -114,8 +114,8 @@ function fractionAt(arrow, message, p, time) {
  * @param {Rest} [rest]
  * @returns {Flight[]} The in-flight messages, followed by the recently dropped ones.
  */
-export function flightsAt(journal, view, p, rest = RESTLESS) {
-  const { byId, deaths } = journal.presentation;
+export function flightsAt(journal, view, p, rest = NOT_RESTING) {
+  const { byId, dropped: deaths } = journal.presentation;
   const time = journal.timeAt(p);
   /** @type {Flight[]} */
   const flights = [];
@@ -128,7 +128,7 @@ export function flightsAt(journal, view, p, rest = RESTLESS) {
     const arrow = deaths[at];
     const faded = (p - ended(arrow)) / LINGER;
     if (faded >= 1) break;
-    const fade = Math.max(JUST_DEAD, faded, ended(arrow) <= rest.p ? rest.fade : 0);
+    const fade = Math.max(MIN_FADE, faded, ended(arrow) <= rest.p ? rest.fade : 0);
     if (fade < 1 && Number(arrow.endSeq) <= view.seq) flights.push(flight(arrow, arrow.message, arrow.reach, fade));
   }
   return flights;
@@ -152,7 +152,7 @@ export function stepAt(lesson, seq) {
  * @returns {number|null} The next or previous event that has narration, skipping events such as `timer_set`; null if
  *   there is none.
  */
-export function neighbourEvent(journal, seq, direction) {
+export function adjacentEvent(journal, seq, direction) {
   for (let at = seq + direction; at >= journal.first && at <= journal.last(); at += direction) {
     const event = journal.event(at);
     if (event?.say) return at;

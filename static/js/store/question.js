@@ -16,7 +16,7 @@ import { parseTopic } from '../lib/why_topic.js';
  * @returns {Question|null} A question about why the message was dropped, if it was, or else why it was sent; null for
  *   an unknown message.
  */
-function ofMessage({ presentation }, id, at) {
+function messageQuestion({ presentation }, id, at) {
   const arrow = presentation.byId.get(id);
   if (!arrow) return null;
   const { end, endSeq, sentSeq } = arrow;
@@ -36,7 +36,7 @@ export function questionOf(text, journal, at) {
   if (topic === 'field') return { kind: 'field', node: first, field: second, at };
   if (topic === 'entry') return { kind: 'entry', node: first, index: second, at };
   if (topic === 'pair') return { kind: 'pair', node: first, key: second, at };
-  if (topic === 'message') return ofMessage(journal, Number(first), at);
+  if (topic === 'message') return messageQuestion(journal, Number(first), at);
   if (topic === 'event') return { kind: 'event', seq: first };
   if (topic === 'all') return { kind: 'all', at };
   return topic === 'link' ? { kind: 'link', id: first, at } : { kind: 'client', id: first, at };

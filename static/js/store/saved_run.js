@@ -6,10 +6,13 @@
  */
 
 /** @typedef {import('../types.js').Branch} Branch */
-/** @typedef {import('../types.js').Done} Done */
+/** @typedef {import('../types.js').CommandLogItem} CommandLogItem */
 /** @typedef {import('../types.js').Session} Session */
 
-/** @typedef {{id: string, name: string, parent?: string, at?: number, log: Done[], events: number}} SavedBranch */
+/**
+ * @typedef {{id: string, name: string, parent?: string, at?: number, log: CommandLogItem[], events: number}}
+ *   SavedBranch
+ */
 
 /**
  * @typedef {object} SavedRun
@@ -24,8 +27,8 @@
 
 /** @param {Branch} branch @returns {SavedBranch} */
 function savedBranch({ id, name, parent, at, log, last }) {
-  const left = parent === null || at === null ? {} : { parent, at };
-  return { id, name, ...left, log: log ?? [], events: last };
+  const fork = parent === null || at === null ? {} : { parent, at };
+  return { id, name, ...fork, log: log ?? [], events: last };
 }
 
 /**
@@ -54,22 +57,22 @@ export function savedRun(session, branches, moment) {
  */
 export function withAncestorsOnly(saved) {
   /** @type {SavedBranch[]} */
-  const line = [];
+  const ancestry = [];
   /** @type {string|undefined} */
   let wanted = saved.moment.branch;
   for (const branch of [...saved.branches].reverse()) {
     if (branch.id !== wanted) continue;
-    line.unshift(branch);
+    ancestry.unshift(branch);
     wanted = branch.parent;
   }
-  return { ...saved, branches: line };
+  return { ...saved, branches: ancestry };
 }
 
 /**
  * @param {SavedRun} saved
  * @returns {boolean} Whether the run contains any user commands. An unmodified lesson need not be saved.
  */
-export function worthKeeping({ lesson, branches: [first, ...others] }) {
+export function hasUserCommands({ lesson, branches: [first, ...others] }) {
   return others.some(({ log }) => log.length) || (lesson === undefined && first.log.length > 0);
 }
 
@@ -80,13 +83,13 @@ export function worthKeeping({ lesson, branches: [first, ...others] }) {
 export function parseRun(text) {
   try {
     const session = JSON.parse(text ?? '');
-    const whole =
+    const isValid =
       session.format === 'raftviz-session' &&
       typeof session.cluster === 'object' &&
       session.branches.length > 0 &&
       typeof session.moment.branch === 'string' &&
       typeof session.moment.event === 'number';
-    return whole ? session : null;
+    return isValid ? session : null;
   } catch {
     return null;
   }

@@ -6,7 +6,7 @@
  */
 
 import { createJournal, stateBefore } from './journal.js';
-import { withTexts } from './lesson_texts.js';
+import { withTranslation } from './lesson_texts.js';
 import { savedRun } from './saved_run.js';
 
 /** @typedef {import('../types.js').Session} Session */
@@ -50,13 +50,13 @@ export function createStore(texts = null) {
   /** @type {Session|null} */
   let session = null;
   /** The untranslated session, as the room sent it. @type {Session|null} */
-  let told = null;
+  let rawSession = null;
   let room = '';
   /** @type {Branch[]} */
   let branches = [];
   /** @type {Map<string, Journal>} */
   const journals = new Map();
-  const nothing = createJournal();
+  const emptyJournal = createJournal();
   let active = '';
   /** @type {'presenter'|'viewer'} */
   let role = 'viewer';
@@ -73,32 +73,32 @@ export function createStore(texts = null) {
    * @param {string} id
    * @param {Partial<Branch>} fields
    */
-  function amend(id, fields) {
+  function updateBranch(id, fields) {
     branches = branches.map((each) => (each.id === id ? { ...each, ...fields } : each));
   }
 
   /** @param {string} id @param {import('../types.js').LogPart} [part] */
-  function done(id, part) {
+  function mergeLog(id, part) {
     const log = branchOf(id)?.log;
-    if (part && log) amend(id, { log: [...log.slice(0, part.at), ...part.done] });
+    if (part && log) updateBranch(id, { log: [...log.slice(0, part.at), ...part.done] });
   }
 
   /** @type {Store['loaded']} */
-  function loaded(id, answer, now) {
-    const { events, snapshot } = answer;
+  function loaded(id, response, now) {
+    const { events, snapshot } = response;
     let journal = journals.get(id);
     const follows = journal && !snapshot && (!events.length || events[0].seq <= journal.last() + 1);
     if (!journal || !follows) {
       journal = createJournal(stateBefore(snapshot));
       journals.set(id, journal);
     }
-    const held = journal.last();
+    const lastStored = journal.last();
     journal.append(
-      events.filter((event) => event.seq > held),
+      events.filter((event) => event.seq > lastStored),
       now ?? branchOf(id)?.now,
     );
-    amend(id, { last: journal.last() });
-    done(id, answer.log);
+    updateBranch(id, { last: journal.last() });
+    mergeLog(id, response.log);
   }
 
   /** @type {Store['earlier']} */
@@ -109,16 +109,16 @@ export function createStore(texts = null) {
   }
 
   /** @type {Store['opened']} */
-  function opened(answer) {
-    if (answer.room !== room) journals.clear();
-    room = answer.room;
-    told = answer.session;
-    session = withTexts(answer.session, texts);
-    branches = answer.branches;
-    role = answer.role;
-    playing = answer.playing;
-    active = answer.branch;
-    loaded(active, answer);
+  function opened(response) {
+    if (response.room !== room) journals.clear();
+    room = response.room;
+    rawSession = response.session;
+    session = withTranslation(response.session, texts);
+    branches = response.branches;
+    role = response.role;
+    playing = response.playing;
+    active = response.branch;
+    loaded(active, response);
   }
 
   /** @type {Store['frame']} */
@@ -129,14 +129,14 @@ export function createStore(texts = null) {
       journals.set(branch, journal);
     }
     journal.append(events, now);
-    amend(branch, { last: events.length ? reached : journal.last(), now });
-    done(branch, log);
+    updateBranch(branch, { last: events.length ? reached : journal.last(), now });
+    mergeLog(branch, log);
     if (branch === active && state) playing = state;
   }
 
   /** @type {Store['branched']} */
   function branched(branch, newActive, gone) {
-    if (branchOf(branch.id)) amend(branch.id, branch);
+    if (branchOf(branch.id)) updateBranch(branch.id, branch);
     else branches = [...branches, branch];
     const parent = branch.parent === null ? undefined : journals.get(branch.parent);
     if (
@@ -156,12 +156,12 @@ export function createStore(texts = null) {
 
   return {
     session: () => session,
-    saved: (seq) => savedRun(told, branches, { branch: active, event: seq }),
+    saved: (seq) => savedRun(rawSession, branches, { branch: active, event: seq }),
     branches: () => branches,
     active: () => active,
     role: () => role,
     playing: () => playing,
-    journal: () => journals.get(active) ?? nothing,
+    journal: () => journals.get(active) ?? emptyJournal,
     lesson: () => (branchOf(active)?.lesson ? (session?.lesson ?? null) : null),
     last,
     opened,

@@ -5,25 +5,25 @@
  * @module store/time_window
  */
 
-/** @typedef {import('../types.js').Stretch} Stretch */
+/** @typedef {import('../types.js').TimeWindow} TimeWindow */
 
 /** The default window length for a running cluster, µs: about a dozen heartbeat intervals. */
-export const USUAL = 700_000;
+export const DEFAULT_WINDOW = 700_000;
 
 /** The minimum window length, µs: about one message flight. */
-export const LEAST = 10_000;
+export const MIN_WINDOW = 10_000;
 
 /** Lessons with at most this many messages are shown in full. */
-const WHOLE = 400;
+const MAX_MESSAGES_SHOWN_IN_FULL = 400;
 
 /** The headroom factor for a growing session, so that the scale does not change on every frame. */
-const ROOM = 1.03;
+const HEADROOM = 1.03;
 
 /** The maximum empty fraction at the end of a new window. */
-const AHEAD = 0.5;
+const LOOKAHEAD = 0.5;
 
 /**
- * @param {Stretch} stretch
+ * @param {TimeWindow} stretch
  * @param {number} p
  * @returns {boolean} Whether `p` is in the window.
  */
@@ -34,144 +34,146 @@ function isWithin({ p0, p1 }, p) {
 /**
  * Returns the automatic time window. A short session is shown in full. Otherwise the window surrounds the cursor, and
  * moves when the cursor leaves it.
- * @param {Stretch|null} held The previous frame's window.
+ * @param {TimeWindow|null} previous The previous frame's window.
  * @param {readonly [number, number]} span The first and last presentation time of the branch.
  * @param {number} p The position of the cursor.
  * @param {number} length The maximum window length.
- * @param {number} least The minimum window length, so that a new session fills it from the left.
- * @param {boolean} [going] Whether playback is running, in which case the window moves slightly earlier.
- * @returns {Stretch} The window; the previous object if it need not move.
+ * @param {number} minLength The minimum window length, so that a new session fills it from the left.
+ * @param {boolean} [playing] Whether playback is running, in which case the window moves slightly earlier.
+ * @returns {TimeWindow} The window; the previous object if it need not move.
  */
-export function followCursor(held, span, p, length, least, going = true) {
+export function followCursor(previous, span, p, length, minLength, playing = true) {
   const [begin, end] = span;
   if (end - begin <= length) {
-    const p1 = Math.max(end, begin + Math.min(length, least));
-    return held && held.p0 === begin && held.p1 === p1 ? held : { p0: begin, p1 };
+    const p1 = Math.max(end, begin + Math.min(length, minLength));
+    return previous && previous.p0 === begin && previous.p1 === p1 ? previous : { p0: begin, p1 };
   }
-  if (held && Math.abs(held.p1 - held.p0 - length) < 1) {
-    const margin = going ? length : 0;
-    const late = held.p1 - margin * 0.06;
-    const early = held.p0 + (held.p0 > begin ? margin * 0.04 : 0);
-    if (p >= early && (p <= late || (p <= held.p1 && held.p1 >= end))) return held;
+  if (previous && Math.abs(previous.p1 - previous.p0 - length) < 1) {
+    const margin = playing ? length : 0;
+    const late = previous.p1 - margin * 0.06;
+    const early = previous.p0 + (previous.p0 > begin ? margin * 0.04 : 0);
+    if (p >= early && (p <= late || (p <= previous.p1 && previous.p1 >= end))) return previous;
   }
-  const p0 = Math.max(begin, Math.min(p - length * 0.3, Math.max(begin, end - length * AHEAD)));
+  const p0 = Math.max(begin, Math.min(p - length * 0.3, Math.max(begin, end - length * LOOKAHEAD)));
   return { p0, p1: p0 + length };
 }
 
 /**
  * Returns the window that covers a whole growing session. It grows in increments.
- * @param {Stretch|null} held
+ * @param {TimeWindow|null} previous
  * @param {readonly [number, number]} span
  * @param {number} [ahead] The extra space to include after the end, µs.
- * @returns {Stretch} The window; the previous object while the session still fits.
+ * @returns {TimeWindow} The window; the previous object while the session still fits.
  */
-export function growingRange(held, [begin, end], ahead = 0) {
-  const p1 = Math.max(begin + USUAL, begin + (end - begin) * ROOM, end + ahead);
-  return held && held.p0 === begin && end <= held.p1 && held.p1 <= p1 ? held : { p0: begin, p1 };
+export function growingRange(previous, [begin, end], ahead = 0) {
+  const p1 = Math.max(begin + DEFAULT_WINDOW, begin + (end - begin) * HEADROOM, end + ahead);
+  return previous && previous.p0 === begin && end <= previous.p1 && previous.p1 <= p1 ? previous : { p0: begin, p1 };
 }
 
 /**
- * @param {Stretch} stretch
+ * @param {TimeWindow} stretch
  * @param {number} factor The scale factor for the window length; below 1 zooms in.
  * @param {number} p The time that keeps its position on the screen.
- * @returns {Stretch}
+ * @returns {TimeWindow}
  */
-export function zoomed({ p0, p1 }, factor, p) {
-  const wanted = Math.max(LEAST, (p1 - p0) * factor);
+export function zoomWindow({ p0, p1 }, factor, p) {
+  const wanted = Math.max(MIN_WINDOW, (p1 - p0) * factor);
   const share = (p - p0) / (p1 - p0 || 1);
   return { p0: p - share * wanted, p1: p + (1 - share) * wanted };
 }
 
 /**
- * @param {Stretch} stretch
- * @param {Stretch} whole
- * @returns {Stretch} The window, clamped to lie within `whole`.
+ * @param {TimeWindow} stretch
+ * @param {TimeWindow} whole
+ * @returns {TimeWindow} The window, clamped to lie within `whole`.
  */
-export function within({ p0, p1 }, whole) {
-  const length = Math.min(Math.max(LEAST, p1 - p0), whole.p1 - whole.p0);
+export function clampWindow({ p0, p1 }, whole) {
+  const length = Math.min(Math.max(MIN_WINDOW, p1 - p0), whole.p1 - whole.p0);
   const begin = Math.max(whole.p0, Math.min(p0, whole.p1 - length));
   return { p0: begin, p1: begin + length };
 }
 
 /**
- * @typedef {object} Facts The inputs that determine the time window.
+ * @typedef {object} WindowInputs The inputs that determine the time window.
  * @property {string} branch
  * @property {readonly [number, number]} span
  * @property {number} p
- * @property {boolean} going Whether playback is running.
+ * @property {boolean} playing Whether playback is running.
  * @property {boolean} auto Whether timers fire automatically, so that the session grows.
  * @property {boolean} lesson
  * @property {number} arrows The number of messages.
  */
 
 /**
- * @typedef {{stretch: Stretch, whole: Stretch}} Shown The visible window and the full range. They are the same object
+ * @typedef {{stretch: TimeWindow, whole: TimeWindow}} Shown The visible window and the full range. They are the same
+ *   object
  *   if everything is visible.
  */
 
 /**
- * @typedef {object} Stretches
- * @property {(facts: Facts) => Shown} at
+ * @typedef {object} TimeWindows
+ * @property {(facts: WindowInputs) => Shown} at
  * @property {(factor: number, p?: number) => void} zoom Zooms around `p`, which defaults to the cursor. A factor of 0
  *   shows everything.
- * @property {(stretch: Stretch) => void} show
+ * @property {(stretch: TimeWindow) => void} show
  * @property {(share: number) => void} pan Moves the window by a fraction of its length.
  */
 
-/** @returns {Stretches} */
-export function createStretches() {
-  /** @type {Stretch|null} */
-  let held = null;
-  /** @type {Stretch|null} */
+/** @returns {TimeWindows} */
+export function createTimeWindows() {
+  /** @type {TimeWindow|null} */
+  let current = null;
+  /** @type {TimeWindow|null} */
   let whole = null;
   /** The window length that the user selected, µs; 0 for the default, Infinity for everything. */
-  let chosen = 0;
+  let chosenLength = 0;
   /** Whether the user panned away from the cursor. The window stays put until the cursor enters it or jumps. */
-  let away = false;
+  let pannedAway = false;
   let branch = '';
   let p = -1;
 
-  /** @param {Facts} facts */
-  function usual({ lesson, arrows }) {
-    if (chosen > 0) return chosen;
-    return lesson && arrows <= WHOLE ? Infinity : USUAL;
+  /** @param {WindowInputs} facts */
+  function windowLength({ lesson, arrows }) {
+    if (chosenLength > 0) return chosenLength;
+    return lesson && arrows <= MAX_MESSAGES_SHOWN_IN_FULL ? Infinity : DEFAULT_WINDOW;
   }
 
-  /** @type {Stretches['at']} */
-  function at(facts) {
-    const { span, auto } = facts;
-    if (facts.branch !== branch) {
-      held = whole = null;
-      away = false;
-      branch = facts.branch;
+  /** @type {TimeWindows['at']} */
+  function at(inputs) {
+    const { span, auto } = inputs;
+    if (inputs.branch !== branch) {
+      current = whole = null;
+      pannedAway = false;
+      branch = inputs.branch;
     }
-    const length = usual(facts);
+    const length = windowLength(inputs);
     whole = auto
-      ? growingRange(whole, span, length < Infinity ? length * AHEAD : 0)
-      : followCursor(whole, span, facts.p, Infinity, 0);
-    const jumped = facts.p !== p && !facts.going;
-    p = facts.p;
-    if (away && (jumped || (held && isWithin(held, p)))) away = false;
-    if (length >= whole.p1 - whole.p0) held = whole;
-    else if (!away || !held) held = followCursor(held, span, p, length, auto ? USUAL : 0, facts.going);
-    if (held.p1 > whole.p1) whole = { p0: whole.p0, p1: held.p1 };
-    return { stretch: held, whole };
+      ? growingRange(whole, span, length < Infinity ? length * LOOKAHEAD : 0)
+      : followCursor(whole, span, inputs.p, Infinity, 0);
+    const jumped = inputs.p !== p && !inputs.playing;
+    p = inputs.p;
+    if (pannedAway && (jumped || (current && isWithin(current, p)))) pannedAway = false;
+    if (length >= whole.p1 - whole.p0) current = whole;
+    else if (!pannedAway || !current)
+      current = followCursor(current, span, p, length, auto ? DEFAULT_WINDOW : 0, inputs.playing);
+    if (current.p1 > whole.p1) whole = { p0: whole.p0, p1: current.p1 };
+    return { stretch: current, whole };
   }
 
-  /** @param {Stretch} wanted */
+  /** @param {TimeWindow} wanted */
   function show(wanted) {
     if (!whole) return;
     const all = wanted.p1 - wanted.p0 >= whole.p1 - whole.p0;
-    held = all ? whole : within(wanted, whole);
-    chosen = all ? Infinity : held.p1 - held.p0;
-    away = !isWithin(held, p);
+    current = all ? whole : clampWindow(wanted, whole);
+    chosenLength = all ? Infinity : current.p1 - current.p0;
+    pannedAway = !isWithin(current, p);
   }
 
-  /** @type {Stretches['zoom']} */
+  /** @type {TimeWindows['zoom']} */
   function zoom(factor, about) {
-    if (!held || !whole) return;
+    if (!current || !whole) return;
     if (factor === 0) show(whole);
-    else show(zoomed(held, factor, about ?? (isWithin(held, p) ? p : (held.p0 + held.p1) / 2)));
+    else show(zoomWindow(current, factor, about ?? (isWithin(current, p) ? p : (current.p0 + current.p1) / 2)));
   }
 
   return {
@@ -179,7 +181,11 @@ export function createStretches() {
     zoom,
     show,
     pan(share) {
-      if (held) show({ p0: held.p0 + (held.p1 - held.p0) * share, p1: held.p1 + (held.p1 - held.p0) * share });
+      if (current)
+        show({
+          p0: current.p0 + (current.p1 - current.p0) * share,
+          p1: current.p1 + (current.p1 - current.p0) * share,
+        });
     },
   };
 }

@@ -5,18 +5,19 @@
  */
 
 /** @typedef {import('../types.js').Branch} Branch */
-/** @typedef {{branch: string, seq: number}} Place The position after an event of a branch. */
+/** @typedef {{branch: string, seq: number}} BranchPosition The position after an event of a branch. */
 
 /**
  * @param {Branch[]} branches
- * @param {Place} place
- * @returns {Place} The same position on the branch that created the event, which is an ancestor if the event precedes
+ * @param {BranchPosition} place
+ * @returns {BranchPosition} The same position on the branch that created the event, which is an ancestor if the event
+ *   precedes
  *   the fork.
  */
-export function ownPlace(branches, { branch, seq }) {
+export function owningPosition(branches, { branch, seq }) {
   const found = branches.find(({ id }) => id === branch);
   const inherited = found && found.parent !== null && found.at !== null && seq <= found.at;
-  return inherited ? ownPlace(branches, { branch: /** @type {string} */ (found.parent), seq }) : { branch, seq };
+  return inherited ? owningPosition(branches, { branch: /** @type {string} */ (found.parent), seq }) : { branch, seq };
 }
 
 /**
@@ -25,31 +26,31 @@ export function ownPlace(branches, { branch, seq }) {
  * @returns {number} The last event that no user caused: the start of a sandbox, or the end of the part inherited from a
  *   lesson.
  */
-export function lastGivenEvent(branches, branch) {
+export function lastScriptedEvent(branches, branch) {
   const found = branches.find(({ id }) => id === branch);
   const parent = branches.find(({ id }) => id === found?.parent);
   if (!found || !parent) return 1;
-  return parent.lesson ? (found.at ?? 1) : lastGivenEvent(branches, parent.id);
+  return parent.lesson ? (found.at ?? 1) : lastScriptedEvent(branches, parent.id);
 }
 
 /**
  * @returns {{
  *   note: (branch: string, first: number, last: number) => void,
- *   begin: (branches: Branch[], command: Place) => number,
+ *   begin: (branches: Branch[], command: BranchPosition) => number,
  * }}
  *   `note` records that the events from `first` to `last` came from one gesture. `begin` returns the first event of a
  *   command's group.
  */
 export function createUndoGroups() {
   /** @type {Array<{branch: string, first: number, last: number}>} */
-  const together = [];
+  const groups = [];
   return {
     note(branch, first, last) {
-      together.push({ branch, first, last });
+      groups.push({ branch, first, last });
     },
     begin(branches, command) {
-      const { branch, seq } = ownPlace(branches, command);
-      const found = together.find((each) => each.branch === branch && each.first <= seq && seq <= each.last);
+      const { branch, seq } = owningPosition(branches, command);
+      const found = groups.find((each) => each.branch === branch && each.first <= seq && seq <= each.last);
       return found?.first ?? seq;
     },
   };

@@ -24,7 +24,7 @@
  */
 
 /** The node fields for which a question is answered by what the node is waiting for. */
-const OF_NODE = new Set([
+const NODE_WAIT_FIELDS = new Set([
   'state',
   'votesGranted',
   'votesRefused',
@@ -52,7 +52,7 @@ export const momentOf = (question) => (question.kind === 'event' ? null : questi
  */
 export function waitsFor(question, waits, view) {
   /** @param {Array<string|number>} topic */
-  const about = (...topic) => waits.filter((wait) => topic.every((part, place) => wait.about[place] === part));
+  const about = (...topic) => waits.filter((wait) => topic.every((part, index) => wait.about[index] === part));
   /** @param {string} node @param {number} index */
   const entry = (node, index) =>
     about('entry', node).filter((wait) => Number(wait.about[2]) <= index && index <= Number(wait.about[3]));
@@ -63,5 +63,8 @@ export function waitsFor(question, waits, view) {
   if (question.kind !== 'field') return [];
   if (question.field === 'commitIndex') return entry(question.node, (view.nodes[question.node]?.commitIndex ?? 0) + 1);
   const members = question.field === 'members' || question.field === 'oldMembers';
-  return [...(OF_NODE.has(question.field) ? about('node', question.node) : []), ...(members ? about('members') : [])];
+  return [
+    ...(NODE_WAIT_FIELDS.has(question.field) ? about('node', question.node) : []),
+    ...(members ? about('members') : []),
+  ];
 }

@@ -12,7 +12,7 @@ import { t } from '../lib/i18n.js';
 /** @typedef {import('../types.js').WireEvent} WireEvent */
 
 /** The minimum interval between announcements, ms. */
-export const QUIET = 1500;
+export const MIN_INTERVAL = 1500;
 
 /** The maximum number of skipped events to search for an important one. */
 const LOOK_BACK = 200;
@@ -21,7 +21,7 @@ const LOOK_BACK = 200;
  * @param {WireEvent} event
  * @returns {number} The event's priority. Higher is more important, and 0 means that it is not announced.
  */
-function weight(event) {
+function priorityOf(event) {
   switch (event.kind) {
     case 'invariant_violated':
       return 5;
@@ -96,17 +96,17 @@ export function announcementFor(model, previous) {
   const from = Math.max(previous.seq + 1, model.seq - LOOK_BACK);
   for (let seq = model.seq; seq >= from; seq -= 1) {
     const event = model.event(seq);
-    if (event && weight(event) > (best ? weight(best) : 0)) best = event;
+    if (event && priorityOf(event) > (best ? priorityOf(best) : 0)) best = event;
   }
   return best ? (model.explain(best)?.text ?? null) : null;
 }
 
 /**
  * @param {Element} region The ARIA live region.
- * @param {(callback: () => void, ms: number) => void} [later]
+ * @param {(callback: () => void, ms: number) => void} [schedule]
  * @returns {{update: (model: Model, previous: Model|null) => void}}
  */
-export function createAnnounce(region, later = (callback, ms) => void setTimeout(callback, ms)) {
+export function createAnnounce(region, schedule = (callback, ms) => void setTimeout(callback, ms)) {
   /** @type {string|null} */
   let next = null;
   let waiting = false;
@@ -116,7 +116,7 @@ export function createAnnounce(region, later = (callback, ms) => void setTimeout
     if (next === null) return;
     region.textContent = next;
     next = null;
-    later(speak, QUIET);
+    schedule(speak, MIN_INTERVAL);
   }
 
   return {

@@ -14,7 +14,7 @@ import { t } from '../lib/i18n.js';
  * @param {EventTarget|null} target
  * @returns {HTMLElement|SVGElement|null} The closest element with a `data-ask` attribute.
  */
-function shower(target) {
+function closestAskable(target) {
   const found = target instanceof Element ? target.closest('[data-ask]') : null;
   return found instanceof HTMLElement || found instanceof SVGElement ? found : null;
 }
@@ -24,7 +24,7 @@ function shower(target) {
  * @returns {string|null} The target's topic, encoded by lib/why_topic.js; null if it has none.
  */
 export function topicAt(target) {
-  return shower(target)?.dataset.ask ?? null;
+  return closestAskable(target)?.dataset.ask ?? null;
 }
 
 /**
@@ -40,21 +40,21 @@ export function listenToQuestions(dispatch, page = document) {
   let opener = null;
 
   /** @param {Element|null} element */
-  const isOne = (element) => element !== null && element.classList.contains('ask');
+  const isClickable = (element) => element !== null && element.classList.contains('ask');
 
   page.addEventListener('click', (event) => {
-    const found = shower(event.target);
-    if (event.defaultPrevented || !found || !isOne(found)) return;
+    const found = closestAskable(event.target);
+    if (event.defaultPrevented || !found || !isClickable(found)) return;
     dispatch({ type: 'ask', about: found.dataset.ask ?? null });
   });
   page.addEventListener('keydown', (event) => {
-    const found = shower(event.target);
+    const found = closestAskable(event.target);
     if (
       (event.key !== 'Enter' && event.key !== ' ') ||
       event.defaultPrevented ||
       !found ||
       found !== event.target ||
-      !isOne(found)
+      !isClickable(found)
     ) {
       return;
     }
@@ -62,7 +62,7 @@ export function listenToQuestions(dispatch, page = document) {
     dispatch({ type: 'ask', about: found.dataset.ask ?? null });
   });
   page.addEventListener('contextmenu', (event) => {
-    const found = shower(event.target);
+    const found = closestAskable(event.target);
     if (event.defaultPrevented || !found) return;
     event.preventDefault();
     opener = found;

@@ -7,11 +7,11 @@
 import { readStored, writeStored } from '../lib/storage.js';
 
 /**
- * @param {string} what
+ * @param {string} feature
  * @returns {boolean} Whether this is the first call for the feature in this browser; always false if storage is
  *   blocked.
  */
-export function firstTime(what) {
-  const key = `raftviz:seen:${what}`;
+export function firstTime(feature) {
+  const key = `raftviz:seen:${feature}`;
   return readStored(key) === null && writeStored(key, 'yes') && readStored(key) === 'yes';
 }

@@ -6,16 +6,16 @@
 
 import { html } from '../lib/dom.js';
 import { languageLinks } from '../lib/languages.js';
-import { hasPlace } from '../lib/protocol.js';
+import { supportsAction } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
 import { BINDINGS } from './keys.js';
-import { createSigns } from './legend_help.js';
+import { createIconLegend } from './legend_help.js';
 
 /**
  * Keys that individual widgets handle while they have the focus.
- * @type {ReadonlyArray<{shown: string, label: import('../lib/i18n.js').Word}>}
+ * @type {ReadonlyArray<{shown: string, label: import('../lib/i18n.js').TranslationKey}>}
  */
-const AT_FOCUS = Object.freeze([
+const WIDGET_KEYS = Object.freeze([
   { shown: 'Tab', label: 'keys.focus.tab' },
   { shown: '← ↑ ↓ →', label: 'keys.focus.arrows' },
   { shown: 'Enter', label: 'keys.focus.enter' },
@@ -23,14 +23,14 @@ const AT_FOCUS = Object.freeze([
 ]);
 
 /** Actions that are unavailable in an exported page, because they need a server. */
-const OF_SERVERS = new Set(['compare', 'leaveCompare', 'otherSide', 'swapSides', 'undo', 'redo']);
+const SERVER_ACTIONS = new Set(['compare', 'leaveCompare', 'otherSide', 'swapSides', 'undo', 'redo']);
 
 /**
  * @param {() => void} tour
  * @returns {{show: (protocol: import('../lib/protocol.js').Protocol) => void}} The help dialog.
  */
 export function createHelp(tour) {
-  /** @param {ReadonlyArray<{shown: string, label: import('../lib/i18n.js').Word}>} keys */
+  /** @param {ReadonlyArray<{shown: string, label: import('../lib/i18n.js').TranslationKey}>} keys */
   const table = (keys) =>
     html('table', {}, [
       html(
@@ -46,11 +46,11 @@ export function createHelp(tour) {
     ]);
   /** An exported page has one language, and no runs under other rules. */
   const recorded = 'recorded' in document.body.dataset;
-  const keys = recorded ? BINDINGS.filter(({ action }) => !OF_SERVERS.has(action.type)) : BINDINGS;
-  const signs = html('div');
-  const bound = html('div');
+  const keys = recorded ? BINDINGS.filter(({ action }) => !SERVER_ACTIONS.has(action.type)) : BINDINGS;
+  const legend = html('div');
+  const shortcuts = html('div');
   const close = html('button', { type: 'button', class: 'button', text: t('keys.close') });
-  const round = html('button', {
+  const tourButton = html('button', {
     type: 'button',
     text: t('keys.tour'),
     onclick: () => {
@@ -62,16 +62,16 @@ export function createHelp(tour) {
     html('div', { class: 'help-columns' }, [
       html('section', {}, [
         html('h2', { id: 'help-title', text: t('header.keyboard') }),
-        bound,
+        shortcuts,
         html('h3', { text: t('keys.focus') }),
-        table(AT_FOCUS),
+        table(WIDGET_KEYS),
       ]),
-      html('section', {}, [html('h2', { text: t('sign.title') }), signs]),
+      html('section', {}, [html('h2', { text: t('sign.title') }), legend]),
     ]),
     html('div', { class: 'help-foot' }, [
       recorded ? null : languageLinks(),
       html('span', { class: 'header-space' }),
-      round,
+      tourButton,
       close,
     ]),
   ]);
@@ -82,8 +82,8 @@ export function createHelp(tour) {
   document.body.append(dialog);
   return {
     show(protocol) {
-      signs.replaceChildren(createSigns(protocol));
-      bound.replaceChildren(table(keys.filter(({ action }) => hasPlace(protocol, action.type))));
+      legend.replaceChildren(createIconLegend(protocol));
+      shortcuts.replaceChildren(table(keys.filter(({ action }) => supportsAction(protocol, action.type))));
       if (!dialog.open) dialog.showModal();
       close.focus({ preventScroll: true });
       dialog.scrollTop = 0;

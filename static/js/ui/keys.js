@@ -15,7 +15,7 @@ import { topicAt } from './ask_why.js';
  * @property {boolean} [shift] Whether Shift must be held; omitted if it does not matter or the key implies it.
  * @property {boolean} [ctrl] Whether Ctrl (or ⌘) must be held.
  * @property {string} shown The key's name in the help dialog.
- * @property {import('../lib/i18n.js').Word} label The translation key of the description.
+ * @property {import('../lib/i18n.js').TranslationKey} label The translation key of the description.
  * @property {Action} action
  */
 
@@ -64,7 +64,7 @@ export const BINDINGS = Object.freeze([
  * Shift, unless `shifted` is false.
  * @type {ReadonlyArray<{selector: string, keys: string[]|null, shifted?: boolean}>}
  */
-const THEIRS = [
+const RESERVED_KEYS = [
   {
     selector:
       'input:not([type=range], [type=checkbox], [type=radio], [type=button]), textarea, select, [contenteditable]',
@@ -88,13 +88,13 @@ const THEIRS = [
  */
 export function actionFor(pressed) {
   if (pressed.altKey) return null;
-  const held = pressed.ctrlKey || pressed.metaKey;
+  const hasModifier = pressed.ctrlKey || pressed.metaKey;
   const found = BINDINGS.find(({ key, shift, ctrl = false }) => {
     const same = key.length === 1 ? key === pressed.key.toLowerCase() : key === pressed.key;
     return (
       same &&
-      ctrl === held &&
-      !(held && pressed.shiftKey && !shift) &&
+      ctrl === hasModifier &&
+      !(hasModifier && pressed.shiftKey && !shift) &&
       (shift === undefined || shift === pressed.shiftKey)
     );
   });
@@ -106,9 +106,9 @@ export function actionFor(pressed) {
  * @param {{key: string, shiftKey: boolean}} pressed
  * @returns {boolean} Whether the focused element handles this key itself.
  */
-function usedBy(target, { key, shiftKey }) {
+function isReservedBy(target, { key, shiftKey }) {
   if (target.closest('dialog:not([open])')) return false; // A dialog keeps the focus for one frame after it closes.
-  return THEIRS.some(
+  return RESERVED_KEYS.some(
     ({ selector, keys, shifted = true }) =>
       (shifted || !shiftKey) && (keys === null ? key !== 'Escape' : keys.includes(key)) && target.matches(selector),
   );
@@ -137,8 +137,8 @@ export function listenToKeys(dispatch, page = document) {
     if (event.defaultPrevented || event.isComposing) return;
     if (page.querySelector('dialog[open], [popover]:popover-open')) return;
     const action = actionFor(event);
-    const again = event.key === ' ' && pressed !== null && event.target === pressed;
-    if (!action || (event.target instanceof Element && !again && usedBy(event.target, event))) return;
+    const isRepeatPress = event.key === ' ' && pressed !== null && event.target === pressed;
+    if (!action || (event.target instanceof Element && !isRepeatPress && isReservedBy(event.target, event))) return;
     event.preventDefault();
     dispatch(action.type === 'ask' ? { ...action, about: topicAt(event.target) } : action);
   });

@@ -4,17 +4,17 @@
  * @module ui/legend_help
  */
 
-import { CLIENT_SIGNS } from '../lib/client_icons.js';
+import { CLIENT_ICONS } from '../lib/client_icons.js';
 import { html, svg } from '../lib/dom.js';
-import { logMarksOf, logSign } from '../lib/log_icons.js';
-import { hasLeaders, hasOwnersColour, inkOf, knows, purposeOf } from '../lib/protocol.js';
+import { logMarksOf, logIcon } from '../lib/log_icons.js';
+import { hasLeaders, hasOwnerColor, roleStyle, supportsCommand, purposeOf } from '../lib/protocol.js';
 import { BARS, CLOCK, DOTS, DRUM, HOURGLASS, PLATTER } from '../lib/icon_shapes.js';
-import { isWord, t } from '../lib/i18n.js';
+import { hasTranslation, t } from '../lib/i18n.js';
 
 const STANDINGS = /** @type {const} */ (['learner', 'outside']);
 
 /** The node icons: CSS class, disk state, and legend key. */
-const NODE_SIGNS = /** @type {const} */ ([
+const NODE_ICONS = /** @type {const} */ ([
   ['node-disk', 'written', 'written'],
   ['node-disk', 'unwritten', 'unwritten'],
   ['node-disk', 'stalled', 'stalled'],
@@ -22,21 +22,21 @@ const NODE_SIGNS = /** @type {const} */ ([
   ['node-clock', null, 'clock'],
 ]);
 
-const CLIENT = /** @type {Array<keyof typeof CLIENT_SIGNS>} */ (Object.keys(CLIENT_SIGNS));
+const CLIENT_EVENTS = /** @type {Array<keyof typeof CLIENT_ICONS>} */ (Object.keys(CLIENT_ICONS));
 
 /**
- * @param {Element} sign
+ * @param {Element} icon
  * @param {string} name
  * @param {string} meaning
  */
-const row = (sign, name, meaning) =>
+const row = (icon, name, meaning) =>
   html('tr', {}, [
-    html('td', { class: 'sign-place' }, [html('span', { class: 'sign', 'aria-hidden': 'true' }, [sign])]),
+    html('td', { class: 'sign-place' }, [html('span', { class: 'sign', 'aria-hidden': 'true' }, [icon])]),
     html('td', {}, [html('b', { text: name }), ` ${meaning}`]),
   ]);
 
 /** Returns a striped gradient of several node colors, for icons that take the color of a node. */
-const owners = () =>
+const ownerGradient = () =>
   svg('defs', {}, [
     svg(
       'linearGradient',
@@ -46,24 +46,24 @@ const owners = () =>
   ]);
 
 /** @param {string} role @param {string} [standing] @param {string} [state] */
-function roleSign(role, standing, state = '') {
-  const owned = hasOwnersColour(role);
+function roleIcon(role, standing, state = '') {
+  const owned = hasOwnerColor(role);
   const circles = [
     ['node-ring', 13],
     ['node-disc', 10.5],
   ].map(([name, r]) => svg('circle', { class: String(name), r }));
   return svg('svg', { viewBox: '-16 -16 32 32' }, [
-    ...(owned ? [owners()] : []),
+    ...(owned ? [ownerGradient()] : []),
     svg(
       'g',
-      { class: `node ${state}`, 'data-role': inkOf(role), 'data-standing': standing ?? null, 'data-owned': owned },
+      { class: `node ${state}`, 'data-role': roleStyle(role), 'data-standing': standing ?? null, 'data-owned': owned },
       circles,
     ),
   ]);
 }
 
 /** @param {string} kind @param {string|null} state */
-function rimSign(kind, state) {
+function nodeStatusIcon(kind, state) {
   const paths =
     {
       'node-disk': [
@@ -90,18 +90,18 @@ function rimSign(kind, state) {
 /** @param {string} type @param {import('../lib/protocol.js').Protocol} protocol */
 function messageMeaning(type, { heartbeat }) {
   const keys = [...(type === heartbeat ? [`sign.${type}.heartbeat`] : []), `sign.${type}`];
-  const key = keys.find(isWord);
+  const key = keys.find(hasTranslation);
   return key ? t(key) : '';
 }
 
 /** @param {string} type */
-const messageSign = (type) =>
-  html('span', { class: 'message', 'data-purpose': purposeOf(type), 'data-owned': hasOwnersColour(type) }, [
+const messageIcon = (type) =>
+  html('span', { class: 'message', 'data-purpose': purposeOf(type), 'data-owned': hasOwnerColor(type) }, [
     html('span', { class: 'message-dot' }),
   ]);
 
 /** Returns an icon with three dots in different node colors. */
-const ownerSign = () =>
+const ownerIcon = () =>
   svg(
     'svg',
     { viewBox: '-12 -12 24 24' },
@@ -112,31 +112,31 @@ const ownerSign = () =>
  * @param {import('../lib/protocol.js').Protocol} protocol
  * @returns {HTMLElement} A table of the icons that the protocol uses.
  */
-export function createSigns(protocol) {
+export function createIconLegend(protocol) {
   const roles = /** @type {import('../types.js').Role[]} */ (Object.keys(protocol.roles));
   return html('table', { class: 'signs' }, [
     html('tbody', {}, [
-      ...roles.map((role) => row(roleSign(role), t(`role.${role}`), t(`sign.${role}`))),
-      row(roleSign('crashed'), t('role.crashed'), t('sign.crashed')),
+      ...roles.map((role) => row(roleIcon(role), t(`role.${role}`), t(`sign.${role}`))),
+      row(roleIcon('crashed'), t('role.crashed'), t('sign.crashed')),
       ...(hasLeaders(protocol)
-        ? [row(roleSign('leader', undefined, 'replaced'), t('role.replaced'), t(`sign.replaced.${protocol.term}`))]
+        ? [row(roleIcon('leader', undefined, 'replaced'), t('role.replaced'), t(`sign.replaced.${protocol.term}`))]
         : []),
-      ...(knows(protocol, 'add_node') ? STANDINGS : []).map((standing) =>
-        row(roleSign('follower', standing), t(`standing.${standing}`), t(`sign.${standing}`)),
+      ...(supportsCommand(protocol, 'add_node') ? STANDINGS : []).map((standing) =>
+        row(roleIcon('follower', standing), t(`standing.${standing}`), t(`sign.${standing}`)),
       ),
-      ...NODE_SIGNS.filter(([, , name]) => name !== 'lease' || protocol.readModes.includes(name)).map(
-        ([kind, state, name]) => row(rimSign(kind, state), t(`disk.${name}`), t(`sign.${name}`)),
+      ...NODE_ICONS.filter(([, , name]) => name !== 'lease' || protocol.readModes.includes(name)).map(
+        ([kind, state, name]) => row(nodeStatusIcon(kind, state), t(`disk.${name}`), t(`sign.${name}`)),
       ),
-      ...logMarksOf(protocol).map(({ mark, name }) => row(logSign(mark), t(`log.mark.${name}`), t(`sign.log.${name}`))),
-      ...CLIENT.filter((name) => name !== 'redirect' || hasLeaders(protocol)).map((name) =>
+      ...logMarksOf(protocol).map(({ mark, name }) => row(logIcon(mark), t(`log.mark.${name}`), t(`sign.log.${name}`))),
+      ...CLIENT_EVENTS.filter((name) => name !== 'redirect' || hasLeaders(protocol)).map((name) =>
         row(
-          html('span', { class: 'client-sign', text: CLIENT_SIGNS[name] }),
+          html('span', { class: 'client-sign', text: CLIENT_ICONS[name] }),
           t(`client.sign.${name}`),
           t(`sign.client.${name}`),
         ),
       ),
-      ...Object.keys(protocol.messages).map((type) => row(messageSign(type), type, messageMeaning(type, protocol))),
-      ...(protocol.owned ? [row(ownerSign(), t('sign.owner'), t('sign.owner.says'))] : []),
+      ...Object.keys(protocol.messages).map((type) => row(messageIcon(type), type, messageMeaning(type, protocol))),
+      ...(protocol.owned ? [row(ownerIcon(), t('sign.owner'), t('sign.owner.says'))] : []),
     ]),
   ]);
 }

@@ -11,7 +11,7 @@ import { readStored, writeStored } from '../lib/storage.js';
 const KEY = 'raftviz:theme';
 
 /** @returns {Theme|null} The saved theme; null if there is none. */
-function remembered() {
+function savedTheme() {
   const chosen = readStored(KEY);
   return chosen === 'light' || chosen === 'dark' ? chosen : null;
 }
@@ -22,7 +22,7 @@ function remembered() {
  */
 export function createTheme(changed) {
   const system = matchMedia('(prefers-color-scheme: dark)');
-  let choice = remembered();
+  let choice = savedTheme();
 
   /** @returns {Theme} */
   const theme = () => choice ?? (system.matches ? 'dark' : 'light');

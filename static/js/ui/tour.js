@@ -7,7 +7,7 @@
 import { attr, html, style, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 
-/** @typedef {import('../lib/i18n.js').Word} Word */
+/** @typedef {import('../lib/i18n.js').TranslationKey} TranslationKey */
 /** @typedef {{x: number, y: number, width: number, height: number}} Box A rectangle, px. */
 
 /**
@@ -18,7 +18,7 @@ import { t } from '../lib/i18n.js';
  */
 
 /** @type {ReadonlyArray<Stop>} */
-const COURSE = Object.freeze([
+const STOPS = Object.freeze([
   { name: 'stage', at: ['#cluster'] },
   { name: 'time', at: ['.time'] },
   { name: 'lesson', at: ['#lesson', '#tabs'] },
@@ -30,10 +30,10 @@ const COURSE = Object.freeze([
 const TOOLS = { name: 'tools', at: ['.tools', '#stage-tools'] };
 
 /** The padding between the highlight and its element, px. */
-const OFF = 4;
+const PADDING = 4;
 
 /** @param {string[]} selectors @returns {Element|null} The first visible match, scrolled into view. */
-function seen(selectors) {
+function firstVisible(selectors) {
   for (const each of selectors) {
     const found = document.querySelector(each);
     found?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
@@ -57,19 +57,19 @@ function seen(selectors) {
 /** @typedef {{width: number, height: number}} Size */
 
 /**
- * @param {{place: (target: Box, card: Size, room: Size) => {x: number, y: number}}} geometry
+ * @param {{place: (target: Box, card: Size, viewport: Size) => {x: number, y: number}}} geometry
  * @returns {{show: (kind: string) => void}} `kind` is "lesson", or anything else for a page with tools.
  */
 export function createTour({ place }) {
   const spot = html('div', { class: 'tour-spot', 'aria-hidden': 'true' });
   const count = html('p', { class: 'tour-count' });
   const title = html('h2', { id: 'tour-title' });
-  const words = html('p', { id: 'tour-words' });
+  const body = html('p', { id: 'tour-words' });
   const back = html('button', { type: 'button', text: t('tour.back'), onclick: () => go(at - 1) });
   const next = html('button', { type: 'button', class: 'primary', onclick: () => go(at + 1) });
   const skip = html('button', { type: 'button', class: 'quiet', text: t('tour.skip'), onclick: () => dialog.close() });
   const card = html('div', { class: 'tour-card' }, [
-    html('div', { 'aria-live': 'polite' }, [count, title, words]),
+    html('div', { 'aria-live': 'polite' }, [count, title, body]),
     html('div', { class: 'tour-foot' }, [skip, html('span', { class: 'header-space' }), back, next]),
   ]);
   const dialog = html('dialog', { class: 'tour', 'aria-labelledby': 'tour-title', 'aria-describedby': 'tour-words' }, [
@@ -79,7 +79,7 @@ export function createTour({ place }) {
   document.body.append(dialog);
 
   /** @type {ReadonlyArray<Stop>} */
-  let stops = COURSE;
+  let stops = STOPS;
   let at = 0;
 
   /** @param {number} index */
@@ -92,33 +92,33 @@ export function createTour({ place }) {
     const { name } = stops[at];
     text(count, t('tour.count', { step: at + 1, of: stops.length }));
     text(title, t(`tour.${name}.title`));
-    text(words, t(`tour.${name}`));
+    text(body, t(`tour.${name}`));
     text(next, t(at === stops.length - 1 ? 'tour.done' : 'tour.next'));
     // Use aria-disabled, because disabling the focused button would lose the focus.
     attr(back, 'aria-disabled', at === 0 ? 'true' : null);
     skip.hidden = at === stops.length - 1;
-    point();
+    positionCard();
   }
 
-  function point() {
-    const target = seen(stops[at].at);
-    const room = { width: innerWidth, height: innerHeight };
-    const box = target?.getBoundingClientRect() ?? new DOMRect(room.width / 2, room.height / 2, 0, 0);
-    const left = Math.max(2, box.left - OFF);
-    const top = Math.max(2, box.top - OFF);
+  function positionCard() {
+    const target = firstVisible(stops[at].at);
+    const viewport = { width: innerWidth, height: innerHeight };
+    const box = target?.getBoundingClientRect() ?? new DOMRect(viewport.width / 2, viewport.height / 2, 0, 0);
+    const left = Math.max(2, box.left - PADDING);
+    const top = Math.max(2, box.top - PADDING);
     const around = {
       x: left,
       y: top,
-      width: Math.min(room.width - 2, box.right + OFF) - left,
-      height: Math.min(room.height - 2, box.bottom + OFF) - top,
+      width: Math.min(viewport.width - 2, box.right + PADDING) - left,
+      height: Math.min(viewport.height - 2, box.bottom + PADDING) - top,
     };
     for (const [name, value] of Object.entries({ left, top, width: around.width, height: around.height })) {
       style(spot, name, `${Math.round(value)}px`);
     }
     attr(dialog, 'data-at', stops[at].name);
-    const stands = place(around, card.getBoundingClientRect(), room);
-    style(card, 'left', `${Math.round(stands.x)}px`);
-    style(card, 'top', `${Math.round(stands.y)}px`);
+    const position = place(around, card.getBoundingClientRect(), viewport);
+    style(card, 'left', `${Math.round(position.x)}px`);
+    style(card, 'top', `${Math.round(position.y)}px`);
   }
 
   dialog.addEventListener('keydown', (event) => {
@@ -126,7 +126,7 @@ export function createTour({ place }) {
     if (turn && (turn < 0 || at < stops.length - 1)) go(at + turn);
   });
   const follow = () => {
-    if (dialog.open) point();
+    if (dialog.open) positionCard();
   };
   addEventListener('resize', () => {
     follow();
@@ -136,7 +136,7 @@ export function createTour({ place }) {
   return {
     show(kind) {
       if (dialog.open) return;
-      stops = kind === 'lesson' ? COURSE : COURSE.map((stop) => (stop.name === 'lesson' ? TOOLS : stop));
+      stops = kind === 'lesson' ? STOPS : STOPS.map((stop) => (stop.name === 'lesson' ? TOOLS : stop));
       dialog.showModal();
       go(0);
       next.focus();

@@ -15,7 +15,7 @@ import { icon } from './parts/icons.js';
 /** @typedef {import('../geometry/branch_tree.js').Row} Row */
 
 /** Maximum branch name length in characters, matching the server. */
-const LONGEST = 60;
+const MAX_NAME_LENGTH = 60;
 
 /** @type {ReadonlyArray<string>} */
 const KEYS = ['ArrowDown', 'ArrowUp', 'Home', 'End', 'ArrowRight', 'ArrowLeft'];
@@ -24,10 +24,10 @@ const KEYS = ['ArrowDown', 'ArrowUp', 'Home', 'End', 'ArrowRight', 'ArrowLeft'];
  * @param {string} name The trimmed name.
  * @returns {string|null} An error message for an invalid branch name; null if it is valid.
  */
-function problem(name) {
-  const long = [...name].length;
+function validateName(name) {
+  const length = [...name].length;
   if (/^\p{C}*$/u.test(name)) return t('tree.name.needed');
-  return long > LONGEST ? t('tree.name.long', { long, most: LONGEST }) : null;
+  return length > MAX_NAME_LENGTH ? t('tree.name.long', { long: length, most: MAX_NAME_LENGTH }) : null;
 }
 
 /**
@@ -35,13 +35,13 @@ function problem(name) {
  * @param {Model['explain']} explain
  * @returns {string} A description of the branch's first command after the fork.
  */
-function firstDeed({ parent, lesson, at, last, did }, explain) {
+function firstCommandText({ parent, lesson, at, last, did }, explain) {
   if (parent === null) return t(lesson ? 'tree.lesson' : 'tree.start');
   if (did) {
-    const said =
+    const narration =
       explain({ seq: 0, time: 0, kind: did[0], node: null, cause: null, data: {}, changes: [], say: did })?.text ?? '';
     const command = t('tree.command');
-    return said.startsWith(command) ? said.slice(command.length) : said;
+    return narration.startsWith(command) ? narration.slice(command.length) : narration;
   }
   return t(last === at ? 'tree.nothing' : 'tree.time');
 }
@@ -50,7 +50,7 @@ function firstDeed({ parent, lesson, at, last, did }, explain) {
  * @param {Branch} branch
  * @returns {string} Text for the event and time at which the branch forked; empty for a root.
  */
-function origin({ parent, at, forked }) {
+function forkPointText({ parent, at, forked }) {
   if (parent === null || at === null) return '';
   return forked === null || forked === undefined
     ? t('tree.event', { seq: at })
@@ -78,11 +78,11 @@ export function createBranches(root, dispatch) {
   );
   const tree = html('div', { class: 'branch-tree', role: 'tree', 'aria-labelledby': 'branch-title' });
   const input = html('input', { type: 'text', autocomplete: 'off', spellcheck: 'false' });
-  const complaint = html('p', { class: 'complaint', id: 'branch-complaint', role: 'alert' });
+  const errorElement = html('p', { class: 'complaint', id: 'branch-complaint', role: 'alert' });
   const rename = html('form', { class: 'branch-rename', novalidate: true }, [
     html('label', {}, [html('span', { text: t('tree.name') }), input]),
     html('button', { type: 'submit', text: t('tree.rename') }),
-    complaint,
+    errorElement,
   ]);
   const drop = html('button', {
     type: 'button',
@@ -90,11 +90,11 @@ export function createBranches(root, dispatch) {
     text: t('tree.drop'),
     onclick: () => {
       if (latest) dispatch({ type: 'dropBranch', id: latest.branch });
-      box.hidePopover();
+      popover.hidePopover();
       button.focus();
     },
   });
-  const box = html(
+  const popover = html(
     'div',
     {
       class: 'branch-popover',
@@ -112,7 +112,7 @@ export function createBranches(root, dispatch) {
     ],
   );
   root.append(button);
-  document.body.append(box); // In browsers without popover support, an enclosing container would displace it.
+  document.body.append(popover); // In browsers without popover support, an enclosing container would displace it.
 
   /** @type {Model|null} */
   let latest = null;
@@ -141,7 +141,7 @@ export function createBranches(root, dispatch) {
           ]),
         ],
       ),
-    (element, { branch, level, place, of, rails }) => {
+    (element, { branch, level, position: place, siblingCount: of, rails }) => {
       if (!latest) return;
       const current = branch.id === latest.branch;
       const [lines, , words] = element.children;
@@ -159,15 +159,15 @@ export function createBranches(root, dispatch) {
       );
       text(title, branchName(branch.name));
       text(here, current ? t('tree.here') : '');
-      text(did, firstDeed(branch, latest.explain));
-      text(forked, origin(branch));
+      text(did, firstCommandText(branch, latest.explain));
+      text(forked, forkPointText(branch));
     },
   );
 
   /** @param {string} id */
   function choose(id) {
     if (id !== latest?.branch) dispatch({ type: 'branch', id });
-    box.hidePopover();
+    popover.hidePopover();
     button.focus();
   }
 
@@ -186,75 +186,75 @@ export function createBranches(root, dispatch) {
     else if (KEYS.includes(event.key)) {
       focus = treeStep(shown, focus, event.key) ?? focus;
       draw(shown);
-      look();
+      focusRow();
     } else return;
     event.preventDefault();
     event.stopPropagation();
   });
-  /** @param {string|null} wrong */
-  function complain(wrong) {
-    complaint.textContent = wrong ?? '';
-    attr(input, 'aria-invalid', wrong ? 'true' : 'false');
-    attr(input, 'aria-describedby', wrong ? complaint.id : '');
+  /** @param {string|null} error */
+  function showError(error) {
+    errorElement.textContent = error ?? '';
+    attr(input, 'aria-invalid', error ? 'true' : 'false');
+    attr(input, 'aria-describedby', error ? errorElement.id : '');
   }
 
-  input.addEventListener('input', () => complain(problem(input.value.trim())));
+  input.addEventListener('input', () => showError(validateName(input.value.trim())));
   rename.addEventListener('submit', (event) => {
     event.preventDefault();
-    const wanted = input.value.trim();
-    const wrong = problem(wanted);
-    complain(wrong);
-    if (wrong) {
+    const newName = input.value.trim();
+    const error = validateName(newName);
+    showError(error);
+    if (error) {
       input.focus();
       return;
     }
-    if (latest) dispatch({ type: 'rename', id: latest.branch, name: wanted });
-    box.hidePopover();
+    if (latest) dispatch({ type: 'rename', id: latest.branch, name: newName });
+    popover.hidePopover();
     button.focus();
   });
 
   /** Focuses the active row of the tree. */
-  function look() {
+  function focusRow() {
     const row = [...tree.children].find((each) => each.getAttribute('data-branch') === focus);
     if (row instanceof HTMLElement) row.focus();
   }
 
-  box.addEventListener('beforetoggle', (event) => {
+  popover.addEventListener('beforetoggle', (event) => {
     if (/** @type {ToggleEvent} */ (event).newState !== 'open' || !latest) return;
-    const near = button.getBoundingClientRect();
-    style(box, 'right', `${Math.max(8, innerWidth - near.right)}px`);
-    style(box, 'bottom', `${innerHeight - near.top + 6}px`);
-    style(box, '--room', `${near.top - 14}px`);
+    const buttonRect = button.getBoundingClientRect();
+    style(popover, 'right', `${Math.max(8, innerWidth - buttonRect.right)}px`);
+    style(popover, 'bottom', `${innerHeight - buttonRect.top + 6}px`);
+    style(popover, '--room', `${buttonRect.top - 14}px`);
     focus = latest.branch;
     drawTree(latest);
     input.value = branchName(latest.branches.find(({ id }) => id === latest?.branch)?.name ?? '');
-    complain(null);
+    showError(null);
   });
-  box.addEventListener('toggle', (event) => {
+  popover.addEventListener('toggle', (event) => {
     const open = /** @type {ToggleEvent} */ (event).newState === 'open';
     attr(button, 'aria-expanded', open ? 'true' : 'false');
-    if (open) look();
+    if (open) focusRow();
   });
 
   return {
     update(model) {
-      const was = latest;
+      const previous = latest;
       latest = model;
       if (
-        was?.branches === model.branches &&
-        was.branch === model.branch &&
-        was.explain === model.explain &&
-        was.role === model.role
+        previous?.branches === model.branches &&
+        previous.branch === model.branch &&
+        previous.explain === model.explain &&
+        previous.role === model.role
       ) {
         return;
       }
-      const now = branchName(model.branches.find(({ id }) => id === model.branch)?.name ?? '');
-      text(name, now);
+      const currentName = branchName(model.branches.find(({ id }) => id === model.branch)?.name ?? '');
+      text(name, currentName);
       text(count, model.branches.length > 1 ? model.branches.length : '');
-      attr(button, 'aria-label', t('tree.button', { name: now, count: model.branches.length }));
-      attr(button, 'title', t('tree.button', { name: now, count: model.branches.length }));
+      attr(button, 'aria-label', t('tree.button', { name: currentName, count: model.branches.length }));
+      attr(button, 'title', t('tree.button', { name: currentName, count: model.branches.length }));
       toggle(root, 'lone', model.branches.length < 2);
-      if (box.matches(':popover-open')) drawTree(model);
+      if (popover.matches(':popover-open')) drawTree(model);
     },
   };
 }

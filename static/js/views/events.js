@@ -8,17 +8,17 @@
 import { firstAtLeast } from '../geometry/time_scale.js';
 import { attr, html, keyed, style, text, toggle } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
-import { shownRun } from '../lib/shown_run.js';
+import { displayedRunKey } from '../lib/shown_run.js';
 import { whyTopic } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
 import { revealLimit } from './parts/reveal_limit.js';
-import { typeScale, whenVisible } from './parts/when_visible.js';
+import { fontScale, whenVisible } from './parts/when_visible.js';
 
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../types.js').WireEvent} WireEvent */
 
 /** The height of a row at the normal font size, px. */
-const ROW = 38;
+const ROW_HEIGHT = 38;
 
 /**
  * The kinds of events that each filter shows.
@@ -115,21 +115,21 @@ export function createEvents(root, dispatch) {
   root.append(bar, scroller, empty);
 
   /** @type {Model|null} */
-  let drawn = null;
+  let lastModel = null;
   /** Sequence numbers of the events that match the filter, ascending. @type {number[]} */
-  let found = [];
+  let matching = [];
   let scanned = 0;
   let key = '';
   let height = 0;
-  let row = ROW;
+  let rowHeight = ROW_HEIGHT;
   let current = -1;
 
   bar.addEventListener('keydown', (event) => {
-    const turn = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
-    if (!turn) return;
+    const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
+    if (!step) return;
     event.preventDefault();
     const at = FILTERS.findIndex(([id]) => id === filter);
-    const next = (at + turn + FILTERS.length) % FILTERS.length;
+    const next = (at + step + FILTERS.length) % FILTERS.length;
     chips[next].focus();
     setFilter(FILTERS[next][0]);
   });
@@ -141,31 +141,32 @@ export function createEvents(root, dispatch) {
       attr(chips[i], 'aria-checked', each === id ? 'true' : 'false');
       attr(chips[i], 'tabindex', each === id ? 0 : -1);
     });
-    if (drawn) draw(drawn, true);
+    if (lastModel) draw(lastModel, true);
   }
 
   /** @param {Model} model */
   function scan(model) {
-    const now = `${shownRun(model)} ${filter} ${model.observer}`;
+    const now = `${displayedRunKey(model)} ${filter} ${model.observer}`;
     if (now !== key || scanned > model.last) {
       key = now;
-      found = [];
+      matching = [];
       scanned = model.first - 1;
     }
     const kinds = FILTERS.find(([id]) => id === filter)?.[1] ?? null;
     for (let seq = scanned + 1; seq <= model.last; seq += 1) {
       const event = model.event(seq);
       if (model.observer && event?.node !== model.observer) continue;
-      if (event?.say && (!kinds || kinds.includes(event.kind))) found.push(seq);
+      if (event?.say && (!kinds || kinds.includes(event.kind))) matching.push(seq);
     }
     scanned = model.last;
   }
 
   /** Highlights the hovered row's message in all views. @param {number|null} seq */
-  function pointFrom(seq) {
-    const path = seq === null ? undefined : drawn?.event(seq)?.changes.find(([[place]]) => place === 'messages')?.[0];
+  function highlightMessageOf(seq) {
+    const path =
+      seq === null ? undefined : lastModel?.event(seq)?.changes.find(([[place]]) => place === 'messages')?.[0];
     const message = path ? Number(path[1]) : null;
-    if (drawn && message !== drawn.pointed) dispatch({ type: 'point', message });
+    if (lastModel && message !== lastModel.pointed) dispatch({ type: 'point', message });
   }
 
   const drawRows = keyed(
@@ -178,8 +179,8 @@ export function createEvents(root, dispatch) {
           class: 'event-row',
           role: 'listitem',
           'data-ask': whyTopic('event', seq),
-          onpointerenter: () => pointFrom(seq),
-          onpointerleave: () => pointFrom(null),
+          onpointerenter: () => highlightMessageOf(seq),
+          onpointerleave: () => highlightMessageOf(null),
         },
         [
           html('button', { class: 'event-button', type: 'button', onclick: () => dispatch({ type: 'seekSeq', seq }) }, [
@@ -195,17 +196,17 @@ export function createEvents(root, dispatch) {
         ],
       ),
     (element, seq, index) => {
-      const model = drawn;
+      const model = lastModel;
       const event = model?.event(seq);
       if (!model || !event) return;
-      const said = model.explain(event);
+      const sentence = model.explain(event);
       const button = element.children[0];
       text(button.children[0], milliseconds(event.time));
-      text(button.children[1], said?.text ?? event.kind);
-      attr(element, 'data-tone', said?.tone ?? 'info');
-      attr(element, 'title', said ? [said.text, ...said.sources].join('\n') : null);
-      style(element, 'transform', `translateY(${(first + index) * row}px)`);
-      const now = found[current] === seq;
+      text(button.children[1], sentence?.text ?? event.kind);
+      attr(element, 'data-tone', sentence?.tone ?? 'info');
+      attr(element, 'title', sentence ? [sentence.text, ...sentence.sources].join('\n') : null);
+      style(element, 'transform', `translateY(${(first + index) * rowHeight}px)`);
+      const now = matching[current] === seq;
       toggle(element, 'current', now);
       attr(button, 'aria-current', now ? 'true' : null);
       const arrow = model.pointed === null ? undefined : model.arrow(model.pointed);
@@ -217,48 +218,49 @@ export function createEvents(root, dispatch) {
   scroller.addEventListener(
     'scroll',
     () => {
-      if (drawn) draw(drawn, false);
+      if (lastModel) draw(lastModel, false);
     },
     { passive: true },
   );
   new ResizeObserver(([entry]) => {
     const fresh = height === 0;
     height = entry.contentRect.height;
-    if (drawn) draw(drawn, fresh);
+    if (lastModel) draw(lastModel, fresh);
   }).observe(scroller);
 
   /** @param {Model} model @param {boolean} follow Whether to scroll to the current event. */
   function draw(model, follow) {
-    drawn = model;
-    row = ROW * typeScale();
+    lastModel = model;
+    rowHeight = ROW_HEIGHT * fontScale();
     scan(model);
-    const seen = revealLimit(model);
-    const shown = firstAtLeast(found, seen + 1, (seq) => seq);
-    current = firstAtLeast(found, model.seq + 1, (seq) => seq) - 1;
-    style(sheet, 'height', `${shown * row}px`);
+    const revealedSeq = revealLimit(model);
+    const shown = firstAtLeast(matching, revealedSeq + 1, (seq) => seq);
+    current = firstAtLeast(matching, model.seq + 1, (seq) => seq) - 1;
+    style(sheet, 'height', `${shown * rowHeight}px`);
     empty.hidden = shown > 0;
     if (follow && height > 0 && current >= 0) {
-      const top = current * row;
-      if (top < scroller.scrollTop || top + row > scroller.scrollTop + height) scroller.scrollTop = top - height * 0.6;
+      const top = current * rowHeight;
+      if (top < scroller.scrollTop || top + rowHeight > scroller.scrollTop + height)
+        scroller.scrollTop = top - height * 0.6;
     }
     const top = scroller.scrollTop;
-    first = Math.max(0, Math.floor(top / row) - 3);
-    const last = Math.min(shown, Math.ceil((top + height) / row) + 3);
-    drawRows(found.slice(first, last));
+    first = Math.max(0, Math.floor(top / rowHeight) - 3);
+    const last = Math.min(shown, Math.ceil((top + height) / rowHeight) + 3);
+    drawRows(matching.slice(first, last));
   }
 
   return whenVisible(root, (model) => {
     if (
-      drawn &&
-      drawn.seq === model.seq &&
-      drawn.last === model.last &&
-      drawn.reveal === model.reveal &&
-      drawn.branch === model.branch &&
-      drawn.pointed === model.pointed &&
-      drawn.observer === model.observer
+      lastModel &&
+      lastModel.seq === model.seq &&
+      lastModel.last === model.last &&
+      lastModel.reveal === model.reveal &&
+      lastModel.branch === model.branch &&
+      lastModel.pointed === model.pointed &&
+      lastModel.observer === model.observer
     ) {
       return;
     }
-    draw(model, !drawn || drawn.seq !== model.seq);
+    draw(model, !lastModel || lastModel.seq !== model.seq);
   });
 }

@@ -17,14 +17,14 @@ import { leaderOf } from './parts/roles.js';
 const LOSS = 0.3;
 
 /** Latency multiplier of the slow network. */
-const SLOWER = 5;
+const SLOWDOWN = 5;
 
 /**
  * @param {number} count The number of nodes.
  * @returns {Array<[here: number, there: number]>} The partition sizes to offer, with the leader's side first: half the
  *   nodes (rounded down), and the leader alone.
  */
-export function splits(count) {
+export function splitSizes(count) {
   const half = Math.floor(count / 2);
   return half > 1
     ? [
@@ -38,12 +38,12 @@ export function splits(count) {
 
 /**
  * @param {Model} model
- * @param {(link: import('../types.js').LinkView) => boolean} holds
+ * @param {(link: import('../types.js').LinkView) => boolean} predicate
  * @returns {boolean} Whether every link has custom settings that satisfy the predicate.
  */
-function everywhere({ view: { links }, nodes }, holds) {
+function everyLink({ view: { links }, nodes }, predicate) {
   return nodes.every((from) =>
-    nodes.every((to) => from === to || (links[`${from}>${to}`] && holds(links[`${from}>${to}`]))),
+    nodes.every((to) => from === to || (links[`${from}>${to}`] && predicate(links[`${from}>${to}`]))),
   );
 }
 
@@ -51,7 +51,7 @@ function everywhere({ view: { links }, nodes }, holds) {
  * @param {Model} model
  * @returns {Command[]} The commands that heal all links and restart all crashed nodes.
  */
-export function remedies({ view, nodes }) {
+export function healCommands({ view, nodes }) {
   const links = Object.values(view.links);
   return [
     ...(links.some(({ cut }) => cut) ? [{ heal: true }] : []),
@@ -67,7 +67,7 @@ export function remedies({ view, nodes }) {
  * @returns {Command|null} The command that starts a duel between two proposers; null if a value is already chosen or
  *   fewer than two nodes are running.
  */
-export function duelOf({ view, nodes }) {
+export function duelCommand({ view, nodes }) {
   const running = nodes.filter((id) => !view.nodes[id]?.crashed && !view.nodes[id]?.paused);
   const chosen = nodes.some((id) => view.nodes[id]?.commitIndex > 0);
   return chosen || running.length < 2 ? null : { duel: running.slice(0, 2) };
@@ -79,15 +79,15 @@ export function duelOf({ view, nodes }) {
  * @returns {Command} The command that partitions the cluster with the leader on the first side. If the compared run has
  *   a different leader, that node joins the first side too, so that both runs get the same partition.
  */
-export function splitOf(model, sizes) {
+export function splitCommand(model, sizes) {
   const { nodes } = model;
   const [ours, theirs] = [model, model.along?.at(model)].map((run) => run && leaderOf(run));
   const leaders = [ours, theirs].flatMap((id) => id ?? []);
   const [size] = sizes;
   if (!theirs || theirs === ours || leaders.length > size) return { split: sizes };
-  const neighbours = nodes.map((_, from) => [...nodes, ...nodes].slice(from, from + size));
+  const contiguousGroups = nodes.map((_, from) => [...nodes, ...nodes].slice(from, from + size));
   const side =
-    neighbours.find((some) => leaders.every((id) => some.includes(id))) ??
+    contiguousGroups.find((some) => leaders.every((id) => some.includes(id))) ??
     [...leaders, ...nodes.filter((id) => !leaders.includes(id))].slice(0, size);
   return { partition: [side, nodes.filter((id) => !side.includes(id))] };
 }
@@ -101,12 +101,12 @@ export function splitOf(model, sizes) {
  * @returns {{crash: string|null, named: boolean}|null} The node to crash, if any, and whether the button names it; null
  *   if neither protocol has leaders.
  */
-export function crashOf(model) {
-  const there = model.along?.at(model);
-  const [here, beside] = [model, there ?? model].map(({ protocol }) => hasLeaders(protocol));
+export function crashTarget(model) {
+  const otherRun = model.along?.at(model);
+  const [here, beside] = [model, otherRun ?? model].map(({ protocol }) => hasLeaders(protocol));
   if (!here && !beside) return null;
-  const crash = leaderOf(here || !there ? model : there);
-  return { crash, named: Boolean(there && crash) && !(here && beside && there?.protocol !== model.protocol) };
+  const crash = leaderOf(here || !otherRun ? model : otherRun);
+  return { crash, named: Boolean(otherRun && crash) && !(here && beside && otherRun?.protocol !== model.protocol) };
 }
 
 /**
@@ -114,7 +114,7 @@ export function crashOf(model) {
  * @param {import('../types.js').Dispatch} dispatch
  * @returns {import('../types.js').ViewPart}
  */
-export function createTrouble(root, dispatch) {
+export function createFaultButtons(root, dispatch) {
   /** @type {Model|null} */
   let latest = null;
 
@@ -126,34 +126,34 @@ export function createTrouble(root, dispatch) {
       text: label,
       title: hint,
       onclick: () => {
-        const wanted = latest ? commands(latest) : [];
-        if (wanted.length === 1) dispatch({ type: 'command', command: wanted[0] });
-        else if (wanted.length > 1) dispatch({ type: 'gesture', commands: wanted });
+        const toSend = latest ? commands(latest) : [];
+        if (toSend.length === 1) dispatch({ type: 'command', command: toSend[0] });
+        else if (toSend.length > 1) dispatch({ type: 'gesture', commands: toSend });
       },
     });
   const crash = button(t('trouble.crash'), t('trouble.crash.hint'), (model) => {
-    const found = crashOf(model);
+    const found = crashTarget(model);
     return found?.crash ? [{ crash: found.named ? found.crash : 'leader' }] : [];
   });
-  const where = html('span', { class: 'trouble-where', hidden: true });
-  const duel = button(t('trouble.duel'), t('trouble.duel.hint'), (model) => [duelOf(model) ?? []].flat());
+  const scopeLabel = html('span', { class: 'trouble-where', hidden: true });
+  const duel = button(t('trouble.duel'), t('trouble.duel.hint'), (model) => [duelCommand(model) ?? []].flat());
   const sides = html('span', { class: 'trouble-sides' });
-  const heal = button(t('trouble.heal'), t('trouble.heal.hint'), remedies);
-  const lossy = (/** @type {Model} */ model) => everywhere(model, ({ loss }) => loss > 0);
-  const slow = (/** @type {Model} */ model) => everywhere(model, ({ latency }) => Boolean(latency));
+  const heal = button(t('trouble.heal'), t('trouble.heal.hint'), healCommands);
+  const lossy = (/** @type {Model} */ model) => everyLink(model, ({ loss }) => loss > 0);
+  const slow = (/** @type {Model} */ model) => everyLink(model, ({ latency }) => Boolean(latency));
   const lose = button(t('trouble.lose'), t('trouble.lose.hint', { share: LOSS * 100 }), (model) => [
     { network: { loss: lossy(model) ? 0 : LOSS } },
   ]);
-  const slower = button(t('trouble.slow'), t('trouble.slow.hint', { times: SLOWER }), (model) => [
+  const slower = button(t('trouble.slow'), t('trouble.slow.hint', { times: SLOWDOWN }), (model) => [
     {
       network: {
-        latency: slow(model) ? 'usual' : model.session.timing.latency.map((each) => (each / 1000) * SLOWER),
+        latency: slow(model) ? 'usual' : model.session.timing.latency.map((each) => (each / 1000) * SLOWDOWN),
       },
     },
   ]);
   root.append(
     html('div', { class: 'trouble-row', role: 'toolbar', 'aria-label': t('trouble.title') }, [
-      where,
+      scopeLabel,
       crash,
       duel,
       sides,
@@ -169,9 +169,9 @@ export function createTrouble(root, dispatch) {
     if (nodes === count) return;
     count = nodes;
     sides.replaceChildren(
-      ...splits(nodes).map(([here, there]) =>
+      ...splitSizes(nodes).map(([here, there]) =>
         button(t('trouble.split', { here, there }), t('trouble.split.hint', { here, there }), (model) => [
-          splitOf(model, [here, there]),
+          splitCommand(model, [here, there]),
         ]),
       ),
     );
@@ -180,13 +180,13 @@ export function createTrouble(root, dispatch) {
   // On phones, the buttons move from the stage to the bottom sheet.
   const narrow = matchMedia('(width <= 760px), (height <= 500px)');
   const home = root.parentElement;
-  const settle = () => (narrow.matches ? (document.getElementById('lesson') ?? home) : home)?.append(root);
-  narrow.addEventListener('change', settle);
-  settle();
+  const relocate = () => (narrow.matches ? (document.getElementById('lesson') ?? home) : home)?.append(root);
+  narrow.addEventListener('change', relocate);
+  relocate();
 
   /** @param {Model} model */
   function drawCrash(model) {
-    const found = crashOf(model);
+    const found = crashTarget(model);
     hide(crash, !found);
     if (!found) return;
     const { crash: node, named } = found;
@@ -196,25 +196,25 @@ export function createTrouble(root, dispatch) {
   }
 
   /** @type {Model|null} */
-  let drawn = null;
+  let lastModel = null;
   return {
     update(model) {
       latest = model;
       const shown = model.session.kind === 'sandbox' && model.nodes.length > 0 && model.may('split');
       hide(root, !shown);
       if (!shown) return;
-      if (drawn?.compare !== model.compare || drawn?.along !== model.along) {
-        hide(where, !model.compare);
-        text(where, t(model.along ? 'trouble.both' : 'trouble.left'));
+      if (lastModel?.compare !== model.compare || lastModel?.along !== model.along) {
+        hide(scopeLabel, !model.compare);
+        text(scopeLabel, t(model.along ? 'trouble.both' : 'trouble.left'));
       }
-      if (model.along || drawn?.view.nodes !== model.view.nodes || drawn.along) drawCrash(model);
-      const same = drawn?.view.nodes === model.view.nodes && drawn.view.links === model.view.links;
-      drawn = model;
+      if (model.along || lastModel?.view.nodes !== model.view.nodes || lastModel.along) drawCrash(model);
+      const same = lastModel?.view.nodes === model.view.nodes && lastModel.view.links === model.view.links;
+      lastModel = model;
       if (same) return;
       drawSides(model.nodes.length);
       hide(duel, hasLeaders(model.protocol));
-      attr(duel, 'disabled', duelOf(model) === null);
-      attr(heal, 'disabled', remedies(model).length === 0);
+      attr(duel, 'disabled', duelCommand(model) === null);
+      attr(heal, 'disabled', healCommands(model).length === 0);
       attr(lose, 'aria-pressed', lossy(model) ? 'true' : 'false');
       attr(slower, 'aria-pressed', slow(model) ? 'true' : 'false');
     },

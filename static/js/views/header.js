@@ -16,7 +16,7 @@ import { icon } from './parts/icons.js';
 /** @typedef {import('../types.js').Model} Model */
 
 /** Browser storage key for projector mode. */
-const KEY = 'raftviz:projector';
+const PROJECTOR_STORAGE_KEY = 'raftviz:projector';
 
 /**
  * @param {HTMLElement} root
@@ -55,7 +55,7 @@ export function createHeader(root, dispatch) {
     },
     [icon('teach'), html('span', { text: t('teach.button') })],
   );
-  const takeAway = html(
+  const exportButton = html(
     'button',
     {
       type: 'button',
@@ -74,7 +74,7 @@ export function createHeader(root, dispatch) {
       class: 'wide-only wordy',
       'aria-pressed': 'false',
       title: t('header.projector.hint'),
-      onclick: () => project(!document.documentElement.hasAttribute('data-projector')),
+      onclick: () => setProjectorMode(!document.documentElement.hasAttribute('data-projector')),
     },
     [icon('projector'), html('span', { text: t('header.projector') })],
   );
@@ -110,7 +110,7 @@ export function createHeader(root, dispatch) {
       connection,
       teach,
       share,
-      takeAway,
+      exportButton,
       projector,
       ...(recorded ? [] : [languageLinks('header-languages')]),
       theme,
@@ -124,18 +124,18 @@ export function createHeader(root, dispatch) {
   }).observe(title);
 
   /** @param {boolean} on */
-  function project(on) {
+  function setProjectorMode(on) {
     document.documentElement.toggleAttribute('data-projector', on);
     attr(projector, 'aria-pressed', on ? 'true' : 'false');
-    writeStored(KEY, on ? 'on' : 'off');
+    writeStored(PROJECTOR_STORAGE_KEY, on ? 'on' : 'off');
   }
-  if (readStored(KEY) === 'on') project(true);
+  if (readStored(PROJECTOR_STORAGE_KEY) === 'on') setProjectorMode(true);
 
   /** @type {Model|null} */
-  let drawn = null;
+  let lastModel = null;
   return {
     update(model) {
-      if (drawn?.connection !== model.connection || drawn.role !== model.role) {
+      if (lastModel?.connection !== model.connection || lastModel.role !== model.role) {
         attr(connection, 'data-state', model.connection);
         const watching = model.connection === 'open' && model.role === 'viewer';
         text(
@@ -143,12 +143,12 @@ export function createHeader(root, dispatch) {
           t(recorded ? 'connection.recorded' : watching ? 'connection.watching' : `connection.${model.connection}`),
         );
       }
-      if (drawn?.room !== model.room) {
+      if (lastModel?.room !== model.room) {
         share.hidden = !model.room || recorded;
-        takeAway.hidden = !model.room;
+        exportButton.hidden = !model.room;
       }
       hide(teach, !model.room || recorded || model.role === 'viewer' || model.classroom.taught);
-      if (drawn?.session !== model.session) {
+      if (lastModel?.session !== model.session) {
         const { lesson } = model.session;
         text(
           title,
@@ -158,13 +158,13 @@ export function createHeader(root, dispatch) {
         );
         text(number, lesson && !recorded ? t('header.lesson', { number: lesson.number, of: lesson.of }) : '');
       }
-      if (!model.session.lesson && (drawn?.nodes !== model.nodes || drawn.session !== model.session)) {
+      if (!model.session.lesson && (lastModel?.nodes !== model.nodes || lastModel.session !== model.session)) {
         text(
           number,
           model.nodes.length > 0 ? t('header.sandbox', { count: model.nodes.length, seed: model.session.seed }) : '',
         );
       }
-      drawn = model;
+      lastModel = model;
     },
   };
 }

@@ -11,7 +11,7 @@ import { createBranches } from './branches.js';
 import { createHeader } from './header.js';
 import { createLesson } from './lesson.js';
 import { createLogs } from './logs.js';
-import { createMistakeNotice } from './bug_notice.js';
+import { createBugNotice } from './bug_notice.js';
 import { createObserverBanner } from './observer.js';
 import { createScrub } from './scrub.js';
 import { createSpacetime } from './spacetime.js';
@@ -21,7 +21,7 @@ import { createStatus } from './status.js';
 import { createTabs } from './tabs.js';
 import { createToolbar } from './toolbar.js';
 import { createTransport } from './transport.js';
-import { createTrouble } from './faults.js';
+import { createFaultButtons } from './faults.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
@@ -36,17 +36,17 @@ import { createTrouble } from './faults.js';
  * @returns {ViewFactory} A factory that loads an initially hidden view when the browser is idle or the view is first
  *   needed.
  */
-const hiddenAtFirst =
+const lazyView =
   (load, needed = (_, root) => !root.hidden) =>
   (root, dispatch) =>
     createWhenIdle(
       async () => {
         const part = (await load())(root, dispatch);
-        let fresh = true;
+        let isFirstUpdate = true;
         return {
           update(/** @type {Model} */ model, /** @type {Model|null} */ previous) {
-            part.update(model, fresh ? null : previous);
-            fresh = false;
+            part.update(model, isFirstUpdate ? null : previous);
+            isFirstUpdate = false;
           },
         };
       },
@@ -59,24 +59,24 @@ const VIEWS = Object.freeze([
   ['status', createStatus],
   ['stage', createStage],
   ['stage-tools', createToolbar],
-  ['stage-notes', createMistakeNotice],
+  ['stage-notes', createBugNotice],
   ['stage-observer', createObserverBanner],
-  ['trouble', createTrouble],
+  ['trouble', createFaultButtons],
   ['lesson', createLesson],
   ['tabs', createTabs],
   ['panel-logs', createLogs],
-  ['panel-keyvalue', hiddenAtFirst(() => import('./key_values.js').then((made) => made.createKeyValue))],
-  ['panel-events', hiddenAtFirst(() => import('./events.js').then((made) => made.createEvents))],
-  ['panel-safety', hiddenAtFirst(() => import('./safety.js').then((made) => made.createSafety))],
-  ['panel-why', hiddenAtFirst(() => import('./why.js').then((made) => made.createWhy))],
+  ['panel-keyvalue', lazyView(() => import('./key_values.js').then((module) => module.createKeyValue))],
+  ['panel-events', lazyView(() => import('./events.js').then((module) => module.createEvents))],
+  ['panel-safety', lazyView(() => import('./safety.js').then((module) => module.createSafety))],
+  ['panel-why', lazyView(() => import('./why.js').then((module) => module.createWhy))],
   ['state', createState],
   ['transport', createTransport],
   ['branches', createBranches],
   ['spacetime', createSpacetime],
   [
     'overview',
-    hiddenAtFirst(
-      () => import('./overview.js').then((made) => made.createOverview),
+    lazyView(
+      () => import('./overview.js').then((module) => module.createOverview),
       (model) => model.partial,
     ),
   ],
@@ -85,13 +85,15 @@ const VIEWS = Object.freeze([
 ]);
 
 /** Views that can show either of two compared runs. */
-const OF_EITHER = new Set(['panel-logs', 'panel-keyvalue', 'state']);
+const COMPARABLE_VIEWS = new Set(['panel-logs', 'panel-keyvalue', 'state']);
 
 /**
  * @param {import('../types.js').ViewPart} part
  * @returns {import('../types.js').ViewPart}
  */
-const ofEither = (part) => ({ update: (model, previous) => part.update(model.beside?.(model) ?? model, previous) });
+const withSelectedRun = (part) => ({
+  update: (model, previous) => part.update(model.beside?.(model) ?? model, previous),
+});
 
 /**
  * Creates every view whose element is on the page.
@@ -104,6 +106,6 @@ export function createViews(dispatch, find = (id) => document.getElementById(id)
     const root = find(id);
     if (!root) return [];
     const part = create(root, dispatch);
-    return [OF_EITHER.has(id) ? ofEither(part) : part];
+    return [COMPARABLE_VIEWS.has(id) ? withSelectedRun(part) : part];
   });
 }

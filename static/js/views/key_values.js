@@ -13,7 +13,7 @@ import { whenVisible } from './parts/when_visible.js';
 /** @typedef {import('../types.js').Model} Model */
 
 /** Maximum number of rows. */
-const MOST = 200;
+const MAX_ROWS = 200;
 
 /**
  * @param {HTMLElement} root
@@ -34,9 +34,9 @@ export function createKeyValue(root) {
   );
 
   /** @type {Model|null} */
-  let drawn = null;
+  let lastModel = null;
   /** @type {WeakMap<Element, (ids: string[]) => void>} */
-  const drawers = new WeakMap();
+  const rowRenderers = new WeakMap();
 
   const drawRows = keyed(
     body,
@@ -45,12 +45,12 @@ export function createKeyValue(root) {
       const row = html('tr', {}, [html('th', { scope: 'row', text: key, title: key })]);
       const values = html('td', { hidden: true });
       row.append(values);
-      drawers.set(row, (ids) => {
+      rowRenderers.set(row, (ids) => {
         while (row.cells.length < ids.length + 2) {
           row.append(html('td', {}, [html('span', { class: 'ask', role: 'button', tabindex: 0 })]));
         }
         while (row.cells.length > ids.length + 2) row.deleteCell(-1);
-        const view = drawn?.view;
+        const view = lastModel?.view;
         const latest = ids
           .map((id) => view?.nodes[id])
           .reduce((best, node) => (node && (!best || node.lastApplied > best.lastApplied) ? node : best));
@@ -58,12 +58,12 @@ export function createKeyValue(root) {
           const store = view?.nodes[id]?.stateMachine ?? {};
           const has = Object.hasOwn(store, key);
           const cell = row.cells[i + 2];
-          const said = cell.children[0];
+          const valueElement = cell.children[0];
           const unknown = view?.nodes[id]?.heard !== undefined;
-          text(said, unknown ? '?' : has ? printed(store[key]) : '–');
-          attr(said, 'data-ask', whyTopic('pair', id, key));
+          text(valueElement, unknown ? '?' : has ? printed(store[key]) : '–');
+          attr(valueElement, 'data-ask', whyTopic('pair', id, key));
           attr(
-            said,
+            valueElement,
             'aria-label',
             has
               ? t('store.says', { node: id, key, value: printed(store[key]) })
@@ -82,15 +82,15 @@ export function createKeyValue(root) {
       });
       return row;
     },
-    (row) => drawers.get(row)?.(drawn?.nodes ?? []),
+    (row) => rowRenderers.get(row)?.(lastModel?.nodes ?? []),
   );
 
   return whenVisible(root, (model) => {
-    if (drawn && drawn.view.nodes === model.view.nodes) return;
-    const fresh = drawn?.nodes !== model.nodes;
-    drawn = model;
+    if (lastModel && lastModel.view.nodes === model.view.nodes) return;
+    const nodesChanged = lastModel?.nodes !== model.nodes;
+    lastModel = model;
     const ids = model.nodes;
-    if (fresh) {
+    if (nodesChanged) {
       head.replaceChildren(
         html('th', { scope: 'col', text: t('store.key') }),
         html('td', { hidden: true }),
@@ -99,10 +99,12 @@ export function createKeyValue(root) {
     }
     const keys = new Set(ids.flatMap((id) => Object.keys(model.view.nodes[id]?.stateMachine ?? {})));
     const all = [...keys];
-    drawRows(all.slice(0, MOST));
+    drawRows(all.slice(0, MAX_ROWS));
     text(
       more,
-      all.length > MOST ? t('store.more', { count: all.length - MOST, keys: withThousands(all.length - MOST) }) : '',
+      all.length > MAX_ROWS
+        ? t('store.more', { count: all.length - MAX_ROWS, keys: withThousands(all.length - MAX_ROWS) })
+        : '',
     );
     table.hidden = all.length === 0;
     empty.hidden = all.length > 0;

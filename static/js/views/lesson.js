@@ -12,8 +12,8 @@ import { nextButton } from '../lib/next_button.js';
 import { hasLeaders } from '../lib/protocol.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
-import { createGoal, createSummary, createTries } from './parts/lesson_ends.js';
-import { besideInWords, createAfterword, createFailures, createHeadlines, createQuestion } from './parts/narration.js';
+import { createGoal, createSummary, createExperiments } from './parts/lesson_ends.js';
+import { comparisonText, createAfterword, createFailures, createHeadlines, createQuestion } from './parts/narration.js';
 import { createOutcome } from './parts/outcome.js';
 import { richText } from './parts/rich_text.js';
 
@@ -27,12 +27,12 @@ import { richText } from './parts/rich_text.js';
  * @returns {import('../types.js').ViewPart}
  */
 export function createLesson(root, dispatch) {
-  const words = html('span', { class: 'count-words' });
-  const figures = html('span', { class: 'count-figures', 'aria-hidden': 'true' });
-  const count = html('p', { class: 'lesson-count' }, [words, figures]);
+  const countLabel = html('span', { class: 'count-words' });
+  const shortCountLabel = html('span', { class: 'count-figures', 'aria-hidden': 'true' });
+  const count = html('p', { class: 'lesson-count' }, [countLabel, shortCountLabel]);
   const title = html('h2', { class: 'lesson-title' });
   const head = html('div', { class: 'lesson-head' });
-  const say = html('div', { class: 'lesson-text' });
+  const lessonText = html('div', { class: 'lesson-text' });
   const sources = html('p', { class: 'lesson-sources' });
   const extra = html('div', { class: 'lesson-extra' });
   const body = html(
@@ -44,7 +44,7 @@ export function createLesson(root, dispatch) {
       'aria-label': t('lesson.body'),
       'data-below': t('lesson.choices'),
     },
-    [head, title, say, sources, extra],
+    [head, title, lessonText, sources, extra],
   );
   const back = html('button', { type: 'button', text: t('lesson.back'), onclick: () => dispatch({ type: 'back' }) });
   const next = html('button', {
@@ -60,9 +60,9 @@ export function createLesson(root, dispatch) {
     hidden: true,
     onclick: () => goHome(),
   });
-  const whither = html('span');
-  const onward = html('a', { class: 'button primary lesson-onward', hidden: true }, [whither]);
-  const dots = html('progress', { class: 'lesson-progress', 'aria-label': t('lesson.progress') });
+  const onwardLabel = html('span');
+  const onward = html('a', { class: 'button primary lesson-onward', hidden: true }, [onwardLabel]);
+  const progress = html('progress', { class: 'lesson-progress', 'aria-label': t('lesson.progress') });
   const differ = html('button', {
     class: 'quiet',
     type: 'button',
@@ -96,14 +96,14 @@ export function createLesson(root, dispatch) {
     pause,
     predict,
     count,
-    dots,
+    progress,
   ]);
   root.append(body, actions);
 
-  /** @param {string} said @param {string} [short] A shorter text for small screens, if there is one. */
-  function tellCount(said, short = '') {
-    text(words, said);
-    text(figures, short);
+  /** @param {string} label @param {string} [short] A shorter text for small screens, if there is one. */
+  function setCount(label, short = '') {
+    text(countLabel, label);
+    text(shortCountLabel, short);
     attr(count, 'data-short', short !== '');
   }
 
@@ -112,19 +112,19 @@ export function createLesson(root, dispatch) {
   const desk = root.closest('.desk');
 
   /** Sets an attribute that the page layout depends on. @param {string} name @param {string|boolean} value */
-  function standing(name, value) {
+  function setLayoutAttr(name, value) {
     if (desk) attr(desk, name, value);
   }
 
   /** @param {string|undefined} kind */
-  function tellKind(kind) {
+  function setKind(kind) {
     attr(root, 'data-kind', kind);
-    standing('data-narration', kind ?? '');
+    setLayoutAttr('data-narration', kind ?? '');
   }
-  tellKind(document.body.dataset.kind);
+  setKind(document.body.dataset.kind);
 
   /** @param {boolean} hidden Whether to hide the link to the next lesson. */
-  function wayOn(hidden) {
+  function hideOnwardLink(hidden) {
     hide(onward, hidden);
     attr(actions, 'data-onward', !hidden);
   }
@@ -132,50 +132,50 @@ export function createLesson(root, dispatch) {
   /** @type {Model|null} */
   let latest = null;
   /** @type {Model|null} */
-  let drawn = null;
-  let told = '';
+  let lastModel = null;
+  let renderedKey = '';
   const headlines = createHeadlines();
 
   function goHome() {
-    const own = drawn?.branches.find((each) => each.lesson);
-    if (own) dispatch({ type: 'branch', id: own.id });
+    const lessonBranch = lastModel?.branches.find((each) => each.lesson);
+    if (lessonBranch) dispatch({ type: 'branch', id: lessonBranch.id });
   }
 
   /**
    * The prediction form, loaded on first use.
    * @type {Promise<ReturnType<typeof import('./parts/prediction.js').createPrediction>>|null}
    */
-  let guessing = null;
+  let predictionPromise = null;
 
   /** @param {Model} model */
   function drawGuess(model) {
     attr(predict, 'aria-pressed', model.guess ? 'true' : 'false');
-    if (!model.guess && !guessing) return;
-    guessing ??= import('./parts/prediction.js').then(({ createPrediction }) => {
-      const made = createPrediction(dispatch);
-      body.prepend(made.root);
+    if (!model.guess && !predictionPromise) return;
+    predictionPromise ??= import('./parts/prediction.js').then(({ createPrediction }) => {
+      const prediction = createPrediction(dispatch);
+      body.prepend(prediction.root);
       body.scrollTop = 0;
-      return made;
+      return prediction;
     });
-    guessing.then(
-      (made) => {
-        const appears = made.root.hidden && model.guess;
-        made.root.hidden = !latest?.guess;
-        standing('data-guess', !made.root.hidden);
-        if (latest) made.update(latest);
+    predictionPromise.then(
+      (prediction) => {
+        const appears = prediction.root.hidden && model.guess;
+        prediction.root.hidden = !latest?.guess;
+        setLayoutAttr('data-guess', !prediction.root.hidden);
+        if (latest) prediction.update(latest);
         if (appears) body.scrollTop = 0;
       },
       () => {
-        guessing = null; // The import failed. The next frame retries.
+        predictionPromise = null; // The import failed. The next frame retries.
       },
     );
   }
 
   /** @param {string} key @param {() => void} write */
-  function tell(key, write) {
-    if (told === key) return;
-    told = key;
-    if (sources.previousElementSibling !== say) say.after(sources);
+  function renderIfChanged(key, write) {
+    if (renderedKey === key) return;
+    renderedKey = key;
+    if (sources.previousElementSibling !== lessonText) lessonText.after(sources);
     write();
     if (scrolled) body.scrollTop = 0; // Touching scrollTop needlessly would force a layout.
   }
@@ -192,11 +192,11 @@ export function createLesson(root, dispatch) {
 
   /** @param {Model} model @param {LessonInfo} lesson */
   function drawEnd(model, lesson) {
-    tell(`end ${lesson.id} ${JSON.stringify(model.answers)} ${model.role} ${model.seen.size}`, () => {
-      tellCount(t('lesson.end'));
+    renderIfChanged(`end ${lesson.id} ${JSON.stringify(model.answers)} ${model.role} ${model.seen.size}`, () => {
+      setCount(t('lesson.end'));
       head.replaceChildren();
       text(title, t('lesson.end.title', { lesson: lesson.title }));
-      say.replaceChildren();
+      lessonText.replaceChildren();
       sources.hidden = true;
       extra.replaceChildren(
         ...createSummary(model, lesson, {
@@ -212,16 +212,16 @@ export function createLesson(root, dispatch) {
     hide(differ, true);
     hide(back, false);
     back.disabled = false;
-    const [lead] = lesson.leads ?? [];
+    const [nextLesson] = lesson.leads ?? [];
     if (next.contains(document.activeElement)) body.focus({ preventScroll: true });
     hide(next, true);
-    wayOn(recorded);
-    text(whither, lead ? t('lesson.onward', { lesson: lead.title }) : t('home.sandbox.go'));
-    attr(onward, 'href', urlOf(lead ? `/lesson/${encodeURIComponent(lead.id)}` : '/sandbox'));
+    hideOnwardLink(recorded);
+    text(onwardLabel, nextLesson ? t('lesson.onward', { lesson: nextLesson.title }) : t('home.sandbox.go'));
+    attr(onward, 'href', urlOf(nextLesson ? `/lesson/${encodeURIComponent(nextLesson.id)}` : '/sandbox'));
     hide(actions, false);
-    hide(dots, false);
-    dots.max = lesson.steps.length;
-    dots.value = lesson.steps.length;
+    hide(progress, false);
+    progress.max = lesson.steps.length;
+    progress.value = lesson.steps.length;
   }
 
   /**
@@ -232,144 +232,150 @@ export function createLesson(root, dispatch) {
   function drawStep(model, lesson, step) {
     hide(actions, false);
     hide(home, true);
-    wayOn(true);
+    hideOnwardLink(true);
     hide(next, false);
     const answer = model.answers[step.index] ?? -1;
     const played = model.seq >= step.end;
-    const apart = model.aside ? `${model.aside.from} ${model.aside.end}` : '';
-    tell(`step ${lesson.id} ${step.index} ${answer} ${step.predict ? played : ''} ${apart} ${model.role}`, () => {
-      const broken = lesson.steps.reduce((sum, each) => sum + each.failures.length, 0);
-      head.replaceChildren(
-        ...(broken
-          ? [html('p', { class: 'lesson-failure', role: 'note', text: t('failure.count', { count: broken }) })]
-          : []),
-        ...(step.index === 0
-          ? [createGoal(lesson, model.role === 'presenter' && !recorded ? dispatch : null, !recorded)]
-          : []),
-      );
-      tellCount(
-        t('lesson.step', { step: step.index + 1, of: lesson.steps.length }),
-        `${step.index + 1} / ${lesson.steps.length}`,
-      );
-      text(title, step.title);
-      richText(say, step.html);
-      text(sources, step.sources.join(' · '));
-      sources.hidden = step.sources.length === 0;
-      const answering = answer >= 0 && extra.contains(document.activeElement);
-      extra.replaceChildren();
-      const question = step.ask ?? step.predict;
-      if (question) {
-        extra.append(
-          createQuestion(
-            question,
-            t(step.predict ? 'lesson.predict' : 'lesson.question'),
-            answer,
-            choiceOrder(question.choices, model.room, step.index),
-            (choice) => dispatch({ type: 'answer', step: step.index, choice }),
-          ),
+    const asideKey = model.aside ? `${model.aside.from} ${model.aside.end}` : '';
+    renderIfChanged(
+      `step ${lesson.id} ${step.index} ${answer} ${step.predict ? played : ''} ${asideKey} ${model.role}`,
+      () => {
+        const failureCount = lesson.steps.reduce((sum, each) => sum + each.failures.length, 0);
+        head.replaceChildren(
+          ...(failureCount
+            ? [html('p', { class: 'lesson-failure', role: 'note', text: t('failure.count', { count: failureCount }) })]
+            : []),
+          ...(step.index === 0
+            ? [createGoal(lesson, model.role === 'presenter' && !recorded ? dispatch : null, !recorded)]
+            : []),
         );
-      }
-      if (step.predict && answer >= 0) {
-        extra.querySelector('.question')?.append(createOutcome(model, step.index, step.predict, dispatch));
-      }
-      if (step.differs) extra.append(createAfterword(step.differs));
-      // Put the step's content before its references.
-      if (step.differs && !question) extra.after(sources);
-      if (recorded && step.beside) {
-        extra.append(html('p', { class: 'lesson-facts', text: besideInWords(step.beside) }));
-      }
-      // Keep the question and the chosen answer visible together.
-      if (answer >= 0) queueMicrotask(() => extra.querySelector('.question')?.scrollIntoView({ block: 'start' }));
-      if (step.failures.length) extra.prepend(createFailures(step.failures));
-      // The clicked button is gone, so focus the feedback, which screen readers then announce.
-      if (answering) {
-        const feedback = /** @type {HTMLElement|null} */ (extra.querySelector('.feedback'));
-        (feedback ?? next).focus({ preventScroll: true });
-      }
-    });
+        setCount(
+          t('lesson.step', { step: step.index + 1, of: lesson.steps.length }),
+          `${step.index + 1} / ${lesson.steps.length}`,
+        );
+        text(title, step.title);
+        richText(lessonText, step.html);
+        text(sources, step.sources.join(' · '));
+        sources.hidden = step.sources.length === 0;
+        const answering = answer >= 0 && extra.contains(document.activeElement);
+        extra.replaceChildren();
+        const question = step.ask ?? step.predict;
+        if (question) {
+          extra.append(
+            createQuestion(
+              question,
+              t(step.predict ? 'lesson.predict' : 'lesson.question'),
+              answer,
+              choiceOrder(question.choices, model.room, step.index),
+              (choice) => dispatch({ type: 'answer', step: step.index, choice }),
+            ),
+          );
+        }
+        if (step.predict && answer >= 0) {
+          extra.querySelector('.question')?.append(createOutcome(model, step.index, step.predict, dispatch));
+        }
+        if (step.differs) extra.append(createAfterword(step.differs));
+        // Put the step's content before its references.
+        if (step.differs && !question) extra.after(sources);
+        if (recorded && step.beside) {
+          extra.append(html('p', { class: 'lesson-facts', text: comparisonText(step.beside) }));
+        }
+        // Keep the question and the chosen answer visible together.
+        if (answer >= 0) queueMicrotask(() => extra.querySelector('.question')?.scrollIntoView({ block: 'start' }));
+        if (step.failures.length) extra.prepend(createFailures(step.failures));
+        // The clicked button is gone, so focus the feedback, which screen readers then announce.
+        if (answering) {
+          const feedback = /** @type {HTMLElement|null} */ (extra.querySelector('.feedback'));
+          (feedback ?? next).focus({ preventScroll: true });
+        }
+      },
+    );
     drawPause(model);
     hide(back, false);
     back.disabled = step.index <= 0;
     text(next, t(nextButton(model)));
     hide(differ, !step.differs);
-    hide(dots, false);
-    dots.max = lesson.steps.length;
-    dots.value = step.index + 1;
+    hide(progress, false);
+    progress.max = lesson.steps.length;
+    progress.value = step.index + 1;
   }
 
   /** @param {Model} model */
-  function drawFreely(model) {
-    const own = model.branches.find((each) => each.lesson);
+  function drawFreePlay(model) {
+    const lessonBranch = model.branches.find((each) => each.lesson);
     hide(back, true);
     hide(next, true);
-    wayOn(true);
-    hide(dots, true);
+    hideOnwardLink(true);
+    hide(progress, true);
     hide(pause, true);
     attr(root, 'data-waiting', null);
     hide(differ, true);
     hide(actions, false);
-    hide(home, !own);
+    hide(home, !lessonBranch);
     const recent = headlines(model);
-    const { seq: begun, step: from } = model.origin;
-    const [event] = recent.filter((each) => each.seq > begun);
-    const said = event && model.explain(event);
-    tell(`free ${model.role} ${model.branch} ${from?.index ?? ''} ${event?.seq ?? 0} ${recent[0]?.seq ?? 0}`, () => {
-      tellCount(from ? t('lesson.left', { step: from.index + 1 }) : '');
-      head.replaceChildren();
-      const watching = model.role === 'viewer';
-      const untold = recorded ? 'lesson.recorded' : watching ? 'lesson.watched' : 'lesson.own';
-      text(title, said?.text ?? from?.title ?? t(untold));
-      if (!said && from) richText(say, from.html);
-      else say.replaceChildren();
-      if (!said) {
-        say.prepend(
-          html('p', {
-            class: 'lesson-facts',
-            text: t(
-              recorded
-                ? 'lesson.recording'
-                : watching
-                  ? 'lesson.watch'
-                  : model.session.timers === 'manual'
-                    ? 'lesson.free.manual'
-                    : hasLeaders(model.protocol)
-                      ? 'lesson.free'
-                      : 'lesson.free.asked',
+    const { seq: originSeq, step: from } = model.origin;
+    const [event] = recent.filter((each) => each.seq > originSeq);
+    const sentence = event && model.explain(event);
+    renderIfChanged(
+      `free ${model.role} ${model.branch} ${from?.index ?? ''} ${event?.seq ?? 0} ${recent[0]?.seq ?? 0}`,
+      () => {
+        setCount(from ? t('lesson.left', { step: from.index + 1 }) : '');
+        head.replaceChildren();
+        const watching = model.role === 'viewer';
+        const fallbackTitle = recorded ? 'lesson.recorded' : watching ? 'lesson.watched' : 'lesson.own';
+        text(title, sentence?.text ?? from?.title ?? t(fallbackTitle));
+        if (!sentence && from) richText(lessonText, from.html);
+        else lessonText.replaceChildren();
+        if (!sentence) {
+          lessonText.prepend(
+            html('p', {
+              class: 'lesson-facts',
+              text: t(
+                recorded
+                  ? 'lesson.recording'
+                  : watching
+                    ? 'lesson.watch'
+                    : model.session.timers === 'manual'
+                      ? 'lesson.free.manual'
+                      : hasLeaders(model.protocol)
+                        ? 'lesson.free'
+                        : 'lesson.free.asked',
+              ),
+            }),
+          );
+        }
+        const cited = (sentence ?? from)?.sources ?? [];
+        text(sources, cited.join(' · '));
+        sources.hidden = cited.length === 0;
+        const experiments = from && model.session.lesson ? createExperiments(model.session.lesson) : null;
+        extra.replaceChildren(...(experiments ? [experiments] : []));
+        const before = recent.filter((each) => each !== event);
+        if (before.length > 0) {
+          extra.append(
+            html(
+              'ol',
+              { class: 'recent', 'aria-label': t('lesson.before') },
+              before.map((each) =>
+                html('li', {}, [
+                  html(
+                    'button',
+                    {
+                      class: 'recent-event',
+                      type: 'button',
+                      onclick: () => dispatch({ type: 'seekSeq', seq: each.seq }),
+                    },
+                    [
+                      html('span', { class: 'event-time', text: milliseconds(each.time) }),
+                      html('span', { text: model.explain(each)?.text ?? '' }),
+                    ],
+                  ),
+                ]),
+              ),
             ),
-          }),
-        );
-      }
-      const cited = (said ?? from)?.sources ?? [];
-      text(sources, cited.join(' · '));
-      sources.hidden = cited.length === 0;
-      const tries = from && model.session.lesson ? createTries(model.session.lesson) : null;
-      extra.replaceChildren(...(tries ? [tries] : []));
-      const before = recent.filter((each) => each !== event);
-      if (before.length > 0) {
-        extra.append(
-          html(
-            'ol',
-            { class: 'recent', 'aria-label': t('lesson.before') },
-            before.map((each) =>
-              html('li', {}, [
-                html(
-                  'button',
-                  {
-                    class: 'recent-event',
-                    type: 'button',
-                    onclick: () => dispatch({ type: 'seekSeq', seq: each.seq }),
-                  },
-                  [
-                    html('span', { class: 'event-time', text: milliseconds(each.time) }),
-                    html('span', { text: model.explain(each)?.text ?? '' }),
-                  ],
-                ),
-              ]),
-            ),
-          ),
-        );
-      }
-    });
+          );
+        }
+      },
+    );
   }
 
   /**
@@ -377,16 +383,16 @@ export function createLesson(root, dispatch) {
    * @param {Model} model
    */
   function drawScreen({ screen }) {
-    if (screen === shown) return;
-    shown = screen;
-    standing('data-hidden', screen.hidden.join(' '));
+    if (screen === lastScreen) return;
+    lastScreen = screen;
+    setLayoutAttr('data-hidden', screen.hidden.join(' '));
     hide(everything, !screen.gradual);
     const less = screen.hidden.length === 0;
     text(everything, t(less ? 'screen.less' : 'screen.everything'));
     attr(everything, 'title', t(less ? 'screen.less.hint' : 'screen.everything.hint'));
   }
   /** @type {Model['screen']|null} */
-  let shown = null;
+  let lastScreen = null;
 
   return {
     update(model) {
@@ -394,28 +400,28 @@ export function createLesson(root, dispatch) {
       drawGuess(model);
       drawScreen(model);
       const same =
-        drawn &&
-        drawn.seq === model.seq &&
-        drawn.step === model.step &&
-        drawn.waiting === model.waiting &&
-        drawn.lesson === model.lesson &&
-        drawn.answers === model.answers &&
-        drawn.branch === model.branch &&
-        drawn.ended === model.ended &&
-        drawn.aside === model.aside &&
-        drawn.explain === model.explain;
+        lastModel &&
+        lastModel.seq === model.seq &&
+        lastModel.step === model.step &&
+        lastModel.waiting === model.waiting &&
+        lastModel.lesson === model.lesson &&
+        lastModel.answers === model.answers &&
+        lastModel.branch === model.branch &&
+        lastModel.ended === model.ended &&
+        lastModel.aside === model.aside &&
+        lastModel.explain === model.explain;
       if (same) return;
-      drawn = model;
+      lastModel = model;
       attr(root, 'data-ended', Boolean(model.lesson && model.ended));
-      if (model.session.nodes.length > 0) tellKind(model.session.kind);
+      if (model.session.nodes.length > 0) setKind(model.session.kind);
       const step = model.lesson?.steps[Math.max(0, model.step)];
-      standing(
+      setLayoutAttr(
         'data-asks',
         Boolean(model.lesson && !model.ended && step && (step.ask ?? step.predict) && !(step.index in model.answers)),
       );
       if (model.lesson && model.ended) drawEnd(model, model.lesson);
       else if (model.lesson && step) drawStep(model, model.lesson, step);
-      else drawFreely(model);
+      else drawFreePlay(model);
     },
   };
 }

@@ -11,42 +11,42 @@
 import {
   columnCount,
   columnWidth,
-  entryType,
+  entryFontSize,
   rowHeights,
   scrollToShow,
   scrollToTail,
   visibleColumns,
 } from '../geometry/log_layout.js';
 import { attr, html, keyed, style, text, toggle } from '../lib/dom.js';
-import { WHOLE } from '../lib/format.js';
+import { NO_ABBREVIATION } from '../lib/format.js';
 import { lastIndex } from '../lib/log.js';
 import { t } from '../lib/i18n.js';
-import { SNAPSHOT, cellsIn, createCell, cutFor, entryWidth, writeCell } from './parts/log_cells.js';
-import { changedPlaces, spokenPlaces } from './parts/log_changes.js';
+import { SNAPSHOT, cellsIn, createCell, labelTruncation, entryWidth, updateCell } from './parts/log_cells.js';
+import { changedPositions, highlightedPositions } from './parts/log_changes.js';
 import { createLogKeyboard } from './parts/log_keyboard.js';
 import { createLogLegend } from './parts/log_legend.js';
 import { createAnsweredEntries } from './parts/replication.js';
-import { colourRole } from './parts/role_color.js';
+import { applyRoleColor } from './parts/role_color.js';
 import { leaderOf } from './parts/roles.js';
-import { typeScale, whenVisible } from './parts/when_visible.js';
+import { fontScale, whenVisible } from './parts/when_visible.js';
 
 /** @typedef {import('../types.js').Model} Model */
 /** @typedef {import('../types.js').NodeView} NodeView */
 
 /** The width of a column at the normal font size, px. */
-const CELL = 84;
+const COLUMN_WIDTH = 84;
 
 /** Number of trailing entries measured per log. Longer logs use the default column width. */
-const FEW = 24;
+const MEASURED_ENTRIES = 24;
 
 /** Row count at which the panel gets more space. */
-const CROWD = 7;
+const MANY_ROWS = 7;
 
 /** Row count at which the panel takes some space from the lesson text. */
-const SEVERAL = 5;
+const SEVERAL_ROWS = 5;
 
 /** The fields of a node that this panel shows. @type {ReadonlyArray<keyof NodeView>} */
-const SHOWN = [
+const DISPLAYED_FIELDS = [
   'log',
   'snapshot',
   'commitIndex',
@@ -73,23 +73,23 @@ function sameLogs(a, b) {
     b.nodes.every((id) => {
       const was = a.view.nodes[id];
       const now = b.view.nodes[id];
-      return was === now || (was && now && SHOWN.every((field) => was[field] === now[field]));
+      return was === now || (was && now && DISPLAYED_FIELDS.every((field) => was[field] === now[field]));
     })
   );
 }
 
 /** Scroll difference above which the user is assumed to have scrolled, px. Browser rounding stays below it. */
-const SLIP = 1.5;
+const SCROLL_TOLERANCE = 1.5;
 
 /**
  * @param {Model} model
  * @returns {boolean} Whether the simulation is playing outside a lesson. The panel then follows the end of the logs,
  *   because each event changes a different position.
  */
-const runs = (model) => model.playing && !model.lesson;
+const isFreeRunning = (model) => model.playing && !model.lesson;
 
 /** Jump size, in events, at which new entries are no longer highlighted. */
-const LEAP = 200;
+const MAX_HIGHLIGHT_JUMP = 200;
 
 /**
  * @param {HTMLElement} root
@@ -113,7 +113,7 @@ export function createLogs(root, dispatch) {
 
   const desk = root.closest('.desk');
   /** @type {Model|null} */
-  let drawn = null;
+  let lastModel = null;
   let width = 0;
   let height = 0;
   let content = 0;
@@ -121,28 +121,29 @@ export function createLogs(root, dispatch) {
   let left = 0;
   let top = 0;
   /** Whether the user has scrolled away. The panel then stays put until the next step. */
-  const away = { columns: false, rows: false };
-  let cell = CELL;
+  const userScrolled = { columns: false, rows: false };
+  let cell = COLUMN_WIDTH;
   /** The font size of the entries, px. */
-  let type = 11;
-  let cut = WHOLE;
+  let fontSize = 11;
+  let cut = NO_ABBREVIATION;
   let range = { first: 1, last: 0 };
   /** Whether this state closely follows the last one drawn. */
-  let near = false;
+  let isConsecutive = false;
   /**
    * Total number of columns the view has jumped. It offsets the cell keys, so that after a jump the existing cells are
    * reused instead of created or moved.
    */
-  let leapt = 0;
+  let keyOffset = 0;
 
   scroller.addEventListener(
     'scroll',
     () => {
-      if (Math.abs(scroller.scrollLeft - left) > SLIP) away.columns = scroller.scrollLeft + width < content - SLIP;
-      if (Math.abs(scroller.scrollTop - top) > SLIP) away.rows = true;
+      if (Math.abs(scroller.scrollLeft - left) > SCROLL_TOLERANCE)
+        userScrolled.columns = scroller.scrollLeft + width < content - SCROLL_TOLERANCE;
+      if (Math.abs(scroller.scrollTop - top) > SCROLL_TOLERANCE) userScrolled.rows = true;
       left = scroller.scrollLeft;
       top = scroller.scrollTop;
-      if (drawn) draw(drawn, false);
+      if (lastModel) draw(lastModel, false);
     },
     { passive: true },
   );
@@ -153,11 +154,11 @@ export function createLogs(root, dispatch) {
       else sizes.names = borderBoxSize[0].inlineSize;
     }
     width = Math.max(0, sizes.scroller - sizes.names);
-    if (drawn && width > 0) draw(drawn, true);
+    if (lastModel && width > 0) draw(lastModel, true);
   });
   for (const each of [scroller, names]) observer.observe(each);
 
-  let scrolls = false;
+  let scrollPending = false;
   /**
    * Scrolls the panel after the current frame's updates, because scrolling forces a layout.
    * @param {number} x px
@@ -166,10 +167,10 @@ export function createLogs(root, dispatch) {
   function scrollTo(x, y) {
     left = x;
     top = y;
-    if (scrolls) return;
-    scrolls = true;
+    if (scrollPending) return;
+    scrollPending = true;
     queueMicrotask(() => {
-      scrolls = false;
+      scrollPending = false;
       scroller.scrollLeft = left;
       scroller.scrollTop = top;
       // The browser may have clamped the position. Reading it back is free here.
@@ -179,43 +180,43 @@ export function createLogs(root, dispatch) {
   }
 
   /** @type {import('../geometry/log_layout.js').Rows} */
-  let rowed = rowHeights(1, 0, 1);
+  let rowSizes = rowHeights(1, 0, 1);
   /** @param {number} count */
   function fitRows(count) {
-    rowed = rowHeights(count, height, typeScale());
-    type = entryType(rowed.row, typeScale());
-    for (const [name, px] of Object.entries(rowed)) style(root, `--${name}`, `${px}px`);
+    rowSizes = rowHeights(count, height, fontScale());
+    fontSize = entryFontSize(rowSizes.row, fontScale());
+    for (const [name, px] of Object.entries(rowSizes)) style(root, `--${name}`, `${px}px`);
     if (!desk) return;
-    attr(desk, 'data-several', count >= SEVERAL);
-    attr(desk, 'data-crowd', count >= CROWD);
+    attr(desk, 'data-several', count >= SEVERAL_ROWS);
+    attr(desk, 'data-crowd', count >= MANY_ROWS);
   }
 
   /** Returns the font size of the replica dots. Matches css/logs.css. */
-  const dotSize = () => Math.max(8 * typeScale(), Math.min(12 * typeScale(), rowed.row * 0.24));
+  const dotSize = () => Math.max(8 * fontScale(), Math.min(12 * fontScale(), rowSizes.row * 0.24));
 
   /** @param {Model} model @param {NodeView[]} nodes @param {number} columns How many columns the logs need. */
   function fitColumns(model, nodes, columns) {
     // Taller rows have a larger font, and therefore wider columns.
-    const high = CELL * typeScale() * Math.min(1.6, Math.max(1, rowed.row / (30 * typeScale())));
-    const last = nodes.flatMap(({ log }) => log.slice(-FEW));
-    const widths = last.map((entry) => entryWidth(entry, type));
-    const usual = Math.max(high, ...widths.map(({ known }) => known));
-    const wanted = Math.max(usual, ...widths.map(({ full }) => full));
-    const leastAt = (/** @type {number} */ px) => Math.max(0, ...last.map((entry) => entryWidth(entry, px).known));
-    let small = Math.min(type, 11 * typeScale());
-    if (columns * leastAt(small) > width) small = Math.min(type, 10 * typeScale());
+    const scaledWidth = COLUMN_WIDTH * fontScale() * Math.min(1.6, Math.max(1, rowSizes.row / (30 * fontScale())));
+    const last = nodes.flatMap(({ log }) => log.slice(-MEASURED_ENTRIES));
+    const widths = last.map((entry) => entryWidth(entry, fontSize));
+    const defaultWidth = Math.max(scaledWidth, ...widths.map(({ known }) => known));
+    const wanted = Math.max(defaultWidth, ...widths.map(({ full }) => full));
+    const minWidthAt = (/** @type {number} */ px) => Math.max(0, ...last.map((entry) => entryWidth(entry, px).known));
+    let small = Math.min(fontSize, 11 * fontScale());
+    if (columns * minWidthAt(small) > width) small = Math.min(fontSize, 10 * fontScale());
     cell = columnWidth({
       width,
-      usual,
+      usual: defaultWidth,
       wanted,
-      least: columns > FEW ? Infinity : leastAt(small),
+      least: columns > MEASURED_ENTRIES ? Infinity : minWidthAt(small),
       columns,
       whole: Boolean(model.lesson),
     });
     // A larger font only helps if the entries fit in full.
-    if (cell < wanted) type = Math.max(small, (0.9 * type * cell) / wanted);
-    cut = cell < wanted ? cutFor(last, type, cell) : WHOLE;
-    for (const [name, px] of Object.entries({ cell, type })) style(root, `--${name}`, `${px.toFixed(2)}px`);
+    if (cell < wanted) fontSize = Math.max(small, (0.9 * fontSize * cell) / wanted);
+    cut = cell < wanted ? labelTruncation(last, fontSize, cell) : NO_ABBREVIATION;
+    for (const [name, px] of Object.entries({ cell, type: fontSize })) style(root, `--${name}`, `${px.toFixed(2)}px`);
   }
 
   /**
@@ -224,28 +225,28 @@ export function createLogs(root, dispatch) {
    * @param {{x: number, y: number}} from
    * @returns {{x: number, y: number}}
    */
-  function revealed(model, from) {
+  function scrollTarget(model, from) {
     const order = new Map(model.nodes.map((id, i) => [id, i]));
-    const counts = order.get(leaderOf(model) ?? '') ?? Infinity;
+    const leaderRow = order.get(leaderOf(model) ?? '') ?? Infinity;
     /** @param {{index: number}} place @returns {[number, number]} */
-    const across = ({ index }) => [(index - 1) * cell, index * cell];
+    const columnSpan = ({ index }) => [(index - 1) * cell, index * cell];
     /** @param {{node: string}} place @returns {[number, number]} */
-    const down = ({ node }) => {
+    const rowSpan = ({ node }) => {
       const at = order.get(node) ?? 0;
-      const start = at * (rowed.row + rowed.gap) + (at > counts ? rowed.counted - rowed.row : 0);
-      return [start, start + (at === counts ? rowed.counted : rowed.row)];
+      const start = at * (rowSizes.row + rowSizes.gap) + (at > leaderRow ? rowSizes.counted - rowSizes.row : 0);
+      return [start, start + (at === leaderRow ? rowSizes.counted : rowSizes.row)];
     };
     let { x, y } = from;
-    for (const places of [changedPlaces(model), spokenPlaces(model)]) {
-      if (!away.columns) x = scrollToShow(x, width, places.map(across));
-      if (!away.rows) y = scrollToShow(y, height - rowed.head, places.map(down));
+    for (const places of [changedPositions(model), highlightedPositions(model)]) {
+      if (!userScrolled.columns) x = scrollToShow(x, width, places.map(columnSpan));
+      if (!userScrolled.rows) y = scrollToShow(y, height - rowSizes.head, places.map(rowSpan));
     }
     return { x, y };
   }
 
   const drawHead = keyed(
     head,
-    (/** @type {number} */ index) => index - leapt,
+    (/** @type {number} */ index) => index - keyOffset,
     () => html('span', { class: 'log-index' }),
     (element, index) => {
       text(element, index);
@@ -267,16 +268,16 @@ export function createLogs(root, dispatch) {
         }),
       ]),
     (element, id) => {
-      const node = drawn?.view.nodes[id];
-      toggle(element, 'counted', drawn !== null && leaderOf(drawn) === id);
-      toggle(element, 'spoken', drawn !== null && drawn.screen.marked.includes(id));
+      const node = lastModel?.view.nodes[id];
+      toggle(element, 'counted', lastModel !== null && leaderOf(lastModel) === id);
+      toggle(element, 'spoken', lastModel !== null && lastModel.screen.marked.includes(id));
       const role = node?.crashed ? 'crashed' : (node?.state ?? 'absent');
-      if (drawn) colourRole(element.children[0], role, id, drawn);
+      if (lastModel) applyRoleColor(element.children[0], role, id, lastModel);
     },
   );
 
   /** @type {WeakMap<Element, (cells: import('./parts/log_cells.js').Cell[]) => void>} */
-  const drawers = new WeakMap();
+  const rowRenderers = new WeakMap();
   const drawRows = keyed(
     rows,
     (/** @type {string} */ id) => id,
@@ -287,73 +288,80 @@ export function createLogs(root, dispatch) {
         'data-log': id,
         'aria-label': t('log.of', { node: id }),
       });
-      drawers.set(
+      rowRenderers.set(
         row,
         keyed(
           row,
           (/** @type {import('./parts/log_cells.js').Cell} */ item) =>
-            item.index === SNAPSHOT ? 'snapshot' : item.index - leapt,
+            item.index === SNAPSHOT ? 'snapshot' : item.index - keyOffset,
           (item) => createCell(id, item),
           (element, item) =>
-            drawn &&
-            writeCell(element, item, { model: drawn, width: cell, type, dot: dotSize(), cut, highlight: near }),
+            lastModel &&
+            updateCell(element, item, {
+              model: lastModel,
+              width: cell,
+              type: fontSize,
+              dot: dotSize(),
+              cut,
+              highlight: isConsecutive,
+            }),
         ),
       );
       return row;
     },
     (row, id) => {
-      const model = drawn;
+      const model = lastModel;
       const node = model?.view.nodes[id];
       if (!model || !node) return;
       toggle(row, 'crashed', node.crashed);
       toggle(row, 'counted', leaderOf(model) === id);
       toggle(row, 'spoken', model.screen.marked.includes(id));
-      drawers.get(row)?.(cellsIn(model, id, range, answered));
+      rowRenderers.get(row)?.(cellsIn(model, id, range, answered));
     },
   );
 
   /** @param {Model} model @param {boolean} changed Whether more than the scroll position may have changed. */
   function draw(model, changed) {
-    near =
+    isConsecutive =
       changed &&
-      drawn !== null &&
-      drawn.branch === model.branch &&
-      model.seq >= drawn.seq &&
-      model.seq - drawn.seq < LEAP;
-    if (drawn && (drawn.branch !== model.branch || drawn.step !== model.step)) {
-      away.columns = false;
-      away.rows = false;
+      lastModel !== null &&
+      lastModel.branch === model.branch &&
+      model.seq >= lastModel.seq &&
+      model.seq - lastModel.seq < MAX_HIGHLIGHT_JUMP;
+    if (lastModel && (lastModel.branch !== model.branch || lastModel.step !== model.step)) {
+      userScrolled.columns = false;
+      userScrolled.rows = false;
     }
-    drawn = model;
+    lastModel = model;
     const ids = model.nodes;
-    const there = ids.flatMap((id) => model.view.nodes[id] ?? []);
-    const lengths = there.map(lastIndex);
-    const leads = leaderOf(model);
+    const presentNodes = ids.flatMap((id) => model.view.nodes[id] ?? []);
+    const lengths = presentNodes.map(lastIndex);
+    const leaderId = leaderOf(model);
     answered = answeredAt(model);
-    const nexts = leads === null ? [] : Object.values(model.view.nodes[leads].nextIndex ?? {});
-    const most = model.protocol.oneDecision ? 1 : Infinity;
+    const nexts = leaderId === null ? [] : Object.values(model.view.nodes[leaderId].nextIndex ?? {});
+    const maxColumns = model.protocol.oneDecision ? 1 : Infinity;
     if (changed) {
       fitRows(ids.length);
-      fitColumns(model, there, columnCount(lengths, nexts, 1, most));
+      fitColumns(model, presentNodes, columnCount(lengths, nexts, 1, maxColumns));
     }
-    const count = columnCount(lengths, nexts, Math.max(1, Math.floor(width / cell + 0.01)), most);
+    const count = columnCount(lengths, nexts, Math.max(1, Math.floor(width / cell + 0.01)), maxColumns);
     if (changed) {
       const after = count * cell;
       style(sheet, 'width', `${after}px`);
-      const stays = away.columns || (near && !runs(model));
+      const stays = userScrolled.columns || (isConsecutive && !isFreeRunning(model));
       const from = { x: stays ? scrollToTail({ scroll: left, width, before: content, after }) : after - width, y: top };
-      const to = runs(model) ? from : revealed(model, from);
+      const to = isFreeRunning(model) ? from : scrollTarget(model, from);
       const x = Math.max(0, Math.min(after - width, to.x));
       content = after;
       if (Math.abs(x - left) >= 1 || Math.abs(to.y - top) >= 1) scrollTo(x, to.y);
     }
-    const seen = visibleColumns(left + SLIP, width - 2 * SLIP, cell, count, 0);
-    legend.update(there, leads !== null, model.protocol, seen);
+    const visible = visibleColumns(left + SCROLL_TOLERANCE, width - 2 * SCROLL_TOLERANCE, cell, count, 0);
+    legend.update(presentNodes, leaderId !== null, model.protocol, visible);
     const now = visibleColumns(left, width, cell, count);
-    attr(root, 'data-before', left > SLIP);
-    attr(root, 'data-after', left + width < Math.max(0, ...lengths) * cell - SLIP);
+    attr(root, 'data-before', left > SCROLL_TOLERANCE);
+    attr(root, 'data-after', left + width < Math.max(0, ...lengths) * cell - SCROLL_TOLERANCE);
     if (!changed && now.first === range.first && now.last === range.last) return;
-    if (changed && !near) leapt += now.first - range.first;
+    if (changed && !isConsecutive) keyOffset += now.first - range.first;
     range = now;
     drawHead(Array.from({ length: Math.max(0, range.last - range.first + 1) }, (_, i) => range.first + i));
     drawNames(ids);
@@ -363,13 +371,13 @@ export function createLogs(root, dispatch) {
 
   return whenVisible(root, (model) => {
     if (
-      drawn &&
-      drawn.session === model.session &&
-      drawn.screen === model.screen &&
-      drawn.view.clients === model.view.clients &&
-      sameLogs(drawn, model)
+      lastModel &&
+      lastModel.session === model.session &&
+      lastModel.screen === model.screen &&
+      lastModel.view.clients === model.view.clients &&
+      sameLogs(lastModel, model)
     ) {
-      drawn = model;
+      lastModel = model;
       return;
     }
     if (width === 0) width = scroller.clientWidth;

@@ -37,16 +37,16 @@ const entryTexts = new WeakMap();
  *   node1 node2 → node1 node3)" during joint consensus, or "(no-op)".
  */
 export function entryText(entry) {
-  let known = entryTexts.get(entry);
-  if (known === undefined) {
-    known = writeEntry(entry);
-    entryTexts.set(entry, known);
+  let cached = entryTexts.get(entry);
+  if (cached === undefined) {
+    cached = formatEntry(entry);
+    entryTexts.set(entry, cached);
   }
-  return known;
+  return cached;
 }
 
 /** @param {Entry} entry */
-function writeEntry(entry) {
+function formatEntry(entry) {
   if (entry.set) {
     const [[key, value]] = Object.entries(entry.set);
     return `(set, ${key}=${valueText(value)})`;
@@ -89,9 +89,9 @@ function fieldText({ name, holds }, node) {
  * @returns {Line}
  */
 function nodeLine(id, node, committed, protocol) {
-  const told = committed && lastIndex(node) > 0;
+  const showsCommitted = committed && lastIndex(node) > 0;
   const parts = protocol.line
-    .filter((field) => told || !field.committed)
+    .filter((field) => showsCommitted || !field.committed)
     .map((field) => ({ name: field.name, label: field.label, text: `${field.label}: ${fieldText(field, node)}` }));
   const down = node.crashed ? ' // crashed' : node.paused ? ' // paused' : '';
   return { id, parts, down };
@@ -103,7 +103,7 @@ function nodeLine(id, node, committed, protocol) {
  * @param {Protocol} protocol
  * @returns {Line[]}
  */
-export function documentLines(view, ids, protocol) {
+export function notationLines(view, ids, protocol) {
   const committed = ids.some((id) => (view.nodes[id]?.commitIndex ?? 0) >= 1);
   return ids.filter((id) => view.nodes[id]).map((id) => nodeLine(id, view.nodes[id], committed, protocol));
 }
@@ -126,19 +126,19 @@ export function lineText(line) {
  * @param {string|undefined} authoritative The lesson's line for the end of the step.
  * @returns {string|null} Empty if there is no comment; null if the lines differ in more than a comment.
  */
-export function comment(line, authoritative) {
+export function trailingComment(line, authoritative) {
   const text = stateText(line);
   if (authoritative === undefined || authoritative === lineText(line)) return line.down;
   return authoritative.startsWith(`${text} //`) ? authoritative.slice(text.length) : null;
 }
 
 /**
- * @param {Line} now
- * @param {Line|undefined} was
+ * @param {Line} current
+ * @param {Line|undefined} previous
  * @returns {Set<string>} The names of the fields that differ; empty if there is nothing to compare with.
  */
-export function changedFields(now, was) {
-  if (!was) return new Set();
-  const before = new Map(was.parts.map((part) => [part.name, part.text]));
-  return new Set(now.parts.filter((part) => before.get(part.name) !== part.text).map((part) => part.name));
+export function changedFields(current, previous) {
+  if (!previous) return new Set();
+  const before = new Map(previous.parts.map((part) => [part.name, part.text]));
+  return new Set(current.parts.filter((part) => before.get(part.name) !== part.text).map((part) => part.name));
 }

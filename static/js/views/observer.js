@@ -7,7 +7,7 @@
 
 import { hide, html, keyed, text } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
-import { heardSays } from './parts/heard_text.js';
+import { describeHeard } from './parts/heard_text.js';
 import { icon } from './parts/icons.js';
 
 /** @typedef {import('../types.js').Model} Model */
@@ -25,9 +25,9 @@ export function createObserverBanner(root, dispatch) {
     [icon('close'), html('span', { text: t('known.leave') })],
   );
   const list = html('ul', { class: 'observer-list' });
-  const more = html('details', {}, [html('summary', { text: t('known.heard') }), list]);
+  const details = html('details', {}, [html('summary', { text: t('known.heard') }), list]);
   root.append(
-    html('div', { class: 'observer-banner' }, [html('div', { class: 'observer-head' }, [title, leave]), more]),
+    html('div', { class: 'observer-banner' }, [html('div', { class: 'observer-head' }, [title, leave]), details]),
   );
   root.hidden = true;
 
@@ -39,12 +39,12 @@ export function createObserverBanner(root, dispatch) {
     () => html('li'),
     (item, id) => {
       const node = latest?.view.nodes[id];
-      if (latest && node) text(item, heardSays(id, node, latest.time, latest.protocol));
+      if (latest && node) text(item, describeHeard(id, node, latest.time, latest.protocol));
     },
   );
 
   const drawList = () => draw((latest?.nodes ?? []).filter((id) => id !== latest?.observer));
-  more.addEventListener('toggle', drawList);
+  details.addEventListener('toggle', drawList);
 
   return {
     update(model) {
@@ -58,7 +58,7 @@ export function createObserverBanner(root, dispatch) {
         return;
       }
       text(title, t(node.crashed ? 'known.title.down' : 'known.title', { node: String(observer) }));
-      if (more.open) drawList();
+      if (details.open) drawList();
     },
   };
 }

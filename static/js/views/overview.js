@@ -8,25 +8,25 @@
 import { toP, toX } from '../geometry/time_scale.js';
 import { attr, hide, html, style } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
-import { inkOf } from '../lib/protocol.js';
+import { roleStyle } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
-import { canvasColours, colourOfSpan } from './parts/canvas_colors.js';
+import { canvasColors, roleSpanColor } from './parts/canvas_colors.js';
 import { nodesWithLines } from './parts/reveal_limit.js';
 
 /** @typedef {import('../types.js').Model} Model */
-/** @typedef {import('../types.js').Stretch} Stretch */
+/** @typedef {import('../types.js').TimeWindow} TimeWindow */
 
 /** Minimum width of the window frame, so that it stays draggable, px. */
-const LEAST_WIDE = 22;
+const MIN_WINDOW_WIDTH = 22;
 
 /** How far an arrow key moves the window or one of its ends, as a fraction of its length. */
 const STEP = 0.1;
 
 /**
  * The color and relative height of each kind of mark in the overview.
- * @type {Record<string, readonly [keyof import('./parts/canvas_colors.js').CanvasColours, number]>}
+ * @type {Record<string, readonly [keyof import('./parts/canvas_colors.js').CanvasColors, number]>}
  */
-const MOMENTS = {
+const MARK_STYLES = {
   violation: ['danger', 1],
   crash: ['danger', 0.4],
   cut: ['danger', 0.4],
@@ -36,7 +36,7 @@ const MOMENTS = {
 };
 
 /** Marks closer than this are drawn as one, px. */
-const APART = 3;
+const MIN_MARK_SPACING = 3;
 
 /** Width of a bar in the event histogram, px. */
 const COLUMN = 2;
@@ -95,23 +95,23 @@ export function createOverview(root, dispatch) {
 
   /**
    * The part being dragged, and the state at the start of the drag.
-   * @type {{part: string, x: number, stretch: Stretch}|null}
+   * @type {{part: string, x: number, stretch: TimeWindow}|null}
    */
-  let held = null;
+  let drag = null;
 
   /** @param {PointerEvent} event */
-  const at = (event) => event.clientX - plane.getBoundingClientRect().left;
+  const pointerX = (event) => event.clientX - plane.getBoundingClientRect().left;
 
   /**
    * @param {string} part
-   * @param {Stretch} from
-   * @param {number} by µs.
-   * @returns {Stretch}
+   * @param {TimeWindow} from
+   * @param {number} delta µs.
+   * @returns {TimeWindow}
    */
-  function changed(part, from, by) {
-    if (part === 'begin') return { p0: Math.min(from.p0 + by, from.p1), p1: from.p1 };
-    if (part === 'end') return { p0: from.p0, p1: Math.max(from.p1 + by, from.p0) };
-    return { p0: from.p0 + by, p1: from.p1 + by };
+  function adjustWindow(part, from, delta) {
+    if (part === 'begin') return { p0: Math.min(from.p0 + delta, from.p1), p1: from.p1 };
+    if (part === 'end') return { p0: from.p0, p1: Math.max(from.p1 + delta, from.p0) };
+    return { p0: from.p0 + delta, p1: from.p1 + delta };
   }
 
   plane.addEventListener('pointerdown', (event) => {
@@ -119,29 +119,29 @@ export function createOverview(root, dispatch) {
     plane.setPointerCapture(event.pointerId);
     const part = event.target instanceof HTMLElement ? event.target.dataset.part : undefined;
     if (part) {
-      held = { part, x: at(event), stretch: latest.stretch };
+      drag = { part, x: pointerX(event), stretch: latest.stretch };
       return;
     }
-    const p = toP(latest.whole, at(event), size.width);
+    const p = toP(latest.whole, pointerX(event), size.width);
     dispatch({ type: 'seek', p: Math.max(latest.span[0], Math.min(latest.span[1], p)) });
     const half = (latest.stretch.p1 - latest.stretch.p0) / 2;
-    held = { part: 'window', x: at(event), stretch: { p0: p - half, p1: p + half } };
-    dispatch({ type: 'stretch', stretch: held.stretch });
+    drag = { part: 'window', x: pointerX(event), stretch: { p0: p - half, p1: p + half } };
+    dispatch({ type: 'stretch', stretch: drag.stretch });
   });
   plane.addEventListener('pointermove', (event) => {
-    if (!held || !latest) return;
-    const by = ((at(event) - held.x) / (size.width || 1)) * (latest.whole.p1 - latest.whole.p0);
-    dispatch({ type: 'stretch', stretch: changed(held.part, held.stretch, by) });
+    if (!drag || !latest) return;
+    const delta = ((pointerX(event) - drag.x) / (size.width || 1)) * (latest.whole.p1 - latest.whole.p0);
+    dispatch({ type: 'stretch', stretch: adjustWindow(drag.part, drag.stretch, delta) });
   });
-  for (const done of ['pointerup', 'pointercancel']) plane.addEventListener(done, () => (held = null));
+  for (const done of ['pointerup', 'pointercancel']) plane.addEventListener(done, () => (drag = null));
 
   plane.addEventListener('keydown', (event) => {
     const part = event.target instanceof HTMLElement ? event.target.dataset.part : undefined;
     if (!part || !latest || event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
-    const { stretch, whole } = latest;
-    const length = stretch.p1 - stretch.p0;
+    const { stretch: timeWindow, whole } = latest;
+    const length = timeWindow.p1 - timeWindow.p0;
     const far = whole.p1 - whole.p0;
-    const by = {
+    const delta = {
       ArrowRight: length * STEP,
       ArrowUp: length * STEP,
       ArrowLeft: -length * STEP,
@@ -151,17 +151,17 @@ export function createOverview(root, dispatch) {
       Home: -far,
       End: far,
     }[event.key];
-    if (by === undefined) return;
+    if (delta === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    dispatch({ type: 'stretch', stretch: changed(part, stretch, by) });
+    dispatch({ type: 'stretch', stretch: adjustWindow(part, timeWindow, delta) });
   });
 
   /** Draws the event histogram, the nodes' roles and the marks. @param {Model} model */
   function drawWhole(model) {
     const context = canvas.getContext('2d');
     if (!context) return;
-    const colours = canvasColours(root, model.theme);
+    const colors = canvasColors(root, model.theme);
     const { whole } = model;
     const { width, height, dense } = size;
     context.setTransform(dense, 0, 0, dense, 0, 0);
@@ -173,11 +173,11 @@ export function createOverview(root, dispatch) {
       counts.push(now - before);
       before = now;
     }
-    const most = Math.max(1, ...counts);
-    context.fillStyle = colours.line;
+    const maxCount = Math.max(1, ...counts);
+    context.fillStyle = colors.line;
     counts.forEach((count, i) => {
-      const high = count ? Math.max(1, (count / most) * height) : 0;
-      context.fillRect(i * COLUMN, height - high, COLUMN, high);
+      const barHeight = count ? Math.max(1, (count / maxCount) * height) : 0;
+      context.fillRect(i * COLUMN, height - barHeight, COLUMN, barHeight);
     });
     const nodes = nodesWithLines(model, model.last);
     const step = height / (nodes.length || 1);
@@ -185,21 +185,21 @@ export function createOverview(root, dispatch) {
     nodes.forEach((id, i) => {
       const spans = model.roles[id] ?? [];
       spans.forEach((span, k) => {
-        if (!span.crashed && inkOf(span.role) === 'follower') return;
+        if (!span.crashed && roleStyle(span.role) === 'follower') return;
         const x0 = toX(whole, span.p, width);
         const x1 = toX(whole, spans[k + 1]?.p ?? model.span[1], width);
-        context.fillStyle = colours[colourOfSpan(span, i + 1, model.protocol)];
+        context.fillStyle = colors[roleSpanColor(span, i + 1, model.protocol)];
         context.fillRect(x0, step * (i + 0.5) - thick / 2, Math.max(1, x1 - x0), thick);
       });
     });
     let edge = -Infinity;
     for (const { kind, p } of model.marks) {
       const x = toX(whole, p, width);
-      if (!MOMENTS[kind] || (x < edge && kind !== 'violation')) continue;
-      edge = x + APART;
-      const [colour, share] = MOMENTS[kind];
-      context.fillStyle = colours[colour];
-      context.fillRect(x - 1, height * (1 - share), 2, height * share);
+      if (!MARK_STYLES[kind] || (x < edge && kind !== 'violation')) continue;
+      edge = x + MIN_MARK_SPACING;
+      const [color, fraction] = MARK_STYLES[kind];
+      context.fillStyle = colors[color];
+      context.fillRect(x - 1, height * (1 - fraction), 2, height * fraction);
     }
   }
 
@@ -207,19 +207,19 @@ export function createOverview(root, dispatch) {
    * @param {Element} element
    * @param {number} p
    * @param {Model} model
-   * @param {string} says
+   * @param {string} valueText
    */
-  function tell(element, p, model, says) {
+  function setSliderValue(element, p, model, valueText) {
     attr(element, 'aria-valuemax', Math.round(model.timeAt(model.span[1]) / 1000));
     attr(element, 'aria-valuenow', Math.round(model.timeAt(Math.max(0, p)) / 1000));
-    attr(element, 'aria-valuetext', says);
+    attr(element, 'aria-valuetext', valueText);
   }
 
   /** @param {Model} model */
   function draw(model) {
     const { width } = size;
     if (width < 10) return;
-    const { whole, stretch } = model;
+    const { whole, stretch: timeWindow } = model;
     const far = Math.floor(toX(whole, model.span[1], width) / COLUMN);
     const key = [
       model.branch,
@@ -236,24 +236,24 @@ export function createOverview(root, dispatch) {
       drawWhole(model);
     }
     style(cursor, 'transform', `translateX(${toX(whole, model.p, width).toFixed(1)}px)`);
-    const a = toX(whole, stretch.p0, width);
-    const b = toX(whole, stretch.p1, width);
-    const wide = Math.max(LEAST_WIDE, b - a);
-    const left = Math.max(0, Math.min(width - wide, (a + b - wide) / 2));
+    const a = toX(whole, timeWindow.p0, width);
+    const b = toX(whole, timeWindow.p1, width);
+    const windowWidth = Math.max(MIN_WINDOW_WIDTH, b - a);
+    const left = Math.max(0, Math.min(width - windowWidth, (a + b - windowWidth) / 2));
     style(middle, 'transform', `translateX(${left.toFixed(1)}px)`);
-    style(middle, 'width', `${wide.toFixed(1)}px`);
+    style(middle, 'width', `${windowWidth.toFixed(1)}px`);
     style(begin, 'transform', `translateX(${left.toFixed(1)}px)`);
-    style(end, 'transform', `translateX(${(left + wide).toFixed(1)}px)`);
-    if (shownAt === stretch && model.live) return;
-    shownAt = stretch;
-    const from = milliseconds(model.timeAt(stretch.p0));
-    const to = milliseconds(model.timeAt(stretch.p1));
-    tell(middle, stretch.p0, model, t('overview.from', { from, to }));
-    tell(begin, stretch.p0, model, from);
-    tell(end, stretch.p1, model, to);
+    style(end, 'transform', `translateX(${(left + windowWidth).toFixed(1)}px)`);
+    if (lastWindow === timeWindow && model.live) return;
+    lastWindow = timeWindow;
+    const from = milliseconds(model.timeAt(timeWindow.p0));
+    const to = milliseconds(model.timeAt(timeWindow.p1));
+    setSliderValue(middle, timeWindow.p0, model, t('overview.from', { from, to }));
+    setSliderValue(begin, timeWindow.p0, model, from);
+    setSliderValue(end, timeWindow.p1, model, to);
   }
-  /** @type {Stretch|null} */
-  let shownAt = null;
+  /** @type {TimeWindow|null} */
+  let lastWindow = null;
 
   return {
     update(model) {

@@ -8,7 +8,7 @@
 import { attr, html, text, toggle } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
 import { propertyName, propertyText } from '../lib/property_names.js';
-import { shownRun } from '../lib/shown_run.js';
+import { displayedRunKey } from '../lib/shown_run.js';
 import { t } from '../lib/i18n.js';
 import { icon } from './parts/icons.js';
 import { ON_REQUEST, checkedProperties, propertyOnRequest } from './parts/properties.js';
@@ -18,16 +18,16 @@ import { whenVisible } from './parts/when_visible.js';
 /** @typedef {import('../types.js').Property} Property */
 /** @typedef {import('../types.js').WireEvent} WireEvent */
 
-/** @typedef {'holds'|'broken'|'unknown'} Light */
+/** @typedef {'holds'|'broken'|'unknown'} PropertyStatus */
 
 /**
  * @param {Model} model
  * @param {WireEvent} event A violation or a check result.
  * @returns {string} The event's localized message.
  */
-function message(model, event) {
-  const said = model.explain(event);
-  return said?.places?.message ?? said?.text ?? '';
+function verdictText(model, event) {
+  const sentence = model.explain(event);
+  return sentence?.places?.message ?? sentence?.text ?? '';
 }
 
 /**
@@ -44,14 +44,17 @@ export function createSafety(root, dispatch) {
     onclick: () => dispatch({ type: 'command', command: { check: 'linearizability' } }),
   });
   const verdict = html('p', { class: 'lamp-verdict', role: 'status' });
-  const judge = html('div', { class: 'lamp-judge' }, [check, verdict]);
+  const checkSection = html('div', { class: 'lamp-judge' }, [check, verdict]);
   root.append(
-    html('div', { class: 'panel-scroll', tabindex: 0, role: 'group', 'aria-label': t('safety.title') }, [judge, list]),
+    html('div', { class: 'panel-scroll', tabindex: 0, role: 'group', 'aria-label': t('safety.title') }, [
+      checkSection,
+      list,
+    ]),
   );
   /** @type {Map<string, {item: HTMLElement, why: HTMLElement, go: HTMLButtonElement, ask: HTMLButtonElement}>} */
-  const lamps = new Map();
+  const rows = new Map();
   /** The first violation of each property. @type {Map<string, WireEvent>} */
-  const broken = new Map();
+  const violations = new Map();
   /** The results of all on-request checks, in order. @type {WireEvent[]} */
   let verdicts = [];
   let scanned = 0;
@@ -60,17 +63,17 @@ export function createSafety(root, dispatch) {
   let session = null;
 
   /** @param {Property} property */
-  function lamp(property) {
+  function addRow(property) {
     const { name, source } = property;
     const why = html('p', { class: 'lamp-why' });
     const go = html('button', { class: 'quiet', type: 'button', text: t('safety.go'), hidden: true });
     go.addEventListener('click', () => {
-      const event = broken.get(name);
+      const event = violations.get(name);
       if (event) dispatch({ type: 'seekSeq', seq: event.seq });
     });
     const ask = html('button', { class: 'quiet', type: 'button', text: t('tab.why'), hidden: true });
     ask.addEventListener('click', () => {
-      const event = broken.get(name);
+      const event = violations.get(name);
       if (event) dispatch({ type: 'why', question: { kind: 'event', seq: event.seq } });
     });
     const item = html('li', { class: 'lamp-row' }, [
@@ -88,24 +91,24 @@ export function createSafety(root, dispatch) {
       html('div', { class: 'lamp-ways' }, [go, ask]),
     ]);
     list.append(item);
-    lamps.set(name, { item, why, go, ask });
+    rows.set(name, { item, why, go, ask });
   }
 
   /** @param {Model} model */
-  function begin(model) {
+  function resetRows(model) {
     session = model.session;
-    lamps.clear();
+    rows.clear();
     list.replaceChildren();
-    for (const property of [...checkedProperties(session), propertyOnRequest(session)]) lamp(property);
+    for (const property of [...checkedProperties(session), propertyOnRequest(session)]) addRow(property);
   }
 
   /** @param {Model} model */
   function scan(model) {
-    const now = shownRun(model);
+    const now = displayedRunKey(model);
     if (now !== key || scanned > model.last) {
       key = now;
       scanned = model.first - 1;
-      broken.clear();
+      violations.clear();
       verdicts = [];
     }
     for (; scanned < model.last; scanned += 1) {
@@ -113,32 +116,32 @@ export function createSafety(root, dispatch) {
       if (event?.kind === 'checked') verdicts.push(event);
       if (event?.kind !== 'invariant_violated') continue;
       const name = String(event.data.property);
-      if (!broken.has(name)) broken.set(name, event);
-      if (!lamps.has(name)) lamp({ name, text: t('safety.other'), source: '' });
+      if (!violations.has(name)) violations.set(name, event);
+      if (!rows.has(name)) addRow({ name, text: t('safety.other'), source: '' });
     }
   }
 
   return whenVisible(root, (model) => {
-    if (session !== model.session) begin(model);
+    if (session !== model.session) resetRows(model);
     scan(model);
-    const judged = verdicts.filter((event) => event.seq <= model.seq);
-    const latest = judged[judged.length - 1];
-    for (const [name, { item, why, go, ask }] of lamps) {
-      const event = broken.get(name);
-      const dark = Boolean(event && event.seq <= model.seq);
-      /** @type {Light} */
-      const light = dark ? 'broken' : name === ON_REQUEST && !latest ? 'unknown' : 'holds';
-      toggle(item, 'broken', dark);
-      attr(item, 'data-light', light);
-      attr(item, 'aria-label', t(`safety.${light}`, { name: propertyName(name) }));
-      text(why, dark && event ? message(model, event) : '');
-      go.hidden = ask.hidden = !dark;
+    const pastVerdicts = verdicts.filter((event) => event.seq <= model.seq);
+    const latest = pastVerdicts[pastVerdicts.length - 1];
+    for (const [name, { item, why, go, ask }] of rows) {
+      const event = violations.get(name);
+      const isViolated = Boolean(event && event.seq <= model.seq);
+      /** @type {PropertyStatus} */
+      const status = isViolated ? 'broken' : name === ON_REQUEST && !latest ? 'unknown' : 'holds';
+      toggle(item, 'broken', isViolated);
+      attr(item, 'data-light', status);
+      attr(item, 'aria-label', t(`safety.${status}`, { name: propertyName(name) }));
+      text(why, isViolated && event ? verdictText(model, event) : '');
+      go.hidden = ask.hidden = !isViolated;
     }
     check.hidden = model.role === 'viewer';
-    judge.hidden = check.hidden && !latest;
+    checkSection.hidden = check.hidden && !latest;
     text(
       verdict,
-      latest ? t('safety.verdict', { time: milliseconds(latest.time), verdict: message(model, latest) }) : '',
+      latest ? t('safety.verdict', { time: milliseconds(latest.time), verdict: verdictText(model, latest) }) : '',
     );
     attr(verdict, 'data-ok', latest ? String(Boolean(latest.data.ok)) : null);
   });

@@ -6,42 +6,42 @@
  */
 
 import { textWidth } from '../geometry/labels.js';
-import { firstAtLeast, marksToName, paceBeyond, toP, toX } from '../geometry/time_scale.js';
+import { firstAtLeast, marksToLabel, autoScrollSpeed, toP, toX } from '../geometry/time_scale.js';
 import { attr, html, keyed, style, text, toggle } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
 import { createFrameLoop } from '../lib/frame_loop.js';
 import { momentOf } from '../lib/moment_kinds.js';
 import { moveAlong } from '../lib/motion.js';
-import { termColour } from '../lib/protocol.js';
+import { termColor } from '../lib/protocol.js';
 import { whyTopic } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
 import { revealLimit } from './parts/reveal_limit.js';
-import { typeScale } from './parts/when_visible.js';
+import { fontScale } from './parts/when_visible.js';
 
 /** @typedef {import('../types.js').Mark} Mark */
 /** @typedef {import('../types.js').Model} Model */
-/** @typedef {import('../types.js').Stretch} Stretch */
+/** @typedef {import('../types.js').TimeWindow} TimeWindow */
 
 /** Marks that are closer than this are drawn as one, px. */
-const APART = 9;
+const MIN_MARK_SPACING = 9;
 
 /** How far a label may extend past the ends of the bar, px. */
-const EDGE = 10;
+const LABEL_OVERHANG = 10;
 
 /** Distance from either end of the bar within which dragging auto-scrolls, px. */
-const END = 4;
+const AUTO_SCROLL_ZONE = 4;
 
 /**
  * How far inside the window the cursor stays while auto-scrolling, as a fraction of the window. This prevents a jump to
  * the next page.
  */
-const INSIDE = 0.002;
+const CURSOR_INSET = 0.002;
 
 /** Pointer movement below which a press is not a drag, px. */
-const STILL = 5;
+const DRAG_THRESHOLD = 5;
 
 /** How far PageUp and PageDown move, as a fraction of the bar. */
-const PAGE = 1 / 12;
+const PAGE_FRACTION = 1 / 12;
 
 /** Label priority for each kind of mark, used when not all labels fit. @type {Record<string, number>} */
 const WEIGHT = {
@@ -71,7 +71,7 @@ const weight = (mark) => WEIGHT[mark.kind] ?? 0;
  */
 export function createScrub(root, dispatch) {
   const fill = html('div', { class: 'scrub-fill' });
-  const seen = html('div', { class: 'scrub-seen' });
+  const revealedBar = html('div', { class: 'scrub-seen' });
   const knob = html('div', { class: 'scrub-knob' });
   const track = html(
     'div',
@@ -82,7 +82,7 @@ export function createScrub(root, dispatch) {
       'aria-label': t('time.title'),
       'aria-orientation': 'horizontal',
     },
-    [html('div', { class: 'scrub-line' }, [seen, fill]), knob],
+    [html('div', { class: 'scrub-line' }, [revealedBar, fill]), knob],
   );
   const marks = html('div', { class: 'scrub-marks', role: 'list', 'aria-label': t('time.marks') });
   root.append(html('div', { class: 'scrub-bar' }, [track, marks]));
@@ -93,7 +93,7 @@ export function createScrub(root, dispatch) {
   /** The start and current position of the pointer that drags the knob, px. @type {{from: number, x: number}|null} */
   let drag = null;
   /** When auto-scrolling started, and the time of its last frame, ms. @type {{since: number, last: number}|null} */
-  let beyond = null;
+  let autoScroll = null;
 
   new ResizeObserver(([entry]) => {
     width = entry.contentRect.width;
@@ -105,30 +105,30 @@ export function createScrub(root, dispatch) {
    *   beyond it.
    */
   function endReached() {
-    if (!drag || !latest || Math.abs(drag.x - drag.from) < STILL) return 0;
-    if (drag.x <= END && bar.p0 > latest.span[0]) return -1;
-    return drag.x >= width - END && bar.p1 < latest.span[1] ? 1 : 0;
+    if (!drag || !latest || Math.abs(drag.x - drag.from) < DRAG_THRESHOLD) return 0;
+    if (drag.x <= AUTO_SCROLL_ZONE && bar.p0 > latest.span[0]) return -1;
+    return drag.x >= width - AUTO_SCROLL_ZONE && bar.p1 < latest.span[1] ? 1 : 0;
   }
 
-  const moveBeyond = createFrameLoop((now) => {
+  const autoScrollLoop = createFrameLoop((now) => {
     const direction = endReached();
     if (!direction) {
-      if (beyond) follow(); // The window has scrolled since the pointer last moved.
-      beyond = null;
+      if (autoScroll) seekToPointer(); // The window has scrolled since the pointer last moved.
+      autoScroll = null;
       return false;
     }
-    const { since, last } = beyond ?? { since: now, last: now };
-    beyond = { since, last: now };
+    const { since, last } = autoScroll ?? { since: now, last: now };
+    autoScroll = { since, last: now };
     const length = bar.p1 - bar.p0;
-    const by = (direction * length * paceBeyond(now - since) * (now - last)) / 1000;
-    dispatch({ type: 'stretch', stretch: { p0: bar.p0 + by, p1: bar.p1 + by } });
-    const p = (direction > 0 ? bar.p1 - length * INSIDE : bar.p0 + length * INSIDE) + by;
+    const delta = (direction * length * autoScrollSpeed(now - since) * (now - last)) / 1000;
+    dispatch({ type: 'stretch', stretch: { p0: bar.p0 + delta, p1: bar.p1 + delta } });
+    const p = (direction > 0 ? bar.p1 - length * CURSOR_INSET : bar.p0 + length * CURSOR_INSET) + delta;
     dispatch({ type: 'seek', p });
     return true;
   });
 
   /** Moves the cursor to the pointer. */
-  function follow() {
+  function seekToPointer() {
     if (!latest || !drag) return;
     const [p0, p1] = latest.span;
     const p = toP(bar, Math.max(0, Math.min(width, drag.x)), width);
@@ -139,8 +139,8 @@ export function createScrub(root, dispatch) {
   function seek(event) {
     const x = event.clientX - track.getBoundingClientRect().left;
     drag = { from: drag?.from ?? x, x };
-    if (endReached()) moveBeyond.request();
-    else follow();
+    if (endReached()) autoScrollLoop.request();
+    else seekToPointer();
   }
   track.addEventListener('pointerdown', (event) => {
     if (event.button !== 0) return;
@@ -155,7 +155,7 @@ export function createScrub(root, dispatch) {
   track.addEventListener('keydown', (event) => {
     if (!latest) return;
     const [p0, p1] = latest.span;
-    const page = (bar.p1 - bar.p0) * PAGE;
+    const page = (bar.p1 - bar.p0) * PAGE_FRACTION;
     const { p } = latest;
     /** @type {import('../types.js').Action|undefined} */
     const action = {
@@ -185,30 +185,30 @@ export function createScrub(root, dispatch) {
     if (button) dispatch({ type: 'seekSeq', seq: seqOf(button.parentElement) });
   });
   marks.addEventListener('keydown', (event) => {
-    const turn = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
-    if (!turn || event.shiftKey || !(event.target instanceof Element)) return;
+    const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
+    if (!step || event.shiftKey || !(event.target instanceof Element)) return;
     event.preventDefault();
     event.stopPropagation();
     const here = event.target.closest('.scrub-mark');
-    const next = turn > 0 ? here?.nextElementSibling : here?.previousElementSibling;
+    const next = step > 0 ? here?.nextElementSibling : here?.previousElementSibling;
     if (!next) return;
-    stop(next);
+    setTabStop(next);
     /** @type {HTMLElement} */ (next.children[0]).focus();
   });
 
   /** Makes one mark the tab stop. The arrow keys move to the others. @param {Element|null} mark */
-  function stop(mark) {
-    if (mark === stopped) return;
-    if (stopped) attr(stopped.children[0], 'tabindex', -1);
+  function setTabStop(mark) {
+    if (mark === tabStop) return;
+    if (tabStop) attr(tabStop.children[0], 'tabindex', -1);
     if (mark) attr(mark.children[0], 'tabindex', 0);
-    stopped = mark;
+    tabStop = mark;
   }
   /** @type {Element|null} */
-  let stopped = null;
+  let tabStop = null;
 
   /** @type {Set<Mark>} */
-  let names = new Set();
-  /** The time window that the bar shows. @type {Stretch} */
+  let labeledMarks = new Set();
+  /** The time window that the bar shows. @type {TimeWindow} */
   let bar = { p0: 0, p1: 1 };
   const drawMarks = keyed(
     marks,
@@ -226,15 +226,19 @@ export function createScrub(root, dispatch) {
       attr(element, 'data-seq', mark.seq);
       attr(dot, 'data-ask', whyTopic('event', mark.from));
       attr(dot, 'title', null);
-      name(element, names.has(mark) ? mark.label : '', x);
+      setMarkLabel(element, labeledMarks.has(mark) ? mark.label : '', x);
       if (!latest) return;
-      attr(element, 'data-owner', mark.ballot ? termColour(mark.ballot, latest.protocol) : null);
-      const told = {
+      attr(element, 'data-owner', mark.ballot ? termColor(mark.ballot, latest.protocol) : null);
+      const params = {
         kind: t(`moment.${momentOf(mark.kind, latest.protocol)}`),
         mark: mark.label,
         time: milliseconds(latest.timeAt(mark.p)),
       };
-      attr(dot, 'aria-label', mark.node ? t('time.mark.node', { ...told, node: mark.node }) : t('time.mark.at', told));
+      attr(
+        dot,
+        'aria-label',
+        mark.node ? t('time.mark.node', { ...params, node: mark.node }) : t('time.mark.at', params),
+      );
     },
     { anew: true },
   );
@@ -242,16 +246,20 @@ export function createScrub(root, dispatch) {
   /**
    * Sets a mark's label, creating the element only when it is first needed.
    * @param {Element} element
-   * @param {string} said
+   * @param {string} labelText
    * @param {number} x
    */
-  function name(element, said, x) {
-    if (!said && !element.children[1]) return;
+  function setMarkLabel(element, labelText, x) {
+    if (!labelText && !element.children[1]) return;
     if (!element.children[1]) element.append(html('span', { class: 'scrub-name', 'aria-hidden': 'true' }));
     const label = element.children[1];
-    text(label, said);
-    const half = textWidth(said, 11 * typeScale()) / 2 + 4;
-    style(label, '--shift', `${Math.max(half - x - EDGE, Math.min(0, width + EDGE - x - half)).toFixed(0)}px`);
+    text(label, labelText);
+    const half = textWidth(labelText, 11 * fontScale()) / 2 + 4;
+    style(
+      label,
+      '--shift',
+      `${Math.max(half - x - LABEL_OVERHANG, Math.min(0, width + LABEL_OVERHANG - x - half)).toFixed(0)}px`,
+    );
   }
 
   marks.addEventListener('pointerover', (event) => {
@@ -265,37 +273,38 @@ export function createScrub(root, dispatch) {
   /** Places the marks that fit. @param {Model} model @param {number} limit The last event that may be shown. */
   function placeMarks(model, limit) {
     /** @type {Mark[]} */
-    const kept = [];
+    const visible = [];
     let edge = -Infinity;
     for (let i = firstAtLeast(model.marks, bar.p0, (each) => each.p); i < model.marks.length; i += 1) {
       const mark = model.marks[i];
       if (mark.seq > limit || mark.p > bar.p1) break;
       const x = toX(bar, mark.p, width);
-      const last = kept[kept.length - 1];
-      if (x - edge < APART && last) {
-        if (weight(mark) > weight(last)) kept[kept.length - 1] = mark;
+      const last = visible[visible.length - 1];
+      if (x - edge < MIN_MARK_SPACING && last) {
+        if (weight(mark) > weight(last)) visible[visible.length - 1] = mark;
         continue;
       }
-      kept.push(mark);
+      visible.push(mark);
       edge = x;
     }
-    const size = 11 * typeScale();
+    const size = 11 * fontScale();
     const half = (/** @type {Mark} */ mark) => textWidth(mark.label, size) / 2 + 4;
-    names = marksToName(
-      kept,
-      (mark) => Math.max(half(mark) - EDGE, Math.min(width + EDGE - half(mark), toX(bar, mark.p, width))),
+    labeledMarks = marksToLabel(
+      visible,
+      (mark) =>
+        Math.max(half(mark) - LABEL_OVERHANG, Math.min(width + LABEL_OVERHANG - half(mark), toX(bar, mark.p, width))),
       weight,
       (mark) => textWidth(mark.label, size),
     );
-    drawMarks(kept);
-    if (!stopped?.isConnected) {
-      stopped = null;
-      stop(marks.firstElementChild);
+    drawMarks(visible);
+    if (!tabStop?.isConnected) {
+      tabStop = null;
+      setTabStop(marks.firstElementChild);
     }
   }
 
   /** Cache key for the marks' positions. */
-  let placed = '';
+  let layoutKey = '';
 
   /** @param {Model} model @param {boolean} all */
   function draw(model, all) {
@@ -308,16 +317,16 @@ export function createScrub(root, dispatch) {
     moveAlong(knob, 'translateX(0px)', `translateX(${width}px)`, inside / width);
     toggle(knob, 'off', !on);
     const limit = revealLimit(model);
-    const far = limit >= model.last ? model.span[1] : model.pOf(limit);
-    moveAlong(seen, 'scaleX(0)', 'scaleX(1)', toX(bar, far, width) / width);
+    const revealedTime = limit >= model.last ? model.span[1] : model.pOf(limit);
+    moveAlong(revealedBar, 'scaleX(0)', 'scaleX(1)', toX(bar, revealedTime, width) / width);
     const shownMarks = firstAtLeast(model.marks, limit + 1, (each) => each.seq);
     const key = [model.branch, bar.p0, bar.p1, width, shownMarks, model.marks.at(-1)?.seq].join(' ');
-    const anew = all || key !== placed;
-    if (anew) {
-      placed = key;
+    const needsLayout = all || key !== layoutKey;
+    if (needsLayout) {
+      layoutKey = key;
       placeMarks(model, limit);
     }
-    if (anew || said !== model.seq) {
+    if (needsLayout || said !== model.seq) {
       for (const mark of marks.children) toggle(mark, 'ahead', seqOf(mark) > model.seq);
     }
     if (said !== model.seq) {

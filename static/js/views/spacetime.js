@@ -11,14 +11,14 @@ import { milliseconds } from '../lib/format.js';
 import { moveAlong } from '../lib/motion.js';
 import { whyTopic } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
-import { canvasColours } from './parts/canvas_colors.js';
+import { canvasColors } from './parts/canvas_colors.js';
 import { createClientLane } from './parts/client_lane.js';
-import { arrowPlace, arrowsIn, drawDiagram, nearestArrow, nextArrow, rowY } from './parts/diagram.js';
+import { arrowPosition, arrowsIn, drawDiagram, nearestArrow, nextArrow, rowY } from './parts/diagram.js';
 import { listenToDragAndZoom } from './parts/drag_zoom.js';
 import { icon } from './parts/icons.js';
-import { colourRole } from './parts/role_color.js';
-import { linesTo, nodesWithLines, revealLimit } from './parts/reveal_limit.js';
-import { typeScale } from './parts/when_visible.js';
+import { applyRoleColor } from './parts/role_color.js';
+import { linesValidUntil, nodesWithLines, revealLimit } from './parts/reveal_limit.js';
+import { fontScale } from './parts/when_visible.js';
 
 /** @typedef {import('../types.js').Arrow} Arrow */
 /** @typedef {import('../types.js').Model} Model */
@@ -31,7 +31,7 @@ const CLOCK_FRAMES = 6;
  * @returns {number} The number of frames between canvas redraws during playback. The delay is unnoticeable, because new
  *   messages start at the cursor and extend under the overlay that hides the future.
  */
-const pace = (arrows) => (arrows > 120 ? 12 : 6);
+const redrawInterval = (arrows) => (arrows > 120 ? 12 : 6);
 
 /** Zoom factor per button or key press, and pan distance per arrow key as a fraction of the time window. */
 const ZOOM = 1.8;
@@ -48,23 +48,23 @@ export function createSpacetime(root, dispatch) {
    * Offscreen canvas whose bitmap is transferred to the visible one. Drawing directly would make the browser copy the
    * visible canvas on every frame.
    */
-  const paper = new OffscreenCanvas(1, 1);
+  const offscreen = new OffscreenCanvas(1, 1);
   const canvas = html('canvas', { class: 'spacetime-canvas', 'aria-hidden': 'true' });
-  const face = canvas.getContext('bitmaprenderer');
-  const veil = html('div', { class: 'spacetime-veil' });
-  const flag = html('output', { class: 'spacetime-flag', 'aria-live': 'off' });
-  const cursor = html('div', { class: 'spacetime-cursor' }, [flag]);
+  const bitmapContext = canvas.getContext('bitmaprenderer');
+  const futureOverlay = html('div', { class: 'spacetime-veil' });
+  const timeLabel = html('output', { class: 'spacetime-flag', 'aria-live': 'off' });
+  const cursor = html('div', { class: 'spacetime-cursor' }, [timeLabel]);
   const tip = html('div', { class: 'spacetime-tip', hidden: true });
   const line = svg('line', { class: 'pointed-line' });
   const ends = [svg('circle', { class: 'pointed-end', r: 5 }), svg('circle', { class: 'pointed-end', r: 5 })];
   const pointed = svg('svg', { class: 'spacetime-pointed', 'aria-hidden': 'true' }, [line, ...ends]);
-  const spoken = html('div', { class: 'visually-hidden', role: 'status' });
+  const announcer = html('div', { class: 'visually-hidden', role: 'status' });
   /**
    * @param {string} name
-   * @param {string} drawing
+   * @param {string} iconName
    * @param {number} factor 0 shows everything.
    */
-  const zoomer = (name, drawing, factor) =>
+  const zoomButton = (name, iconName, factor) =>
     html(
       'button',
       {
@@ -74,15 +74,15 @@ export function createSpacetime(root, dispatch) {
         title: name,
         onclick: () => dispatch({ type: 'zoom', factor }),
       },
-      [icon(drawing)],
+      [icon(iconName)],
     );
-  const out = zoomer(t('diagram.out'), 'zoomOut', ZOOM);
-  const all = zoomer(t('diagram.all'), 'fit', 0);
-  const closer = zoomer(t('diagram.in'), 'zoomIn', 1 / ZOOM);
-  const zoomers = html('div', { class: 'spacetime-zoom', role: 'group', 'aria-label': t('diagram.zoom') }, [
-    out,
-    all,
-    closer,
+  const zoomOut = zoomButton(t('diagram.out'), 'zoomOut', ZOOM);
+  const zoomToFit = zoomButton(t('diagram.all'), 'fit', 0);
+  const zoomIn = zoomButton(t('diagram.in'), 'zoomIn', 1 / ZOOM);
+  const zoomButtons = html('div', { class: 'spacetime-zoom', role: 'group', 'aria-label': t('diagram.zoom') }, [
+    zoomOut,
+    zoomToFit,
+    zoomIn,
   ]);
   const plane = html(
     'div',
@@ -93,17 +93,17 @@ export function createSpacetime(root, dispatch) {
       'aria-label': t('diagram.title'),
       'aria-description': t('diagram.keys'),
     },
-    [canvas, veil, pointed, cursor, tip],
+    [canvas, futureOverlay, pointed, cursor, tip],
   );
   /** A button mainly for screen readers. It becomes visible on focus. */
-  const listed = html('button', {
+  const listButton = html('button', {
     class: 'spacetime-list',
     type: 'button',
     'aria-haspopup': 'dialog',
     text: t('diagram.list'),
-    onclick: () => void list(),
+    onclick: () => void showMessageList(),
   });
-  root.append(names, plane, zoomers, listed, spoken);
+  root.append(names, plane, zoomButtons, listButton, announcer);
 
   /** @type {Model|null} */
   let latest = null;
@@ -111,8 +111,8 @@ export function createSpacetime(root, dispatch) {
   let size = { width: 0, height: 0, whole: 0, scale: 1, dense: 1 };
   const clients = createClientLane();
   let drawnKey = '';
-  /** @type {import('../types.js').Stretch|null} */
-  let drawnStretch = null;
+  /** @type {import('../types.js').TimeWindow|null} */
+  let drawnWindow = null;
   /** The number of arrows in the last drawing. */
   let arrows = 0;
   /** How far the lines are drawn, presentation µs. */
@@ -125,27 +125,28 @@ export function createSpacetime(root, dispatch) {
       width: Math.round(width),
       height: Math.round(height),
       whole: Math.round(height),
-      scale: typeScale(),
+      scale: fontScale(),
       dense: Math.min(devicePixelRatio || 1, 2),
     };
-    paper.width = Math.round(size.width * size.dense);
-    paper.height = Math.round(size.whole * size.dense);
+    offscreen.width = Math.round(size.width * size.dense);
+    offscreen.height = Math.round(size.whole * size.dense);
     drawnKey = '';
-    drawnStretch = null;
+    drawnWindow = null;
     if (latest) draw(latest);
   }).observe(plane);
 
   /** @param {Arrow} arrow */
-  function says(arrow) {
+  function describeArrow(arrow) {
     const sent = latest?.event(arrow.sentSeq);
-    const said = sent && latest?.explain(sent);
+    const sentence = sent && latest?.explain(sent);
     return (
-      said?.text ?? t('diagram.message', { type: arrow.message.type, from: arrow.message.from, to: arrow.message.to })
+      sentence?.text ??
+      t('diagram.message', { type: arrow.message.type, from: arrow.message.from, to: arrow.message.to })
     );
   }
 
   /** Moves the cursor to the middle of a message's flight, and selects the message. @param {Arrow} arrow */
-  function pick(arrow) {
+  function selectArrow(arrow) {
     const p1 = arrow.p1 ?? arrow.p0;
     dispatch({ type: 'seek', p: arrow.p0 + (p1 - arrow.p0) / 2 });
     dispatch({ type: 'select', selection: { kind: 'message', id: String(arrow.id) } });
@@ -154,9 +155,9 @@ export function createSpacetime(root, dispatch) {
   /** @type {ReturnType<typeof import('./parts/message_list.js').createMessageList>|null} */
   let table = null;
   /** Shows the messages in the time window as a table. */
-  async function list() {
+  async function showMessageList() {
     const { createMessageList } = await import('./parts/message_list.js');
-    table ??= createMessageList(pick, says);
+    table ??= createMessageList(selectArrow, describeArrow);
     if (latest) table.show(latest, arrowsIn(latest, latest.stretch), revealLimit(latest));
   }
 
@@ -164,18 +165,18 @@ export function createSpacetime(root, dispatch) {
    * The highlighted message. It is updated immediately, because the next key press may come before the next frame.
    * @type {number|null}
    */
-  let aimed = null;
+  let highlightedId = null;
 
   /** @param {Arrow|null} arrow */
-  function point(arrow) {
+  function highlight(arrow) {
     const id = arrow?.id ?? null;
-    if (!latest || id === aimed) return;
-    aimed = id;
+    if (!latest || id === highlightedId) return;
+    highlightedId = id;
     dispatch({ type: 'point', message: id });
   }
 
   /** Whether the diagram itself set the current highlight, and should therefore clear it. */
-  let told = false;
+  let ownsHighlight = false;
 
   /** @param {number} x @param {number} y */
   function showTip(x, y) {
@@ -187,15 +188,15 @@ export function createSpacetime(root, dispatch) {
   }
 
   listenToDragAndZoom(plane, {
-    stretch: () => latest?.stretch ?? null,
+    timeWindow: () => latest?.stretch ?? null,
     partial: () => latest !== null && latest.stretch !== latest.whole,
-    show: (stretch) => dispatch({ type: 'stretch', stretch }),
+    show: (timeWindow) => dispatch({ type: 'stretch', stretch: timeWindow }),
     zoom: (factor, p) => dispatch({ type: 'zoom', factor, p }),
     click({ x, y }) {
       if (!latest) return;
       const arrow = nearestArrow(latest, latest.stretch, size, x, y);
       if (arrow) {
-        pick(arrow);
+        selectArrow(arrow);
         return;
       }
       const [p0, p1] = latest.span;
@@ -204,14 +205,14 @@ export function createSpacetime(root, dispatch) {
     hover(at) {
       const arrow = latest && at && nearestArrow(latest, latest.stretch, size, at.x, at.y);
       if (arrow && at) {
-        text(tip, says(arrow));
+        text(tip, describeArrow(arrow));
         showTip(at.x, at.y);
       } else {
         tip.hidden = true;
       }
-      if (!arrow && !told) return;
-      told = Boolean(arrow);
-      point(arrow);
+      if (!arrow && !ownsHighlight) return;
+      ownsHighlight = Boolean(arrow);
+      highlight(arrow);
     },
   });
 
@@ -220,35 +221,35 @@ export function createSpacetime(root, dispatch) {
    * @type {Record<string, () => boolean>}
    */
   const keys = {
-    ArrowLeft: () => move(-PAN),
-    ArrowRight: () => move(PAN),
-    ArrowUp: () => lessonPlayer(-1),
-    ArrowDown: () => lessonPlayer(1),
+    ArrowLeft: () => pan(-PAN),
+    ArrowRight: () => pan(PAN),
+    ArrowUp: () => highlightAdjacent(-1),
+    ArrowDown: () => highlightAdjacent(1),
     Enter() {
-      const arrow = aimed === null ? undefined : latest?.arrow(aimed);
-      if (arrow) pick(arrow);
+      const arrow = highlightedId === null ? undefined : latest?.arrow(highlightedId);
+      if (arrow) selectArrow(arrow);
       return arrow !== undefined;
     },
     /** Clears the highlight, unless a selection menu is open. Another handler closes that first. */
     Escape() {
-      if (!latest || latest.selection || aimed === null) return false;
-      point(null);
+      if (!latest || latest.selection || highlightedId === null) return false;
+      highlight(null);
       return true;
     },
   };
   /** @param {number} share */
-  function move(share) {
+  function pan(share) {
     if (!latest || latest.stretch === latest.whole) return false;
     dispatch({ type: 'pan', share });
     return true;
   }
   /** @param {1|-1} direction */
-  function lessonPlayer(direction) {
-    const arrow = latest && nextArrow(latest, latest.stretch, aimed, direction);
+  function highlightAdjacent(direction) {
+    const arrow = latest && nextArrow(latest, latest.stretch, highlightedId, direction);
     if (!arrow) return true;
-    told = true;
-    point(arrow);
-    text(spoken, says(arrow));
+    ownsHighlight = true;
+    highlight(arrow);
+    text(announcer, describeArrow(arrow));
     return true;
   }
   plane.addEventListener('keydown', (event) => {
@@ -257,12 +258,12 @@ export function createSpacetime(root, dispatch) {
     event.stopPropagation();
   });
   plane.addEventListener('blur', () => {
-    if (told) point(null);
-    told = false;
+    if (ownsHighlight) highlight(null);
+    ownsHighlight = false;
   });
 
   /** @param {Model} model @returns {number} The number of role changes. */
-  const changes = ({ roles }) => Object.values(roles).reduce((sum, spans) => sum + spans.length, 0);
+  const countRoleChanges = ({ roles }) => Object.values(roles).reduce((sum, spans) => sum + spans.length, 0);
 
   let rows = 1;
   const drawNames = keyed(
@@ -271,7 +272,7 @@ export function createSpacetime(root, dispatch) {
     (id) => html('span', { class: 'spacetime-name', text: id, title: id }),
     (element, id, index) => {
       const node = latest?.view.nodes[id];
-      if (latest) colourRole(element, !node ? 'absent' : node.crashed ? 'crashed' : node.state, id, latest);
+      if (latest) applyRoleColor(element, !node ? 'absent' : node.crashed ? 'crashed' : node.state, id, latest);
       style(element, 'top', `${rowY(index, rows, size).toFixed(1)}px`);
     },
   );
@@ -282,25 +283,25 @@ export function createSpacetime(root, dispatch) {
    * During live playback, lines are drawn ahead, so only new messages and role changes count. In a lesson, changes
    * smaller than a pixel are ignored.
    * @param {Model} model
-   * @param {number} seen
+   * @param {number} revealedSeq
    * @param {boolean} playing
    */
-  function content(model, seen, playing) {
-    const { stretch } = model;
-    const end = seen >= model.last ? model.span[1] : model.pOf(seen);
+  function contentKey(model, revealedSeq, playing) {
+    const { stretch: timeWindow } = model;
+    const end = revealedSeq >= model.last ? model.span[1] : model.pOf(revealedSeq);
     const far =
       playing && model.live
-        ? `${model.arrows.length} ${changes(model)}`
+        ? `${model.arrows.length} ${countRoleChanges(model)}`
         : playing || model.live
-          ? Math.floor(Math.max(-1, Math.min(size.width + 1, toX(stretch, end, size.width))))
-          : `${model.last} ${seen}`;
+          ? Math.floor(Math.max(-1, Math.min(size.width + 1, toX(timeWindow, end, size.width))))
+          : `${model.last} ${revealedSeq}`;
     return [
       model.branch,
       model.observer,
       far,
       playing,
-      stretch.p0,
-      stretch.p1,
+      timeWindow.p0,
+      timeWindow.p1,
       model.theme,
       size.width,
       size.height,
@@ -312,7 +313,7 @@ export function createSpacetime(root, dispatch) {
   function drawPointed(model) {
     const chosen = model.selection?.kind === 'message' ? Number(model.selection.id) : null;
     const id = model.pointed ?? chosen;
-    const at = id === null ? null : arrowPlace(model, model.stretch, size, id);
+    const at = id === null ? null : arrowPosition(model, model.stretch, size, id);
     toggle(pointed, 'on', at !== null);
     attr(plane, 'data-ask', at && whyTopic('message', at.arrow.id));
     if (!at) return;
@@ -329,54 +330,57 @@ export function createSpacetime(root, dispatch) {
   /** @param {Model} model */
   function draw(model) {
     if (size.width < 10 || size.height < 10) return;
-    const { stretch } = model;
-    attr(root, 'data-window', `${Math.round(stretch.p0)} ${Math.round(stretch.p1)}`);
+    const { stretch: timeWindow } = model;
+    attr(root, 'data-window', `${Math.round(timeWindow.p0)} ${Math.round(timeWindow.p1)}`);
     const above = size.whole - clients.room(model, size.scale);
     if (above !== size.height) size = { ...size, height: above };
-    const seen = revealLimit(model);
-    const between = seen < model.last && model.p > model.pOf(seen);
+    const revealedSeq = revealLimit(model);
+    const between = revealedSeq < model.last && model.p > model.pOf(revealedSeq);
     const playing = model.playing || between;
-    const key = content(model, seen, playing);
+    const key = contentKey(model, revealedSeq, playing);
     frames += 1;
-    const waits = playing && stretch === drawnStretch && frames % pace(arrows) !== 0;
-    if (!waits && (key !== drawnKey || toX(stretch, model.p, size.width) > toX(stretch, drawnTo, size.width) + 1)) {
+    const skipsFrame = playing && timeWindow === drawnWindow && frames % redrawInterval(arrows) !== 0;
+    if (
+      !skipsFrame &&
+      (key !== drawnKey || toX(timeWindow, model.p, size.width) > toX(timeWindow, drawnTo, size.width) + 1)
+    ) {
       drawnKey = key;
-      drawnStretch = stretch;
-      drawnTo = linesTo(model, seen, playing);
-      const context = paper.getContext('2d');
+      drawnWindow = timeWindow;
+      drawnTo = linesValidUntil(model, revealedSeq, playing);
+      const context = offscreen.getContext('2d');
       if (context) {
-        const colours = canvasColours(root, model.theme);
-        const on = nodesWithLines(model, seen);
-        arrows = drawDiagram(context, { ...model, playing }, stretch, size, colours, seen);
-        clients.draw(context, model, stretch, size, colours, seen, (id) =>
+        const colors = canvasColors(root, model.theme);
+        const on = nodesWithLines(model, revealedSeq);
+        arrows = drawDiagram(context, { ...model, playing }, timeWindow, size, colors, revealedSeq);
+        clients.draw(context, model, timeWindow, size, colors, revealedSeq, (id) =>
           on.includes(id) ? rowY(on.indexOf(id), on.length, size) : null,
         );
-        face?.transferFromImageBitmap(paper.transferToImageBitmap());
+        bitmapContext?.transferFromImageBitmap(offscreen.transferToImageBitmap());
       }
     }
     drawPointed(model);
-    const x = toX(stretch, model.p, size.width);
+    const x = toX(timeWindow, model.p, size.width);
     const on = x >= -1 && x <= size.width + 1;
     hide(cursor, !on);
-    for (const each of [cursor, veil]) {
+    for (const each of [cursor, futureOverlay]) {
       moveAlong(each, 'translateX(0px)', `translateX(${size.width}px)`, x / size.width);
     }
-    if (!model.playing || frames % CLOCK_FRAMES === 0) text(flag, milliseconds(model.time));
+    if (!model.playing || frames % CLOCK_FRAMES === 0) text(timeLabel, milliseconds(model.time));
     const half = 44 * size.scale;
     const shift = x < half ? (-50 * x) / half : x > size.width - half ? -100 + (50 * (size.width - x)) / half : -50;
-    style(flag, 'transform', `translateX(${shift.toFixed(1)}%)`);
-    const ids = nodesWithLines(model, seen);
+    style(timeLabel, 'transform', `translateX(${shift.toFixed(1)}%)`);
+    const ids = nodesWithLines(model, revealedSeq);
     rows = ids.length;
     drawNames(ids);
-    all.disabled = stretch === model.whole;
-    out.disabled = stretch === model.whole;
-    toggle(plane, 'partial', stretch !== model.whole);
+    zoomToFit.disabled = timeWindow === model.whole;
+    zoomOut.disabled = timeWindow === model.whole;
+    toggle(plane, 'partial', timeWindow !== model.whole);
   }
 
   return {
     update(model) {
       latest = model;
-      aimed = model.pointed;
+      highlightedId = model.pointed;
       style(root, '--nodes', Math.max(Object.keys(model.roles).length, model.nodes.length) || 3);
       draw(model);
     },

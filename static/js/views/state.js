@@ -8,9 +8,9 @@
 import { html, keyed, style, text, toggle } from '../lib/dom.js';
 import { whyTopic } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
-import { changedFields, comment, documentLines, lineText } from './notation.js';
-import { heardSays } from './parts/heard_text.js';
-import { phaseWord } from './parts/phase_word.js';
+import { changedFields, trailingComment, notationLines, lineText } from './notation.js';
+import { describeHeard } from './parts/heard_text.js';
+import { phaseLabel } from './parts/phase_word.js';
 import { icon } from './parts/icons.js';
 
 /** @typedef {import('../types.js').Model} Model */
@@ -18,7 +18,7 @@ import { icon } from './parts/icons.js';
 /** @typedef {{line: Line, changed: Set<string>, tail: string, whole: string|null}} Row */
 
 /** Total text length at which changed fields are no longer highlighted. */
-const LONG = 4000;
+const MAX_DIFF_LENGTH = 4000;
 
 /**
  * @param {HTMLElement} root
@@ -37,17 +37,18 @@ export function createState(root, dispatch) {
   /** Limits the panel's height to whole lines. */
   new ResizeObserver(([entry]) => {
     const line = parseFloat(getComputedStyle(body).lineHeight);
-    const room = entry.contentRect.height - head.offsetHeight;
-    if (line > 0 && room > 0) style(body, '--whole-lines', `${(Math.floor(room / line + 0.02) * line).toFixed(2)}px`);
+    const available = entry.contentRect.height - head.offsetHeight;
+    if (line > 0 && available > 0)
+      style(body, '--whole-lines', `${(Math.floor(available / line + 0.02) * line).toFixed(2)}px`);
   }).observe(root);
 
   /** @type {Row[]} */
   let rows = [];
   /** A key for each line's structure: its fields and which of them are highlighted. @type {WeakMap<Element, string>} */
-  const made = new WeakMap();
+  const structureKeys = new WeakMap();
 
   /** @param {HTMLElement} element @param {Row} row */
-  function make(element, { line, changed, tail }) {
+  function buildLine(element, { line, changed, tail }) {
     const parts = line.parts.flatMap((part, i) => {
       const field = html(changed.has(part.name) ? 'mark' : 'span', { class: 'state-field' }, [
         // Not a button element, because button text cannot wrap across lines.
@@ -66,65 +67,66 @@ export function createState(root, dispatch) {
   }
 
   /** @param {HTMLElement} element @param {Row} row */
-  function write(element, row) {
+  function updateLine(element, row) {
     const { line, changed, tail, whole } = row;
     if (whole !== null) {
       element.replaceChildren(whole);
-      made.delete(element);
+      structureKeys.delete(element);
       return;
     }
-    const like = [
+    const structureKey = [
       line.id,
       Boolean(tail),
       ...line.parts.map(({ name }) => (changed.has(name) ? `*${name}` : name)),
     ].join();
-    if (made.get(element) !== like) make(element, row);
-    made.set(element, like);
+    if (structureKeys.get(element) !== structureKey) buildLine(element, row);
+    structureKeys.set(element, structureKey);
     element.querySelectorAll('.ask').forEach((field, i) => text(field, line.parts[i].text));
     if (tail && element.lastElementChild) text(element.lastElementChild, tail);
   }
 
   /** @type {WeakMap<Element, string>} */
-  const written = new WeakMap();
+  const contentKeys = new WeakMap();
   const draw = keyed(
     body,
     (/** @type {Row} */ row) => row.line.id,
     (row) => html('p', { class: 'state-line', 'data-node-line': row.line.id }),
     (element, row) => {
       const key = `${row.whole ?? lineText(row.line)}\n${row.tail}\n${[...row.changed].join()}`;
-      if (written.get(element) === key) return;
-      written.set(element, key);
-      write(element, row);
+      if (contentKeys.get(element) === key) return;
+      contentKeys.set(element, key);
+      updateLine(element, row);
     },
   );
 
   /** @type {Model|null} */
-  let drawn = null;
+  let lastModel = null;
 
   /** @param {Model} model */
   function update(model) {
     const same =
-      drawn &&
-      drawn.view.nodes === model.view.nodes &&
-      drawn.session === model.session &&
-      drawn.previous?.nodes === model.previous?.nodes &&
-      drawn.step === model.step &&
-      drawn.seq === model.seq;
+      lastModel &&
+      lastModel.view.nodes === model.view.nodes &&
+      lastModel.session === model.session &&
+      lastModel.previous?.nodes === model.previous?.nodes &&
+      lastModel.step === model.step &&
+      lastModel.seq === model.seq;
     if (same) return;
-    const before = drawn;
-    drawn = model;
+    const before = lastModel;
+    lastModel = model;
     const ids = model.nodes;
-    const lines = documentLines(model.view, ids, model.protocol);
+    const lines = notationLines(model.view, ids, model.protocol);
     const length = lines.reduce((sum, line) => sum + lineText(line).length, 0);
-    const was = model.previous && length < LONG ? documentLines(model.previous, ids, model.protocol) : [];
+    const previousLines =
+      model.previous && length < MAX_DIFF_LENGTH ? notationLines(model.previous, ids, model.protocol) : [];
     const step = model.aside ? undefined : model.lesson?.steps[model.step];
     const final = step && model.seq >= step.end ? step.lines : [];
     rows = lines.map((line) => {
       const given = final.find((each) => each.startsWith(`${line.id}: `));
-      const tail = comment(line, given);
+      const tail = trailingComment(line, given);
       const changed = changedFields(
         line,
-        was.find((each) => each.id === line.id),
+        previousLines.find((each) => each.id === line.id),
       );
       const { heard } = model.view.nodes[line.id];
       if (heard !== undefined) {
@@ -132,10 +134,10 @@ export function createState(root, dispatch) {
           line,
           changed: new Set(),
           tail: '',
-          whole: heardSays(line.id, model.view.nodes[line.id], model.time, model.protocol),
+          whole: describeHeard(line.id, model.view.nodes[line.id], model.time, model.protocol),
         };
       }
-      const phase = phaseWord(model.view.nodes[line.id], true);
+      const phase = phaseLabel(model.view.nodes[line.id], true);
       return {
         line,
         changed,
@@ -144,7 +146,7 @@ export function createState(root, dispatch) {
       };
     });
     draw(rows);
-    toggle(root, 'long', length > LONG);
+    toggle(root, 'long', length > MAX_DIFF_LENGTH);
     if (before && before.session !== model.session) body.scrollTop = 0;
   }
 

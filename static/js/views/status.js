@@ -13,22 +13,22 @@ import { icon } from './parts/icons.js';
 /** @typedef {import('../types.js').Model} Model */
 
 /** How long an error or notice stays visible, ms. */
-const SAID_TIME = 8000;
+const BANNER_DURATION = 8000;
 
 /** Connection states in which no more updates will come from the server. */
-const OVER = /** @type {const} */ (['gone', 'error', 'busy']);
+const TERMINAL_STATES = /** @type {const} */ (['gone', 'error', 'busy']);
 
 /**
  * @param {Model} model
- * @returns {typeof OVER[number]|null}
+ * @returns {typeof TERMINAL_STATES[number]|null}
  */
-const overBy = ({ connection }) => OVER.find((each) => each === connection) ?? null;
+const terminalState = ({ connection }) => TERMINAL_STATES.find((each) => each === connection) ?? null;
 
 /**
  * @param {Model} model
  * @returns {string} The label of the button that continues the run in a new room. A viewer gets a copy.
  */
-const carrying = ({ kept }) => t(kept === 'copy' ? 'veil.copy' : 'veil.carry');
+const continueLabel = ({ kept }) => t(kept === 'copy' ? 'veil.copy' : 'veil.carry');
 
 /**
  * @param {HTMLElement} root
@@ -37,13 +37,17 @@ const carrying = ({ kept }) => t(kept === 'copy' ? 'veil.copy' : 'veil.carry');
  */
 export function createStatus(root, dispatch) {
   const title = html('h2', { id: 'veil-title' });
-  const words = html('p', { id: 'veil-words' });
-  const said = html('p', { class: 'veil-said' });
-  const carry = html('button', { class: 'primary', type: 'button', onclick: () => dispatch({ type: 'carryOn' }) });
+  const bodyText = html('p', { id: 'veil-words' });
+  const reasonText = html('p', { class: 'veil-said' });
+  const continueButton = html('button', {
+    class: 'primary',
+    type: 'button',
+    onclick: () => dispatch({ type: 'carryOn' }),
+  });
   const save = html('button', { type: 'button', text: t('veil.save'), onclick: () => dispatch({ type: 'saveRun' }) });
-  const again = html('button', { type: 'button', onclick: () => startAgain() });
-  const look = html('button', { type: 'button', text: t('veil.look'), onclick: () => lift() });
-  const veil = html(
+  const startAgainButton = html('button', { type: 'button', onclick: () => startAgain() });
+  const inspectButton = html('button', { type: 'button', text: t('veil.look'), onclick: () => dismissOverlay() });
+  const overlay = html(
     'div',
     {
       class: 'veil',
@@ -55,32 +59,37 @@ export function createStatus(root, dispatch) {
     },
     [
       title,
-      words,
-      said,
+      bodyText,
+      reasonText,
       html('div', { class: 'veil-actions' }, [
-        carry,
+        continueButton,
         save,
-        again,
+        startAgainButton,
         html('a', { class: 'button', href: urlOf('/'), text: t('header.home') }),
-        look,
+        inspectButton,
       ]),
     ],
   );
-  const waitWords = html('p');
+  const connectionText = html('p');
   const restart = html('button', {
     type: 'button',
     hidden: true,
-    onclick: () => (drawn?.kept ? dispatch({ type: 'carryOn' }) : startAgain()),
+    onclick: () => (lastModel?.kept ? dispatch({ type: 'carryOn' }) : startAgain()),
   });
-  const aside = html(
+  const dismissButton = html(
     'button',
-    { class: 'icon quiet', type: 'button', 'aria-label': t('banner.dismiss'), onclick: () => putAway(wait) },
+    {
+      class: 'icon quiet',
+      type: 'button',
+      'aria-label': t('banner.dismiss'),
+      onclick: () => dismiss(connectionBanner),
+    },
     [icon('close')],
   );
-  const wait = html('div', { class: 'banner', 'data-tone': 'warn', hidden: true, role: 'status' }, [
-    waitWords,
+  const connectionBanner = html('div', { class: 'banner', 'data-tone': 'warn', hidden: true, role: 'status' }, [
+    connectionText,
     restart,
-    aside,
+    dismissButton,
   ]);
   const message = html('p');
   const banner = html('div', { class: 'banner', hidden: true, role: 'alert' }, [
@@ -96,92 +105,92 @@ export function createStatus(root, dispatch) {
       [icon('close')],
     ),
   ]);
-  root.append(wait, banner, veil);
-  veil.addEventListener('keydown', (event) => {
-    if (event.key !== 'Escape' || look.hidden) return;
+  root.append(connectionBanner, banner, overlay);
+  overlay.addEventListener('keydown', (event) => {
+    if (event.key !== 'Escape' || inspectButton.hidden) return;
     event.stopPropagation();
-    lift();
+    dismissOverlay();
   });
 
   function startAgain() {
-    if (drawn?.connection === 'busy') {
+    if (lastModel?.connection === 'busy') {
       dispatch({ type: 'retry' });
       return;
     }
     dispatch({ type: 'anew' });
     const { kind, lesson } = document.body.dataset;
-    const elsewhere =
+    const fallbackUrl =
       kind === 'draft' ? urlOf('/edit') : kind === 'room' || kind === 'run' ? urlOf('/') : location.href;
-    const step = drawn && drawn.step > 0 ? `?step=${drawn.step + 1}` : '';
-    location.assign(kind === 'lesson' && lesson ? urlOf(`/lesson/${encodeURIComponent(lesson)}${step}`) : elsewhere);
+    const step = lastModel && lastModel.step > 0 ? `?step=${lastModel.step + 1}` : '';
+    location.assign(kind === 'lesson' && lesson ? urlOf(`/lesson/${encodeURIComponent(lesson)}${step}`) : fallbackUrl);
   }
 
   /** Hides the overlay so that the user can inspect the page. A banner remains. */
-  function lift() {
-    putAway(veil);
-    if (drawn) drawWait(drawn);
+  function dismissOverlay() {
+    dismiss(overlay);
+    if (lastModel) drawConnectionBanner(lastModel);
   }
 
   /** Hides an element, moving focus to the stage if it was inside. @param {HTMLElement} box */
-  function putAway(box) {
+  function dismiss(box) {
     const focused = box.contains(document.activeElement);
     box.hidden = true;
     if (focused) document.getElementById('stage')?.focus();
   }
 
   /** Returns whether the command form is open, in which case it displays errors itself. */
-  const saidInForm = () => document.querySelector('.acts:not([hidden])') !== null;
+  const isFormOpen = () => document.querySelector('.acts:not([hidden])') !== null;
 
   /** @param {Model} model */
-  function drawVeil(model) {
-    const over = overBy(model);
-    const kept = over === 'gone' ? model.kept : null;
+  function drawOverlay(model) {
+    const terminal = terminalState(model);
+    const kept = terminal === 'gone' ? model.kept : null;
     const { kind } = document.body.dataset;
-    const run = over === 'error' && (kind === 'run' || kind === 'draft');
-    const appears = Boolean(over) && veil.hidden;
-    veil.hidden = !over;
-    veil.toggleAttribute('data-beside', Boolean(kept) && model.last > 0);
-    const ended = over === 'gone' && model.classroom.over;
+    const run = terminal === 'error' && (kind === 'run' || kind === 'draft');
+    const appears = Boolean(terminal) && overlay.hidden;
+    overlay.hidden = !terminal;
+    overlay.toggleAttribute('data-beside', Boolean(kept) && model.last > 0);
+    const ended = terminal === 'gone' && model.classroom.over;
     text(
       title,
-      run ? t(kind === 'draft' ? 'draft.title' : 'veil.run') : over ? t(`veil.${ended ? 'ended' : over}`) : '',
+      run ? t(kind === 'draft' ? 'draft.title' : 'veil.run') : terminal ? t(`veil.${ended ? 'ended' : terminal}`) : '',
     );
     text(
-      words,
+      bodyText,
       run
         ? (model.error ?? '')
         : ended && model.last > 0
           ? t('veil.ended.words')
           : kept
             ? t(`kept.${model.last > 0 ? kept : 'stored'}`)
-            : over
-              ? t(`veil.${over}.words`)
+            : terminal
+              ? t(`veil.${terminal}.words`)
               : '',
     );
-    text(said, over === 'busy' || over === 'gone' ? (model.reason ?? '') : '');
-    said.hidden = !said.textContent;
-    text(again, t(over === 'busy' ? 'veil.retry' : 'veil.again'));
-    again.classList.toggle('primary', !kept);
-    carry.hidden = save.hidden = !kept;
-    text(carry, carrying(model));
-    look.hidden = model.last === 0;
-    if (appears) (kept ? carry : again).focus();
+    text(reasonText, terminal === 'busy' || terminal === 'gone' ? (model.reason ?? '') : '');
+    reasonText.hidden = !reasonText.textContent;
+    text(startAgainButton, t(terminal === 'busy' ? 'veil.retry' : 'veil.again'));
+    startAgainButton.classList.toggle('primary', !kept);
+    continueButton.hidden = save.hidden = !kept;
+    text(continueButton, continueLabel(model));
+    inspectButton.hidden = model.last === 0;
+    if (appears) (kept ? continueButton : startAgainButton).focus();
   }
 
   /** @param {Model} model */
-  function drawWait(model) {
-    const over = overBy(model);
-    const lifted = over !== null && veil.hidden;
+  function drawConnectionBanner(model) {
+    const terminal = terminalState(model);
+    const isDismissed = terminal !== null && overlay.hidden;
     const waiting = model.connection === 'reconnecting' || model.connection === 'connecting';
-    wait.hidden = !waiting && !lifted;
-    restart.hidden = !lifted;
-    aside.hidden = lifted;
-    if (lifted) {
-      text(waitWords, t(`banner.${over}`));
-      text(restart, model.kept ? carrying(model) : t(over === 'busy' ? 'veil.retry' : 'veil.again'));
+    connectionBanner.hidden = !waiting && !isDismissed;
+    restart.hidden = !isDismissed;
+    dismissButton.hidden = isDismissed;
+    if (isDismissed) {
+      text(connectionText, t(`banner.${terminal}`));
+      text(restart, model.kept ? continueLabel(model) : t(terminal === 'busy' ? 'veil.retry' : 'veil.again'));
     } else if (waiting) {
       text(
-        waitWords,
+        connectionText,
         model.connection === 'reconnecting' ? t('banner.reconnecting') : (model.reason ?? t('banner.connecting')),
       );
     }
@@ -189,22 +198,23 @@ export function createStatus(root, dispatch) {
 
   let timer = 0;
   /** @type {Model|null} */
-  let drawn = null;
+  let lastModel = null;
   return {
     update(model) {
-      const was = drawn;
-      drawn = model;
-      if (was?.connection !== model.connection || was.reason !== model.reason) {
-        drawVeil(model);
-        drawWait(model);
+      const previous = lastModel;
+      lastModel = model;
+      if (previous?.connection !== model.connection || previous.reason !== model.reason) {
+        drawOverlay(model);
+        drawConnectionBanner(model);
       }
-      if (was?.error !== model.error || was.notice !== model.notice || was.trouble !== model.trouble) {
+      if (previous?.error !== model.error || previous.notice !== model.notice || previous.trouble !== model.trouble) {
         clearTimeout(timer);
-        if (model.error || model.notice) timer = window.setTimeout(() => dispatch({ type: 'dismissError' }), SAID_TIME);
-        const words = model.error && saidInForm() ? null : (model.error ?? model.notice ?? model.trouble);
-        banner.hidden = !words;
+        if (model.error || model.notice)
+          timer = window.setTimeout(() => dispatch({ type: 'dismissError' }), BANNER_DURATION);
+        const bodyText = model.error && isFormOpen() ? null : (model.error ?? model.notice ?? model.trouble);
+        banner.hidden = !bodyText;
         attr(banner, 'data-tone', model.error ? 'bad' : 'info');
-        text(message, words ?? '');
+        text(message, bodyText ?? '');
       }
     },
   };

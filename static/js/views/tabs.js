@@ -12,7 +12,7 @@
  */
 
 import { attr, html, text, toggle } from '../lib/dom.js';
-import { shownRun } from '../lib/shown_run.js';
+import { displayedRunKey } from '../lib/shown_run.js';
 import { t } from '../lib/i18n.js';
 import { createBottomSheet } from './parts/bottom_sheet.js';
 import { icon } from './parts/icons.js';
@@ -39,57 +39,57 @@ const TABS = /** @type {const} */ ([
  * @returns {import('../types.js').ViewPart}
  */
 export function createTabs(root, dispatch) {
-  let chosen = 'lesson';
+  let activeTab = 'lesson';
   const narrow = matchMedia('(width <= 760px), (height <= 500px)');
   const short = matchMedia('(width <= 1180px), (height <= 800px)');
   const page = document.documentElement;
   const desk = root.closest('.desk');
   /** Whether the panels should take the cluster's area, and which panels the lesson has not introduced yet. */
-  let wishedLarge = false;
+  let prefersLarge = false;
   /** @type {Set<string>} */
   let absent = new Set();
   /** Whether this is a sandbox, which shows recent events where a lesson shows the state panel. */
-  let free = document.body.dataset.kind === 'sandbox';
+  let isSandbox = document.body.dataset.kind === 'sandbox';
   /**
    * Whether the lesson or step is about node state. Other lessons, and those that compare with the paper, need the
    * space for text.
    */
-  let ofState = false;
+  let isAboutState = false;
   /** Returns whether the panels take the cluster's area. They never do in comparison or slide mode. */
-  const isLarge = () => wishedLarge && !page.hasAttribute('data-compare') && !page.hasAttribute('data-slides');
+  const isLarge = () => prefersLarge && !page.hasAttribute('data-compare') && !page.hasAttribute('data-slides');
   /** Returns whether projector mode is on and the screen is too small for all panels. */
-  const projected = () => short.matches && page.hasAttribute('data-projector');
+  const isCrampedProjector = () => short.matches && page.hasAttribute('data-projector');
 
   /** Panels that normally have their own area but become tabs when space is short. */
-  const guests = [
+  const movablePanels = [
     { id: 'lesson', folded: () => narrow.matches && !isLarge() && !page.hasAttribute('data-slides') },
     {
       id: 'cluster',
-      folded: () => isLarge() && (narrow.matches || projected()),
+      folded: () => isLarge() && (narrow.matches || isCrampedProjector()),
     },
     {
       id: 'spacetime',
-      folded: () => narrow.matches || page.hasAttribute('data-compare') || projected() || isLarge(),
+      folded: () => narrow.matches || page.hasAttribute('data-compare') || isCrampedProjector() || isLarge(),
     },
     {
       id: 'state',
       folded: () =>
-        free ||
+        isSandbox ||
         isLarge() ||
-        !ofState ||
+        !isAboutState ||
         short.matches ||
         page.hasAttribute('data-projector') ||
         page.hasAttribute('data-compare'),
     },
-  ].map((guest) => {
-    const panel = document.getElementById(guest.id);
+  ].map((movable) => {
+    const panel = document.getElementById(movable.id);
     const home = panel?.parentElement ?? null;
     /** The panel's following siblings in its original position. Some may be tabs when it returns. */
     const after = home && panel ? [...home.children].slice([...home.children].indexOf(panel) + 1) : [];
-    return { ...guest, panel, home, after };
+    return { ...movable, panel, home, after };
   });
   /** @param {string} id */
-  const isTab = (id) => !absent.has(id) && (guests.find((each) => each.id === id)?.folded() ?? true);
+  const isTab = (id) => !absent.has(id) && (movablePanels.find((each) => each.id === id)?.folded() ?? true);
   const sheet = createBottomSheet(root);
 
   const buttons = TABS.map(([id, label]) =>
@@ -101,7 +101,7 @@ export function createTabs(root, dispatch) {
       'aria-controls': id,
       text: t(label),
       onclick: () => {
-        pick(id);
+        openTab(id);
         dispatch({ type: 'tab', id });
       },
     }),
@@ -131,29 +131,29 @@ export function createTabs(root, dispatch) {
   });
 
   /** @param {string} id */
-  function pick(id) {
-    choose(id);
+  function openTab(id) {
+    selectTab(id);
     sheet.rise();
     reveal(buttons[TABS.findIndex(([each]) => each === id)]);
   }
 
   /** @param {HTMLElement} button The tab to center, by scrolling only the tab list. */
   function reveal(button) {
-    const its = button.getBoundingClientRect();
+    const tabRect = button.getBoundingClientRect();
     const frame = list.getBoundingClientRect();
-    list.scrollLeft += (its.left + its.right - frame.left - frame.right) / 2;
+    list.scrollLeft += (tabRect.left + tabRect.right - frame.left - frame.right) / 2;
   }
 
   /** @param {string} id */
-  function choose(id) {
-    chosen = id;
+  function selectTab(id) {
+    activeTab = id;
     if (desk) attr(desk, 'data-tab', id);
     TABS.forEach(([each], i) => {
       const panel = document.getElementById(each);
       const on = each === id;
       attr(buttons[i], 'aria-selected', on ? 'true' : 'false');
       attr(buttons[i], 'tabindex', on ? 0 : -1);
-      if (!panel || !(isTab(each) || absent.has(each)) || isPlaced(each)) return;
+      if (!panel || !(isTab(each) || absent.has(each)) || isDocked(each)) return;
       if (panel.hidden === !on) return;
       panel.hidden = !on;
       if (on) panel.dispatchEvent(new CustomEvent(SHOWN));
@@ -161,12 +161,12 @@ export function createTabs(root, dispatch) {
   }
 
   /** Returns whether a movable panel is in its own area instead of among the tabs. @param {string} id */
-  const isPlaced = (id) => guests.some((each) => each.id === id && !each.folded());
+  const isDocked = (id) => movablePanels.some((each) => each.id === id && !each.folded());
 
   function arrange() {
     if (desk) attr(desk, 'data-large', isLarge());
-    if (desk) attr(desk, 'data-state', ofState && !free);
-    for (const { folded, panel, home, after } of guests) {
+    if (desk) attr(desk, 'data-state', isAboutState && !isSandbox);
+    for (const { folded, panel, home, after } of movablePanels) {
       if (!panel || !home) continue;
       if (folded()) {
         if (panel.parentElement !== root) root.append(panel);
@@ -182,16 +182,20 @@ export function createTabs(root, dispatch) {
     const shown = TABS.map(([id]) => id).filter(isTab);
     TABS.forEach(([id], i) => (buttons[i].hidden = !shown.includes(id)));
     if (desk) attr(desk, 'data-empty', shown.length === 0);
-    const wanted = chosen;
-    choose(
-      shown.includes(/** @type {any} */ (chosen)) ? chosen : isTab('panel-logs') ? 'panel-logs' : (shown[0] ?? ''),
+    const wanted = activeTab;
+    selectTab(
+      shown.includes(/** @type {any} */ (activeTab))
+        ? activeTab
+        : isTab('panel-logs')
+          ? 'panel-logs'
+          : (shown[0] ?? ''),
     );
-    chosen = wanted; // The slide view is temporary, so its tab is not remembered.
+    activeTab = wanted; // The slide view is temporary, so its tab is not remembered.
   }
 
   for (const [id] of TABS) {
     const panel = document.getElementById(id);
-    if (!panel || guests.some((each) => each.id === id)) continue;
+    if (!panel || movablePanels.some((each) => each.id === id)) continue;
     attr(panel, 'role', 'tabpanel');
     attr(panel, 'aria-labelledby', `tab-${id}`);
   }
@@ -200,11 +204,11 @@ export function createTabs(root, dispatch) {
   arrange();
 
   /** @type {import('../types.js').Question|null} */
-  let asked = null;
-  let counted = -1;
+  let lastQuestion = null;
+  let scanned = -1;
   let run = '';
   /** @type {Array<{seq: number, property: string}>} */
-  let broken = [];
+  let violations = [];
 
   /** @type {string|null} */
   let followed = null;
@@ -212,68 +216,69 @@ export function createTabs(root, dispatch) {
   let screen = null;
 
   /** @param {Model} model */
-  function follow(model) {
-    const sandbox = model.session.nodes.length > 0 ? model.session.kind !== 'lesson' : free;
-    if (model.screen === screen && sandbox === free) return;
+  function applyLessonScreen(model) {
+    const sandbox = model.session.nodes.length > 0 ? model.session.kind !== 'lesson' : isSandbox;
+    if (model.screen === screen && sandbox === isSandbox) return;
     const before = screen;
     ({ screen } = model);
-    free = sandbox;
+    isSandbox = sandbox;
     const steps = model.session.lesson?.steps ?? [];
-    const most = (/** @type {(step: import('../types.js').LessonStep) => unknown} */ does) =>
-      2 * steps.filter(does).length > steps.length;
-    const wished = screen.panel === 'state' || most(({ panel }) => panel === 'state');
-    ofState = wished && !most(({ differs }) => differs);
-    wishedLarge = screen.large;
+    const mostSteps = (/** @type {(step: import('../types.js').LessonStep) => unknown} */ predicate) =>
+      2 * steps.filter(predicate).length > steps.length;
+    const wantsStatePanel = screen.panel === 'state' || mostSteps(({ panel }) => panel === 'state');
+    isAboutState = wantsStatePanel && !mostSteps(({ differs }) => differs);
+    prefersLarge = screen.large;
     const large = isLarge();
     absent = new Set(screen.absent);
     const opens = screen.panel !== null && screen.panel !== before?.panel && !(narrow.matches && !large);
     // In large mode, select a panel tab, because the lesson text has the sheet to itself.
-    if (opens && screen.panel) chosen = screen.panel;
-    else if (large && ['lesson', 'cluster'].includes(chosen)) chosen = 'panel-logs';
-    else if (before?.large && !large && narrow.matches) chosen = 'lesson';
-    else if (!large && !screen.panel && before?.panel && chosen === before.panel) chosen = 'panel-logs';
+    if (opens && screen.panel) activeTab = screen.panel;
+    else if (large && ['lesson', 'cluster'].includes(activeTab)) activeTab = 'panel-logs';
+    else if (before?.large && !large && narrow.matches) activeTab = 'lesson';
+    else if (!large && !screen.panel && before?.panel && activeTab === before.panel) activeTab = 'panel-logs';
     arrange();
   }
 
   return {
     update(model) {
-      follow(model);
+      applyLessonScreen(model);
       if (model.tab !== followed) {
         followed = model.tab;
-        if (followed && followed !== chosen && isTab(followed)) pick(followed);
+        if (followed && followed !== activeTab && isTab(followed)) openTab(followed);
       }
-      if (model.question !== asked) {
-        asked = model.question;
-        if (asked) {
+      if (model.question !== lastQuestion) {
+        lastQuestion = model.question;
+        if (lastQuestion) {
           // Show the answer even if the lesson has not introduced the panel yet.
           if (absent.delete('panel-why')) arrange();
-          pick('panel-why');
+          openTab('panel-why');
         }
       }
-      const now = shownRun(model);
-      if (now !== run || model.last < counted) {
+      const now = displayedRunKey(model);
+      if (now !== run || model.last < scanned) {
         run = now;
-        counted = model.first - 1;
-        broken = [];
+        scanned = model.first - 1;
+        violations = [];
       }
-      for (; counted < model.last; counted += 1) {
-        const event = model.event(counted + 1);
+      for (; scanned < model.last; scanned += 1) {
+        const event = model.event(scanned + 1);
         if (event?.kind === 'invariant_violated') {
-          broken.push({ seq: event.seq, property: String(event.data.property) });
+          violations.push({ seq: event.seq, property: String(event.data.property) });
         }
       }
-      const fallen = new Set(broken.filter((each) => each.seq <= model.seq).map((each) => each.property)).size;
+      const violatedCount = new Set(violations.filter((each) => each.seq <= model.seq).map((each) => each.property))
+        .size;
       const all = checkedProperties(model.session).length;
-      const brief = narrow.matches || projected();
+      const brief = narrow.matches || isCrampedProjector();
       const safety = buttons[buttons.length - 1];
       text(
         safety,
-        fallen
-          ? t(brief ? 'tab.safety.broken.short' : 'tab.safety.broken', { broken: fallen })
+        violatedCount
+          ? t(brief ? 'tab.safety.broken.short' : 'tab.safety.broken', { broken: violatedCount })
           : t(brief ? 'tab.safety.holds.short' : 'tab.safety.holds', { holds: all, of: all }),
       );
-      toggle(safety, 'good', fallen === 0);
-      toggle(safety, 'bad', fallen > 0);
+      toggle(safety, 'good', violatedCount === 0);
+      toggle(safety, 'bad', violatedCount > 0);
     },
   };
 }

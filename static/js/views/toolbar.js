@@ -7,7 +7,7 @@
 import { attr, hide, html, text } from '../lib/dom.js';
 import { milliseconds } from '../lib/format.js';
 import { fetchWhenIdle } from '../lib/idle.js';
-import { unusualName } from '../lib/protocol.js';
+import { nonDefaultName } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
 import { icon } from './parts/icons.js';
 import { currentConfiguration } from './parts/roles.js';
@@ -60,12 +60,12 @@ export function createToolbar(root, dispatch) {
       'aria-label': t('tool.act'),
       'aria-expanded': 'false',
       'aria-controls': 'acts',
-      onclick: () => toggleActs(),
+      onclick: () => toggleCommandForm(),
     },
     [icon('act'), html('span', { text: t('tool.act') })],
   );
   const tools = html('div', { class: 'tools', role: 'toolbar', 'aria-label': t('tool.title') }, [...buttons, more]);
-  let asked = false;
+  let commandSent = false;
   // Phones have no space for this button in its usual spot next to the branches.
   const compare = html(
     'button',
@@ -85,7 +85,7 @@ export function createToolbar(root, dispatch) {
   const form = fetchWhenIdle(async () => {
     const { createCommandForm } = await import('./parts/command_form.js');
     acts = createCommandForm((action) => {
-      asked = action.type === 'command';
+      commandSent = action.type === 'command';
       dispatch(action);
     });
     sheet.append(acts.root);
@@ -105,43 +105,43 @@ export function createToolbar(root, dispatch) {
   );
 
   tools.addEventListener('keydown', (event) => {
-    const turn = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
-    if (!turn) return;
+    const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
+    if (!step) return;
     const all = [...buttons, more];
     const at = all.indexOf(/** @type {HTMLButtonElement} */ (document.activeElement));
-    all[(at + turn + all.length) % all.length].focus();
+    all[(at + step + all.length) % all.length].focus();
     event.preventDefault();
     event.stopPropagation();
   });
   sheet.addEventListener('keydown', (event) => {
     if (event.key !== 'Escape') return;
-    toggleActs(false);
+    toggleCommandForm(false);
     more.focus();
     event.stopPropagation();
   });
   document.addEventListener('pointerdown', (event) => {
-    if (!sheet.hidden && event.target instanceof Node && !root.contains(event.target)) toggleActs(false);
+    if (!sheet.hidden && event.target instanceof Node && !root.contains(event.target)) toggleCommandForm(false);
   });
 
   /**
    * @param {boolean} [open]
    * @param {string} [act] The command to preselect.
    */
-  function toggleActs(open = Boolean(sheet.hidden), act) {
+  function toggleCommandForm(open = Boolean(sheet.hidden), act) {
     sheet.hidden = !open;
     attr(more, 'aria-expanded', open ? 'true' : 'false');
-    asked = false;
-    if (!open && drawn?.tool === 'write') dispatch({ type: 'tool', tool: 'select' });
-    if (open && drawn?.selection) dispatch({ type: 'select', selection: null });
+    commandSent = false;
+    if (!open && lastModel?.tool === 'write') dispatch({ type: 'tool', tool: 'select' });
+    if (open && lastModel?.selection) dispatch({ type: 'select', selection: null });
     if (!open) return;
     form().then(
-      (made) => {
-        if (sheet.hidden || !drawn) return;
-        if (act) made.choose(act);
-        made.update(drawn);
+      (loadedForm) => {
+        if (sheet.hidden || !lastModel) return;
+        if (act) loadedForm.choose(act);
+        loadedForm.update(lastModel);
         sheet.querySelector('select')?.focus();
       },
-      () => toggleActs(false),
+      () => toggleCommandForm(false),
     );
   }
 
@@ -163,37 +163,38 @@ export function createToolbar(root, dispatch) {
   }
 
   /** @type {Model|null} */
-  let drawn = null;
+  let lastModel = null;
   let frames = 0;
   return {
     update(model) {
-      const was = drawn;
-      drawn = model;
+      const previous = lastModel;
+      lastModel = model;
       frames += 1;
-      if (was?.protocol !== model.protocol) {
-        const protocol = unusualName(model.protocol);
+      if (previous?.protocol !== model.protocol) {
+        const protocol = nonDefaultName(model.protocol);
         text(heading, protocol ?? t('stage.title'));
         attr(heading, 'data-protocol', protocol !== null);
       }
       if (!model.playing || frames % CLOCK_FRAMES === 0) text(time, milliseconds(model.time));
-      if (was?.classroom !== model.classroom || was.role !== model.role) {
-        const acts = model.role === 'viewer' && CLASS_TOOLS.some(model.may);
-        attr(root, 'data-role', acts ? 'class' : model.role);
+      if (previous?.classroom !== model.classroom || previous.role !== model.role) {
+        const viewerCanAct = model.role === 'viewer' && CLASS_TOOLS.some(model.may);
+        attr(root, 'data-role', viewerCanAct ? 'class' : model.role);
         for (const each of [...buttons, more]) {
           const tool = String(each.getAttribute('data-tool'));
-          hide(each, acts && tool !== 'select' && !(CLASS_TOOLS.includes(tool) && model.may(tool)));
+          hide(each, viewerCanAct && tool !== 'select' && !(CLASS_TOOLS.includes(tool) && model.may(tool)));
         }
       }
-      if (was?.view.nodes !== model.view.nodes) drawJoint(model);
-      if (was?.tool !== model.tool) {
+      if (previous?.view.nodes !== model.view.nodes) drawJoint(model);
+      if (previous?.tool !== model.tool) {
         TOOLS.forEach((tool, i) => attr(buttons[i], 'aria-pressed', tool === model.tool ? 'true' : 'false'));
-        if (model.tool === 'write' && was) {
-          toggleActs(true, 'write');
+        if (model.tool === 'write' && previous) {
+          toggleCommandForm(true, 'write');
         }
       }
       // The command succeeded, so close the form to reveal the stage.
-      if (asked && !model.error && was && (was.last !== model.last || was.branch !== model.branch)) toggleActs(false);
-      if (!sheet.hidden && (was?.view !== model.view || was?.error !== model.error)) acts?.update(model);
+      if (commandSent && !model.error && previous && (previous.last !== model.last || previous.branch !== model.branch))
+        toggleCommandForm(false);
+      if (!sheet.hidden && (previous?.view !== model.view || previous?.error !== model.error)) acts?.update(model);
     },
   };
 }

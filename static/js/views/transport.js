@@ -6,17 +6,17 @@
 
 import { attr, html, text } from '../lib/dom.js';
 import { RATES, snapRate, speedText } from '../lib/format.js';
-import { hasPlace } from '../lib/protocol.js';
+import { supportsAction } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
 import { icon } from './parts/icons.js';
 import { createMomentButtons } from './parts/moment_buttons.js';
-import { ownInForce, rulesInForce, rulesInWords } from './parts/rules.js';
+import { describeNodeOverrides, activeRules, describeRules } from './parts/rules.js';
 
 /** @typedef {import('../types.js').Action} Action */
 /** @typedef {import('../types.js').Model} Model */
 
 /** Step size of the speed slider, on a log10 scale. */
-const FINE = 0.05;
+const SPEED_STEP = 0.05;
 
 /**
  * @param {HTMLElement} root
@@ -26,12 +26,12 @@ const FINE = 0.05;
 export function createTransport(root, dispatch) {
   /**
    * @param {string} name
-   * @param {string} drawing
+   * @param {string} iconName
    * @param {string|null} label
    * @param {Action} action
    * @param {string} [extra]
    */
-  const button = (name, drawing, label, action, extra = '') =>
+  const button = (name, iconName, label, action, extra = '') =>
     html(
       'button',
       {
@@ -41,7 +41,7 @@ export function createTransport(root, dispatch) {
         title: name,
         onclick: () => dispatch(action),
       },
-      [icon(drawing), label ? html('span', { text: label }) : null],
+      [icon(iconName), label ? html('span', { text: label }) : null],
     );
   const start = button(t('keys.toStart'), 'start', null, { type: 'toStart' });
   const back = button(t('transport.back'), 'back', t('transport.step'), { type: 'stepBack' }, 'step-button');
@@ -85,7 +85,7 @@ export function createTransport(root, dispatch) {
     type: 'range',
     min: Math.log10(RATES[0]),
     max: Math.log10(RATES[RATES.length - 1]),
-    step: FINE,
+    step: SPEED_STEP,
     'aria-label': t('transport.speed.name'),
     class: 'speed-slider',
   });
@@ -123,7 +123,7 @@ export function createTransport(root, dispatch) {
   const narrow = matchMedia('(width <= 760px)');
   const low = matchMedia('(height <= 500px)');
   /** Whether the room has several branches. On phones, the branch button then replaces the speed control. */
-  let several = false;
+  let hasBranches = false;
 
   /**
    * Arranges the controls for the screen size. Phones show the most used ones and move the rest to the moments menu.
@@ -144,7 +144,7 @@ export function createTransport(root, dispatch) {
     arrangeSpeed();
   }
   function arrangeSpeed() {
-    if (narrow.matches && several) moments.more.append(speed);
+    if (narrow.matches && hasBranches) moments.more.append(speed);
     else moments.element.after(speed);
   }
   for (const each of [narrow, low]) each.addEventListener('change', arrange);
@@ -152,45 +152,49 @@ export function createTransport(root, dispatch) {
 
   /** @type {Model|null} */
   let latest = null;
-  let owned = '';
+  let overridesKey = '';
 
   return {
     update(model) {
-      const was = latest;
+      const previous = latest;
       latest = model;
-      if (was?.playing !== model.playing) {
+      if (previous?.playing !== model.playing) {
         attr(play, 'aria-label', t(model.playing ? 'transport.pause.name' : 'transport.play.name'));
         attr(play, 'title', t(model.playing ? 'transport.pause.hint' : 'transport.play.hint'));
         text(playing, t(model.playing ? 'transport.pause' : 'transport.play'));
         attr(paths.play, 'hidden', model.playing);
         attr(paths.pause, 'hidden', !model.playing);
       }
-      if (was?.reached !== model.reached) {
+      if (previous?.reached !== model.reached) {
         attr(rate, 'data-slowed', model.reached !== null);
         attr(rate, 'title', model.reached && t('transport.slowed', { rate: speedText(model.reached) }));
       }
-      if (was?.rate !== model.rate || was.reached !== model.reached) {
+      if (previous?.rate !== model.rate || previous.reached !== model.reached) {
         slider.value = String(Math.log10(model.rate));
         attr(slider, 'aria-valuetext', t('transport.rate', { rate: speedText(model.rate) }));
         text(rate, speedText(model.reached ?? model.rate));
       }
-      if (several !== model.branches.length > 1) {
-        several = !several;
+      if (hasBranches !== model.branches.length > 1) {
+        hasBranches = !hasBranches;
         arrangeSpeed();
       }
-      if (was?.moments !== model.moments || was.protocol !== model.protocol) {
+      if (previous?.moments !== model.moments || previous.protocol !== model.protocol) {
         moments.update(model.moments, model.protocol.moments);
-        election.hidden = !hasPlace(model.protocol, 'nextElection');
+        election.hidden = !supportsAction(model.protocol, 'nextElection');
       }
-      if (was?.compare !== model.compare) attr(compare, 'aria-pressed', model.compare ? 'true' : 'false');
+      if (previous?.compare !== model.compare) attr(compare, 'aria-pressed', model.compare ? 'true' : 'false');
       const atStart = model.p <= model.span[0];
       start.disabled = atStart;
       back.disabled = atStart;
-      const own = ownInForce(model.view);
-      if (was?.session !== model.session || was?.view.options !== model.view.options || own.join() !== owned) {
-        owned = own.join();
-        const on = [...rulesInForce(model.view.options), ...own];
-        text(rules, rulesInWords(model.protocol, model.view.options, own));
+      const overrides = describeNodeOverrides(model.view);
+      if (
+        previous?.session !== model.session ||
+        previous?.view.options !== model.view.options ||
+        overrides.join() !== overridesKey
+      ) {
+        overridesKey = overrides.join();
+        const on = [...activeRules(model.view.options), ...overrides];
+        text(rules, describeRules(model.protocol, model.view.options, overrides));
         attr(rules, 'title', [t('transport.options'), ...on].join('\n'));
       }
     },

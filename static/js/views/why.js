@@ -11,7 +11,7 @@ import { whyTopic } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
 import { causesOf, questionText, sourceEvent } from './parts/causes.js';
 import { comparisonTable } from './parts/comparison_table.js';
-import { refusalIn } from './parts/rejections.js';
+import { explainRejection } from './parts/rejections.js';
 import { waitingSection } from './parts/waiting.js';
 import { whenVisible } from './parts/when_visible.js';
 
@@ -28,9 +28,9 @@ export function createWhy(root, dispatch) {
   const body = html('div', { class: 'panel-scroll why', tabindex: 0, role: 'group', 'aria-label': t('tab.why') });
   root.append(body);
   /** @type {Question|null|undefined} */
-  let drawn;
+  let lastQuestion;
   /** @type {Model['waits']} */
-  let answered = null;
+  let lastWaits = null;
   let branch = '';
   let loaded = false;
   /**
@@ -39,10 +39,10 @@ export function createWhy(root, dispatch) {
    */
   let seq = 0;
   /** @type {'here'|'ahead'|'elsewhere'} */
-  let place = 'here';
+  let timing = 'here';
   /** @type {Map<number, HTMLElement>} */
   let links = new Map();
-  const rest = html('button', {
+  const askAllButton = html('button', {
     class: 'soft why-all',
     type: 'button',
     text: t('why.nothing'),
@@ -53,10 +53,10 @@ export function createWhy(root, dispatch) {
    * Replaces the panel's content, keeping focus in the panel if the focused button is removed.
    * @param {Array<Node|string>} parts
    */
-  function fill(...parts) {
-    const within = body.contains(document.activeElement);
+  function setContent(...parts) {
+    const hadFocus = body.contains(document.activeElement);
     body.replaceChildren(...parts);
-    if (within && !body.contains(document.activeElement)) body.focus({ preventScroll: true });
+    if (hadFocus && !body.contains(document.activeElement)) body.focus({ preventScroll: true });
   }
 
   /**
@@ -65,7 +65,7 @@ export function createWhy(root, dispatch) {
    * @param {number} at
    * @returns {HTMLElement} A note with the time that the answer refers to, and a button to ask again at the cursor.
    */
-  const moment = (model, question, at) =>
+  const staleNotice = (model, question, at) =>
     html('p', { class: 'empty' }, [
       `${t('why.then', { time: milliseconds(model.event(at)?.time ?? 0) })} `,
       html('button', {
@@ -79,35 +79,37 @@ export function createWhy(root, dispatch) {
   /** @param {Model} model @param {Question} question */
   function draw(model, question) {
     const origin = sourceEvent(model, question);
-    const whole = origin ? causesOf(model, origin) : [];
-    const chain = whole.filter((event) => model.explain(event));
-    const cut = (whole.at(-1)?.cause ?? model.first) < model.first;
-    const refusal = refusalIn(model, whole);
+    const causes = origin ? causesOf(model, origin) : [];
+    const chain = causes.filter((event) => model.explain(event));
+    const isTruncated = (causes.at(-1)?.cause ?? model.first) < model.first;
+    const rejection = explainRejection(model, causes);
     const { found, problem } = model.waits?.branch === model.branch ? model.waits : { found: [], problem: null };
     const at = 'at' in question ? question.at : 0;
     const { scrollTop } = body;
     links = new Map();
-    fill(
+    setContent(
       html('h3', { text: questionText(model, question) }),
-      ...(place === 'elsewhere' && found.length > 0 ? [moment(model, question, at)] : []),
+      ...(timing === 'elsewhere' && found.length > 0 ? [staleNotice(model, question, at)] : []),
       ...found.map((each) => waitingSection(model, each, at, dispatch)),
       ...(problem ? [html('p', { class: 'empty', text: problem })] : []),
-      ...(refusal ? [comparisonTable(refusal)] : []),
+      ...(rejection ? [comparisonTable(rejection)] : []),
       ...(chain.length > 0
         ? [
             html(
               'ol',
               { class: 'why-chain' },
-              chain.map((event, index) => link(model, event, index === 0, index === chain.length - 1 && !cut)),
+              chain.map((event, index) =>
+                chainItem(model, event, index === 0, index === chain.length - 1 && !isTruncated),
+              ),
             ),
-            ...(cut ? [html('p', { class: 'empty', text: t('why.before') })] : []),
+            ...(isTruncated ? [html('p', { class: 'empty', text: t('why.before') })] : []),
           ]
         : question.kind === 'all'
           ? []
           : [html('p', { class: 'empty', text: t(origin ? 'why.start' : 'why.before') })]),
-      ...(question.kind === 'all' ? [] : [rest]),
+      ...(question.kind === 'all' ? [] : [askAllButton]),
     );
-    body.scrollTop = drawn === question ? scrollTop : 0;
+    body.scrollTop = lastQuestion === question ? scrollTop : 0;
   }
 
   /**
@@ -116,11 +118,11 @@ export function createWhy(root, dispatch) {
    * @param {boolean} first
    * @param {boolean} last
    */
-  function link(model, event, first, last) {
-    const said = model.explain(event);
+  function chainItem(model, event, first, last) {
+    const sentence = model.explain(event);
     const item = html(
       'li',
-      { class: 'why-link', 'data-ask': whyTopic('event', event.seq), 'data-tone': said?.tone ?? 'info' },
+      { class: 'why-link', 'data-ask': whyTopic('event', event.seq), 'data-tone': sentence?.tone ?? 'info' },
       [
         html(
           'button',
@@ -129,8 +131,10 @@ export function createWhy(root, dispatch) {
             html('span', { class: 'event-time', text: milliseconds(event.time) }),
             html('span', { class: 'why-text' }, [
               html('span', { class: 'why-because', text: first ? '' : t(last ? 'why.began' : 'why.because') }),
-              said?.text ?? event.kind,
-              said?.sources.length ? html('span', { class: 'source', text: ` ${said.sources.join(' · ')}` }) : null,
+              sentence?.text ?? event.kind,
+              sentence?.sources.length
+                ? html('span', { class: 'source', text: ` ${sentence.sources.join(' · ')}` })
+                : null,
             ]),
           ],
         ),
@@ -142,25 +146,31 @@ export function createWhy(root, dispatch) {
 
   return whenVisible(root, (model) => {
     const { question } = model;
-    const known = model.explain !== undefined && model.events.length > 0;
+    const isLoaded = model.explain !== undefined && model.events.length > 0;
     const { waits } = model;
     seq = model.seq;
     const at = question && 'at' in question ? question.at : seq;
     const now = at === seq ? 'here' : at > seq && model.playing ? 'ahead' : 'elsewhere';
-    const left = question?.kind === 'all' && (at !== seq || (waits !== null && waits.branch !== model.branch));
-    if ((left && !model.playing && !model.live) || (waits?.offline && model.connection === 'open')) {
+    const isStale = question?.kind === 'all' && (at !== seq || (waits !== null && waits.branch !== model.branch));
+    if ((isStale && !model.playing && !model.live) || (waits?.offline && model.connection === 'open')) {
       dispatch({ type: 'askAgain' });
     }
-    if (drawn !== question || answered !== waits || branch !== model.branch || loaded !== known || place !== now) {
-      place = now;
-      if (question && known) draw(model, question);
-      drawn = question;
-      answered = waits;
+    if (
+      lastQuestion !== question ||
+      lastWaits !== waits ||
+      branch !== model.branch ||
+      loaded !== isLoaded ||
+      timing !== now
+    ) {
+      timing = now;
+      if (question && isLoaded) draw(model, question);
+      lastQuestion = question;
+      lastWaits = waits;
       branch = model.branch;
-      loaded = known;
-      if (!question || !known) {
+      loaded = isLoaded;
+      if (!question || !isLoaded) {
         links = new Map();
-        fill(html('p', { class: 'empty', text: t('why.ask') }), rest);
+        setContent(html('p', { class: 'empty', text: t('why.ask') }), askAllButton);
       }
     }
     for (const [each, item] of links) attr(item, 'aria-current', each === seq ? 'true' : null);

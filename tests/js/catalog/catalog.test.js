@@ -1,14 +1,21 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { countDone, recommended, progressIn } from '../../../static/js/catalog/next_lesson.js';
+import { countDone, recommendLesson, summarizeProgress } from '../../../static/js/catalog/next_lesson.js';
 import { createSpelling } from '../../../static/js/catalog/spelling.js';
-import { addressOf, matches, suggestionsFor, fold, queryIn, wordsOf } from '../../../static/js/catalog/search.js';
+import {
+  toQueryString,
+  matches,
+  suggestionsFor,
+  normalizeText,
+  parseQuery,
+  wordsOf,
+} from '../../../static/js/catalog/search.js';
 import MiniSearch from 'minisearch';
 
 const LEVELS = ['beginner', 'advanced'];
 
 test('search requires every word and ignores case, accents and character width', () => {
-  const entry = { text: fold('Electing a leader 选举领导者 Raft §5.2 beginner Café'), level: 'beginner' };
+  const entry = { text: normalizeText('Electing a leader 选举领导者 Raft §5.2 beginner Café'), level: 'beginner' };
   const found = (/** @type {string} */ q, level = '') => matches(entry, { q, level });
   assert.deepEqual(
     ['', '  ', 'LEADER', 'leader elect', 'cafe', '§5.2', '选举', '选举　raft', 'ｌｅａｄｅｒ'].filter((q) => !found(q)),
@@ -24,13 +31,13 @@ test('search requires every word and ignores case, accents and character width',
 });
 
 test('the search query round-trips through the URL and preserves other parameters', () => {
-  assert.deepEqual(queryIn('?q=two+words&level=advanced', LEVELS), { q: 'two words', level: 'advanced' });
-  assert.deepEqual(queryIn('?level=expert', LEVELS), { q: '', level: '' });
-  assert.equal(queryIn(`?q=${'x'.repeat(200)}`, LEVELS).q.length, 80);
-  assert.equal(addressOf({ q: ' a b ', level: '' }, '?lang=zh&level=advanced'), '?lang=zh&q=a+b');
-  assert.equal(addressOf({ q: '', level: '' }, '?q=x&level=advanced'), '');
+  assert.deepEqual(parseQuery('?q=two+words&level=advanced', LEVELS), { q: 'two words', level: 'advanced' });
+  assert.deepEqual(parseQuery('?level=expert', LEVELS), { q: '', level: '' });
+  assert.equal(parseQuery(`?q=${'x'.repeat(200)}`, LEVELS).q.length, 80);
+  assert.equal(toQueryString({ q: ' a b ', level: '' }, '?lang=zh&level=advanced'), '?lang=zh&q=a+b');
+  assert.equal(toQueryString({ q: '', level: '' }, '?q=x&level=advanced'), '');
   const wish = { q: '§5.4 & more', level: 'beginner' };
-  assert.deepEqual(queryIn(addressOf(wish, ''), LEVELS), wish);
+  assert.deepEqual(parseQuery(toQueryString(wish, ''), LEVELS), wish);
 });
 
 const PATH = [
@@ -38,7 +45,7 @@ const PATH = [
   { id: 'b', steps: 8, next: [] },
   { id: 'c', steps: 6, next: ['b'] },
 ];
-const at = (/** @type {number} */ step, /** @type {number} */ when, done = false, asked = 0) => ({
+const storedProgress = (/** @type {number} */ step, /** @type {number} */ when, done = false, asked = 0) => ({
   step,
   of: 10,
   right: 0,
@@ -48,44 +55,72 @@ const at = (/** @type {number} */ step, /** @type {number} */ when, done = false
 });
 
 test("derives a lesson's state and completion from its stored progress", () => {
-  assert.equal(progressIn(undefined, 10).state, 'new');
-  assert.equal(progressIn(at(1, 5), 10).state, 'new', 'only opened');
-  assert.equal(progressIn(at(1, 5, false, 1), 10).state, 'begun');
-  assert.deepEqual(progressIn(at(5, 5), 10), { state: 'begun', step: 5, seen: 5, share: 0.5, right: 0, asked: 0 });
+  assert.equal(summarizeProgress(undefined, 10).state, 'new');
+  assert.equal(summarizeProgress(storedProgress(1, 5), 10).state, 'new', 'only opened');
+  assert.equal(summarizeProgress(storedProgress(1, 5, false, 1), 10).state, 'begun');
+  assert.deepEqual(summarizeProgress(storedProgress(5, 5), 10), {
+    state: 'begun',
+    step: 5,
+    seen: 5,
+    share: 0.5,
+    right: 0,
+    asked: 0,
+  });
   assert.deepEqual(
-    progressIn({ ...at(10, 5), seen: [0, 9] }, 10),
+    summarizeProgress({ ...storedProgress(10, 5), seen: [0, 9] }, 10),
     { state: 'begun', step: 2, seen: 2, share: 0.2, right: 0, asked: 0 },
     'only the first and last steps were seen',
   );
-  assert.deepEqual([progressIn(at(9, 5), 6).step, progressIn(at(9, 5), 6).share], [6, 1], 'the lesson was shortened');
-  assert.deepEqual([progressIn(at(3, 5, true), 10).state, progressIn(at(3, 5, true), 10).share], ['done', 1]);
+  assert.deepEqual(
+    [summarizeProgress(storedProgress(9, 5), 6).step, summarizeProgress(storedProgress(9, 5), 6).share],
+    [6, 1],
+    'the lesson was shortened',
+  );
+  assert.deepEqual(
+    [summarizeProgress(storedProgress(3, 5, true), 10).state, summarizeProgress(storedProgress(3, 5, true), 10).share],
+    ['done', 1],
+  );
 });
 
 test('recommends the lesson in progress, then its successor, then the first unfinished one', () => {
-  assert.deepEqual(recommended(PATH, {}), { id: 'a', step: 1, first: true });
-  assert.deepEqual(recommended(PATH, { gone: at(4, 9) }), { id: 'a', step: 1, first: true }, 'a removed lesson');
+  assert.deepEqual(recommendLesson(PATH, {}), { id: 'a', step: 1, first: true });
   assert.deepEqual(
-    recommended(PATH, { a: at(4, 1), b: at(3, 2) }),
+    recommendLesson(PATH, { gone: storedProgress(4, 9) }),
+    { id: 'a', step: 1, first: true },
+    'a removed lesson',
+  );
+  assert.deepEqual(
+    recommendLesson(PATH, { a: storedProgress(4, 1), b: storedProgress(3, 2) }),
     { id: 'b', step: 3, first: false },
     'the most recently started lesson',
   );
   assert.deepEqual(
-    recommended(PATH, { a: at(10, 9, true), b: at(3, 2) }),
+    recommendLesson(PATH, { a: storedProgress(10, 9, true), b: storedProgress(3, 2) }),
     { id: 'b', step: 3, first: false },
     'a lesson in progress comes first',
   );
   assert.deepEqual(
-    recommended(PATH, { a: at(10, 1, true) }),
+    recommendLesson(PATH, { a: storedProgress(10, 1, true) }),
     { id: 'c', step: 1, first: false },
     'the successor of the finished lesson',
   );
   assert.deepEqual(
-    recommended(PATH, { b: at(8, 1, true) }),
+    recommendLesson(PATH, { b: storedProgress(8, 1, true) }),
     { id: 'a', step: 1, first: false },
     'no successor: the first unfinished lesson',
   );
-  assert.equal(recommended(PATH, { a: at(1, 1, true), b: at(1, 2, true), c: at(1, 3, true) }), null);
-  assert.deepEqual(countDone(PATH, { a: at(1, 1, true), b: at(3, 2), c: at(1, 2) }), { done: 1, begun: 1 });
+  assert.equal(
+    recommendLesson(PATH, {
+      a: storedProgress(1, 1, true),
+      b: storedProgress(1, 2, true),
+      c: storedProgress(1, 3, true),
+    }),
+    null,
+  );
+  assert.deepEqual(
+    countDone(PATH, { a: storedProgress(1, 1, true), b: storedProgress(3, 2), c: storedProgress(1, 2) }),
+    { done: 1, begun: 1 },
+  );
 });
 
 test('corrects a typo only if no lesson contains the typed word', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { standing } from '../../../static/js/classroom/bar.js';
-import { noClassroom } from '../../../static/js/store/classroom.js';
+import { classStatus } from '../../../static/js/classroom/bar.js';
+import { emptyClassroom } from '../../../static/js/store/classroom.js';
 
 const PLACE = /** @type {any} */ ({});
 
@@ -22,7 +22,7 @@ for (const { who, role = 'viewer', connection = 'open', says, ...classroom } of 
   { who: 'a student in a cluster of their own', role: 'presenter', from: 'r', connection: 'gone', says: 'own' },
 ]) {
   test(`the class bar shows "${says}" for ${who}`, () => {
-    const model = /** @type {any} */ ({ role, connection, classroom: { ...noClassroom(), ...classroom } });
-    assert.equal(standing(model), says);
+    const model = /** @type {any} */ ({ role, connection, classroom: { ...emptyClassroom(), ...classroom } });
+    assert.equal(classStatus(model), says);
   });
 }

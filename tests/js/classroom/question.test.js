@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { buttonsOf, placesOf, shownOf } from '../../../static/js/classroom/question.js';
+import { buttonsOf, displayOrder, choiceFeedback } from '../../../static/js/classroom/question.js';
 import '../english.js';
 
 const ASK = { question: '?', choices: ['a', 'b', 'c'], answer: 'c', why: 'c holds.', wrong: ['a fails.', 'b fails.'] };
-const OF_LESSON = { id: 1, open: false, text: '?', choices: ASK.choices, kind: 'ask', step: 0, right: 2 };
-const NOTHING = { mark: null, said: '' };
+const LESSON_QUESTION = { id: 1, open: false, text: '?', choices: ASK.choices, kind: 'ask', step: 0, right: 2 };
+const UNMARKED = { mark: null, said: '' };
 const [A_FAILS, B_FAILS, C_HOLDS] = [...ASK.wrong, ASK.why].map((said) => ({ mark: null, said }));
 
 /** @param {Record<number, number|undefined>} votes @param {any} [step] @returns {any} */
-const classOf = (votes, step = { ask: ASK }) => ({
+const classroomModel = (votes, step = { ask: ASK }) => ({
   room: 'r',
   session: { lesson: { steps: [step] } },
   classroom: { votes },
 });
 
-for (const { who, question = OF_LESSON, votes = {}, shown } of [
+for (const { who, question = LESSON_QUESTION, votes = {}, shown } of [
   {
     who: 'a student with a wrong answer',
     votes: { 1: 0 },
@@ -29,18 +29,20 @@ for (const { who, question = OF_LESSON, votes = {}, shown } of [
   { who: 'the teacher', shown: [A_FAILS, B_FAILS, { ...C_HOLDS, mark: 'right' }] },
   {
     who: 'the teacher, before the answer is shown,',
-    question: { ...OF_LESSON, open: true },
-    shown: [NOTHING, NOTHING, NOTHING],
+    question: { ...LESSON_QUESTION, open: true },
+    shown: [UNMARKED, UNMARKED, UNMARKED],
   },
   {
     who: 'a student, after a question without a right answer,',
     question: { id: 2, open: false, text: '?', choices: ASK.choices },
     votes: { 2: 1 },
-    shown: [NOTHING, NOTHING, NOTHING],
+    shown: [UNMARKED, UNMARKED, UNMARKED],
   },
 ]) {
   test(`${who} sees the expected marks and explanations on the choices`, () => {
-    const places = ASK.choices.map((_, place) => shownOf(classOf(votes), /** @type {any} */ (question), place));
+    const places = ASK.choices.map((_, place) =>
+      choiceFeedback(classroomModel(votes), /** @type {any} */ (question), place),
+    );
     assert.deepEqual(places, shown);
   });
 }
@@ -56,17 +58,17 @@ for (const { who, now = {}, votes = {}, places } of [
   { who: 'a student, if no answer is correct,', now: { right: undefined }, votes: { 1: 3 }, places: [0, 1, 2, 3] },
 ]) {
   test(`${who} sees the choices in the order ${places.join()}`, () => {
-    const question = { ...OF_LESSON, choices: NUMBERS.choices, ...now };
-    assert.deepEqual(placesOf(classOf(votes, { ask: NUMBERS }), /** @type {any} */ (question)), places);
+    const question = { ...LESSON_QUESTION, choices: NUMBERS.choices, ...now };
+    assert.deepEqual(displayOrder(classroomModel(votes, { ask: NUMBERS }), /** @type {any} */ (question)), places);
   });
 }
 
-for (const { who, question = OF_LESSON, role = 'presenter', step = 3, buttons } of [
-  { who: 'a teacher with an open question', question: { ...OF_LESSON, open: true }, buttons: 'back close next' },
-  { who: 'a teacher at the first step', question: { ...OF_LESSON, open: true }, step: 0, buttons: 'close next' },
+for (const { who, question = LESSON_QUESTION, role = 'presenter', step = 3, buttons } of [
+  { who: 'a teacher with an open question', question: { ...LESSON_QUESTION, open: true }, buttons: 'back close next' },
+  { who: 'a teacher at the first step', question: { ...LESSON_QUESTION, open: true }, step: 0, buttons: 'close next' },
   { who: 'a teacher with a closed question', buttons: 'back table away next' },
   { who: 'a teacher with a question of their own', question: { id: 2, open: true }, buttons: 'close' },
-  { who: 'a student with an open question', question: { ...OF_LESSON, open: true }, role: 'viewer', buttons: '' },
+  { who: 'a student with an open question', question: { ...LESSON_QUESTION, open: true }, role: 'viewer', buttons: '' },
   { who: 'a student who sees the answer', role: 'viewer', buttons: 'away' },
 ]) {
   test(`${who} gets the buttons "${buttons}" on the question card`, () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 import { countAt, countText } from '../../../static/js/compare/counts.js';
-import { differenceTexts, protocolIn, ruleSetsOf } from '../../../static/js/compare/texts.js';
+import { differenceTexts, parseProtocolTarget, ruleSetsOf } from '../../../static/js/compare/texts.js';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import {
   alignRuns,
@@ -21,13 +21,13 @@ const paper = createJournal();
 paper.append(answer.events, answer.now);
 const skipped = new Set(answer.skipped.map((/** @type {{seq: number}} */ each) => each.seq));
 const pairs = pairsOfVariant(document, paper, answer.skipped);
-const beside = alignRuns(document, paper, { pairs, tied: true });
+const alignment = alignRuns(document, paper, { pairs, tied: true });
 
 /**
  * @param {Array<[time: number, kind: string, data?: Record<string, any>]>} told
  * @returns {import('../../../static/js/store/journal.js').Journal}
  */
-function run(told) {
+function journalFrom(told) {
   const journal = createJournal();
   journal.append(told.map(([time, kind, data = {}], i) => event(i + 1, { time, kind, data })));
   return journal;
@@ -48,27 +48,27 @@ test('aligns the start and end of each command with its replay under other rules
   const carried = pairs.flatMap(({ a, b }) => (b === null ? [] : [{ a, b }]));
   assert.ok(skipped.size > 0 && carried.length > 10);
   assert.equal(pairs.length - carried.length, skipped.size);
-  assert.ok(beside.same > 1 && beside.same < document.last());
+  assert.ok(alignment.same > 1 && alignment.same < document.last());
   carried.forEach(({ a, b }, i) => {
     assert.deepEqual(document.event(a)?.data, paper.event(b)?.data);
     const at = document.presentation.times[a - 1];
-    assert.ok(Math.abs(beside.toB({ p: at, seq: document.seqAt(at) }).p - paper.pOf(b)) < 0.1, `command ${i}`);
+    assert.ok(Math.abs(alignment.toB({ p: at, seq: document.seqAt(at) }).p - paper.pOf(b)) < 0.1, `command ${i}`);
     const next = carried[i + 1];
     if (!next || document.events.slice(a, next.a - 1).some(({ kind }) => kind === 'command')) return;
     const before = document.pOf(next.a - 1);
-    assert.equal(beside.toB({ p: before, seq: next.a - 1 }).seq, next.b - 1, `the end of command ${i}`);
+    assert.equal(alignment.toB({ p: before, seq: next.a - 1 }).seq, next.b - 1, `the end of command ${i}`);
   });
-  assert.deepEqual(beside.toB({ p: document.end(), seq: document.last() }), { p: paper.end(), seq: paper.last() });
-  assert.equal(beside.toA(paper.end()), document.end());
+  assert.deepEqual(alignment.toB({ p: document.end(), seq: document.last() }), { p: paper.end(), seq: paper.last() });
+  assert.equal(alignment.toA(paper.end()), document.end());
 });
 
 test('aligns a command that expands to several commands with the first of them', () => {
-  const here = run([
+  const here = journalFrom([
     [0, 'command'],
     [10, 'command', { command: { duel: ['node1', 'node2'] } }],
     [90, 'command', { command: { heal: true } }],
   ]);
-  const there = run([
+  const there = journalFrom([
     [0, 'command'],
     [10, 'command', { command: { client: { client: 'ann' } } }],
     [10, 'command', { command: { write: { key: 'winner', value: 'ann', to: 'node1', client: 'ann' } } }],
@@ -83,15 +83,15 @@ test('aligns a command that expands to several commands with the first of them',
 test('the other run pauses during a command that it skips', () => {
   const [first] = skipped;
   const p = document.pOf(first);
-  const before = beside.toB({ p: document.pOf(first - 1), seq: first - 1 });
-  const at = beside.toB({ p, seq: document.seqAt(p) });
+  const before = alignment.toB({ p: document.pOf(first - 1), seq: first - 1 });
+  const at = alignment.toB({ p, seq: document.seqAt(p) });
   assert.ok(paper.events.slice(before.seq, at.seq).every(({ kind }) => kind !== 'command'));
   assert.equal(paper.timeAt(at.p), document.timeAt(p), 'at the same virtual time');
-  assert.equal(at.p, beside.toB({ p: p - 1000, seq: document.seqAt(p - 1000) }).p);
+  assert.equal(at.p, alignment.toB({ p: p - 1000, seq: document.seqAt(p - 1000) }).p);
 });
 
 test('during a skipped command, the other run shows all events that precede it', () => {
-  const a = run([
+  const a = journalFrom([
     [0, 'command'],
     [1000, 'command'],
     [3000, 'quick'],
@@ -100,7 +100,7 @@ test('during a skipped command, the other run shows all events that precede it',
     [9000, 'command'],
     [9500, 'last'],
   ]);
-  const b = run([
+  const b = journalFrom([
     [0, 'command'],
     [1000, 'command'],
     [5000, 'slow'],
@@ -123,22 +123,22 @@ test('during a skipped command, the other run shows all events that precede it',
 test('the forward mapping is monotonic and the reverse mapping inverts it', () => {
   let [p, seq] = [-1, -1];
   for (let at = 0; at <= document.end(); at += 137) {
-    const spot = beside.toB({ p: at, seq: document.seqAt(at) });
+    const spot = alignment.toB({ p: at, seq: document.seqAt(at) });
     assert.ok(spot.p >= p && spot.seq >= seq, `at ${at}: ${JSON.stringify(spot)} after ${p}, ${seq}`);
     [p, seq] = [spot.p, spot.seq];
-    const there = beside.toB({ p: beside.toA(spot.p), seq: document.seqAt(beside.toA(spot.p)) });
+    const there = alignment.toB({ p: alignment.toA(spot.p), seq: document.seqAt(alignment.toA(spot.p)) });
     assert.ok(Math.abs(there.p - spot.p) < 1, `back from ${at}: ${there.p}, not ${spot.p}`);
   }
 });
 
 test('branches are identical up to the fork and aligned by virtual time after it', () => {
-  const a = run([
+  const a = journalFrom([
     [0, 'command'],
     [1000, 'x'],
     [2000, 'command', { command: { crash: 'node1' } }],
     [9000, 'y'],
   ]);
-  const b = run([
+  const b = journalFrom([
     [0, 'command'],
     [1000, 'x'],
     [3000, 'command', { command: { heal: true } }],
@@ -156,14 +156,14 @@ test('branches are identical up to the fork and aligned by virtual time after it
 });
 
 test('within one instant, aligns shared events and shows the remaining ones at its end', () => {
-  const a = run([
+  const a = journalFrom([
     [0, 'command'],
     [5, 'command'],
     [5, 'one'],
     [5, 'two'],
     [5, 'three'],
   ]);
-  const b = run([
+  const b = journalFrom([
     [0, 'command'],
     [5, 'command'],
     [5, 'other'],
@@ -256,11 +256,11 @@ test('detects different entries in logs with the same last index and term', () =
 });
 
 test("under the paper's rules the runs first diverge when the leader steps down, and differ at every turning point", () => {
-  const turns = turningPoints(document, paper, beside);
+  const turns = turningPoints(document, paper, alignment);
   const differ = createDifferences();
   assert.ok(turns.length > 2);
   const told = (/** @type {{p: number, seq: number}} */ { p, seq }) =>
-    differ(document.viewAt(seq), paper.viewAt(beside.toB({ p, seq }).seq));
+    differ(document.viewAt(seq), paper.viewAt(alignment.toB({ p, seq }).seq));
   const first = told(turns[0]);
   assert.deepEqual(
     first.find(({ field }) => field === 'term'),
@@ -312,9 +312,9 @@ test('compares runs of different protocols by role and content, ignoring terms',
 });
 
 test('the available comparisons depend on the protocol', () => {
-  assert.equal(protocolIn('protocol:multipaxos')?.name, 'multipaxos');
-  assert.equal(protocolIn('protocol:zap'), null);
-  assert.equal(protocolIn('paper'), null);
+  assert.equal(parseProtocolTarget('protocol:multipaxos')?.name, 'multipaxos');
+  assert.equal(parseProtocolTarget('protocol:zap'), null);
+  assert.equal(parseProtocolTarget('paper'), null);
   assert.ok(ruleSetsOf(protocolNamed('raft')).includes('paper'));
   assert.deepEqual(ruleSetsOf(protocolNamed('multipaxos')), []);
 });

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { createLessonComparison } from '../../../static/js/compare/lesson_comparison.js';
 
 /** Each step lists the comparison it requests, the reader's choice before the step, and the expected comparison. */
-const READINGS = {
+const SCENARIOS = {
   'opens at its first step and closes after its last': [
     [null, undefined, null],
     ['zab', undefined, 'protocol:zab'],
@@ -30,7 +30,7 @@ const READINGS = {
   ],
 };
 
-for (const [name, steps] of Object.entries(READINGS)) {
+for (const [name, steps] of Object.entries(SCENARIOS)) {
   test(`a lesson's comparison ${name}`, () => {
     const uiState = { compare: /** @type {string|null} */ (null) };
     const { update } = createLessonComparison(
@@ -63,14 +63,14 @@ test("a lesson's comparison closes when the lesson ends", () => {
  * The initial comparison, and the expected calls on four steps that request ZAB, ZAB, nothing and Multi-Paxos.
  * @type {Array<[name: string, first: string|null|undefined, done: string[][]]>}
  */
-const BEGINNINGS = [
+const INITIAL_STATES = [
   ['opens by default', undefined, [['protocol:zab'], [], ['closed'], ['protocol:multipaxos']]],
   ['is recognized after a reload', 'protocol:zab', [[], [], ['closed'], ['protocol:multipaxos']]],
   ["does not override the reader's choice", 'prevote', [[], [], [], []]],
   ['stays closed if the reader closed it', null, [[], [], [], ['protocol:multipaxos']]],
 ];
 
-for (const [name, first, expected] of BEGINNINGS) {
+for (const [name, first, expected] of INITIAL_STATES) {
   test(`on page load, a lesson's comparison ${name}`, () => {
     const uiState = { compare: /** @type {string|null} */ (null) };
     /** @type {string[]} */

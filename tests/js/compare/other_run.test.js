@@ -6,11 +6,11 @@ import {
   createAligner,
   fetchMore,
   fetchOtherRun,
-  goesOnThere,
+  hasPendingEvents,
   isBehind,
 } from '../../../static/js/compare/other_run.js';
-import { partsText } from '../../../static/js/compare/texts.js';
-import { createPace } from '../../../static/js/compare/pace.js';
+import { nodeMappingText } from '../../../static/js/compare/texts.js';
+import { createPollThrottle } from '../../../static/js/compare/pace.js';
 import { createJournal } from '../../../static/js/store/journal.js';
 import { event } from '../recorded.js';
 
@@ -75,7 +75,7 @@ test('keeps fetching the other run while this one is idle, until the other is id
   for (const [more, now, behind, goesOn] of cases) {
     const run = { ...other, ...more };
     if (run.what !== 'branch:b1') assert.equal(isBehind(run, resting(now)), behind);
-    assert.equal(goesOnThere(run), goesOn);
+    assert.equal(hasPendingEvents(run), goesOn);
   }
 });
 
@@ -123,7 +123,7 @@ test('the runs stay aligned by virtual time while both grow', () => {
 
 test('sends one request at a time, and backs off and lags further after slow responses', async () => {
   let wall = 0;
-  const pace = createPace(() => wall);
+  const pace = createPollThrottle(() => wall);
   /** @type {Array<[took: number, pause: number, behind: number]>} */
   const answers = [
     [50, 250, 300],
@@ -157,8 +157,8 @@ test('reports skipped commands and node mappings only up to the current event', 
     ],
   });
   const told = [3, 4, 5, 6, 8, 9].map((seq) => {
-    const { skipped, parts } = changesUpTo(other, seq);
-    return [skipped.length, partsText(parts)];
+    const { skipped, nodeMapping: parts } = changesUpTo(other, seq);
+    return [skipped.length, nodeMappingText(parts)];
   });
   const both = "node1 and node3 play each other's part";
   assert.deepEqual(told, [

@@ -6,7 +6,7 @@ import { withLessonActions } from '../../../static/js/controllers/lesson_actions
 import { createDispatch } from '../../../static/js/lib/dispatch.js';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
 import { RequestError } from '../../../static/js/net/protocol.js';
-import { noneComes } from '../../../static/js/controllers/next_moment.js';
+import { explainNoMoment } from '../../../static/js/controllers/next_moment.js';
 import { createUiState, createModel } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { createStore } from '../../../static/js/store/store.js';
@@ -82,7 +82,7 @@ function page(/** @type {'election'|'sandbox'} */ name, /** @type {'presenter'|'
  * Makes the fake server handle commands by sending a new event, on a new branch if necessary.
  * @param {ReturnType<typeof page>} uiState
  */
-function serve({ store, player, answers, noticed }) {
+function serveCommands({ store, player, answers, noticed }) {
   let forks = 0;
   answers.do = ({ at }) => {
     const from = at?.branch ?? store.active();
@@ -103,7 +103,7 @@ function serve({ store, player, answers, noticed }) {
       now: time,
       playing: { on: false, rate: 1 },
     });
-    player.grew(first - 1, 0);
+    player.onGrowth(first - 1, 0);
     noticed();
     return { branch, first, last: first };
   };
@@ -169,7 +169,7 @@ test('seeking while live pauses the server for a presenter, but only stops follo
 
 test("a command includes a position in the past or in a lesson, but not at the head of the user's branch", async () => {
   const uiState = page('sandbox');
-  serve(uiState);
+  serveCommands(uiState);
   uiState.dispatch({ type: 'command', command: { crash: 'node1' } });
   await uiState.settle();
   uiState.dispatch({ type: 'seekSeq', seq: 40 });
@@ -180,7 +180,7 @@ test("a command includes a position in the past or in a lesson, but not at the h
     ['do', { command: { crash: 'node1' }, at: { branch: 'main', seq: 40 } }],
   ]);
   const lesson = page('election');
-  serve(lesson);
+  serveCommands(lesson);
   lesson.dispatch({ type: 'command', command: { crash: 'node1' } });
   await lesson.settle();
   assert.deepEqual(lesson.asked[0][1].at, { branch: 'main', seq: lesson.store.last('main') });
@@ -188,7 +188,7 @@ test("a command includes a position in the past or in a lesson, but not at the h
 
 test('commands dispatched together share one branch', async () => {
   const uiState = page('election');
-  serve(uiState);
+  serveCommands(uiState);
   uiState.dispatch({ type: 'lessonStep', index: 2 });
   const seq = uiState.player.seq();
   for (const node of ['node1', 'node2', 'node3']) uiState.dispatch({ type: 'command', command: { crash: node } });
@@ -217,7 +217,7 @@ test('shows the error of a rejected command and clears it on the next command', 
   uiState.dispatch({ type: 'command', command: { timeout: 'node9' } });
   await uiState.settle();
   assert.equal(uiState.uiState.error, 'do.timeout: there is no node9; use node1');
-  serve(uiState);
+  serveCommands(uiState);
   uiState.dispatch({ type: 'command', command: { timeout: 'node1' } });
   await uiState.settle();
   assert.equal(uiState.uiState.error, null);
@@ -260,7 +260,7 @@ test('seeks to the next recorded election or commit without a request', () => {
 
 test('at the head, pauses the server and runs until the next election or commit', async () => {
   const uiState = page('sandbox');
-  serve(uiState);
+  serveCommands(uiState);
   const { nodes } = uiState.model().view;
   const committed = Math.max(...Object.values(nodes).map(({ commitIndex }) => commitIndex));
   for (const type of /** @type {const} */ (['nextElection', 'nextCommit'])) {
@@ -297,7 +297,7 @@ test('explains why no election or commit is coming', () => {
     ['commit', 'paxos', { a: node({ commitIndex: 1 }), b: follows }, {}, /^The value is chosen/],
   ];
   for (const [kind, protocol, nodes, more, said] of cases) {
-    assert.match(noneComes(kind, { nodes, links: {}, clients: {}, ...more }, protocolNamed(protocol)), said);
+    assert.match(explainNoMoment(kind, { nodes, links: {}, clients: {}, ...more }, protocolNamed(protocol)), said);
   }
 });
 
@@ -314,7 +314,7 @@ test('shows an explanation instead of an error when run_until is rejected', asyn
 
 test('Next returns to the lesson from a branch that left it', async () => {
   const uiState = page('election');
-  serve(uiState);
+  serveCommands(uiState);
   uiState.dispatch({ type: 'command', command: { crash: 'node1' } });
   await uiState.settle();
   assert.equal(uiState.store.active(), 'b1');
@@ -378,7 +378,7 @@ async function withOutcome(/** @type {any} */ answer, /** @type {(asked: string[
 }
 
 /** Returns a page on the election lesson, at the step that asks for a prediction. */
-function asking() {
+function pageAtPrediction() {
   const uiState = page('election');
   const { steps } = /** @type {any} */ (uiState.store.lesson());
   const step = steps.find((/** @type {any} */ each) => each.predict);
@@ -399,7 +399,7 @@ function asking() {
 }
 
 test('shows the outcome automatically after a wrong prediction and on request after a correct one', async () => {
-  const { uiState, step, wrong, right, later, events } = asking();
+  const { uiState, step, wrong, right, later, events } = pageAtPrediction();
   await withOutcome({ events, now: 0 }, async (asked) => {
     uiState.dispatch({ type: 'answer', step: step.index, choice: right });
     await later();
@@ -419,7 +419,7 @@ test('shows the outcome automatically after a wrong prediction and on request af
 });
 
 test('reports a failed outcome fetch and retries on the next request', async () => {
-  const { uiState, step, later, events } = asking();
+  const { uiState, step, later, events } = pageAtPrediction();
   await withOutcome(null, async () => {
     uiState.dispatch({ type: 'outcome', step: step.index });
     await later();
@@ -433,7 +433,7 @@ test('reports a failed outcome fetch and retries on the next request', async () 
 });
 
 test("a command given while an outcome is shown runs at the lesson's position", async () => {
-  const { uiState, step, later, events } = asking();
+  const { uiState, step, later, events } = pageAtPrediction();
   await withOutcome({ events, now: 0 }, async () => {
     uiState.dispatch({ type: 'outcome', step: step.index });
     await later();
@@ -444,7 +444,7 @@ test("a command given while an outcome is shown runs at the lesson's position", 
 });
 
 test('trying it out forks at the current position', async () => {
-  const { uiState, step } = asking();
+  const { uiState, step } = pageAtPrediction();
   uiState.dispatch({ type: 'tryOut' });
   assert.deepEqual(uiState.asked, [['fork', { at: { branch: 'main', seq: step.end } }]]);
 });

@@ -81,7 +81,7 @@ function page(kind, role, more = {}) {
   return { store, player, lessonPlayer, uiState, asked, done, later, classroom, dispatch, model, settle };
 }
 
-const PLACE = {
+const POSITION = {
   branch: 'main',
   seq: null,
   rate: 1,
@@ -95,16 +95,16 @@ const PLACE = {
 test("a student follows the teacher's step, event, panel and comparison", async () => {
   const { classroom, lessonPlayer, player, uiState, store, done, settle } = page('lesson', 'viewer');
   const steps = /** @type {any} */ (store.lesson()).steps;
-  classroom.placed({ ...PLACE, step: 4, seq: steps[4].end, tab: 'panel-events', compare: 'paper' });
+  classroom.placed({ ...POSITION, step: 4, seq: steps[4].end, tab: 'panel-events', compare: 'paper' });
   await settle();
   assert.equal(lessonPlayer.step(), 4);
   assert.equal(player.seq(), steps[4].end);
   assert.equal(uiState.tab, 'panel-events');
   assert.ok(done.includes('compare paper'));
-  classroom.placed({ ...PLACE, step: 4, seq: steps[4].start });
+  classroom.placed({ ...POSITION, step: 4, seq: steps[4].start });
   await settle();
   assert.equal(player.seq(), steps[4].start);
-  classroom.placed({ ...PLACE, step: 5, seq: steps[5].end, goes: true });
+  classroom.placed({ ...POSITION, step: 5, seq: steps[5].end, goes: true });
   await settle();
   assert.equal(lessonPlayer.step(), 4, 'jumps instead of playing from a different position');
 });
@@ -112,7 +112,7 @@ test("a student follows the teacher's step, event, panel and comparison", async 
 test("a student's page plays the next step instead of jumping to it", async () => {
   const { classroom, lessonPlayer, player, store, settle } = page('lesson', 'viewer');
   const steps = /** @type {any} */ (store.lesson()).steps;
-  classroom.placed({ ...PLACE, step: 1, seq: steps[1].end, goes: true });
+  classroom.placed({ ...POSITION, step: 1, seq: steps[1].end, goes: true });
   await settle();
   assert.equal(lessonPlayer.step(), 1);
   assert.equal(player.target(), steps[1].end);
@@ -125,7 +125,7 @@ test('a student who navigates independently stops following until rejoining the 
   assert.ok(uiState.classroom.following);
   dispatch({ type: 'seekSeq', seq: 3 });
   assert.ok(!uiState.classroom.following);
-  classroom.placed({ ...PLACE, step: 6, seq: steps[6].end });
+  classroom.placed({ ...POSITION, step: 6, seq: steps[6].end });
   await settle();
   assert.equal(lessonPlayer.step(), 0);
   dispatch({ type: 'followClass' });
@@ -153,7 +153,7 @@ test('with two presenter devices, the most recently used one leads', async () =>
   const { classroom, dispatch, asked, lessonPlayer, store, model, settle, later } = page('lesson', 'presenter');
   const steps = /** @type {any} */ (store.lesson()).steps;
   classroom.told({ taught: true, away: false, acts: [], question: null, code: '1', people: 1, helpers: 1 });
-  classroom.placed({ ...PLACE, step: 2, seq: steps[2].end });
+  classroom.placed({ ...POSITION, step: 2, seq: steps[2].end });
   await settle();
   classroom.part.update(model());
   assert.equal(lessonPlayer.step(), 2);

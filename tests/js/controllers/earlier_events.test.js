@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { goBackTo } from '../../../static/js/controllers/earlier_events.js';
+import { fetchAndSeek } from '../../../static/js/controllers/earlier_events.js';
 import { fetchOtherRun, isBehind } from '../../../static/js/compare/other_run.js';
 import { EMPTY } from '../../../static/js/store/changes.js';
 import { createJournal } from '../../../static/js/store/journal.js';
@@ -15,8 +15,8 @@ import { event, recorded } from '../recorded.js';
 const LAST = 120_000;
 
 /** The number of events sent to a late joiner, and per request for earlier events. */
-const LATE = 10_000;
-const PART = 50_000;
+const INITIAL_EVENTS = 10_000;
+const BATCH_SIZE = 50_000;
 
 /** Returns one event per millisecond. @param {number} from @param {number} to */
 const events = (from, to) =>
@@ -29,7 +29,7 @@ const events = (from, to) =>
  * @param {number} to
  * @param {number} count
  */
-function part(to, count) {
+function batch(to, count) {
   const seq = Math.max(0, to - count);
   return { snapshot: seq ? { view: { ...EMPTY, time: seq * 1000 }, seq } : null, events: events(seq, to) };
 }
@@ -39,15 +39,15 @@ function latePage() {
   const store = createStore();
   const session = recorded('sandbox');
   const branches = [{ ...session.branches[0], last: LAST, now: LAST * 1000 }];
-  store.opened({ ...session, branches, ...part(LAST, LATE), from: LAST - LATE + 1 });
+  store.opened({ ...session, branches, ...batch(LAST, INITIAL_EVENTS), from: LAST - INITIAL_EVENTS + 1 });
   const player = createPlayer(store.journal(), 1);
   const uiState = createUiState();
   /** @type {Array<[string, any]>} */
   const asked = [];
   const ask = async (/** @type {string} */ name, /** @type {any} */ request) => {
     asked.push([name, request]);
-    if (name === 'earlier') return part(Math.min(request.before - 1, LAST), PART);
-    if (name === 'resync') return { ...part(LAST, LATE), now: LAST * 1000 };
+    if (name === 'earlier') return batch(Math.min(request.before - 1, LAST), BATCH_SIZE);
+    if (name === 'resync') return { ...batch(LAST, INITIAL_EVENTS), now: LAST * 1000 };
     return { branch: 'b1', last: request.at.seq };
   };
   const room = /** @type {any} */ ({ ask });
@@ -58,16 +58,16 @@ function latePage() {
 
 test('fetches earlier events until the requested one is loaded', async () => {
   const page = latePage();
-  assert.equal(page.model().first, LAST - LATE + 1);
-  await goBackTo(page, 50_000);
+  assert.equal(page.model().first, LAST - INITIAL_EVENTS + 1);
+  await fetchAndSeek(page, 50_000);
   assert.deepEqual([page.model().seq, page.model().first, page.model().time], [50_000, 10_001, 50_000_000]);
-  await goBackTo(page, 60_000);
+  await fetchAndSeek(page, 60_000);
   assert.equal(page.asked.length, 2, 'loaded events are not fetched again');
 });
 
 test('keeps the cursor in place if the user seeks while earlier events load', async () => {
   const page = latePage();
-  const back = goBackTo(page, 50_000);
+  const back = fetchAndSeek(page, 50_000);
   page.player.seekSeq(LAST);
   await back;
   assert.equal(page.player.seq(), LAST);
@@ -75,7 +75,7 @@ test('keeps the cursor in place if the user seeks while earlier events load', as
 
 test('a branch forked before the first loaded event is marked as partial', () => {
   const { store, player, model } = latePage();
-  const at = LAST - LATE;
+  const at = LAST - INITIAL_EVENTS;
   store.branched({ ...store.branches()[0], id: 'b1', parent: 'main', at, last: at }, 'b1');
   player.use(store.journal());
   assert.deepEqual([model().events.length, model().first, model().partial], [0, at + 1, true]);

@@ -11,7 +11,7 @@ import { createStore } from '../../../static/js/store/store.js';
 import { event, recorded } from '../recorded.js';
 
 /** The largest gap that the server fills completely, and the number of recent events it sends for a larger one. */
-const MOST = 1000;
+const MAX_GAP = 1000;
 const LATEST = 300;
 
 /** The room's speed in virtual seconds per real second. One event occurs per virtual millisecond. */
@@ -34,7 +34,7 @@ async function pageInRoom(role) {
    * @param {number} have
    * @param {number} most
    */
-  function since(have, most = MOST) {
+  function since(have, most = MAX_GAP) {
     const seq = last() - have <= most ? have : last() - LATEST;
     const cut = seq > have;
     return {
@@ -58,7 +58,7 @@ async function pageInRoom(role) {
     earlier: ({ before }) => ({ snapshot: null, events: events(0, before - 1) }),
   };
   /** @type {Record<string, (message: any) => void>} */
-  const takers = {};
+  const callbacks = {};
   const store = createStore();
   const player = createPlayer(store.journal(), RATE);
   const uiState = createUiState();
@@ -84,12 +84,12 @@ async function pageInRoom(role) {
   const room = createRoom(
     /** @type {any} */ ({
       request: async (/** @type {string} */ name, /** @type {any} */ message) => answers[name](message),
-      on: (/** @type {string} */ name, /** @type {any} */ take) => void (takers[name] = take),
-      onConnect: (/** @type {any} */ take) => void (takers.connect = take),
-      onDisconnect: (/** @type {any} */ take) => void (takers.disconnect = take),
-      onUnreached() {},
-      onRefused() {},
-      start: () => takers.connect(null),
+      on: (/** @type {string} */ name, /** @type {any} */ take) => void (callbacks[name] = take),
+      onConnect: (/** @type {any} */ take) => void (callbacks.connect = take),
+      onDisconnect: (/** @type {any} */ take) => void (callbacks.disconnect = take),
+      onUnreachable() {},
+      onRejected() {},
+      start: () => callbacks.connect(null),
     }),
     store,
     { room: null, token: null, fresh: { sandbox: {} } },
@@ -107,7 +107,7 @@ async function pageInRoom(role) {
       if (server.playing.on) server.now += 20 * RATE;
       if (hears && last() > from) {
         const { branch, playing } = server;
-        takers.frame({
+        callbacks.frame({
           branch,
           first: from + 1,
           last: last(),
@@ -140,15 +140,15 @@ async function pageInRoom(role) {
       server.branch = 'b1';
     },
     /** Simulates the server stopping because the cluster is idle. */
-    rest: () => takers.playing({ on: false, rate: RATE, why: 'quiet' }),
+    rest: () => callbacks.playing({ on: false, rate: RATE, why: 'quiet' }),
     /** Simulates a notice that rooms have stalled or resumed. @param {boolean} lasts */
-    still: (lasts) => takers.notice({ message: lasts ? 'nothing goes on' : 'all goes on', lasts }),
+    still: (lasts) => callbacks.notice({ message: lasts ? 'nothing goes on' : 'all goes on', lasts }),
     /** @param {number} ms */
     async breakFor(ms, meanwhile = () => {}) {
-      takers.disconnect(null);
+      callbacks.disconnect(null);
       meanwhile();
       playFor(ms, false);
-      takers.connect(null);
+      callbacks.connect(null);
       await settle();
     },
   };

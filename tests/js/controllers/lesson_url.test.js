@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { createLessonAddress } from '../../../static/js/controllers/lesson_url.js';
+import { createLessonUrlSync } from '../../../static/js/controllers/lesson_url.js';
 
 /**
  * @typedef {object} Case
@@ -37,7 +37,7 @@ for (const [name, { opened, read, then, written }] of Object.entries(CASES)) {
     };
     Object.assign(globalThis, { location, history });
     let moved = 0;
-    const address = createLessonAddress(asked, () => (moved += 1));
+    const address = createLessonUrlSync(asked, () => (moved += 1));
     const show = (/** @type {number|null} */ step) =>
       address.update(/** @type {any} */ ({ lesson: step === null ? null : {}, step: step ?? -1 }), null);
     for (const step of read) {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { noteSuccessor, successorOf, forgetRun, storeRun, storedRun } from '../../../static/js/net/stored_runs.js';
-import { withAncestorsOnly, parseRun, savedRun, worthKeeping } from '../../../static/js/store/saved_run.js';
+import { recordSuccessor, successorOf, deleteRun, storeRun, storedRun } from '../../../static/js/net/stored_runs.js';
+import { withAncestorsOnly, parseRun, savedRun, hasUserCommands } from '../../../static/js/store/saved_run.js';
 import { createStore } from '../../../static/js/store/store.js';
-import { LONGEST_SESSION, fitToServer } from '../../../static/js/export/links.js';
+import { MAX_SESSION_BYTES, fitToServer } from '../../../static/js/export/links.js';
 import { recorded } from '../recorded.js';
 
 /** @param {Record<string, any>} saved A run as saved by the server, which alone computes digests. */
@@ -12,14 +12,14 @@ function withoutDigests(saved) {
 }
 
 /** @param {'election'|'sandbox'} name */
-function opened(name) {
+function openStore(name) {
   const store = createStore();
   store.opened(recorded(name));
   return store;
 }
 
-/** Returns a fake Web Storage object with a quota of `most` characters. @param {number} [most] */
-function shelf(most = Infinity) {
+/** Returns a fake Web Storage object with a quota of `quota` characters. @param {number} [quota] */
+function fakeStorage(quota = Infinity) {
   /** @type {Map<string, string>} */
   const held = new Map();
   return {
@@ -28,7 +28,7 @@ function shelf(most = Infinity) {
     removeItem: (/** @type {string} */ key) => void held.delete(key),
     setItem(/** @type {string} */ key, /** @type {string} */ value) {
       const size = [...held].reduce((sum, [name, each]) => sum + (name === key ? 0 : each.length), value.length);
-      if (size > most) throw new Error('full');
+      if (size > quota) throw new Error('full');
       held.set(key, value);
     },
   };
@@ -50,12 +50,12 @@ const RUN = {
 test('the run that the page assembles matches the one that the server saves', () => {
   for (const name of /** @type {const} */ (['election', 'sandbox'])) {
     const { saved } = recorded(name);
-    assert.deepEqual(opened(name).saved(saved.moment.event), withoutDigests(saved));
+    assert.deepEqual(openStore(name).saved(saved.moment.event), withoutDigests(saved));
   }
 });
 
 test('the saved run includes command logs from frames and new branches', () => {
-  const store = opened('sandbox');
+  const store = openStore('sandbox');
   const before = store.saved(1)?.branches[0].log ?? [];
   const last = store.last('main');
   const frame = (/** @type {any} */ log) =>
@@ -77,36 +77,36 @@ test('the saved run includes command logs from frames and new branches', () => {
 });
 
 test("opening a different room discards the previous room's events", () => {
-  const store = opened('sandbox');
+  const store = openStore('sandbox');
   store.opened({ ...recorded('election'), room: 'other' });
   assert.equal(store.last('main'), recorded('election').events.length);
 });
 
 test('autosaves a run only if the user did something', () => {
   const bare = { ...RUN, branches: [{ ...RUN.branches[0], log: [] }] };
-  assert.equal(worthKeeping(RUN), true);
-  assert.equal(worthKeeping(bare), false);
+  assert.equal(hasUserCommands(RUN), true);
+  assert.equal(hasUserCommands(bare), false);
   const done = { ...bare, branches: [{ ...RUN.branches[0], log: [{ run_to: 1 }] }] };
-  assert.equal(worthKeeping(done), true);
-  assert.equal(worthKeeping({ ...done, lesson: 'election' }), false);
+  assert.equal(hasUserCommands(done), true);
+  assert.equal(hasUserCommands({ ...done, lesson: 'election' }), false);
 });
 
 test('trims an oversized run to the current branch and its ancestors, or returns null if it still does not fit', () => {
   assert.equal(fitToServer(RUN), RUN);
   const long = {
     ...RUN,
-    branches: RUN.branches.map((each) => (each.id === 'b1' ? { ...each, name: 'x'.repeat(LONGEST_SESSION) } : each)),
+    branches: RUN.branches.map((each) => (each.id === 'b1' ? { ...each, name: 'x'.repeat(MAX_SESSION_BYTES) } : each)),
   };
   assert.deepEqual(fitToServer(long), withAncestorsOnly(RUN));
   assert.deepEqual(
     withAncestorsOnly(RUN).branches.map(({ id }) => id),
     ['main', 'b2'],
   );
-  assert.equal(fitToServer({ ...RUN, title: '字'.repeat(LONGEST_SESSION / 2) }), null);
+  assert.equal(fitToServer({ ...RUN, title: '字'.repeat(MAX_SESSION_BYTES / 2) }), null);
 });
 
 test('stores one run for each of the most recent rooms and rejects malformed data', () => {
-  const storage = shelf();
+  const storage = fakeStorage();
   const at = () => storage;
   for (let number = 0; number < 12; number += 1) storeRun(`room${number}`, RUN, at);
   storeRun('room6', { ...RUN, title: 'later' }, at);
@@ -118,7 +118,7 @@ test('stores one run for each of the most recent rooms and rejects malformed dat
       .sort();
   assert.deepEqual(runs(), ['10', '11', '12', '5', '6', '7', '8', '9']);
   assert.equal(parseRun(storedRun('room6', at))?.title, 'later');
-  forgetRun('room6', at);
+  deleteRun('room6', at);
   assert.deepEqual([storedRun('room6', at), runs().length], [null, 7]);
   const text = storedRun('room10', at) ?? '';
   assert.deepEqual(parseRun(text), RUN);
@@ -137,7 +137,7 @@ test('stores one run for each of the most recent rooms and rejects malformed dat
 
 test('evicts the oldest runs when storage is full and stores nothing when it is blocked', () => {
   const size = JSON.stringify(RUN).length;
-  const storage = shelf(size * 2 + 20);
+  const storage = fakeStorage(size * 2 + 20);
   for (const room of ['a', 'b', 'c']) {
     assert.equal(
       storeRun(room, RUN, () => storage),
@@ -148,10 +148,10 @@ test('evicts the oldest runs when storage is full and stores nothing when it is 
     ['a', 'b', 'c'].map((room) => storedRun(room, () => storage) !== null),
     [false, true, true],
   );
-  const roomy = shelf();
+  const roomy = fakeStorage();
   storeRun('b', RUN, () => roomy);
   assert.equal(
-    storeRun('b', { ...RUN, title: 'x'.repeat(LONGEST_SESSION) }, () => roomy),
+    storeRun('b', { ...RUN, title: 'x'.repeat(MAX_SESSION_BYTES) }, () => roomy),
     false,
   );
   assert.equal(
@@ -159,7 +159,7 @@ test('evicts the oldest runs when storage is full and stores nothing when it is 
     null,
   );
   assert.equal(
-    storeRun('a', RUN, () => shelf(10)),
+    storeRun('a', RUN, () => fakeStorage(10)),
     false,
   );
   const forbidden = () => {
@@ -169,10 +169,10 @@ test('evicts the oldest runs when storage is full and stores nothing when it is 
     [storeRun('a', RUN, forbidden), storedRun('a', forbidden), successorOf('a', forbidden)],
     [false, null, null],
   );
-  noteSuccessor('a', 'b', forbidden);
-  const pages = shelf();
-  noteSuccessor('a', 'b', () => pages);
-  noteSuccessor('a', 'c', () => pages);
+  recordSuccessor('a', 'b', forbidden);
+  const pages = fakeStorage();
+  recordSuccessor('a', 'b', () => pages);
+  recordSuccessor('a', 'c', () => pages);
   assert.equal(
     successorOf('a', () => pages),
     'c',

@@ -37,7 +37,7 @@ function visit(asked) {
   /** @type {number[]} */
   const seen = [];
   const uiState = { answers: {} };
-  restoreVisit(lesson, { recall: (steps) => void seen.push(...steps) }, uiState, asked);
+  restoreVisit(lesson, { restoreSeen: (steps) => void seen.push(...steps) }, uiState, asked);
   return [seen, uiState.answers];
 }
 

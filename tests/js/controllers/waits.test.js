@@ -52,7 +52,7 @@ test('selects the waits that are relevant to a question', () => {
 });
 
 test('an offline page looks up precomputed waits by event', () => {
-  /** @type {import('../../../static/js/net/offline_link.js').Baked} */
+  /** @type {import('../../../static/js/net/offline_link.js').RecordedWaits} */
   const baked = {
     last: 9,
     waits,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { anotherCommand, enterInList, hasDash } from '../../../static/js/editor/command_list.js';
+import { newCommandEdit, enterInList, hasDash } from '../../../static/js/editor/command_list.js';
 
 const HEAD = 'steps:\n  - title: One\n    do:\n';
 
@@ -61,12 +61,12 @@ for (const [where, before, after] of [
   test(`the button inserts a new command ${where}`, () => {
     const position = before.indexOf('|');
     const text = before.replace('|', '');
-    const change = anotherCommand(text, position);
+    const change = newCommandEdit(text, position);
     const made = change && text.slice(0, change.from) + change.insert + text.slice(change.from);
     assert.equal(made?.slice(made.indexOf(HEAD)), `${HEAD}${after}${TAIL}`);
   });
 }
 
 test('inserts no command if there is no command list', () => {
-  assert.equal(anotherCommand('id: a\n', 3), null);
+  assert.equal(newCommandEdit('id: a\n', 3), null);
 });

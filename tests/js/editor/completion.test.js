@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { nodesOf, placeAt, suggestions, usualValue } from '../../../static/js/editor/completion.js';
+import { nodesOf, contextAt, suggestions, defaultValue } from '../../../static/js/editor/completion.js';
 
 /** A reduced version of the lesson schema. */
 const SCHEMA = {
@@ -50,7 +50,7 @@ const SCHEMA = {
 /** @param {string} text The text, with | marking the cursor. @returns {string[]} */
 function offered(text) {
   const position = text.indexOf('|');
-  const place = placeAt(text.replace('|', ''), position);
+  const place = contextAt(text.replace('|', ''), position);
   return place ? suggestions(SCHEMA, place, ['node1', 'node2']).map(({ label }) => label) : [];
 }
 
@@ -79,8 +79,8 @@ for (const [name, text, wanted] of /** @type {Array<[string, string, string[]]>}
 }
 
 test('a suggested command includes its description', () => {
-  const place = /** @type {import('../../../static/js/editor/completion.js').Place} */ (
-    placeAt('steps:\n  - do: {', 16)
+  const place = /** @type {import('../../../static/js/editor/completion.js').CursorContext} */ (
+    contextAt('steps:\n  - do: {', 16)
   );
   assert.equal(suggestions(SCHEMA, place)[0].detail, 'its timer fires');
 });
@@ -95,13 +95,15 @@ test('completes a command with a default value if one is known', () => {
     ['', 'id', ''],
   ];
   for (const [text, key, value] of cases) {
-    const place = /** @type {import('../../../static/js/editor/completion.js').Place} */ (placeAt(text, text.length));
-    assert.equal(usualValue(SCHEMA, place, key, ['S1', 'S2']), value, `${text}${key}`);
+    const place = /** @type {import('../../../static/js/editor/completion.js').CursorContext} */ (
+      contextAt(text, text.length)
+    );
+    assert.equal(defaultValue(SCHEMA, place, key, ['S1', 'S2']), value, `${text}${key}`);
   }
 });
 
 test('offers no completions inside a block scalar', () => {
-  assert.equal(placeAt('steps:\n  - say: |\n      a', 25), null);
+  assert.equal(contextAt('steps:\n  - say: |\n      a', 25), null);
 });
 
 test("reads the node names from a lesson's text", () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { exerciseAfter, solves } from '../../../static/js/editor/exercise.js';
+import { exerciseAfter, isSolved } from '../../../static/js/editor/exercise.js';
 
 const TASK = `id: a
 steps:
@@ -21,7 +21,7 @@ for (const { what, text, solved } of [
   { what: 'no expectations', text: TASK.slice(0, TASK.indexOf('    expect')), solved: false },
 ]) {
   test(`a passing lesson with ${what} ${solved ? 'solves' : 'does not solve'} the exercise`, () => {
-    assert.equal(solves(TASK, text), solved);
+    assert.equal(isSolved(TASK, text), solved);
   });
 }
 

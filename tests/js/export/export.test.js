@@ -9,39 +9,39 @@ import {
   liveLink,
   momentLink,
   pack,
-  packedIn,
+  parseRunFragment,
   runLink,
   fromBase64,
   toBase64,
   unpack,
 } from '../../../static/js/export/links.js';
 import {
-  FACES,
+  FONT_FAMILIES,
   shorten,
   escape,
   decimals,
-  svgColour,
+  svgColor,
   svgElement,
   widthOf,
   toXml,
 } from '../../../static/js/export/svg_markup.js';
 import { modelAt, pOfTime, stepSpan } from '../../../static/js/export/model_at.js';
 import { createSvgCanvas } from '../../../static/js/export/svg_canvas.js';
-import { legend, signsInDiagram, signsOnStage } from '../../../static/js/export/legend.js';
+import { legend, symbolsInDiagram, symbolsOnStage } from '../../../static/js/export/legend.js';
 import { arcPath } from '../../../static/js/export/stage_copy.js';
 import { isStretched, axisTicks } from '../../../static/js/export/figure.js';
 import { withHalo, withFixedWidths } from '../../../static/js/export/portable_text.js';
-import { FILM_RATES, filmRate } from '../../../static/js/export/video_speed.js';
+import { VIDEO_RATES, videoRate } from '../../../static/js/export/video_speed.js';
 import { isQuiet } from '../../../static/js/geometry/message_weight.js';
-import { drawDiagram, endOf, nearestArrow, rowY } from '../../../static/js/views/parts/diagram.js';
+import { drawDiagram, arrowEndTime, nearestArrow, rowY } from '../../../static/js/views/parts/diagram.js';
 import { createUiState, createModel } from '../../../static/js/store/model.js';
 import { createPlayer } from '../../../static/js/store/player.js';
 import { flightsAt } from '../../../static/js/store/queries.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { createLessonPlayer } from '../../../static/js/store/lesson_player.js';
-import { journalOf, numbers, recorded } from '../recorded.js';
+import { journalOf, seededRandom, recorded } from '../recorded.js';
 
-const INKS = /** @type {any} */ (new Proxy({}, { get: () => '#123456' }));
+const COLORS = /** @type {any} */ (new Proxy({}, { get: () => '#123456' }));
 
 /** @param {'partition'|'sandbox'} name */
 function screen(name) {
@@ -83,7 +83,7 @@ test('converts colors to SVG 1.1 paint and opacity', () => {
     ['none', { paint: 'none', opacity: 1 }],
     ['color(srgb 1 0.5 0 / 0.25)', { paint: '#ff8000', opacity: 0.25 }],
   ])) {
-    assert.deepEqual(svgColour(computed), told);
+    assert.deepEqual(svgColor(computed), told);
   }
 });
 
@@ -124,7 +124,7 @@ test('exports the diagram as paths with finite coordinates', () => {
     now,
     { p0: 0, p1: now.span[1] },
     { width: 800, height: 160, scale: 1, dense: 1 },
-    INKS,
+    COLORS,
     now.last,
   );
   assert.ok(parts().length > now.arrows.length);
@@ -138,7 +138,7 @@ test('merges heartbeats into one faint path below the other messages', () => {
   const window = { p0: 0, p1: now.span[1] };
   const drawn = (/** @type {typeof now.arrows} */ arrows) => {
     const { context, parts } = createSvgCanvas();
-    drawDiagram(context, { ...now, arrows }, window, size, INKS, now.last);
+    drawDiagram(context, { ...now, arrows }, window, size, COLORS, now.last);
     return parts().map(({ attributes }) => ({
       d: String(attributes.d),
       opacity: Number(attributes['stroke-opacity'] ?? 1),
@@ -160,7 +160,7 @@ test('merges heartbeats into one faint path below the other messages', () => {
   for (const arrow of now.arrows) {
     const rows = now.nodes.map((_, i) => rowY(i, now.nodes.length, size));
     const [from, to] = [arrow.message.from, arrow.message.to].map((id) => rows[now.nodes.indexOf(id)]);
-    const x = (((arrow.p0 + endOf(arrow, now.last)) / 2) * size.width) / now.span[1];
+    const x = (((arrow.p0 + arrowEndTime(arrow, now.last)) / 2) * size.width) / now.span[1];
     assert.ok(nearestArrow(now, window, size, x, (from + to) / 2), 'every arrow can be hovered');
   }
 });
@@ -207,7 +207,7 @@ test('axis ticks cover the range at a round interval without overlapping labels'
     const span = { p0: journal.end() * p0, p1: journal.end() * p1 };
     for (const width of [300, 820]) {
       const marks = axisTicks(journal, span, width);
-      const times = marks.map(({ said }) => Number(said.replace(/[^\d]/g, '')));
+      const times = marks.map(({ label: said }) => Number(said.replace(/[^\d]/g, '')));
       const step = times[1] - times[0];
       assert.match(String(step), /^[125]0*$/, `${name}: ${times}`);
       assert.deepEqual(
@@ -217,7 +217,7 @@ test('axis ticks cover the range at a round interval without overlapping labels'
       );
       const [first, last] = [span.p0, span.p1].map((p) => journal.timeAt(p) / 1000);
       assert.ok(times[0] - first < step && last - Number(times.at(-1)) < step + 1, 'no tick is missing at the ends');
-      marks.slice(1).forEach((mark, i) => assert.ok(mark.from - marks[i].to >= 12, `${name}: ${mark.said}`));
+      marks.slice(1).forEach((mark, i) => assert.ok(mark.from - marks[i].to >= 12, `${name}: ${mark.label}`));
     }
   }
 });
@@ -243,8 +243,8 @@ test('does not reveal the fate of a message that is still in flight', () => {
   for (const arrow of lost) {
     const seen = arrow.sentSeq;
     const known = journal.pOf(seen);
-    assert.equal(endOf(arrow, Number(arrow.endSeq)), arrow.p1);
-    assert.equal(endOf(arrow, seen), arrow.p0 + 2 * (Number(arrow.p1) - arrow.p0), 'continues to its recipient');
+    assert.equal(arrowEndTime(arrow, Number(arrow.endSeq)), arrow.p1);
+    assert.equal(arrowEndTime(arrow, seen), arrow.p0 + 2 * (Number(arrow.p1) - arrow.p0), 'continues to its recipient');
     const drawn = (/** @type {number|null} */ until) => {
       const { context, parts } = createSvgCanvas();
       drawDiagram(
@@ -252,7 +252,7 @@ test('does not reveal the fate of a message that is still in flight', () => {
         { ...now, lesson: null, arrows: [arrow] },
         { p0: 0, p1: journal.end() },
         size,
-        INKS,
+        COLORS,
         seen,
         until,
       );
@@ -277,7 +277,7 @@ test('does not reveal the fate of a message that is still in flight', () => {
       drawn(null).length > 1 && drawn(null)[0]['stroke-dasharray'] === null,
       'has an end on screen, where the overlay marks the future',
     );
-    const signs = signsInDiagram({ ...now, arrows: [arrow] }, { p0: 0, p1: journal.end() }, seen);
+    const signs = symbolsInDiagram({ ...now, arrows: [arrow] }, { p0: 0, p1: journal.end() }, seen);
     assert.deepEqual([signs.has('open'), signs.has('lost')], [true, false]);
   }
 });
@@ -292,7 +292,7 @@ test('text has a font-independent width and a halo behind it', () => {
   const tree = svgElement('g', {}, [
     svgElement('text', { 'font-size': 10 }, ['abc']),
     svgElement('g', {}, [
-      svgElement('text', { 'font-size': 12, 'font-weight': 650, 'font-family': FACES.mono }, ['ab']),
+      svgElement('text', { 'font-size': 12, 'font-weight': 650, 'font-family': FONT_FAMILIES.mono }, ['ab']),
       svgElement('path', { d: 'M0 0' }),
     ]),
   ]);
@@ -344,16 +344,16 @@ test('slows down the video of a short time window unless a speed is chosen', () 
     ['follow', ms(500), 1, 1 / 8],
     ['follow', null, 1 / 50, 1 / 50],
     ['page', ms(10), 1 / 50, 1 / 50],
-    [String(FILM_RATES[0]), ms(10), 1 / 50, 1 / 1000],
+    [String(VIDEO_RATES[0]), ms(10), 1 / 50, 1 / 1000],
   ])) {
     assert.ok(
-      Math.abs(filmRate(choice, span, page) / rate - 1) < 1e-9,
-      `${choice} ${span?.p1} ${page}: ${filmRate(choice, span, page)}`,
+      Math.abs(videoRate(choice, span, page) / rate - 1) < 1e-9,
+      `${choice} ${span?.p1} ${page}: ${videoRate(choice, span, page)}`,
     );
   }
   for (let count = 1; count < 2000; count += 7) {
     const span = ms(count / 10);
-    const seconds = (frameCount({ span, rate: filmRate('follow', span, 10) }) - 1) / FRAMES_PER_SECOND;
+    const seconds = (frameCount({ span, rate: videoRate('follow', span, 10) }) - 1) / FRAMES_PER_SECOND;
     assert.ok(seconds >= 4 && seconds <= 4.5, `${count / 10} ms last ${seconds} s`);
   }
 });
@@ -361,21 +361,21 @@ test('slows down the video of a short time window unless a speed is chosen', () 
 test('the legend lists only the symbols that appear', () => {
   const { player, model, store } = screen('partition');
   player.seekSeq(2);
-  const early = signsOnStage(model());
+  const early = symbolsOnStage(model());
   assert.deepEqual([early.has('leader'), early.has('cut'), early.has('hand')], [false, false, true]);
   player.seekSeq(store.journal().last());
   const journal = store.journal();
-  const whole = signsInDiagram(model(), { p0: 0, p1: journal.end() }, journal.last());
+  const whole = symbolsInDiagram(model(), { p0: 0, p1: journal.end() }, journal.last());
   assert.ok(['leader', 'candidate', 'RequestVote', 'AppendEntries', 'lost'].every((each) => whole.has(each)));
   assert.equal(whole.has('PreVote'), false);
-  const written = toXml(legend(new Set(['leader', 'lost']), 900, INKS).part);
+  const written = toXml(legend(new Set(['leader', 'lost']), 900, COLORS).part);
   assert.equal((written.match(/<text/g) ?? []).length, 2);
-  assert.equal(legend(new Set(), 900, INKS).height, 0);
-  assert.ok(legend(whole, 200, INKS).height > legend(whole, 900, INKS).height);
+  assert.equal(legend(new Set(), 900, COLORS).height, 0);
+  assert.ok(legend(whole, 200, COLORS).height > legend(whole, 900, COLORS).height);
 });
 
 test('bytes round-trip through URL-safe base64', () => {
-  const next = numbers(7);
+  const next = seededRandom(7);
   for (let length = 0; length < 300; length += 13) {
     const bytes = Uint8Array.from({ length }, () => next(256));
     const text = toBase64(bytes);
@@ -395,7 +395,7 @@ test('a run round-trips through a link', async () => {
     },
   ]) {
     const packed = await pack(session);
-    assert.equal(packedIn(new URL(runLink('http://x', packed)).hash), packed);
+    assert.equal(parseRunFragment(new URL(runLink('http://x', packed)).hash), packed);
     assert.deepEqual(await unpack(packed), session);
   }
   assert.ok((await pack({ log: Array(400).fill({ command: { step: 1 } }) })).length < 200);
@@ -406,7 +406,8 @@ test('rejects a link that is corrupt or decompresses to an excessive size', asyn
   await assert.rejects(unpack(packed.slice(0, -4)));
   await assert.rejects(unpack(`${packed.slice(0, 5)}AAAA${packed.slice(9)}`));
   await assert.rejects(unpack(await pack('x'.repeat(7_000_000))), /too long/);
-  for (const fragment of ['', '#', '#s=', '#s=a b', '#t=abc', '#s=abc&x']) assert.equal(packedIn(fragment), null);
+  for (const fragment of ['', '#', '#s=', '#s=a b', '#t=abc', '#s=abc&x'])
+    assert.equal(parseRunFragment(fragment), null);
 });
 
 test('builds links with URL-encoded room, branch, lesson and comparison', () => {

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { placeClients, placeWord } from '../../../static/js/geometry/client_positions.js';
+import { placeClients, placeClientLabel } from '../../../static/js/geometry/client_positions.js';
 import { overlap } from '../../../static/js/geometry/labels.js';
 import { clientBox } from '../../../static/js/geometry/node_labels.js';
-import { createLayouts } from '../../../static/js/views/stage/layout.js';
+import { createLayoutCache } from '../../../static/js/views/stage/layout.js';
 
 const names = (/** @type {number} */ count) => Array.from({ length: count }, (_, i) => `node${i + 1}`);
 
 /** @param {number} nodes @param {number} width @param {number} height @param {number} [scale] */
 const stageOf = (nodes, width, height, scale = 1) =>
-  createLayouts()(/** @type {any} */ ({ nodes: names(nodes), p: 0, roles: {}, view: { nodes: {} } }), {
+  createLayoutCache()(/** @type {any} */ ({ nodes: names(nodes), p: 0, roles: {}, view: { nodes: {} } }), {
     width,
     height,
     scale,
@@ -67,7 +67,7 @@ test("shortens or hides a client's text to avoid overlaps", () => {
     /** @type {import('../../../static/js/geometry/labels.js').Box[]} */
     const spoken = [];
     const found = list.map((each) => {
-      const word = placeWord(each, ['unknown: x=1', 'unknown'], list, spoken, stage);
+      const word = placeClientLabel(each, ['unknown: x=1', 'unknown'], list, spoken, stage);
       if (word) spoken.push(word.box);
       return word?.said;
     });

@@ -5,7 +5,7 @@ import { partitionCommand, linksBetween, regroup, dropTarget } from '../../../st
 import { ringLayout } from '../../../static/js/geometry/ring.js';
 import { partitionSides } from '../../../static/js/geometry/sides.js';
 import { treeRows, treeStep } from '../../../static/js/geometry/branch_tree.js';
-import { createUndoGroups, lastGivenEvent, ownPlace } from '../../../static/js/store/undo_groups.js';
+import { createUndoGroups, lastScriptedEvent, owningPosition } from '../../../static/js/store/undo_groups.js';
 import { crossedLinks, planCut } from '../../../static/js/geometry/cut_line.js';
 import '../english.js';
 import { gestureText } from '../../../static/js/ui/gesture_text.js';
@@ -112,12 +112,12 @@ test('attributes a shared event to the branch on which it occurred', () => {
     lesson = false,
   ) => ({ id, name: id, parent, at, last: 50, now: 0, lesson });
   const branches = [branch('main', null, null), branch('b1', 'main', 30), branch('b2', 'b1', 40)];
-  assert.deepEqual(ownPlace(branches, { branch: 'b2', seq: 41 }), { branch: 'b2', seq: 41 });
-  assert.deepEqual(ownPlace(branches, { branch: 'b2', seq: 40 }), { branch: 'b1', seq: 40 });
-  assert.deepEqual(ownPlace(branches, { branch: 'b2', seq: 12 }), { branch: 'main', seq: 12 });
-  assert.equal(lastGivenEvent(branches, 'b2'), 1);
+  assert.deepEqual(owningPosition(branches, { branch: 'b2', seq: 41 }), { branch: 'b2', seq: 41 });
+  assert.deepEqual(owningPosition(branches, { branch: 'b2', seq: 40 }), { branch: 'b1', seq: 40 });
+  assert.deepEqual(owningPosition(branches, { branch: 'b2', seq: 12 }), { branch: 'main', seq: 12 });
+  assert.equal(lastScriptedEvent(branches, 'b2'), 1);
   assert.equal(
-    lastGivenEvent([branch('main', null, null, true), ...branches.slice(1)], 'b2'),
+    lastScriptedEvent([branch('main', null, null, true), ...branches.slice(1)], 'b2'),
     30,
     'lesson events cannot be undone',
   );
@@ -146,7 +146,7 @@ test('the branch tree lists children below their parents and supports arrow keys
     branch('b3', 'main', 20),
   ]);
   assert.deepEqual(
-    tree.map(({ branch: { id }, level, place, of }) => [id, level, place, of]),
+    tree.map(({ branch: { id }, level, position: place, siblingCount: of }) => [id, level, place, of]),
     [
       ['main', 1, 1, 1],
       ['b3', 2, 1, 2],

@@ -7,11 +7,11 @@ import {
   scrollToTail,
   scrollToShow,
   columnWidth,
-  entryType,
+  entryFontSize,
   rowHeights,
 } from '../../../static/js/geometry/log_layout.js';
-import { termColour } from '../../../static/js/lib/protocol.js';
-import { changedPlaces } from '../../../static/js/views/parts/log_changes.js';
+import { termColor } from '../../../static/js/lib/protocol.js';
+import { changedPositions } from '../../../static/js/views/parts/log_changes.js';
 
 test('draws only the visible columns', () => {
   assert.deepEqual(visibleColumns(0, 500, 100, 1000, 0), { first: 1, last: 5 });
@@ -32,7 +32,7 @@ test('follows the tail until the user scrolls away', () => {
 });
 
 test('terms cycle through the color palette', () => {
-  const colours = (/** @type {number[]} */ terms, owned = false) => terms.map((term) => termColour(term, { owned }));
+  const colours = (/** @type {number[]} */ terms, owned = false) => terms.map((term) => termColor(term, { owned }));
   assert.deepEqual(colours([0, 1, 8, 9, 17]), [0, 1, 8, 1, 1]);
   assert.deepEqual(colours([0, 11, 21, 13, 33], true), [0, 1, 1, 3, 3], 'a ballot has the color of its node');
 });
@@ -120,7 +120,7 @@ test('rows share the height, with extra space for the leader’s replica counts'
 
 test('the font size of entries scales with the row height', () => {
   assert.deepEqual(
-    [15, 26, 40, 56].map((row) => Math.round(entryType(row, 1) * 10) / 10),
+    [15, 26, 40, 56].map((row) => Math.round(entryFontSize(row, 1) * 10) / 10),
     [9.9, 11, 14.4, 17],
   );
 });
@@ -195,10 +195,10 @@ test('detects changed entries, commits and leader pointers', () => {
       view: { nodes: { ...was, ...now } },
     });
     assert.deepEqual(
-      changedPlaces(model),
+      changedPositions(model),
       places.map(([id, index]) => ({ node: id, index })),
       what,
     );
   }
-  assert.deepEqual(changedPlaces(/** @type {any} */ ({ nodes: [], previous: null, view: { nodes: {} } })), []);
+  assert.deepEqual(changedPositions(/** @type {any} */ ({ nodes: [], previous: null, view: { nodes: {} } })), []);
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import { crossSize, isQuiet, quietDots, quietOpacity } from '../../../static/js/geometry/message_weight.js';
+import { crossSize, isQuiet, quietDotSize, quietOpacity } from '../../../static/js/geometry/message_weight.js';
 
 /** @param {Record<string, any>} fields */
 const message = (fields) =>
@@ -29,8 +29,8 @@ test('heartbeat opacity decreases with density but stays above zero', () => {
   assert.equal(opacities[0], opacities[1], 'a few are as clear as one');
   for (let i = 2; i < opacities.length; i += 1) assert.ok(opacities[i] <= opacities[i - 1]);
   assert.ok(opacities[0] > 0.5 && opacities[5] > 0 && opacities[5] < 0.1);
-  assert.equal(quietDots(opacities[0]), 1);
-  assert.equal(quietDots(opacities[4]), 0);
+  assert.equal(quietDotSize(opacities[0]), 1);
+  assert.equal(quietDotSize(opacities[4]), 0);
   assert.ok(quietOpacity(0, 0) > 0.5);
 });
 

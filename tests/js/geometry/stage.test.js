@@ -1,23 +1,23 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { cardPlace } from '../../../static/js/geometry/card_position.js';
-import { clientBox, labelPlaces } from '../../../static/js/geometry/node_labels.js';
+import { cardPosition } from '../../../static/js/geometry/card_position.js';
+import { clientBox, layoutNodeLabels } from '../../../static/js/geometry/node_labels.js';
 import {
   pointOnLane,
   bendAround,
   linesCross,
   curvePoints,
   laneBetween,
-  sidesteps,
-  timerShareLeft,
+  lateralOffsets,
+  timerFractionLeft,
 } from '../../../static/js/geometry/message_path.js';
 import { overlap, placeLabels, textWidth } from '../../../static/js/geometry/labels.js';
 import { ringAngles, ringLayout } from '../../../static/js/geometry/ring.js';
 import { areaPath, convexHull, distanceOutside, partitionSides } from '../../../static/js/geometry/sides.js';
-import { createLayouts } from '../../../static/js/views/stage/layout.js';
-import { nameOn } from '../../../static/js/views/stage/node_drawing.js';
-import { diskAside } from '../../../static/js/views/stage/node_icons.js';
+import { createLayoutCache } from '../../../static/js/views/stage/layout.js';
+import { fitName } from '../../../static/js/views/stage/node_drawing.js';
+import { diskIconAngle } from '../../../static/js/views/stage/node_icons.js';
 
 const SIZES = [
   [805, 500],
@@ -72,7 +72,7 @@ test('abbreviates the name of a small node but keeps its distinguishing part', (
     ['7', 28, '7'],
   ];
   for (const [id, radius, said] of cases) {
-    const name = nameOn(id, { radius, scale: 1.5, least: 18 });
+    const name = fitName(id, { radius, scale: 1.5, least: 18 });
     assert.deepEqual([name.said, name.size >= 18], [said, true], `${id} at ${radius}`);
   }
 });
@@ -137,7 +137,7 @@ test('labels overlap neither other nodes nor other labels', () => {
   for (const [width, height] of SIZES) {
     for (let count = 3; count <= 9; count += 1) {
       const placed = ringLayout(names(count), width, height);
-      const { of } = labelPlaces(placed, width, height);
+      const { of } = layoutNodeLabels(placed, width, height);
       const pills = Object.entries(of).map(([id, { pill }]) => ({
         id,
         x: placed.places[id].x + pill.x - pill.width / 2,
@@ -163,10 +163,10 @@ test('labels overlap neither other nodes nor other labels', () => {
       }
     }
   }
-  const wide = labelPlaces(ringLayout(names(5), 805, 500), 805, 500);
+  const wide = layoutNodeLabels(ringLayout(names(5), 805, 500), 805, 500);
   assert.equal(wide.short, false);
   assert.ok(Object.values(wide.of).every(({ lines }) => lines !== null));
-  const phone = labelPlaces(ringLayout(names(9), 374, 380), 374, 380);
+  const phone = layoutNodeLabels(ringLayout(names(9), 374, 380), 374, 380);
   assert.equal(phone.short, true);
   assert.ok(Object.values(phone.of).some(({ lines }) => lines === null));
 });
@@ -183,7 +183,7 @@ test('nodes, terms and the client do not overlap on a landscape phone, with one 
   ]) {
     for (let count = 3; count <= 9; count += 1) {
       const ring = ringLayout(names(count), width, height, scale);
-      const { of } = labelPlaces(ring, width, height, scale);
+      const { of } = layoutNodeLabels(ring, width, height, scale);
       const all = Object.values(ring.places);
       const where = `${count} nodes in ${width}×${height}`;
       const discs = all.map(({ id, x, y }) => {
@@ -309,10 +309,10 @@ test('on a small stage, the ring fills the height and the client stays clear of 
 });
 
 test('a timer arc shrinks from full to empty, and stays full for a manual timer', () => {
-  assert.equal(timerShareLeft({ set: 100, due: 300 }, 100), 1);
-  assert.equal(timerShareLeft({ set: 100, due: 300 }, 250), 0.25);
-  assert.equal(timerShareLeft({ set: 100, due: 300 }, 999), 0);
-  assert.equal(timerShareLeft({ set: 100, due: null }, 999), 1);
+  assert.equal(timerFractionLeft({ set: 100, due: 300 }, 100), 1);
+  assert.equal(timerFractionLeft({ set: 100, due: 300 }, 250), 0.25);
+  assert.equal(timerFractionLeft({ set: 100, due: 300 }, 999), 0);
+  assert.equal(timerFractionLeft({ set: 100, due: null }, 999), 1);
 });
 
 const cut = (/** @type {string[]} */ ...keys) => Object.fromEntries(keys.map((key) => [key, { cut: true }]));
@@ -385,8 +385,8 @@ test('of overlapping labels, the higher-priority one stays and the other moves o
 
 test('a label keeps its previous position if free, avoids obstacles and stays within bounds', () => {
   const places = [box(0, 0), box(50, 0)];
-  assert.equal(placeLabels([{ id: 1, weight: 0, places, held: 1 }], []).get(1), 1);
-  assert.equal(placeLabels([{ id: 1, weight: 0, places, held: 1 }], [box(52, 2)]).get(1), 0);
+  assert.equal(placeLabels([{ id: 1, weight: 0, places, previous: 1 }], []).get(1), 1);
+  assert.equal(placeLabels([{ id: 1, weight: 0, places, previous: 1 }], [box(52, 2)]).get(1), 0);
   assert.equal(placeLabels([{ id: 1, weight: 0, places }], [], { x: 40, y: 0, width: 100, height: 100 }).get(1), 1);
   assert.ok(overlap(box(0, 0), box(9, 9)) && !overlap(box(0, 0), box(10, 0)));
   assert.ok(textWidth('RequestVote', 13) > textWidth('vote', 13));
@@ -410,11 +410,11 @@ test('places a card beside its target and inside the window', () => {
     of(400, 380, 20, 20),
   ];
   for (const target of spoken) {
-    const at = { ...cardPlace(target, card, room), ...card };
+    const at = { ...cardPosition(target, card, room), ...card };
     assert.ok(at.x >= 12 && at.y >= 12 && at.x + at.width <= 988 && at.y + at.height <= 788, JSON.stringify(at));
     assert.ok(!overlap(at, target), JSON.stringify([target, at]));
   }
-  const whole = { ...cardPlace(of(0, 0, 1000, 800), card, room), ...card };
+  const whole = { ...cardPosition(of(0, 0, 1000, 800), card, room), ...card };
   assert.ok(whole.y > 400 && whole.y + whole.height <= 788);
 });
 
@@ -427,11 +427,11 @@ test('places the disk icon below its node, or outward if a link points straight 
     [9, { width: 900, height: 560 }, null],
   ])) {
     const ids = Array.from({ length: count }, (_, i) => `node${i + 1}`);
-    const layout = createLayouts()(/** @type {any} */ ({ nodes: ids, p: 0, roles: {}, view: { nodes: {} } }), {
+    const layout = createLayoutCache()(/** @type {any} */ ({ nodes: ids, p: 0, roles: {}, view: { nodes: {} } }), {
       ...size,
       scale: 1,
     });
-    const found = ids.map((id) => diskAside(id, layout));
+    const found = ids.map((id) => diskIconAngle(id, layout));
     if (wanted) {
       assert.deepEqual(
         found.map(Math.sign).map((each) => each || 0),
@@ -452,9 +452,9 @@ test('places the disk icon below its node, or outward if a link points straight 
 });
 
 test('messages on the same lane sidestep each other smoothly', () => {
-  assert.deepEqual(sidesteps([{ at: 10, size: 8 }]), [0]);
+  assert.deepEqual(lateralOffsets([{ at: 10, size: 8 }]), [0]);
   assert.deepEqual(
-    sidesteps([
+    lateralOffsets([
       { at: 0, size: 14 },
       { at: 40, size: 14 },
     ]),
@@ -463,14 +463,14 @@ test('messages on the same lane sidestep each other smoothly', () => {
   let last = [0, 0];
   for (let at = 0; at <= 60; at += 0.25) {
     const still = { at: 30, size: 14 };
-    const steps = sidesteps([{ at, size: 8 }, still]);
+    const steps = lateralOffsets([{ at, size: 8 }, still]);
     assert.ok(Math.hypot(at - still.at, steps[0] - steps[1]) >= 11, `they are apart at ${at}`);
     assert.ok(Math.abs(steps[1] - last[1]) < 3, `no jump at ${at}`);
     last = steps;
   }
   for (const at of [0, 3, 7, 11, 15]) {
     const three = [5, 9, at].map((each) => ({ at: each, size: 14 }));
-    const steps = sidesteps(three);
+    const steps = lateralOffsets(three);
     for (const [i, j] of [
       [0, 1],
       [0, 2],

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { firstAtLeast, marksToName, everyNth, toP, toX } from '../../../static/js/geometry/time_scale.js';
+import { firstAtLeast, marksToLabel, samplingStep, toP, toX } from '../../../static/js/geometry/time_scale.js';
 
 test('a time window maps time to pixels and back', () => {
   const window = { p0: 1000, p1: 3000 };
@@ -21,7 +21,7 @@ test('binary search finds the first item at or above a value', () => {
 
 test('thins out arrows that exceed the limit', () => {
   assert.deepEqual(
-    [0, 100, 101, 1000].map((count) => everyNth(count, 100)),
+    [0, 100, 101, 1000].map((count) => samplingStep(count, 100)),
     [1, 1, 2, 10],
   );
 });
@@ -32,7 +32,7 @@ test('labels only the higher-priority one of overlapping marks', () => {
     { p: 10, kind: 'leader' },
     { p: 100, kind: 'write' },
   ];
-  const found = marksToName(
+  const found = marksToLabel(
     marks,
     (mark) => mark.p,
     (mark) => (mark.kind === 'leader' ? 2 : 1),

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { sweptNodes } from '../../../static/js/geometry/node_drop.js';
-import { meetings, wallBetween, wallPath } from '../../../static/js/geometry/wall.js';
-import { createLayouts } from '../../../static/js/views/stage/layout.js';
+import { intersections, wallBetween, wallPath } from '../../../static/js/geometry/wall.js';
+import { createLayoutCache } from '../../../static/js/views/stage/layout.js';
 
 /** @typedef {import('../../../static/js/geometry/wall.js').Wall} Wall */
 
@@ -16,11 +16,11 @@ const split = (groups) => groups.split('|').map((side) => [...side].map((digit) 
 function stage(count, width = 820, height = 520) {
   const ids = names(count);
   const model = /** @type {any} */ ({ nodes: ids, p: 0, roles: {}, view: { nodes: {} } });
-  return createLayouts()(model, { width, height, scale: 1 });
+  return createLayoutCache()(model, { width, height, scale: 1 });
 }
 
 /** @param {import('../../../static/js/views/stage/layout.js').Layout} layout */
-function ground({ ids, ring, radius, gap, scale, width, height, labels }) {
+function wallGeometry({ ids, ring, radius, gap, scale, width, height, labels }) {
   return { ids, places: ring.places, center: ring.center, radius, gap, scale, width, height, texts: labels.texts };
 }
 
@@ -38,14 +38,14 @@ const links = (sides, cut = () => true) =>
   );
 
 /** @param {Wall} wall @param {{x: number, y: number}} a @param {{x: number, y: number}} b */
-const crossings = ({ arms }, a, b) => arms.flatMap(({ points }) => meetings(points, a, b)).length;
+const crossings = ({ arms }, a, b) => arms.flatMap(({ points }) => intersections(points, a, b)).length;
 
 test('a wall crosses exactly the cut links and touches no node', () => {
   for (const groups of ['12|3', '1|23', '12|34', '12|345', '1|2345', '123|4567', '12|34|5', '1|2|3', '12|345|67']) {
     const sides = split(groups);
     const layout = stage(sides.flat().length);
-    const wall = wallBetween(sides, links(sides), ground(layout));
-    assert.ok(wall?.whole, groups);
+    const wall = wallBetween(sides, links(sides), wallGeometry(layout));
+    assert.ok(wall?.isComplete, groups);
     const { places } = layout.ring;
     for (const a of layout.ids) {
       for (const b of layout.ids.filter((each) => each > a)) {
@@ -64,7 +64,7 @@ test('a wall crosses exactly the cut links and touches no node', () => {
 
 test('a message stops at the wall from either direction', () => {
   const sides = split('1|2345');
-  const { stops } = /** @type {Wall} */ (wallBetween(sides, links(sides), ground(stage(5))));
+  const { stops } = /** @type {Wall} */ (wallBetween(sides, links(sides), wallGeometry(stage(5))));
   assert.ok(Number(stops.get('node1>node3')) < 0.4);
   assert.ok(Number(stops.get('node3>node1')) > 0.6);
 });
@@ -79,7 +79,7 @@ test('a one-way wall has gaps with arrows in the open direction', () => {
       wallBetween(
         sides,
         links(sides, (_, to) => to === deaf),
-        ground(stage(3)),
+        wallGeometry(stage(3)),
       )
     );
     assert.equal(wall.stops.size, 2);
@@ -94,8 +94,8 @@ test('a one-way wall has gaps with arrows in the open direction', () => {
 test('draws separate wall segments between sides that interleave on the ring', () => {
   const sides = split('13|245');
   const layout = stage(5);
-  const wall = /** @type {Wall} */ (wallBetween(sides, links(sides), ground(layout)));
-  assert.equal(wall.whole, false);
+  const wall = /** @type {Wall} */ (wallBetween(sides, links(sides), wallGeometry(layout)));
+  assert.equal(wall.isComplete, false);
   assert.equal(wall.arms.length, 4);
   const { places } = layout.ring;
   for (const [a, b] of ['13', '24', '25', '45'].map((pair) => [...pair].map((digit) => places[`node${digit}`]))) {
@@ -105,12 +105,12 @@ test('draws separate wall segments between sides that interleave on the ring', (
 
 test('draws no wall without sides or with one-way cuts between three sides', () => {
   const sides = split('1|2|3');
-  assert.equal(wallBetween([], {}, ground(stage(3))), null);
+  assert.equal(wallBetween([], {}, wallGeometry(stage(3))), null);
   assert.equal(
     wallBetween(
       sides,
       links(sides, (from, to) => from < to),
-      ground(stage(3)),
+      wallGeometry(stage(3)),
     ),
     null,
   );

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { describe } from '../../../static/js/lib/error_text.js';
+import { describeError } from '../../../static/js/lib/error_text.js';
 import { setLanguage } from '../../../static/js/lib/i18n.js';
 import '../english.js';
 
@@ -11,12 +11,15 @@ test("shows a server error in the page's language", () => {
     remedy: null,
     said: { en: 'node1 is down', zh: 'node1 已停机' },
   };
-  assert.equal(describe(error), 'node1 is down');
+  assert.equal(describeError(error), 'node1 is down');
   setLanguage('zh', {});
-  assert.equal(describe(error), 'node1 已停机');
+  assert.equal(describeError(error), 'node1 已停机');
 });
 
 test('shows an untranslated error verbatim, with its field and hint', () => {
   setLanguage('zh', { 'error.field': '{field}：{message}', 'error.remedy': '{message}；{remedy}' });
-  assert.equal(describe({ message: 'it is late', remedy: 'go home', where: 'day.hour' }), 'hour：it is late；go home');
+  assert.equal(
+    describeError({ message: 'it is late', remedy: 'go home', where: 'day.hour' }),
+    'hour：it is late；go home',
+  );
 });

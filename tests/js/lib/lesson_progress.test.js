@@ -1,7 +1,12 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { unwrittenFrom } from '../../../static/js/views/parts/log_legend.js';
-import { copiesOf, createAnsweredEntries, dotsOf, stageOf } from '../../../static/js/views/parts/replication.js';
+import { firstUnwrittenIndex } from '../../../static/js/views/parts/log_legend.js';
+import {
+  replicaCounts,
+  createAnsweredEntries,
+  replicaDots,
+  stageOf,
+} from '../../../static/js/views/parts/replication.js';
 import { journalOf, recorded } from '../recorded.js';
 
 const answer = recorded('partition');
@@ -38,13 +43,20 @@ test('an entry is committed, then applied, then answered on the node that replie
 test('counts replicas against the majority, in both halves of a joint configuration', () => {
   const leader = /** @type {any} */ ({ matchIndex: { b: 2, c: 1, d: 0, e: 2 } });
   const all = ['a', 'b', 'c', 'd', 'e'];
-  assert.equal(dotsOf(copiesOf('a', leader, 2, all)), '●●●|○○');
-  assert.equal(dotsOf(copiesOf('a', leader, 3, all)), '●○○|○○');
-  assert.equal(dotsOf(copiesOf('a', leader, 1, ['a'])), '●');
-  assert.equal(dotsOf(copiesOf('a', leader, 2, ['a', 'b', 'c', 'd'])), '●●○|○', 'exactly half is not a majority');
-  assert.equal(dotsOf(copiesOf('a', { ...leader, members: ['a', 'b', 'd'], oldMembers: ['a'] }, 2, all)), '●●|○ + ●');
+  assert.equal(replicaDots(replicaCounts('a', leader, 2, all)), '●●●|○○');
+  assert.equal(replicaDots(replicaCounts('a', leader, 3, all)), '●○○|○○');
+  assert.equal(replicaDots(replicaCounts('a', leader, 1, ['a'])), '●');
   assert.equal(
-    dotsOf(copiesOf('a', { ...leader, members: ['b', 'd', 'e'], oldMembers: [] }, 2, all)),
+    replicaDots(replicaCounts('a', leader, 2, ['a', 'b', 'c', 'd'])),
+    '●●○|○',
+    'exactly half is not a majority',
+  );
+  assert.equal(
+    replicaDots(replicaCounts('a', { ...leader, members: ['a', 'b', 'd'], oldMembers: ['a'] }, 2, all)),
+    '●●|○ + ●',
+  );
+  assert.equal(
+    replicaDots(replicaCounts('a', { ...leader, members: ['b', 'd', 'e'], oldMembers: [] }, 2, all)),
     '●●|○',
     'a non-member leader does not count itself',
   );
@@ -52,7 +64,7 @@ test('counts replicas against the majority, in both halves of a joint configurat
 
 test('finds the first entry that is not yet persisted', () => {
   const node = (/** @type {object} */ fields) =>
-    unwrittenFrom(
+    firstUnwrittenIndex(
       /** @type {any} */ ({ crashed: false, log: [{ index: 4 }, { index: 5 }], disk: { lastIndex: 4 }, ...fields }),
     );
   assert.deepEqual(

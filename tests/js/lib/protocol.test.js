@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { logMarksOf } from '../../../static/js/lib/log_icons.js';
 import { protocolNamed, sandboxTitle } from '../../../static/js/lib/protocol.js';
-import { colourOfSpan } from '../../../static/js/views/parts/canvas_colors.js';
+import { roleSpanColor } from '../../../static/js/views/parts/canvas_colors.js';
 import { marksIn } from '../../../static/js/views/parts/log_legend.js';
-import { roleWords } from '../../../static/js/views/stage/node_description.js';
+import { roleLabels } from '../../../static/js/views/stage/node_description.js';
 import '../english.js';
 
 test('the title of a sandbox names its protocol unless it is Raft', () => {
@@ -65,8 +65,8 @@ test("a proposer has its ballot's color and other nodes have their role's color"
   ];
   for (const [name, role, place, colour] of cases) {
     const protocol = protocolNamed(name);
-    assert.equal(colourOfSpan({ role, crashed: false }, place, protocol), colour, `${name}: ${role}, node${place}`);
-    assert.equal(colourOfSpan({ role, crashed: true }, place, protocol), 'dead');
+    assert.equal(roleSpanColor({ role, crashed: false }, place, protocol), colour, `${name}: ${role}, node${place}`);
+    assert.equal(roleSpanColor({ role, crashed: true }, place, protocol), 'dead');
   }
 });
 
@@ -80,6 +80,6 @@ test('a ZAB node shows its phase between election and broadcast', () => {
     ['leader', undefined, ['leader', 'leader', 'lead', 'lead']],
   ];
   for (const [state, phase, words] of cases) {
-    assert.deepEqual(roleWords(/** @type {any} */ (state), 'member', /** @type {any} */ ({ state, phase })), words);
+    assert.deepEqual(roleLabels(/** @type {any} */ (state), 'member', /** @type {any} */ ({ state, phase })), words);
   }
 });

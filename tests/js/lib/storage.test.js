@@ -4,38 +4,38 @@ import { writeStored, readStored, readStoredValue, writeStoredValue } from '../.
 import { readProgress } from '../../../static/js/lib/lesson_progress.js';
 
 /** @param {Map<string, string>} held @returns {import('../../../static/js/lib/storage.js').StorageArea} */
-const shelf = (held) => () => ({
+const fakeStorage = (held) => () => ({
   getItem: (key) => held.get(key) ?? null,
   setItem: (key, text) => void held.set(key, text),
   removeItem: (key) => void held.delete(key),
 });
 
 /** @type {import('../../../static/js/lib/storage.js').StorageArea} */
-const forbidden = () => {
+const blockedStorage = () => {
   throw new Error('SecurityError');
 };
 
 test('reads back stored values, and writing null removes the key', () => {
   const held = new Map();
-  assert.equal(writeStored('a', 'text', shelf(held)), true);
-  assert.equal(readStored('a', shelf(held)), 'text');
-  assert.equal(writeStoredValue('b', { c: [1] }, shelf(held)), true);
-  assert.deepEqual(readStoredValue('b', shelf(held)), { c: [1] });
-  writeStored('a', null, shelf(held));
-  writeStoredValue('b', null, shelf(held));
+  assert.equal(writeStored('a', 'text', fakeStorage(held)), true);
+  assert.equal(readStored('a', fakeStorage(held)), 'text');
+  assert.equal(writeStoredValue('b', { c: [1] }, fakeStorage(held)), true);
+  assert.deepEqual(readStoredValue('b', fakeStorage(held)), { c: [1] });
+  writeStored('a', null, fakeStorage(held));
+  writeStoredValue('b', null, fakeStorage(held));
   assert.equal(held.size, 0);
-  assert.equal(readStoredValue('b', shelf(held)), null);
+  assert.equal(readStoredValue('b', fakeStorage(held)), null);
 });
 
 test('tolerates blocked storage and malformed values', () => {
-  assert.equal(readStored('a', forbidden), null);
-  assert.equal(readStoredValue('a', forbidden), null);
-  assert.equal(writeStored('a', 'text', forbidden), false);
-  assert.equal(writeStoredValue('a', 1, forbidden), false);
+  assert.equal(readStored('a', blockedStorage), null);
+  assert.equal(readStoredValue('a', blockedStorage), null);
+  assert.equal(writeStored('a', 'text', blockedStorage), false);
+  assert.equal(writeStoredValue('a', 1, blockedStorage), false);
   const held = new Map([
     ['a', '{"half'],
     ['raftviz:progress', '{"x": {"step": "two"}, "y": null}'],
   ]);
-  assert.equal(readStoredValue('a', shelf(held)), null);
-  assert.deepEqual(readProgress(shelf(held)), {});
+  assert.equal(readStoredValue('a', fakeStorage(held)), null);
+  assert.deepEqual(readProgress(fakeStorage(held)), {});
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { createFrameQueue } from '../../../static/js/net/frame_queue.js';
-import { event, numbers } from '../recorded.js';
+import { event, seededRandom } from '../recorded.js';
 
 /** @typedef {import('../../../static/js/types.js').Frame} Frame */
 
@@ -93,7 +93,7 @@ test('a gap on one branch does not block another', () => {
 
 test('delivers every event exactly once despite reordering, loss and duplication', () => {
   for (let seed = 1; seed <= 60; seed += 1) {
-    const next = numbers(seed);
+    const next = seededRandom(seed);
     const { held, gaps, queue } = openQueue();
     held.main = [];
     /** @type {Frame[]} */

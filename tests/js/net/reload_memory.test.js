@@ -9,28 +9,28 @@ const storage = {
   removeItem: (/** @type {string} */ key) => void held.delete(key),
 };
 Object.assign(globalThis, { sessionStorage: storage, localStorage: storage });
-const { createReloadMemory, openingOf } = await import('../../../static/js/net/reload_memory.js');
+const { createReloadStorage, historyEntryTime } = await import('../../../static/js/net/reload_memory.js');
 
 const place = { room: 'r1', branch: 'main', seq: 9, step: 2, rate: 1, answers: {} };
 
 beforeEach(() => held.clear());
 
 test('a reload returns to the same room', () => {
-  createReloadMemory('lesson:mine').keep(place);
-  assert.deepEqual(createReloadMemory('lesson:mine').place(), place);
-  createReloadMemory('lesson:other', 'a1').keep(place);
-  assert.equal(createReloadMemory('lesson:other', 'a1').place()?.room, 'r1');
+  createReloadStorage('lesson:mine').keep(place);
+  assert.deepEqual(createReloadStorage('lesson:mine').place(), place);
+  createReloadStorage('lesson:other', 'a1').keep(place);
+  assert.equal(createReloadStorage('lesson:other', 'a1').place()?.room, 'r1');
 });
 
 test('after the lesson file changes, a reload keeps the step but opens a new room', () => {
-  createReloadMemory('lesson:mine', 'a1').keep(place);
-  const found = createReloadMemory('lesson:mine', 'b2').place();
+  createReloadStorage('lesson:mine', 'a1').keep(place);
+  const found = createReloadStorage('lesson:mine', 'b2').place();
   assert.deepEqual([found?.room, found?.step, found?.seq], ['', 2, 9]);
 });
 
 test('after the lesson file changes, a reload keeps the room if the user is on their own branch', () => {
-  createReloadMemory('lesson:mine', 'a1').keep({ ...place, branch: 'b1' });
-  assert.equal(createReloadMemory('lesson:mine', 'b2').place()?.room, 'r1');
+  createReloadStorage('lesson:mine', 'a1').keep({ ...place, branch: 'b1' });
+  assert.equal(createReloadStorage('lesson:mine', 'b2').place()?.room, 'r1');
 });
 
 test('each history entry has its own sandbox, which survives reloads and back navigation', () => {
@@ -41,7 +41,7 @@ test('each history entry has its own sandbox, which survives reloads and back na
     },
   });
   const [first, second] = [entry(), entry()];
-  assert.equal(openingOf(first, 100), 100);
-  assert.equal(openingOf(second, 200), 200);
-  assert.equal(openingOf(first, 300), 100);
+  assert.equal(historyEntryTime(first, 100), 100);
+  assert.equal(historyEntryTime(second, 200), 200);
+  assert.equal(historyEntryTime(first, 300), 100);
 });

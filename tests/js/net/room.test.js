@@ -33,8 +33,8 @@ function openRoom(
     on: (/** @type {string} */ name, /** @type {any} */ take) => void (takers[name] = take),
     onConnect: (/** @type {() => void} */ take) => void (takers.connect = take),
     onDisconnect: (/** @type {() => void} */ take) => void (takers.disconnect = take),
-    onUnreached: (/** @type {() => void} */ take) => void (takers.unreached = take),
-    onRefused: (/** @type {(message: string) => void} */ take) => void (takers.refuse = take),
+    onUnreachable: (/** @type {() => void} */ take) => void (takers.unreached = take),
+    onRejected: (/** @type {(message: string) => void} */ take) => void (takers.refuse = take),
     start: () => takers.connect(null),
     stop: () => void told.push('stopped'),
   };
@@ -42,7 +42,7 @@ function openRoom(
   const made = createRoom(
     link,
     store,
-    { room: room || null, token: null, fresh, kept },
+    { room: room || null, token: null, fresh, hasSavedRun: kept },
     {
       opened: (_, again) => told.push(again ? 'opened again' : 'opened'),
       connection: (connection) => told.push(connection),

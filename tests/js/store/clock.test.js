@@ -55,13 +55,13 @@ test('catches up from far behind within two seconds', () => {
 test('page time stops while the page is hidden and resumes without a gap', () => {
   const time = createPageTime();
   assert.equal(time.at(100), 100);
-  time.hold(120);
-  time.hold(150);
+  time.pause(120);
+  time.pause(150);
   assert.equal(time.at(500), 120);
-  assert.equal(time.goOn(620), 500);
+  assert.equal(time.resume(620), 500);
   assert.equal(time.at(630), 130);
-  assert.equal(time.goOn(640), 0);
-  time.hold(640);
-  assert.equal(time.goOn(650), 10);
+  assert.equal(time.resume(640), 0);
+  time.pause(640);
+  assert.equal(time.resume(650), 10);
   assert.equal(time.at(651), 141);
 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { createJournal } from '../../../static/js/store/journal.js';
 import { flightsAt } from '../../../static/js/store/queries.js';
-import { event, journalOf, numbers, recorded, stateByHand } from '../recorded.js';
+import { event, journalOf, seededRandom, recorded, replayNaively } from '../recorded.js';
 
 for (const name of /** @type {const} */ (['election', 'partition', 'sandbox'])) {
   test(`${name}: states match those recorded by the simulation`, () => {
@@ -14,10 +14,10 @@ for (const name of /** @type {const} */ (['election', 'partition', 'sandbox'])) 
   test(`${name}: seeking to any event matches a naive replay`, () => {
     const answer = recorded(name);
     const journal = journalOf(answer);
-    const next = numbers(7);
+    const next = seededRandom(7);
     for (let i = 0; i < 150; i += 1) {
       const seq = next(answer.events.length + 1);
-      assert.deepEqual(journal.viewAt(seq), stateByHand(answer.events, seq), `after event ${seq}`);
+      assert.deepEqual(journal.viewAt(seq), replayNaively(answer.events, seq), `after event ${seq}`);
     }
   });
 }
@@ -25,7 +25,7 @@ for (const name of /** @type {const} */ (['election', 'partition', 'sandbox'])) 
 test('appending in chunks gives the same journal as appending at once', () => {
   const answer = recorded('sandbox');
   const whole = journalOf(answer);
-  const next = numbers(3);
+  const next = seededRandom(3);
   const journal = createJournal();
   for (let at = 0; at < answer.events.length;) {
     const size = 1 + next(40);
@@ -105,7 +105,7 @@ test('a seek among 100,000 events applies at most 256 of them', () => {
     events.push(made);
   }
   journal.append(events);
-  const next = numbers(1);
+  const next = seededRandom(1);
   for (let i = 0; i < 50; i += 1) {
     const seq = 2 + next(99_998);
     applied = 0;
@@ -119,12 +119,12 @@ test('a long journal evicts old events without affecting the rest, and can resto
   const whole = journalOf(answer);
   const journal = journalOf(answer);
   const last = whole.last();
-  journal.shorten(last);
+  journal.evictOldest(last);
   assert.equal(journal.first, 1, 'below the limit');
-  journal.most = 600;
-  journal.shorten(200);
+  journal.maxEvents = 600;
+  journal.evictOldest(200);
   assert.equal(journal.first, 1, 'the cursor is at event 200');
-  journal.shorten(last);
+  journal.evictOldest(last);
   const { first } = journal;
   assert.equal(first, 513);
   assert.deepEqual([journal.last(), journal.end()], [last, whole.end()]);
@@ -150,6 +150,6 @@ test('a long journal evicts old events without affecting the rest, and can resto
   const again = journal.with(answer.events.slice(0, first - 1));
   assert.deepEqual([again.first, again.last(), again.end()], [1, last, whole.end()]);
   assert.deepEqual([again.marks, again.roles], [whole.marks, whole.roles]);
-  again.shorten(last);
+  again.evictOldest(last);
   assert.equal(again.first, 1, 'restored events are not evicted again');
 });

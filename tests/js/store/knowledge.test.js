@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
-import { createKnowledge, learn, NOTHING } from '../../../static/js/store/knowledge.js';
-import { agreement, createObserverModel } from '../../../static/js/store/observer.js';
+import { createKnowledge, learn, NO_KNOWLEDGE } from '../../../static/js/store/knowledge.js';
+import { knownMatchIndex, createObserverModel } from '../../../static/js/store/observer.js';
 import { event, journalOf, recorded } from '../recorded.js';
 
 /** @typedef {import('../../../static/js/types.js').Model} Model */
 
 /** @param {Array<Record<string, any>>} messages Messages delivered to node "me", one millisecond apart. */
-const heard = (...messages) =>
+const knowledgeFrom = (...messages) =>
   messages.reduce(
     (/** @type {any} */ known, data, i) =>
       learn(
@@ -20,7 +20,7 @@ const heard = (...messages) =>
           data: { to: 'me', reply: false, entries: [], ...data },
         }),
       ),
-    NOTHING,
+    NO_KNOWLEDGE,
   );
 
 const entry = (/** @type {number} */ index, /** @type {number} */ term) => ({ index, term, set: { x: index } });
@@ -35,16 +35,16 @@ const append = {
 };
 
 test('infers only what a Raft message reveals about its sender', () => {
-  const { a } = heard(append);
+  const { a } = knowledgeFrom(append);
   assert.deepEqual([a.role, a.term, a.last, a.commitIndex, a.at], ['leader', 2, 2, 1, 1000]);
   assert.deepEqual(a.terms, { 1: 1, 2: 2 });
-  const { c } = heard({ type: 'RequestVote', from: 'c', term: 5, lastLogIndex: 3, lastLogTerm: 2 });
+  const { c } = knowledgeFrom({ type: 'RequestVote', from: 'c', term: 5, lastLogIndex: 3, lastLogTerm: 2 });
   assert.deepEqual([c.role, c.term, c.votedFor, c.last, c.commitIndex], ['candidate', 5, 'c', 3, null]);
-  const { p } = heard({ type: 'PreVote', from: 'p', term: 5, lastLogIndex: 0, lastLogTerm: 0 });
+  const { p } = knowledgeFrom({ type: 'PreVote', from: 'p', term: 5, lastLogIndex: 0, lastLogTerm: 0 });
   assert.deepEqual([p.role, p.term], ['precandidate', 4], 'a PreVote carries the next term');
-  const { f } = heard({ type: 'AppendEntries', from: 'f', term: 2, reply: true, success: true, matchIndex: 4 });
+  const { f } = knowledgeFrom({ type: 'AppendEntries', from: 'f', term: 2, reply: true, success: true, matchIndex: 4 });
   assert.deepEqual([f.role, f.match, f.last], ['follower', 4, 4]);
-  const { s } = heard({
+  const { s } = knowledgeFrom({
     type: 'AppendEntries',
     from: 's',
     term: 9,
@@ -54,7 +54,10 @@ test('infers only what a Raft message reveals about its sender', () => {
     reason: 'stale_term',
   });
   assert.deepEqual([s.role, s.term, s.last], [null, 9, 0], 'a stale-term rejection does not reveal the role');
-  assert.deepEqual(heard({ type: 'RequestVote', from: 'v', term: 1, reply: true, voteGranted: true }).v.votedFor, 'me');
+  assert.deepEqual(
+    knowledgeFrom({ type: 'RequestVote', from: 'v', term: 1, reply: true, voteGranted: true }).v.votedFor,
+    'me',
+  );
 });
 
 test("infers the sender's state from Paxos and ZAB messages", () => {
@@ -76,31 +79,31 @@ test("infers the sender's state from Paxos and ZAB messages", () => {
     [[stored], 'listening', 4, null],
   ];
   for (const [says, ...known] of cases) {
-    const heardOf = heard(...says).b;
+    const heardOf = knowledgeFrom(...says).b;
     assert.deepEqual([heardOf.role, heardOf.last, heardOf.commitIndex], known, JSON.stringify(says));
   }
 });
 
 test('a new term can shorten the known log but a heartbeat cannot, and the commit index never decreases', () => {
   const beat = { ...append, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 };
-  assert.deepEqual([heard(append, beat).a.last, heard(append, beat).a.commitIndex], [2, 1]);
-  const later = heard(append, { ...beat, term: 3 }).a;
+  assert.deepEqual([knowledgeFrom(append, beat).a.last, knowledgeFrom(append, beat).a.commitIndex], [2, 1]);
+  const later = knowledgeFrom(append, { ...beat, term: 3 }).a;
   assert.deepEqual([later.last, later.commitIndex, later.entries], [0, 1, {}]);
 });
 
 test('a crash clears all knowledge, and a log truncation lowers the known match index', () => {
-  const known = heard({ type: 'AppendEntries', from: 'f', term: 2, reply: true, success: true, matchIndex: 4 });
-  assert.equal(learn(known, event(9, { kind: 'crashed', node: 'me' })), NOTHING);
+  const known = knowledgeFrom({ type: 'AppendEntries', from: 'f', term: 2, reply: true, success: true, matchIndex: 4 });
+  assert.equal(learn(known, event(9, { kind: 'crashed', node: 'me' })), NO_KNOWLEDGE);
   assert.equal(learn(known, event(9, { kind: 'log_truncated', node: 'me', data: { from: 3, to: 4 } })).f.match, 2);
   assert.equal(learn(known, event(9, { kind: 'voted', node: 'me' })), known);
 });
 
 test('logs agree up to the last entry with the same index and term', () => {
   const own = /** @type {any} */ ({ log: [entry(1, 1), entry(2, 2), entry(3, 2)] });
-  assert.equal(agreement(own, heard(append).a), 2);
-  assert.equal(agreement(own, heard({ ...append, entries: [entry(2, 3)] }).a), 1);
+  assert.equal(knownMatchIndex(own, knowledgeFrom(append).a), 2);
+  assert.equal(knownMatchIndex(own, knowledgeFrom({ ...append, entries: [entry(2, 3)] }).a), 1);
   assert.equal(
-    agreement(own, heard({ type: 'RequestVote', from: 'a', term: 5, lastLogIndex: 3, lastLogTerm: 4 }).a),
+    knownMatchIndex(own, knowledgeFrom({ type: 'RequestVote', from: 'a', term: 5, lastLogIndex: 3, lastLogTerm: 4 }).a),
     0,
   );
 });

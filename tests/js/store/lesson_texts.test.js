@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 import { createStore } from '../../../static/js/store/store.js';
-import { fetchTexts, withTexts } from '../../../static/js/store/lesson_texts.js';
+import { fetchLessonTranslation, withTranslation } from '../../../static/js/store/lesson_texts.js';
 import { readingTime } from '../../../static/js/store/lesson_player.js';
 import { createPhrases } from '../../../static/js/ui/phrases.js';
 import { event, recorded } from '../recorded.js';
@@ -38,7 +38,7 @@ const texts = (
 });
 
 test("a translation replaces a lesson's text and preserves its other fields", () => {
-  const told = withTexts(session, texts());
+  const told = withTranslation(session, texts());
   assert.equal(told.title, '选出领导者');
   assert.equal(told.lesson?.title, '选出领导者');
   assert.equal(told.lesson?.nextTitle, '网络分区');
@@ -62,10 +62,10 @@ test("a translation replaces a lesson's text and preserves its other fields", ()
 });
 
 test('ignores a translation that is missing, does not match the lesson, or is given for a sandbox', () => {
-  assert.equal(withTexts(session, texts(steps.slice(1))), session);
-  assert.equal(withTexts(session, null), session);
+  assert.equal(withTranslation(session, texts(steps.slice(1))), session);
+  assert.equal(withTranslation(session, null), session);
   const sandbox = recorded('sandbox').session;
-  assert.equal(withTexts(sandbox, texts()), sandbox);
+  assert.equal(withTranslation(sandbox, texts()), sandbox);
 });
 
 test('the store reapplies the translation after a reconnect', () => {
@@ -78,18 +78,18 @@ test('the store reapplies the translation after a reconnect', () => {
 });
 
 test('returns null if the translation cannot be fetched', async () => {
-  assert.equal(await fetchTexts(''), null);
-  assert.equal(await fetchTexts(undefined), null);
+  assert.equal(await fetchLessonTranslation(''), null);
+  assert.equal(await fetchLessonTranslation(undefined), null);
   const known = globalThis.fetch;
   try {
     globalThis.fetch = async () => /** @type {any} */ ({ ok: false });
-    assert.equal(await fetchTexts('/x'), null);
+    assert.equal(await fetchLessonTranslation('/x'), null);
     globalThis.fetch = async () => {
       throw new TypeError('no net');
     };
-    assert.equal(await fetchTexts('/x'), null);
+    assert.equal(await fetchLessonTranslation('/x'), null);
     globalThis.fetch = async () => /** @type {any} */ ({ ok: true, json: async () => texts() });
-    assert.equal((await fetchTexts('/x'))?.title, '选出领导者');
+    assert.equal((await fetchLessonTranslation('/x'))?.title, '选出领导者');
   } finally {
     globalThis.fetch = known;
   }

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { markOf } from '../../../static/js/store/marks.js';
-import { hasPlace } from '../../../static/js/lib/protocol.js';
+import { supportsAction } from '../../../static/js/lib/protocol.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { ALL_MOMENTS, kindsOf, momentOf } from '../../../static/js/lib/moment_kinds.js';
-import { neighbourEvent, nextMark, previousMark, stepAt } from '../../../static/js/store/queries.js';
+import { adjacentEvent, nextMark, previousMark, stepAt } from '../../../static/js/store/queries.js';
 import { event, journalOf, recorded } from '../recorded.js';
 
 /**
@@ -110,9 +110,9 @@ test('offers only the navigation targets that the protocol has', () => {
   for (const [name, elections, ballots, votes] of cases) {
     const protocol = PROTOCOLS[name];
     const { moments } = protocol;
-    const has = [hasPlace(protocol, 'nextElection'), moments.includes('ballot'), moments.includes('vote')];
+    const has = [supportsAction(protocol, 'nextElection'), moments.includes('ballot'), moments.includes('vote')];
     assert.deepEqual(has, [elections, ballots, votes], name);
-    assert.equal(hasPlace(protocol, 'nextCommit'), true);
+    assert.equal(supportsAction(protocol, 'nextCommit'), true);
     assert.equal(momentOf('election', protocol), elections ? 'role' : 'ballot');
   }
 });
@@ -130,13 +130,13 @@ test('stepping skips events without narration', () => {
   const journal = journalOf(recorded('election'));
   /** @type {number[]} */
   const forward = [];
-  for (let at = neighbourEvent(journal, 0, 1); at !== null; at = neighbourEvent(journal, at, 1)) forward.push(at);
+  for (let at = adjacentEvent(journal, 0, 1); at !== null; at = adjacentEvent(journal, at, 1)) forward.push(at);
   assert.deepEqual(
     forward,
     journal.events.filter(({ say }) => say).map(({ seq }) => seq),
   );
-  assert.equal(neighbourEvent(journal, forward[0], -1), null);
-  assert.equal(neighbourEvent(journal, forward[1], -1), forward[0]);
+  assert.equal(adjacentEvent(journal, forward[0], -1), null);
+  assert.equal(adjacentEvent(journal, forward[1], -1), forward[0]);
 });
 
 test('maps each event to its step, and a shared event to the step before a question', () => {

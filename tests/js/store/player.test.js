@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { createJournal } from '../../../static/js/store/journal.js';
-import { createPlayer, FADING, RUN_OUT } from '../../../static/js/store/player.js';
+import { createPlayer, FADE_TIME, PAUSE_GRACE_TIME } from '../../../static/js/store/player.js';
 import { flightsAt } from '../../../static/js/store/queries.js';
 import { createLessonPlayer, readingTime } from '../../../static/js/store/lesson_player.js';
 import { event, journalOf, recorded } from '../recorded.js';
@@ -12,14 +12,14 @@ import { event, journalOf, recorded } from '../recorded.js';
  * @param {number} count
  * @param {number} apart The interval between events in µs.
  */
-function evenly(count, apart = 1000) {
+function evenlySpacedJournal(count, apart = 1000) {
   const journal = createJournal();
   journal.append(Array.from({ length: count }, (_, i) => event(i + 1, { time: i * apart })));
   return journal;
 }
 
 test('a move ends exactly at its target, at the given rate, and calls back once', () => {
-  const player = createPlayer(evenly(11), 1);
+  const player = createPlayer(evenlySpacedJournal(11), 1);
   player.seekSeq(1);
   let arrived = 0;
   player.moveTo(11, 0, { arrived: () => (arrived += 1) });
@@ -59,14 +59,14 @@ test('dropped messages fade out after the cursor stops', () => {
   player.tick(10);
   assert.deepEqual([player.moving(), player.fading(), flights().length], [false, true, 1]);
   player.tick(20);
-  player.tick(20 + FADING / 2);
+  player.tick(20 + FADE_TIME / 2);
   assert.ok(flights()[0].fade > 0.4);
-  player.tick(30 + FADING);
+  player.tick(30 + FADE_TIME);
   assert.deepEqual([flights(), player.fading()], [[], false]);
 });
 
 test('a move does not exceed its maximum duration', () => {
-  const player = createPlayer(evenly(11), 0.001);
+  const player = createPlayer(evenlySpacedJournal(11), 0.001);
   player.seekSeq(1);
   player.moveTo(11, 0, { longest: 100 });
   player.tick(50);
@@ -76,7 +76,7 @@ test('a move does not exceed its maximum duration', () => {
 });
 
 test('changing the rate does not make the cursor jump', () => {
-  const player = createPlayer(evenly(11), 1);
+  const player = createPlayer(evenlySpacedJournal(11), 1);
   player.seekSeq(1);
   player.moveTo(11, 0);
   player.tick(2);
@@ -88,7 +88,7 @@ test('changing the rate does not make the cursor jump', () => {
 });
 
 test('the cursor can stop between simultaneous events', () => {
-  const player = createPlayer(evenly(5, 0), 1);
+  const player = createPlayer(evenlySpacedJournal(5, 0), 1);
   player.seekSeq(2);
   assert.deepEqual([player.p(), player.seq()], [0, 2]);
   player.moveTo(3, 0);
@@ -96,14 +96,14 @@ test('the cursor can stop between simultaneous events', () => {
 });
 
 test('moves instantly when reduced motion is preferred', () => {
-  const player = createPlayer(evenly(11), 1, () => true);
+  const player = createPlayer(evenlySpacedJournal(11), 1, () => true);
   player.seekSeq(1);
   player.moveTo(11, 0);
   assert.deepEqual([player.seq(), player.moving()], [11, false]);
 });
 
 test('clamps seeks to the branch', () => {
-  const player = createPlayer(evenly(3), 1);
+  const player = createPlayer(evenlySpacedJournal(3), 1);
   player.seek(-5);
   assert.deepEqual([player.p(), player.seq()], [0, 1]);
   player.seek(1e9);
@@ -113,24 +113,24 @@ test('clamps seeks to the branch', () => {
 });
 
 test('plays new events only when the cursor is at the head', () => {
-  const journal = evenly(3);
+  const journal = evenlySpacedJournal(3);
   const player = createPlayer(journal, 1);
   journal.append([event(4, { time: 4000 })]);
-  player.grew(3, 100);
+  player.onGrowth(3, 100);
   player.tick(101);
   assert.deepEqual([player.p(), player.seq()], [3000, 3]);
   journal.append([event(5, { time: 6000 })]);
-  player.grew(4, 101);
+  player.onGrowth(4, 101);
   player.tick(104.5);
   assert.deepEqual([player.p(), player.seq(), player.moving()], [6000, 5, false]);
   player.seekSeq(2);
   journal.append([event(6, { time: 9000 })]);
-  player.grew(5, 105);
+  player.onGrowth(5, 105);
   assert.deepEqual([player.seq(), player.moving()], [2, false]);
 });
 
 test('follows a live head and catches up with it when it stops', () => {
-  const journal = evenly(1);
+  const journal = evenlySpacedJournal(1);
   const player = createPlayer(journal, 1);
   player.live(0);
   let seq = 1;
@@ -162,13 +162,13 @@ test('stops soon after a pause, even if the branch is far ahead and still growin
     [10, 40, false],
   ];
   for (const [rate, grows, atEnd] of cases) {
-    const journal = evenly(1);
+    const journal = evenlySpacedJournal(1);
     const player = createPlayer(journal, rate);
     const grow = (/** @type {number} */ now) => {
       const last = journal.last();
       const time = now * 1000 * rate;
       journal.append([event(last + 1, { time })], time);
-      player.grew(last, now);
+      player.onGrowth(last, now);
     };
     player.live(0);
     for (let now = 0; now <= 1000; now += 10) {
@@ -181,7 +181,7 @@ test('stops soon after a pause, even if the branch is far ahead and still growin
       if (now % 40 === 0 && now <= 1000 + 40 * grows) grow(now);
       if (player.tick(now)) stopped = now;
     }
-    assert.ok(stopped <= 1000 + RUN_OUT, `${rate}: stops after ${stopped - 1000} ms`);
+    assert.ok(stopped <= 1000 + PAUSE_GRACE_TIME, `${rate}: stops after ${stopped - 1000} ms`);
     assert.equal(player.seq() === journal.last(), atEnd, `${rate}, ${grows}`);
     const { last } = journal;
     player.drain();

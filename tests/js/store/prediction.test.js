@@ -7,10 +7,10 @@ import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import {
   changesBetween,
   FIELDS,
-  fittingValues,
-  judge,
+  plausibleValues,
+  scoreGuess,
   nextTurn,
-  shownAs,
+  displayValue,
 } from '../../../static/js/store/prediction.js';
 import { journalOf, recorded } from '../recorded.js';
 
@@ -67,14 +67,14 @@ test("a turn's changes are exactly the fields that differ between its states", (
     for (const node of Object.keys(after.nodes)) {
       if (!before.nodes[node]) continue;
       for (const field of FIELDS) {
-        const differs = shownAs(before.nodes[node], field) !== shownAs(after.nodes[node], field);
+        const differs = displayValue(before.nodes[node], field) !== displayValue(after.nodes[node], field);
         assert.equal(
           changes.some((each) => each.node === node && each.field === field),
           differs,
         );
       }
       const { log, snapshot } = after.nodes[node];
-      assert.equal(shownAs(after.nodes[node], 'log'), String((snapshot?.index ?? 0) + log.length));
+      assert.equal(displayValue(after.nodes[node], 'log'), String((snapshot?.index ?? 0) + log.length));
     }
   }
 });
@@ -85,7 +85,7 @@ test('the choices always include the actual new value and never the current one'
     for (const { from, changes } of turns(journal)) {
       const view = journal.viewAt(from);
       for (const { node, field, from: was, to } of changes) {
-        const values = fittingValues(view, node, field, PROTOCOLS.raft);
+        const values = plausibleValues(view, node, field, PROTOCOLS.raft);
         assert.ok(!values.includes(was) && values.length <= 8);
         assert.equal(new Set(values).size, values.length);
         asked += 1;
@@ -101,14 +101,14 @@ test('grades a guess as right, partly right or wrong', () => {
     { node: 'node2', field: /** @type {const} */ ('votedFor'), from: 'null', to: '1' },
     { node: 'node2', field: /** @type {const} */ ('term'), from: '0', to: '1' },
   ];
-  assert.equal(judge({ node: 'node2', field: 'votedFor', value: '1' }, changes), 'right');
-  assert.equal(judge({ node: 'node2', field: 'votedFor', value: '3' }, changes), 'partly');
-  assert.equal(judge({ node: 'node2', field: 'state', value: 'leader' }, changes), 'partly');
-  assert.equal(judge({ node: 'node2', field: 'log', value: '1' }, changes), 'partly');
-  assert.equal(judge({ node: 'node3', field: 'votedFor', value: '1' }, changes), 'wrong');
-  assert.equal(judge(null, changes), 'wrong');
-  assert.equal(judge(null, []), 'right');
-  assert.equal(judge({ node: 'node2', field: 'term', value: '1' }, []), 'wrong');
+  assert.equal(scoreGuess({ node: 'node2', field: 'votedFor', value: '1' }, changes), 'right');
+  assert.equal(scoreGuess({ node: 'node2', field: 'votedFor', value: '3' }, changes), 'partly');
+  assert.equal(scoreGuess({ node: 'node2', field: 'state', value: 'leader' }, changes), 'partly');
+  assert.equal(scoreGuess({ node: 'node2', field: 'log', value: '1' }, changes), 'partly');
+  assert.equal(scoreGuess({ node: 'node3', field: 'votedFor', value: '1' }, changes), 'wrong');
+  assert.equal(scoreGuess(null, changes), 'wrong');
+  assert.equal(scoreGuess(null, []), 'right');
+  assert.equal(scoreGuess({ node: 'node2', field: 'term', value: '1' }, []), 'wrong');
 });
 
 test('scores each turn once, after its events have arrived', () => {

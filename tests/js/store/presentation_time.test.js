@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { COMMAND_GAP, SHORTEST_FLIGHT } from '../../../static/js/lib/presentation_gaps.js';
+import { COMMAND_GAP, MIN_FLIGHT_TIME } from '../../../static/js/lib/presentation_gaps.js';
 import { createJournal } from '../../../static/js/store/journal.js';
 import { flightsAt, LINGER } from '../../../static/js/store/queries.js';
 import { event, journalOf, recorded } from '../recorded.js';
@@ -50,8 +50,8 @@ test('a message delivered immediately by a command still gets a minimum flight t
     event(3, { kind: 'command' }),
     ended(4, 0, 'message_delivered'),
   ]);
-  assert.equal(journal.pOf(4), SHORTEST_FLIGHT);
-  const [half] = flightsAt(journal, journal.viewAt(3), SHORTEST_FLIGHT / 2);
+  assert.equal(journal.pOf(4), MIN_FLIGHT_TIME);
+  const [half] = flightsAt(journal, journal.viewAt(3), MIN_FLIGHT_TIME / 2);
   assert.equal(half.fraction, 0.5);
   assert.equal(half.dies, null);
   assert.deepEqual(flightsAt(journal, journal.viewAt(4), journal.pOf(4)), []);

@@ -2,21 +2,21 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import {
-  LEAST,
-  USUAL,
-  createStretches,
+  MIN_WINDOW,
+  DEFAULT_WINDOW,
+  createTimeWindows,
   followCursor,
   growingRange,
-  within,
-  zoomed,
+  clampWindow,
+  zoomWindow,
 } from '../../../static/js/store/time_window.js';
 
-/** @param {Partial<import('../../../static/js/store/time_window.js').Facts>} [fields] */
-const facts = (fields = {}) => ({
+/** @param {Partial<import('../../../static/js/store/time_window.js').WindowInputs>} [fields] */
+const playbackState = (fields = {}) => ({
   branch: 'main',
   span: /** @type {[number, number]} */ ([0, 60_000_000]),
   p: 1000,
-  going: false,
+  playing: false,
   auto: true,
   lesson: false,
   arrows: 9000,
@@ -41,7 +41,7 @@ test('the window stays fixed until the cursor reaches its edge, then pages', () 
 
 test('the full range of a growing session expands in steps', () => {
   const young = growingRange(null, [0, 1000]);
-  assert.deepEqual(young, { p0: 0, p1: USUAL });
+  assert.deepEqual(young, { p0: 0, p1: DEFAULT_WINDOW });
   const old = growingRange(young, [0, 2_000_000]);
   assert.ok(old.p1 > 2_000_000);
   assert.equal(growingRange(old, [0, 2_010_000]), old);
@@ -49,39 +49,40 @@ test('the full range of a growing session expands in steps', () => {
 });
 
 test('zooming keeps the anchor point fixed', () => {
-  const out = zoomed({ p0: 100_000, p1: 300_000 }, 2, 150_000);
+  const out = zoomWindow({ p0: 100_000, p1: 300_000 }, 2, 150_000);
   assert.deepEqual(out, { p0: 50_000, p1: 450_000 });
-  assert.deepEqual(zoomed(out, 0.5, 150_000), { p0: 100_000, p1: 300_000 });
-  const least = zoomed({ p0: 0, p1: 2 * LEAST }, 1 / 100, LEAST);
-  assert.equal(least.p1 - least.p0, LEAST);
+  assert.deepEqual(zoomWindow(out, 0.5, 150_000), { p0: 100_000, p1: 300_000 });
+  const least = zoomWindow({ p0: 0, p1: 2 * MIN_WINDOW }, 1 / 100, MIN_WINDOW);
+  assert.equal(least.p1 - least.p0, MIN_WINDOW);
 });
 
 test('clamps the window to the full range', () => {
   const whole = { p0: 0, p1: 1_000_000 };
-  assert.deepEqual(within({ p0: -50_000, p1: 150_000 }, whole), { p0: 0, p1: 200_000 });
-  assert.deepEqual(within({ p0: 900_000, p1: 1_100_000 }, whole), { p0: 800_000, p1: 1_000_000 });
-  assert.deepEqual(within({ p0: -1, p1: 9_000_000 }, whole), whole);
+  assert.deepEqual(clampWindow({ p0: -50_000, p1: 150_000 }, whole), { p0: 0, p1: 200_000 });
+  assert.deepEqual(clampWindow({ p0: 900_000, p1: 1_100_000 }, whole), { p0: 800_000, p1: 1_000_000 });
+  assert.deepEqual(clampWindow({ p0: -1, p1: 9_000_000 }, whole), whole);
 });
 
 test('shows a lesson in full, and only part of a session that exceeds the default window', () => {
-  const of = (/** @type {Parameters<typeof facts>[0]} */ fields) => createStretches().at(facts(fields));
+  const of = (/** @type {Parameters<typeof playbackState>[0]} */ fields) =>
+    createTimeWindows().at(playbackState(fields));
   const lesson = of({ lesson: true, auto: false, arrows: 100, span: [0, 5_000_000] });
   assert.deepEqual(lesson.stretch, { p0: 0, p1: 5_000_000 });
   assert.equal(lesson.stretch, lesson.whole);
-  const young = of({ span: [0, USUAL / 2], p: USUAL / 2 });
+  const young = of({ span: [0, DEFAULT_WINDOW / 2], p: DEFAULT_WINDOW / 2 });
   assert.equal(young.stretch, young.whole);
   const old = of({});
-  assert.equal(old.stretch.p1 - old.stretch.p0, USUAL);
+  assert.equal(old.stretch.p1 - old.stretch.p0, DEFAULT_WINDOW);
   assert.ok(old.whole.p0 === 0 && old.whole.p1 >= 60_000_000);
 });
 
 test('as a session grows, the window stays within the full range and both change infrequently', () => {
-  const stretches = createStretches();
+  const stretches = createTimeWindows();
   let changes = 0;
   /** @type {import('../../../static/js/store/time_window.js').Shown|null} */
   let last = null;
   for (let p = 0; p < 5_000_000; p += 2000) {
-    const shown = stretches.at(facts({ span: [0, p], p, going: true }));
+    const shown = stretches.at(playbackState({ span: [0, p], p, playing: true }));
     assert.ok(shown.stretch.p0 <= p && p <= shown.stretch.p1, `${p} is shown`);
     assert.ok(shown.stretch.p0 >= shown.whole.p0 && shown.stretch.p1 <= shown.whole.p1);
     if (last?.stretch !== shown.stretch || last.whole !== shown.whole) changes += 1;
@@ -91,34 +92,34 @@ test('as a session grows, the window stays within the full range and both change
 });
 
 test('a panned window stays put during playback and returns to the cursor after a seek', () => {
-  const stretches = createStretches();
-  stretches.at(facts());
+  const stretches = createTimeWindows();
+  stretches.at(playbackState());
   stretches.pan(3);
-  const moved = stretches.at(facts());
-  assert.equal(moved.stretch.p0, 3 * USUAL);
-  assert.equal(stretches.at(facts({ p: 5000, going: true })).stretch, moved.stretch);
-  assert.equal(stretches.at(facts({ p: 5000 })).stretch, moved.stretch, 'time stops: nothing jumps');
-  const back = stretches.at(facts({ p: 30_000_000 }));
+  const moved = stretches.at(playbackState());
+  assert.equal(moved.stretch.p0, 3 * DEFAULT_WINDOW);
+  assert.equal(stretches.at(playbackState({ p: 5000, playing: true })).stretch, moved.stretch);
+  assert.equal(stretches.at(playbackState({ p: 5000 })).stretch, moved.stretch, 'time stops: nothing jumps');
+  const back = stretches.at(playbackState({ p: 30_000_000 }));
   assert.ok(back.stretch.p0 < 30_000_000 && back.stretch.p1 > 30_000_000);
 });
 
 test('zooms around the cursor or a given point, up to the full range', () => {
-  const stretches = createStretches();
-  const before = stretches.at(facts({ p: 400_000 })).stretch;
+  const stretches = createTimeWindows();
+  const before = stretches.at(playbackState({ p: 400_000 })).stretch;
   stretches.zoom(0.5);
-  const { p0, p1 } = stretches.at(facts({ p: 400_000 })).stretch;
+  const { p0, p1 } = stretches.at(playbackState({ p: 400_000 })).stretch;
   assert.ok(Math.abs((400_000 - p0) / (p1 - p0) - (400_000 - before.p0) / (before.p1 - before.p0)) < 1e-9);
   stretches.zoom(0);
-  const all = stretches.at(facts({ p: 400_000 }));
+  const all = stretches.at(playbackState({ p: 400_000 }));
   assert.equal(all.stretch, all.whole);
   stretches.zoom(1 / 60, 30_000_000);
-  const part = stretches.at(facts({ p: 400_000 })).stretch;
+  const part = stretches.at(playbackState({ p: 400_000 })).stretch;
   assert.ok(part.p0 > 400_000 && part.p0 < 30_000_000 && part.p1 > 30_000_000);
 });
 
 test('dragging a window that extends past the end of the session does not snap it back', () => {
-  const stretches = createStretches();
-  const young = facts({ p: 2_000_000, span: [0, 2_000_000] });
+  const stretches = createTimeWindows();
+  const young = playbackState({ p: 2_000_000, span: [0, 2_000_000] });
   const before = stretches.at(young).stretch;
   assert.ok(before.p1 > 2_060_000);
   stretches.show({ p0: before.p0 + 1000, p1: before.p1 });
@@ -126,12 +127,16 @@ test('dragging a window that extends past the end of the session does not snap i
 });
 
 test('switching branches resets the window to the cursor', () => {
-  const stretches = createStretches();
-  stretches.at(facts());
+  const stretches = createTimeWindows();
+  stretches.at(playbackState());
   stretches.pan(5);
-  stretches.at(facts({ p: 30_000_000 }));
-  const near = facts({ branch: 'b0', p: 30_100_000 });
-  assert.deepEqual(stretches.at(near).stretch, createStretches().at(near).stretch, 'nothing of the other one is kept');
-  const other = stretches.at(facts({ branch: 'b1', p: 20_000_000 })).stretch;
+  stretches.at(playbackState({ p: 30_000_000 }));
+  const near = playbackState({ branch: 'b0', p: 30_100_000 });
+  assert.deepEqual(
+    stretches.at(near).stretch,
+    createTimeWindows().at(near).stretch,
+    'nothing of the other one is kept',
+  );
+  const other = stretches.at(playbackState({ branch: 'b1', p: 20_000_000 })).stretch;
   assert.ok(other.p0 < 20_000_000 && other.p1 > 20_000_000);
 });

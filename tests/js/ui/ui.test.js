@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import test from 'node:test';
 import { createAnnounce, announcementFor } from '../../../static/js/ui/announce.js';
 import { actionFor, BINDINGS } from '../../../static/js/ui/keys.js';
-import { fillIn } from '../../../static/js/lib/i18n.js';
+import { interpolate } from '../../../static/js/lib/i18n.js';
 import { createPhrases } from '../../../static/js/ui/phrases.js';
 import { createDispatch } from '../../../static/js/lib/dispatch.js';
 import { createFrameLoop } from '../../../static/js/lib/frame_loop.js';
@@ -56,11 +56,11 @@ test('the English catalog fills every placeholder in the recorded narration', ()
 });
 
 test('does not expand placeholders inside user input', () => {
-  assert.equal(fillIn('{key} is {value}', { key: '{value}', value: 7 }), '{value} is 7');
+  assert.equal(interpolate('{key} is {value}', { key: '{value}', value: 7 }), '{value} is 7');
   const explain = createPhrases(/** @type {any} */ ({ said: { text: '{key} is {value}' } }));
   assert.equal(explain(event(1, { say: ['said', { key: '{value}', value: 7 }] }))?.text, '{value} is 7');
-  assert.equal(fillIn('{nobody}', {}), '{nobody}');
-  assert.equal(fillIn('{constructor}', {}), '{constructor}');
+  assert.equal(interpolate('{nobody}', {}), '{nobody}');
+  assert.equal(interpolate('{constructor}', {}), '{constructor}');
 });
 
 test('falls back to the event kind when there is no catalog', () => {
@@ -209,8 +209,8 @@ test('when frames are slow, the loop yields to the browser after every other fra
   frames.shift()?.(1400);
   assert.deepEqual([frames.length, idle.length], [1, 0]);
   frames.shift()?.(1600);
-  loop.hold();
-  loop.goOn();
+  loop.suspend();
+  loop.resume();
   assert.equal(frames.length, 1, 'draws immediately when visible again');
   idle.shift()?.();
   assert.equal(frames.length, 1);
@@ -224,15 +224,15 @@ test('a hidden page draws nothing and draws the pending frame once visible', () 
     (callback) => frames.push(callback),
     () => frames.pop(),
   );
-  loop.hold();
-  loop.goOn();
+  loop.suspend();
+  loop.resume();
   assert.equal(frames.length, 0);
   loop.request();
-  loop.hold();
+  loop.suspend();
   assert.equal(frames.length, 0);
   loop.request();
   loop.request();
   assert.equal(frames.length, 0);
-  loop.goOn();
+  loop.resume();
   assert.equal(frames.length, 1);
 });

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { CLIENT_SIGNS } from '../../../static/js/lib/client_icons.js';
-import { clientSign, createClientLane } from '../../../static/js/views/parts/client_lane.js';
+import { CLIENT_ICONS } from '../../../static/js/lib/client_icons.js';
+import { clientEventIcon, createClientLane } from '../../../static/js/views/parts/client_lane.js';
 import { lastMessageText } from '../../../static/js/views/stage/clients.js';
 import { event, journalOf, recorded } from '../recorded.js';
 
 test('each kind of client event has a distinct icon', () => {
-  const sign = (/** @type {string} */ kind, /** @type {object} */ data) => clientSign(event(1, { kind, data }));
+  const sign = (/** @type {string} */ kind, /** @type {object} */ data) => clientEventIcon(event(1, { kind, data }));
   assert.equal(sign('client_request', { attempt: 1 }), 'request');
   assert.equal(sign('client_request', { attempt: 2 }), 'retry');
   assert.equal(sign('client_reply', { outcome: 'ok' }), 'ok');
@@ -15,7 +15,7 @@ test('each kind of client event has a distinct icon', () => {
   assert.equal(sign('client_timed_out', {}), 'timeout');
   assert.equal(sign('client_gave_up', { outcome: 'unknown' }), 'unknown');
   assert.equal(sign('applied', {}), null);
-  const signs = Object.values(CLIENT_SIGNS);
+  const signs = Object.values(CLIENT_ICONS);
   assert.equal(new Set(signs).size, signs.length);
 });
 
@@ -26,7 +26,7 @@ test('the lane shows client events at their times and takes no space when empty'
   const model = { events: journal.events, event: journal.event, first: 1, last: journal.last(), pOf: journal.pOf };
   const all = lane.all(model);
   assert.deepEqual(
-    all.map(({ sign, node }) => `${sign} ${node}`),
+    all.map(({ icon: sign, node }) => `${sign} ${node}`),
     ['request node1', 'ok node1'],
   );
   assert.equal(all[0].p, journal.pOf(all[0].seq));

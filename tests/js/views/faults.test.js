@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { protocolNamed } from '../../../static/js/lib/protocol.js';
-import { crashOf, duelOf, splitOf } from '../../../static/js/views/faults.js';
+import { crashTarget, duelCommand, splitCommand } from '../../../static/js/views/faults.js';
 
 test('a duel uses the first two running nodes and is available until a value is chosen', () => {
   /** @type {Array<[what: string, nodes: Record<string, object>, duel: string[]|null]>} */
@@ -13,7 +13,7 @@ test('a duel uses the first two running nodes and is available until a value is 
   ];
   for (const [what, nodes, duel] of cases) {
     const model = /** @type {any} */ ({ nodes: Object.keys(nodes), view: { nodes } });
-    assert.deepEqual(duelOf(model), duel && { duel }, what);
+    assert.deepEqual(duelCommand(model), duel && { duel }, what);
   }
 });
 
@@ -71,16 +71,16 @@ test('a split puts the leaders of both compared runs on the same side', () => {
   ];
   for (const [here, there, size, command] of cases) {
     const along = { goesOn: true, at: () => run('zab', there) };
-    assert.deepEqual(splitOf({ ...run('raft', here), along }, [size, 5 - size]), command);
+    assert.deepEqual(splitCommand({ ...run('raft', here), along }, [size, 5 - size]), command);
   }
   const along = { goesOn: true, at: () => run('zab', 'c') };
   const alone = { partition: [['c'], ['a', 'b', 'd', 'e']] };
-  assert.deepEqual(splitOf({ ...run('paxos', null), along }, [1, 4]), alone, 'this run has no leader');
+  assert.deepEqual(splitCommand({ ...run('paxos', null), along }, [1, 4]), alone, 'this run has no leader');
 });
 
 test("the crash button targets each run's leader if possible, and otherwise names one node", () => {
   const paxos = run('paxos', null);
-  /** @type {Array<[what: string, here: any, there: any, found: ReturnType<typeof crashOf>]>} */
+  /** @type {Array<[what: string, here: any, there: any, found: ReturnType<typeof crashTarget>]>} */
   const cases = [
     ['single run', run('raft', 'a'), null, { crash: 'a', named: false }],
     ['single run, no leader', run('raft', null), null, { crash: null, named: false }],
@@ -93,6 +93,6 @@ test("the crash button targets each run's leader if possible, and otherwise name
   ];
   for (const [what, here, there, found] of cases) {
     const along = there && { goesOn: true, at: () => there };
-    assert.deepEqual(crashOf({ ...here, along }), found, what);
+    assert.deepEqual(crashTarget({ ...here, along }), found, what);
   }
 });

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { costOf, costWords } from '../../../static/js/views/parts/forced_cluster.js';
+import { forceImpact, forceWarnings } from '../../../static/js/views/parts/forced_cluster.js';
 import { event } from '../recorded.js';
 
 /** @typedef {import('../../../static/js/types.js').Model} Model */
 
 /** @param {number[]} terms @param {object} [more] */
-const server = (terms, more) => ({
+const nodeWithLog = (terms, more) => ({
   log: terms.map((term, i) => ({ index: i + 1, term })),
   commitIndex: 0,
   crashed: false,
@@ -36,21 +36,25 @@ function model(nodes, ...told) {
 
 test('forcing a new cluster from an up-to-date node loses nothing', () => {
   const one = model(
-    { a: server([1, 1], { crashed: true }), b: server([1], { crashed: true }), c: server([1, 1], { commitIndex: 2 }) },
+    {
+      a: nodeWithLog([1, 1], { crashed: true }),
+      b: nodeWithLog([1], { crashed: true }),
+      c: nodeWithLog([1, 1], { commitIndex: 2 }),
+    },
     commits('a', 2),
   );
-  assert.deepEqual(costOf(one, 'c'), { unsure: null, lost: null, ahead: null, needless: false });
+  assert.deepEqual(forceImpact(one, 'c'), { unconfirmed: null, lost: null, ahead: null, isUnnecessary: false });
 });
 
 test("reports committed entries as lost if they are missing or conflict with the node's log", () => {
   const nodes = {
-    a: server([1, 1, 2, 2], { crashed: true }),
-    b: server([], { crashed: true }),
-    c: server([1, 1, 1], { commitIndex: 1 }),
+    a: nodeWithLog([1, 1, 2, 2], { crashed: true }),
+    b: nodeWithLog([], { crashed: true }),
+    c: nodeWithLog([1, 1, 1], { commitIndex: 1 }),
   };
   const one = model(nodes, commits('a', 2), commits('a', 4), commits('c', 1));
-  assert.deepEqual(costOf(one, 'c'), { unsure: [2, 3], lost: [3, 4], ahead: null, needless: false });
-  assert.deepEqual(costWords(one, 'c'), [
+  assert.deepEqual(forceImpact(one, 'c'), { unconfirmed: [2, 3], lost: [3, 4], ahead: null, isUnnecessary: false });
+  assert.deepEqual(forceWarnings(one, 'c'), [
     'No server that runs has a more complete log.',
     'It lacks the committed entries 3–4: they will be lost.',
     'Its entries 2–3 will count as committed, whether or not they are.',
@@ -62,31 +66,31 @@ test('entries covered by a snapshot are not reported as lost', () => {
   const snapshot = { index: 3, term: 1 };
   const one = model(
     {
-      a: server([1, 1, 1], { crashed: true }),
-      b: server([], { crashed: true }),
-      c: server([], { snapshot, commitIndex: 3 }),
+      a: nodeWithLog([1, 1, 1], { crashed: true }),
+      b: nodeWithLog([], { crashed: true }),
+      c: nodeWithLog([], { snapshot, commitIndex: 3 }),
     },
     commits('a', 3),
   );
-  assert.deepEqual(costOf(one, 'c'), { unsure: null, lost: null, ahead: null, needless: false });
+  assert.deepEqual(forceImpact(one, 'c'), { unconfirmed: null, lost: null, ahead: null, isUnnecessary: false });
 });
 
 test('recommends the running node with the most up-to-date log, by last term and then length', () => {
   const nodes = {
-    a: server([1, 1, 1]),
-    b: server([1, 2]),
-    c: server([1, 2, 2], { crashed: true }),
-    d: server([1]),
-    e: server([], { crashed: true }),
+    a: nodeWithLog([1, 1, 1]),
+    b: nodeWithLog([1, 2]),
+    c: nodeWithLog([1, 2, 2], { crashed: true }),
+    d: nodeWithLog([1]),
+    e: nodeWithLog([], { crashed: true }),
   };
   const members = { members: Object.keys(nodes) };
   const five = model(Object.fromEntries(Object.entries(nodes).map(([id, node]) => [id, { ...node, ...members }])));
   assert.deepEqual(
-    ['a', 'b', 'd'].map((id) => costOf(five, id).ahead),
+    ['a', 'b', 'd'].map((id) => forceImpact(five, id).ahead),
     ['b', null, 'b'],
   );
-  assert.ok(costOf(five, 'a').needless);
-  assert.deepEqual(costWords(five, 'd').slice(0, 2), [
+  assert.ok(forceImpact(five, 'a').isUnnecessary);
+  assert.deepEqual(forceWarnings(five, 'd').slice(0, 2), [
     'A majority runs, so the cluster can go on without this.',
     'b runs too, and has a more complete log: choose that one.',
   ]);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { ringBetween, ringLayout } from '../../../static/js/geometry/ring.js';
+import { interpolateRing, ringLayout } from '../../../static/js/geometry/ring.js';
 import { partitionSides } from '../../../static/js/geometry/sides.js';
 import { ARRIVAL_GAP, COMMAND_GAP } from '../../../static/js/lib/presentation_gaps.js';
 import { createJournal } from '../../../static/js/store/journal.js';
@@ -9,7 +9,7 @@ import { nodesAt } from '../../../static/js/store/queries.js';
 import { nodesWithLines } from '../../../static/js/views/parts/reveal_limit.js';
 import { currentConfiguration, membershipOf, voters } from '../../../static/js/views/parts/roles.js';
 import { isHeadline } from '../../../static/js/views/parts/narration.js';
-import { joiningNode, createLayouts } from '../../../static/js/views/stage/layout.js';
+import { joiningNode, createLayoutCache } from '../../../static/js/views/stage/layout.js';
 import { event } from '../recorded.js';
 
 /** @typedef {import('../../../static/js/types.js').Model} Model */
@@ -18,7 +18,7 @@ const names = (/** @type {number} */ count) => Array.from({ length: count }, (_,
 const fresh = { state: 'follower', term: 0, crashed: false, log: [] };
 
 /** Returns a three-node cluster that adds a fourth node at event 4. */
-function grown() {
+function growingCluster() {
   const journal = createJournal();
   journal.append([
     event(1, { kind: 'command', changes: names(3).map((id) => [['nodes', id], { ...fresh }]) }),
@@ -47,7 +47,7 @@ function grown() {
 }
 
 test('an added node is present only from the event that adds it', () => {
-  const { journal, at, came } = grown();
+  const { journal, at, came } = growingCluster();
   assert.deepEqual(at(0, 0).nodes, names(3), 'the initial nodes before the first event');
   assert.deepEqual(at(came - 1).nodes, names(3));
   assert.deepEqual(at(came).nodes, names(4));
@@ -60,22 +60,22 @@ test('an added node is present only from the event that adds it', () => {
 });
 
 test('the timeline has a row for an added node regardless of the cursor position', () => {
-  const { at } = grown();
+  const { at } = growingCluster();
   assert.deepEqual(nodesWithLines(at(0), 3), names(3));
   assert.deepEqual(nodesWithLines(at(0), 5), names(4));
   assert.deepEqual(nodesWithLines(/** @type {any} */ ({ roles: {}, nodes: names(2) }), 9), names(2));
 });
 
 test('adding a node gets a longer presentation gap than other commands', () => {
-  const { journal } = grown();
+  const { journal } = growingCluster();
   assert.equal(journal.pOf(3) - journal.pOf(2), ARRIVAL_GAP);
   assert.ok(ARRIVAL_GAP > COMMAND_GAP);
   assert.equal(journal.pOf(4), journal.pOf(3));
 });
 
 test('existing nodes make room for a new one smoothly and deterministically', () => {
-  const { at, came } = grown();
-  const layouts = createLayouts();
+  const { at, came } = growingCluster();
+  const layouts = createLayoutCache();
   const size = { width: 805, height: 500, scale: 1 };
   assert.equal(joiningNode(at(came - ARRIVAL_GAP)), null);
   assert.equal(joiningNode(at(came)), null, 'the node has joined');
@@ -98,15 +98,15 @@ test('existing nodes make room for a new one smoothly and deterministically', ()
 
 test('ring interpolation starts at the first layout and ends at the second', () => {
   const [three, four] = [ringLayout(names(3), 805, 500), ringLayout(names(4), 805, 500)];
-  assert.deepEqual(ringBetween(three, four, 0).places, three.places);
-  const end = ringBetween(three, four, 1);
+  assert.deepEqual(interpolateRing(three, four, 0).places, three.places);
+  const end = interpolateRing(three, four, 1);
   for (const id of names(3)) assert.deepEqual(end.places[id], four.places[id]);
   assert.equal(end.radius, four.radius);
 });
 
 /** @param {Record<string, object>} nodes @returns {Model} */
 const model = (nodes) => /** @type {any} */ ({ nodes: Object.keys(nodes), view: { nodes } });
-const server = (/** @type {object} */ fields = {}) => ({
+const memberNode = (/** @type {object} */ fields = {}) => ({
   ...fresh,
   members: ['a', 'b'],
   oldMembers: [],
@@ -116,20 +116,20 @@ const server = (/** @type {object} */ fields = {}) => ({
 
 test("membership follows the leader's configuration, or each node's own if there is no leader", () => {
   const led = model({
-    a: server({ state: 'leader', term: 2, learners: ['d'] }),
-    b: server(),
-    c: server({ members: ['a', 'b', 'c'] }),
-    d: server({ members: [] }),
+    a: memberNode({ state: 'leader', term: 2, learners: ['d'] }),
+    b: memberNode(),
+    c: memberNode({ members: ['a', 'b', 'c'] }),
+    d: memberNode({ members: [] }),
   });
   assert.deepEqual(
     ['a', 'b', 'c', 'd'].map((id) => membershipOf(led, id)),
     ['member', 'member', 'outside', 'learner'],
   );
   const alone = model({
-    a: server(),
-    b: server(),
-    c: server({ log: [{ index: 1, term: 3 }], members: ['a', 'b', 'c'] }),
-    d: server({ term: 9, members: [] }),
+    a: memberNode(),
+    b: memberNode(),
+    c: memberNode({ log: [{ index: 1, term: 3 }], members: ['a', 'b', 'c'] }),
+    d: memberNode({ term: 9, members: [] }),
   });
   assert.deepEqual(
     ['a', 'b', 'c', 'd'].map((id) => membershipOf(alone, id)),
@@ -145,8 +145,8 @@ test("membership follows the leader's configuration, or each node's own if there
 });
 
 test('a node in only one half of a joint configuration is joining or leaving', () => {
-  const joint = server({ state: 'leader', members: ['a', 'c'], oldMembers: ['a', 'b'] });
-  const led = model({ a: joint, b: server(), c: server(), d: server() });
+  const joint = memberNode({ state: 'leader', members: ['a', 'c'], oldMembers: ['a', 'b'] });
+  const led = model({ a: joint, b: memberNode(), c: memberNode(), d: memberNode() });
   assert.deepEqual(
     ['a', 'b', 'c', 'd'].map((id) => membershipOf(led, id)),
     ['member', 'leaving', 'joining', 'outside'],

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
-import { isReplaced, leaderOf } from '../../../static/js/views/parts/roles.js';
+import { isStaleLeader, leaderOf } from '../../../static/js/views/parts/roles.js';
 import { menuFor } from '../../../static/js/views/stage/menu_items.js';
 
 /** @typedef {import('../../../static/js/types.js').Model} Model */
@@ -22,7 +22,7 @@ function model(nodes) {
 }
 
 /** Returns the enabled items of a node's menu. @param {Model} of @param {string} id */
-const possible = (of, id) =>
+const enabledItems = (of, id) =>
   new Map(
     menuFor(of, { kind: 'node', id })
       ?.items.filter(({ why }) => !why)
@@ -45,14 +45,14 @@ test('a leader counts as replaced once a later term has had a leader, even a cra
     [{ a: old, b: { leader: 'c', term: 3 } }, true],
     [{ a: { ...old, crashed: true }, b: { state: 'leader', term: 3 } }, false],
   ])) {
-    assert.equal(isReplaced(model(nodes), 'a'), replaced);
+    assert.equal(isStaleLeader(model(nodes), 'a'), replaced);
   }
 });
 
 test('any node with a heartbeat timer can send heartbeats, even without a leader', () => {
   const two = model({ a: { state: 'acceptor', timers: { heartbeat: {} } }, b: { state: 'acceptor', timers: {} } });
-  assert.deepEqual(possible(two, 'a').get('Send heartbeats'), [{ heartbeat: 'a' }]);
-  assert.equal(possible(two, 'b').get('Send heartbeats'), undefined);
+  assert.deepEqual(enabledItems(two, 'a').get('Send heartbeats'), [{ heartbeat: 'a' }]);
+  assert.equal(enabledItems(two, 'b').get('Send heartbeats'), undefined);
 });
 
 test('offers a leadership transfer on the leader and on every other running node', () => {
@@ -63,12 +63,12 @@ test('offers a leadership transfer on the leader and on every other running node
     d: { paused: true },
     e: { state: 'precandidate' },
   });
-  assert.equal(possible(three, 'a').get('Hand leadership to…'), 'transfer');
+  assert.equal(enabledItems(three, 'a').get('Hand leadership to…'), 'transfer');
   for (const id of ['b', 'e']) {
-    assert.deepEqual(possible(three, id).get('Hand it the leadership'), [{ transfer: { to: id } }]);
+    assert.deepEqual(enabledItems(three, id).get('Hand it the leadership'), [{ transfer: { to: id } }]);
   }
-  for (const id of ['c', 'd']) assert.ok(!possible(three, id).has('Hand it the leadership'));
-  assert.deepEqual(possible(three, 'e').get('Time out'), [{ timeout: 'e' }]);
+  for (const id of ['c', 'd']) assert.ok(!enabledItems(three, id).has('Hand it the leadership'));
+  assert.deepEqual(enabledItems(three, 'e').get('Time out'), [{ timeout: 'e' }]);
 });
 
 test('offers no leadership transfer if the leader is missing, paused, stale or alone', () => {
@@ -76,11 +76,11 @@ test('offers no leadership transfer if the leader is missing, paused, stale or a
   const clusters = [{ a: {}, b: {} }, { a: { state: 'leader', paused: true }, b: {} }, { a: { state: 'leader' } }];
   for (const nodes of clusters) {
     for (const id of Object.keys(nodes)) {
-      for (const label of possible(model(nodes), id).keys()) assert.doesNotMatch(label, /^Hand/);
+      for (const label of enabledItems(model(nodes), id).keys()) assert.doesNotMatch(label, /^Hand/);
     }
   }
   const stale = model({ a: { state: 'leader' }, b: { state: 'leader', term: 2 } });
-  assert.ok(!possible(stale, 'a').has('Hand leadership to…'), 'a stale leader cannot transfer');
+  assert.ok(!enabledItems(stale, 'a').has('Hand leadership to…'), 'a stale leader cannot transfer');
 });
 
 test("the leader's menu names the target of a transfer", () => {
@@ -90,7 +90,7 @@ test("the leader's menu names the target of a transfer", () => {
   );
 });
 
-const GROWN = {
+const EXTENDED_FIELDS = {
   log: [],
   lastApplied: 0,
   members: ['a', 'b'],
@@ -99,42 +99,46 @@ const GROWN = {
   clock: 1,
   disk: { term: 1, votedFor: null, lastIndex: 0, lastTerm: 0, snapshotIndex: 0 },
 };
-const grown = (/** @type {Record<string, object>} */ nodes) =>
-  model(Object.fromEntries(Object.entries(nodes).map(([id, node]) => [id, { ...GROWN, votedFor: null, ...node }])));
+const extendedModel = (/** @type {Record<string, object>} */ nodes) =>
+  model(
+    Object.fromEntries(
+      Object.entries(nodes).map(([id, node]) => [id, { ...EXTENDED_FIELDS, votedFor: null, ...node }]),
+    ),
+  );
 
 test('offers to stall or resume a disk and to set the clock', () => {
-  const two = grown({ a: { state: 'leader' }, b: { stalled: true, clock: 1.05 } });
-  assert.deepEqual(possible(two, 'a').get('Stall disk'), [{ pause: { disk: 'a' } }]);
-  assert.deepEqual(possible(two, 'b').get('Let disk go on'), [{ resume: { disk: 'b' } }]);
-  assert.ok(!possible(two, 'b').has('Stall disk'));
-  assert.equal(possible(two, 'a').get('Clock…'), 'clock');
+  const two = extendedModel({ a: { state: 'leader' }, b: { stalled: true, clock: 1.05 } });
+  assert.deepEqual(enabledItems(two, 'a').get('Stall disk'), [{ pause: { disk: 'a' } }]);
+  assert.deepEqual(enabledItems(two, 'b').get('Let disk go on'), [{ resume: { disk: 'b' } }]);
+  assert.ok(!enabledItems(two, 'b').has('Stall disk'));
+  assert.equal(enabledItems(two, 'a').get('Clock…'), 'clock');
   assert.equal(menuFor(two, { kind: 'node', id: 'b' })?.fact, 'follower · term 1 · clock ×1.05 · disk stalled');
 });
 
 test('offers compaction only if there are applied entries to compact', () => {
-  const three = grown({
+  const three = extendedModel({
     a: { state: 'leader', lastApplied: 3 },
     b: { lastApplied: 3, snapshot: { index: 3, term: 1 } },
     c: {},
   });
-  assert.deepEqual(possible(three, 'a').get('Compact its log'), [{ snapshot: 'a' }]);
-  for (const id of ['b', 'c']) assert.ok(!possible(three, id).has('Compact its log'));
+  assert.deepEqual(enabledItems(three, 'a').get('Compact its log'), [{ snapshot: 'a' }]);
+  for (const id of ['b', 'c']) assert.ok(!enabledItems(three, id).has('Compact its log'));
   assert.match(menuFor(three, { kind: 'node', id: 'b' })?.fact ?? '', /snapshot 1–3, log to 3/);
 });
 
 test('offers to add or remove a node only if there is a leader and the node is not a learner', () => {
-  const four = grown({ a: { state: 'leader', learners: ['d'] }, b: {}, c: {}, d: { members: [] } });
-  assert.deepEqual(possible(four, 'a').get('Remove from the cluster'), [{ remove_node: 'a' }]);
-  assert.deepEqual(possible(four, 'c').get('Add to the cluster'), [{ add_node: 'c' }]);
+  const four = extendedModel({ a: { state: 'leader', learners: ['d'] }, b: {}, c: {}, d: { members: [] } });
+  assert.deepEqual(enabledItems(four, 'a').get('Remove from the cluster'), [{ remove_node: 'a' }]);
+  assert.deepEqual(enabledItems(four, 'c').get('Add to the cluster'), [{ add_node: 'c' }]);
   for (const label of ['Add to the cluster', 'Remove from the cluster']) {
-    assert.ok(!possible(four, 'd').has(label));
+    assert.ok(!enabledItems(four, 'd').has(label));
   }
-  const leaderless = grown({ a: {}, b: {} });
+  const leaderless = extendedModel({ a: {}, b: {} });
   for (const label of ['Add to the cluster', 'Remove from the cluster']) {
-    assert.ok(!possible(leaderless, 'a').has(label));
+    assert.ok(!enabledItems(leaderless, 'a').has(label));
   }
   assert.ok(
-    !possible(grown({ a: { state: 'leader', members: ['a'] }, b: {} }), 'a').has('Remove from the cluster'),
+    !enabledItems(extendedModel({ a: { state: 'leader', members: ['a'] }, b: {} }), 'a').has('Remove from the cluster'),
     'the last member cannot be removed',
   );
 });
@@ -179,48 +183,54 @@ test("a message's menu omits prevLogIndex and prevLogTerm while the lesson hides
 });
 
 /** @param {Model} of @param {import('../../../static/js/types.js').Selection} selection */
-const whyNot = (of, selection) =>
+const disabledReasons = (of, selection) =>
   Object.fromEntries(
     (menuFor(of, selection)?.items ?? []).filter(({ why }) => why).map(({ label, why }) => [label, why]),
   );
 
 test('a disabled item explains why it is unavailable', () => {
   const three = model({ a: { state: 'leader' }, b: { crashed: true }, c: { paused: true } });
-  const of = (/** @type {string} */ id) => whyNot(three, { kind: 'node', id });
+  const of = (/** @type {string} */ id) => disabledReasons(three, { kind: 'node', id });
   assert.equal(of('a')['Time out'], 'a leads and has no election timer.');
   assert.equal(of('a')['Mend its links'], 'No link of a is cut.');
   for (const label of ['Time out', 'Write…', 'Read…', 'Pause', 'Hand it the leadership']) {
     assert.equal(of('b')[label], 'b is down: restart it first.');
   }
   assert.equal(of('c')['Hand it the leadership'], 'c stands still: let it go on first.');
-  assert.deepEqual(possible(three, 'b').get('Restart'), [{ restart: 'b' }]);
-  assert.deepEqual(possible(three, 'c').get('Lose its disk'), [{ wipe: 'c' }]);
-  assert.equal(possible(three, 'c').get('Move to side…'), 'side');
-  assert.ok(!possible(model({ a: {} }), 'a').has('Move to side…'));
+  assert.deepEqual(enabledItems(three, 'b').get('Restart'), [{ restart: 'b' }]);
+  assert.deepEqual(enabledItems(three, 'c').get('Lose its disk'), [{ wipe: 'c' }]);
+  assert.equal(enabledItems(three, 'c').get('Move to side…'), 'side');
+  assert.ok(!enabledItems(model({ a: {} }), 'a').has('Move to side…'));
 });
 
 test('offers to back up a disk and to restore an existing backup, even on a crashed node', () => {
   const backup = { term: 1, votedFor: null, lastIndex: 2, lastTerm: 1, snapshotIndex: 0 };
   const two = model({ a: {}, b: { crashed: true, backup } });
-  assert.deepEqual(possible(two, 'b').get('Copy its disk'), [{ backup: 'b' }]);
-  assert.deepEqual(possible(two, 'b').get('Set its disk back'), [{ restore: 'b' }]);
-  assert.match(whyNot(two, { kind: 'node', id: 'a' })['Set its disk back'] ?? '', /^There is no copy of its disk/);
+  assert.deepEqual(enabledItems(two, 'b').get('Copy its disk'), [{ backup: 'b' }]);
+  assert.deepEqual(enabledItems(two, 'b').get('Set its disk back'), [{ restore: 'b' }]);
+  assert.match(
+    disabledReasons(two, { kind: 'node', id: 'a' })['Set its disk back'] ?? '',
+    /^There is no copy of its disk/,
+  );
   assert.match(menuFor(two, { kind: 'node', id: 'b' })?.fact ?? '', /copy of its disk: term 1, log to 2$/);
 });
 
 test('a member of a multi-node cluster can force a new cluster', () => {
-  const four = grown({ a: { state: 'leader' }, b: {}, c: { members: ['c'] }, d: { members: [] } });
-  assert.equal(possible(four, 'b').get('Force a new cluster…'), 'force');
-  const why = (/** @type {string} */ id) => whyNot(four, { kind: 'node', id })['Force a new cluster…'];
+  const four = extendedModel({ a: { state: 'leader' }, b: {}, c: { members: ['c'] }, d: { members: [] } });
+  assert.equal(enabledItems(four, 'b').get('Force a new cluster…'), 'force');
+  const why = (/** @type {string} */ id) => disabledReasons(four, { kind: 'node', id })['Force a new cluster…'];
   assert.equal(why('c'), 'c is a cluster of its own.');
   assert.equal(why('d'), 'd belongs to no cluster yet.');
 });
 
 test("offers to fire each of a node's timers", () => {
   const one = model({ a: { state: 'leader', timers: { heartbeat: {}, check_quorum: {}, later: {} } }, b: {} });
-  assert.deepEqual(possible(one, 'a').get('Check its quorum'), [{ timer: { node: 'a', name: 'check_quorum' } }]);
-  assert.deepEqual(possible(one, 'a').get('Timer later runs out'), [{ timer: { node: 'a', name: 'later' } }]);
-  assert.equal(whyNot(one, { kind: 'node', id: 'b' })['Another timer runs out'], 'b has no other timer that runs.');
+  assert.deepEqual(enabledItems(one, 'a').get('Check its quorum'), [{ timer: { node: 'a', name: 'check_quorum' } }]);
+  assert.deepEqual(enabledItems(one, 'a').get('Timer later runs out'), [{ timer: { node: 'a', name: 'later' } }]);
+  assert.equal(
+    disabledReasons(one, { kind: 'node', id: 'b' })['Another timer runs out'],
+    'b has no other timer that runs.',
+  );
 });
 
 test('offers to cut, heal and degrade a link in one or both directions', () => {
@@ -228,7 +238,7 @@ test('offers to cut, heal and degrade a link in one or both directions', () => {
   const two = /** @type {any} */ ({ ...model({ a: {}, b: {} }), session: { timing } });
   const link = (/** @type {Record<string, object>} */ links) => ({ ...two, view: { ...two.view, links } });
   const selection = /** @type {const} */ ({ kind: 'link', id: 'a>b' });
-  assert.deepEqual(whyNot(link({}), selection), { 'Mend both ways': 'It is not cut.' });
+  assert.deepEqual(disabledReasons(link({}), selection), { 'Mend both ways': 'It is not cut.' });
   const half = menuFor(link({ 'a>b': { cut: true } }), selection);
   assert.deepEqual(
     half?.items.slice(0, 4).map(({ label, why }) => [label, why]),
@@ -239,7 +249,7 @@ test('offers to cut, heal and degrade a link in one or both directions', () => {
       ['Cut b → a', null],
     ],
   );
-  assert.equal(whyNot(link({ 'a>b': { cut: true } }), selection)['Double half'], 'It is cut: mend it first.');
+  assert.equal(disabledReasons(link({ 'a>b': { cut: true } }), selection)['Double half'], 'It is cut: mend it first.');
   const worse = menuFor(link({ 'a>b': { duplicate: 0.5 } }), selection)?.items.find(
     ({ label }) => label === 'Double nothing',
   );
@@ -251,7 +261,10 @@ test('offers to cut, heal and degrade a link in one or both directions', () => {
 
 test('retry requires an earlier request, and a viewer gets only "Why?"', () => {
   const fresh = /** @type {any} */ ({ ...model({ a: {} }), view: { ...model({ a: {} }).view, clients: {} } });
-  assert.deepEqual(Object.keys(whyNot(fresh, { kind: 'client', id: 'client' })), ['Ask again', 'Ask again at…']);
+  assert.deepEqual(Object.keys(disabledReasons(fresh, { kind: 'client', id: 'client' })), [
+    'Ask again',
+    'Ask again at…',
+  ]);
   const asked = {
     ...fresh,
     view: {

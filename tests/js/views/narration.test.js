@@ -28,7 +28,7 @@ function at(events, seq, marks = []) {
 }
 
 /** @param {number} count @param {Record<number, Partial<WireEvent>>} told */
-function quiet(count, told) {
+function routineEvents(count, told) {
   return Array.from({ length: count }, (_, i) => event(i + 1, { kind: 'timer_set', ...told[i + 1] }));
 }
 
@@ -46,7 +46,7 @@ const newTerm = (to) => ({
 test("a candidate's repeated election is a headline", () => {
   assert.ok(isHeadline(event(1, newTerm(5))));
   assert.ok(!isHeadline(event(1, { kind: 'term_changed', data: { to: 5, why: 'higher_term' } })));
-  const { source } = at(quiet(50, { 10: newTerm(2), 40: newTerm(3) }), 50);
+  const { source } = at(routineEvents(50, { 10: newTerm(2), 40: newTerm(3) }), 50);
   assert.deepEqual(
     createHeadlines()(source).map(({ seq }) => seq),
     [40, 10],
@@ -75,7 +75,7 @@ test('user actions are headlines, but commands that only advance time are not', 
 });
 
 test("a command's headline is replaced by its immediate effect", () => {
-  const events = quiet(9, {
+  const events = routineEvents(9, {
     4: { kind: 'command', data: { command: { crash: 'node1' } } },
     5: { kind: 'crashed', node: 'node1', cause: 4 },
   });
@@ -90,7 +90,7 @@ test("a command's headline is replaced by its immediate effect", () => {
 });
 
 test('a disk restore is a headline, but the restart that follows it is not', () => {
-  const events = quiet(9, {
+  const events = routineEvents(9, {
     4: { kind: 'disk_restored', node: 'node1', cause: 1 },
     5: { kind: 'restarted', node: 'node1', cause: 1 },
     8: { kind: 'restarted', node: 'node2', cause: 1 },
@@ -106,7 +106,7 @@ test('a disk restore is a headline, but the restart that follows it is not', () 
 });
 
 test('falls back to the latest marks at or before the cursor when no headline is nearby', () => {
-  const events = quiet(3000, { 100: newTerm(2), 1000: newTerm(3), 2900: newTerm(4) });
+  const events = routineEvents(3000, { 100: newTerm(2), 1000: newTerm(3), 2900: newTerm(4) });
   const marks = [100, 1000, 2900].map(election);
   assert.deepEqual(
     createHeadlines()(at(events, 2500, marks).source).map(({ seq }) => seq),
@@ -119,7 +119,7 @@ test('falls back to the latest marks at or before the cursor when no headline is
 });
 
 test('scans only new events as the cursor advances', () => {
-  const events = quiet(3000, { 100: newTerm(2), 2501: newTerm(3) });
+  const events = routineEvents(3000, { 100: newTerm(2), 2501: newTerm(3) });
   const marks = [election(100), election(2501)];
   const headlines = createHeadlines();
   headlines(at(events, 2500, marks).source);

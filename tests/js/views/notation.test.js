@@ -6,13 +6,13 @@ import { entryLabel, value as printed } from '../../../static/js/lib/format.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import {
   changedFields,
-  comment,
-  documentLines,
+  trailingComment,
+  notationLines,
   entryText,
   lineText,
   logText,
 } from '../../../static/js/views/notation.js';
-import { cutFor, entryWidth } from '../../../static/js/views/parts/log_cells.js';
+import { labelTruncation, entryWidth } from '../../../static/js/views/parts/log_cells.js';
 import { lastMessageText } from '../../../static/js/views/stage/clients.js';
 
 const RAFT = PROTOCOLS.raft;
@@ -32,7 +32,7 @@ const ids = ['node1', 'node2', 'node3'];
 const entry = { index: 1, term: 1, set: { key: 'value' } };
 
 /** @param {Record<string, any>} nodes */
-const lines = (nodes) => documentLines(/** @type {any} */ ({ nodes }), ids, RAFT);
+const lines = (nodes) => notationLines(/** @type {any} */ ({ nodes }), ids, RAFT);
 
 test('formats the state of a new cluster', () => {
   const fresh = node({ term: 0, votedFor: null });
@@ -85,7 +85,7 @@ test('quotes a value only if it is empty or blank', () => {
     assert.equal(entryText(put), `(set, k=${written})`);
     assert.equal(entryLabel(put), `k=${written}`);
   }
-  const [line] = documentLines(
+  const [line] = notationLines(
     /** @type {any} */ ({ nodes: { node1: node({ log: [entry], commitIndex: 1, stateMachine: { y: '' } }) } }),
     ['node1'],
     RAFT,
@@ -105,13 +105,13 @@ test('truncates keys uniformly across cells and keeps the values', () => {
   ];
   for (const [sets, width, said] of cases) {
     const entries = sets.map((set, i) => ({ index: i + 1, term: 1, set }));
-    const cut = cutFor(entries, 11, width);
+    const cut = labelTruncation(entries, 11, width);
     assert.deepEqual(
       entries.map((entry) => entryLabel(entry, cut)),
       said,
     );
   }
-  const other = { letters: 2, runs: true };
+  const other = { keyLength: 2, ranges: true };
   assert.equal(entryLabel({ index: 1, term: 1, delete: 'photo' }, other), 'del ph…');
   assert.equal(entryLabel({ index: 1, term: 1, cas: { key: 'photo', expected: 1, value: 2 } }, other), 'cas ph…: 1→2');
 });
@@ -131,9 +131,9 @@ test('labels configuration entries in brackets and collapses ranges in narrow ce
     [{ index: 1, term: 1, configuration: { members: ['ann', 'node2'], old: [] } }, '[ann,node2]', '[ann,node2]'],
   ];
   for (const [each, wide, narrow] of cases) {
-    assert.equal(entryLabel(each, cutFor([each], 11, 300)), wide);
+    assert.equal(entryLabel(each, labelTruncation([each], 11, 300)), wide);
     const { known } = entryWidth(each, 11);
-    assert.equal(entryLabel(each, cutFor([each], 11, known)), narrow);
+    assert.equal(entryLabel(each, labelTruncation([each], 11, known)), narrow);
   }
 });
 
@@ -150,17 +150,17 @@ test("a client's label shows empty strings in requests and replies", () => {
 });
 
 test('extracts the comment that a lesson appends to a state line', () => {
-  const [line] = documentLines(/** @type {any} */ ({ nodes: { node1: node({}) } }), ['node1'], RAFT);
+  const [line] = notationLines(/** @type {any} */ ({ nodes: { node1: node({}) } }), ['node1'], RAFT);
   const text = lineText(line);
-  assert.equal(comment(line, `${text} // Still partitioned`), ' // Still partitioned');
-  assert.equal(comment(line, text), '');
-  assert.equal(comment(line, undefined), '');
-  assert.equal(comment(line, 'node1: {something else}'), null);
+  assert.equal(trailingComment(line, `${text} // Still partitioned`), ' // Still partitioned');
+  assert.equal(trailingComment(line, text), '');
+  assert.equal(trailingComment(line, undefined), '');
+  assert.equal(trailingComment(line, 'node1: {something else}'), null);
 });
 
 test('lists the names of changed fields', () => {
-  const [was] = documentLines(/** @type {any} */ ({ nodes: { node1: node({}) } }), ['node1'], RAFT);
-  const [now] = documentLines(
+  const [was] = notationLines(/** @type {any} */ ({ nodes: { node1: node({}) } }), ['node1'], RAFT);
+  const [now] = notationLines(
     /** @type {any} */ ({ nodes: { node1: node({ term: 2, log: [entry], commitIndex: 1 }) } }),
     ['node1'],
     RAFT,
@@ -185,7 +185,7 @@ test('shows a snapshot as the first log item and a configuration as a regular en
     '(snapshot 1–3), (set, x=1)',
   );
   const bare = { node1: node({ snapshot: { index: 3, term: 1 }, commitIndex: 3, stateMachine: { x: 1 } }) };
-  assert.deepEqual(documentLines(/** @type {any} */ ({ nodes: bare }), ['node1'], RAFT).map(lineText), [
+  assert.deepEqual(notationLines(/** @type {any} */ ({ nodes: bare }), ['node1'], RAFT).map(lineText), [
     'node1: {state: follower, term: 1, votedFor: 1, log: [(snapshot 1–3)], commitIndex: 3, stateMachine: {x: 1}}',
   ]);
 });
@@ -201,7 +201,7 @@ test("uses each protocol's own field names", () => {
       ],
     },
   };
-  assert.deepEqual(documentLines(/** @type {any} */ ({ nodes }), ['node1'], PROTOCOLS.multipaxos).map(lineText), [
+  assert.deepEqual(notationLines(/** @type {any} */ ({ nodes }), ['node1'], PROTOCOLS.multipaxos).map(lineText), [
     'node1: {state: leader, ballot: 11, log: [(set, x=1), –, (no-op)], commitIndex: 1, stateMachine: {x: 1}}',
   ]);
 });

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { reasonOf, tellOutcome } from '../../../static/js/views/parts/outcome.js';
+import { reasonOf, describeOutcome } from '../../../static/js/views/parts/outcome.js';
 import { event } from '../recorded.js';
 
 /** @typedef {import('../../../static/js/types.js').Model} Model */
@@ -29,10 +29,10 @@ const model = /** @type {any} */ ({
 });
 
 /** @param {string} field @param {string} answer */
-const told = (field, answer) => tellOutcome(model, { question: '', choices: [], field, answer });
+const outcomeText = (field, answer) => describeOutcome(model, { question: '', choices: [], field, answer });
 
 test('explains a change with the event that made it', () => {
-  assert.equal(told('node2.votedFor', '1'), 'node2.votedFor becomes 1. It was voted.');
+  assert.equal(outcomeText('node2.votedFor', '1'), 'node2.votedFor becomes 1. It was voted.');
 });
 
 test('explains an event without narration by its cause', () => {
@@ -40,8 +40,8 @@ test('explains an event without narration by its cause', () => {
 });
 
 test('explains an unchanged field with an event on the same node', () => {
-  assert.equal(told('node2.term', '4'), 'node2.term stays 4. It was voted.');
-  assert.equal(told('node3.term', '4'), 'node3.term stays 4.');
+  assert.equal(outcomeText('node2.term', '4'), 'node2.term stays 4. It was voted.');
+  assert.equal(outcomeText('node3.term', '4'), 'node3.term stays 4.');
 });
 
 test('ignores events before the fork', () => {

@@ -3,7 +3,7 @@ import test from 'node:test';
 import { whyTopic, topicOfSelection } from '../../../static/js/lib/why_topic.js';
 import { questionOf } from '../../../static/js/store/question.js';
 import { causesOf, sourceEvent, questionText } from '../../../static/js/views/parts/causes.js';
-import { refusalIn } from '../../../static/js/views/parts/rejections.js';
+import { explainRejection } from '../../../static/js/views/parts/rejections.js';
 import { journalOf, recorded } from '../recorded.js';
 
 /** @typedef {import('../../../static/js/types.js').Model} Model */
@@ -24,23 +24,23 @@ const model = /** @type {any} */ ({
 const find = (wanted) => /** @type {WireEvent} */ (answer.events.find(wanted));
 
 /** @param {import('../../../static/js/views/parts/rejections.js').Comparison|null} compared */
-const rows = (compared) => compared?.facts.map(({ name, asked, own, holds }) => [name, asked, own, holds]);
+const rows = (compared) => compared?.conditions.map(({ name, asked, own, holds }) => [name, asked, own, holds]);
 
 test('a rejected AppendEntries shows the check that failed', () => {
   const refused = find(({ kind, data }) => kind === 'message_sent' && data.reason === 'prev_missing');
-  const compared = refusalIn(model, causesOf(model, refused));
-  assert.deepEqual(compared?.heads, ['node1', 'node3']);
+  const compared = explainRejection(model, causesOf(model, refused));
+  assert.deepEqual(compared?.headings, ['node1', 'node3']);
   assert.deepEqual(rows(compared), [
     ['term', '4', '4', true],
     ['prevLogIndex: an entry there', '1', 'log ends at 0', false],
   ]);
   const stale = find(({ kind, data }) => kind === 'message_sent' && data.reason === 'stale_term');
-  assert.deepEqual(rows(refusalIn(model, causesOf(model, stale))), [['term', '1', '3', false]]);
+  assert.deepEqual(rows(explainRejection(model, causesOf(model, stale))), [['term', '1', '3', false]]);
   const back = find(
     ({ kind, data }) => kind === 'index_changed' && data.what === 'nextIndex' && data.why === 'refused',
   );
   assert.equal(
-    refusalIn(model, causesOf(model, back))?.title,
+    explainRejection(model, causesOf(model, back))?.title,
     'Why node3 refused the entries',
     'also found from a later effect',
   );
@@ -48,12 +48,12 @@ test('a rejected AppendEntries shows the check that failed', () => {
 
 test('explains a vote denied because of leader stickiness', () => {
   const refused = find(({ kind, data }) => kind === 'voted' && data.why === 'refused_leader_stickiness');
-  assert.deepEqual(rows(refusalIn(model, [refused])), [
+  assert.deepEqual(rows(explainRejection(model, [refused])), [
     ['term', '2', '1', true],
     ['leader heard of a moment ago', '–', 'node1', false],
   ]);
   const granted = find(({ kind, data }) => kind === 'voted' && data.why === 'granted');
-  assert.equal(refusalIn(model, causesOf(model, granted)), null);
+  assert.equal(explainRejection(model, causesOf(model, granted)), null);
 });
 
 /**
@@ -77,9 +77,10 @@ function vote(request, terms, why, fields = {}) {
     },
     { seq: 2, kind: 'voted', node: 'node2', cause: 1, data: { for: 'node3', granted: false, term: request.term, why } },
   ];
-  return refusalIn({ event: (seq) => events[seq - 1], viewAt: () => /** @type {any} */ ({ nodes: { node2: node } }) }, [
-    events[1],
-  ]);
+  return explainRejection(
+    { event: (seq) => events[seq - 1], viewAt: () => /** @type {any} */ ({ nodes: { node2: node } }) },
+    [events[1]],
+  );
 }
 
 test('compares logs by last term, and by length only if the terms are equal', () => {
@@ -88,13 +89,13 @@ test('compares logs by last term, and by length only if the terms are equal', ()
     ['term of the last entry', '2', '4', false],
     ['index of the last entry (length)', '9', '2', null],
   ]);
-  assert.match(later?.moral ?? '', /later last term wins/);
+  assert.match(later?.conclusion ?? '', /later last term wins/);
   const longer = vote({ term: 5, lastLogIndex: 1, lastLogTerm: 4 }, [1, 4], 'refused_log_behind');
   assert.deepEqual(rows(longer)?.slice(1), [
     ['term of the last entry', '4', '4', true],
     ['index of the last entry (length)', '1', '2', false],
   ]);
-  assert.match(longer?.moral ?? '', /longer log wins/);
+  assert.match(longer?.conclusion ?? '', /longer log wins/);
   assert.deepEqual(longer?.sources, ['Fig. 2, RequestVote receiver 2', 'Raft §5.4.1']);
   const snapshot = vote({ term: 5, lastLogIndex: 1, lastLogTerm: 4 }, [], 'refused_log_behind', {
     snapshot: { index: 7, term: 4 },

@@ -1,27 +1,27 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { mistakeNotices } from '../../../static/js/views/bug_notice.js';
+import { bugNoticeText } from '../../../static/js/views/bug_notice.js';
 import { unusedName, partitionGroups } from '../../../static/js/views/parts/command_fields.js';
-import { rateOf, requestCommand } from '../../../static/js/views/parts/forms.js';
+import { parseClockRate, requestCommand } from '../../../static/js/views/parts/forms.js';
 import { PROTOCOLS } from '../../../static/js/lib/protocols.js';
 import { propertyOnRequest, checkedProperties } from '../../../static/js/views/parts/properties.js';
-import { differing } from '../../../static/js/views/parts/rule_forms.js';
+import { changedOptions } from '../../../static/js/views/parts/rule_forms.js';
 import {
-  brokenBy,
-  rulesInForce,
-  mistakesInForce,
-  mistakeText,
-  ownInForce,
-  ownRules,
+  propertyViolatedBy,
+  activeRules,
+  activeBugs,
+  bugDescription,
+  describeNodeOverrides,
+  describeOverrides,
   RULES,
 } from '../../../static/js/views/parts/rules.js';
 
 test('lists only the rules that differ from the defaults', () => {
   const usual = { pre_vote: false, read_mode: 'linearizable', membership: 'single', bugs: [] };
-  assert.deepEqual(rulesInForce(usual), []);
+  assert.deepEqual(activeRules(usual), []);
   assert.deepEqual(
-    rulesInForce({
+    activeRules({
       ...usual,
       check_quorum: true,
       read_mode: 'lease',
@@ -36,23 +36,31 @@ test('lists only the rules that differ from the defaults', () => {
 
 test('lists per-node options with their values, excluding injected bugs', () => {
   assert.deepEqual(
-    ownRules({ pre_vote: true, check_quorum: false, max_inflight: 3, snapshot_threshold: null, bugs: ['vote-twice'] }),
+    describeOverrides({
+      pre_vote: true,
+      check_quorum: false,
+      max_inflight: 3,
+      snapshot_threshold: null,
+      bugs: ['vote-twice'],
+    }),
     ['PreVote on', 'CheckQuorum off', 'Snapshot after off', 'Pipelining 3'],
   );
   const nodes = { a: {}, b: { options: { pre_vote: true } }, c: { options: { bugs: ['vote-twice'] } } };
-  assert.deepEqual(ownInForce(/** @type {any} */ ({ nodes })), ['b: PreVote on']);
+  assert.deepEqual(describeNodeOverrides(/** @type {any} */ ({ nodes })), ['b: PreVote on']);
 });
 
 test('each injected bug has a description and a property that it violates', () => {
-  assert.deepEqual(mistakesInForce({}), []);
-  assert.deepEqual(mistakesInForce({ bugs: ['vote-twice'] }), ['vote-twice']);
+  assert.deepEqual(activeBugs({}), []);
+  assert.deepEqual(activeBugs({ bugs: ['vote-twice'] }), ['vote-twice']);
   for (const [name, breaks] of Object.entries(PROTOCOLS.raft.mistakes)) {
     assert.ok(
-      /^[a-z-]+$/.test(name) && breaks && mistakeText(name, PROTOCOLS.raft) !== mistakeText('none', PROTOCOLS.raft),
+      /^[a-z-]+$/.test(name) &&
+        breaks &&
+        bugDescription(name, PROTOCOLS.raft) !== bugDescription('none', PROTOCOLS.raft),
     );
   }
   assert.deepEqual(
-    [mistakeText('none', PROTOCOLS.raft), brokenBy(PROTOCOLS.raft, 'none')],
+    [bugDescription('none', PROTOCOLS.raft), propertyViolatedBy(PROTOCOLS.raft, 'none')],
     ['a rule is not kept', 'a promise'],
   );
 });
@@ -61,7 +69,7 @@ test('reports legacy rules separately from injected bugs', () => {
   const corrected = ['never-refill', 'refusal-hides-vote'];
   /** @param {string[]} names */
   const said = (...names) =>
-    mistakeNotices(
+    bugNoticeText(
       names.map((name) => ({ name })),
       corrected,
     );
@@ -72,20 +80,20 @@ test('reports legacy rules separately from injected bugs', () => {
     said('vote-twice', ...corrected),
     'Mistake on purpose: vote-twice · Rules as in an earlier version of raftviz',
   );
-  assert.equal(mistakeNotices([{ name: 'vote-twice', node: 'a' }], []), 'Mistake on purpose: vote-twice (a)');
+  assert.equal(bugNoticeText([{ name: 'vote-twice', node: 'a' }], []), 'Mistake on purpose: vote-twice (a)');
 });
 
 test('sends only changed rules, with null to turn one off', () => {
   assert.deepEqual(
-    differing({ pre_vote: true, read_mode: 'local' }, { pre_vote: true, read_mode: 'lease', max_inflight: null }),
+    changedOptions({ pre_vote: true, read_mode: 'local' }, { pre_vote: true, read_mode: 'lease', max_inflight: null }),
     { read_mode: 'lease' },
   );
-  assert.deepEqual(differing({ max_inflight: 4 }, { max_inflight: null }), { max_inflight: null });
+  assert.deepEqual(changedOptions({ max_inflight: 4 }, { max_inflight: null }), { max_inflight: null });
 });
 
 test("validates a clock rate against the server's range", () => {
-  assert.equal(rateOf('1.05'), 1.05);
-  for (const wrong of ['', 'fast', '0', '11', '-1']) assert.match(String(rateOf(wrong)), /from 0.1 to 10/);
+  assert.equal(parseClockRate('1.05'), 1.05);
+  for (const wrong of ['', 'fast', '0', '11', '-1']) assert.match(String(parseClockRate(wrong)), /from 0.1 to 10/);
 });
 
 test('a request includes the read mode and the client only if they are set', () => {

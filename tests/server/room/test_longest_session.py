@@ -31,8 +31,8 @@ def constant(script: str, name: str) -> int:
     return int(found[1])
 
 
-LONGEST_SESSION = constant("export/links.js", "LONGEST_SESSION")
-LONGEST_REQUEST = constant("net/protocol.js", "LONGEST_REQUEST")
+LONGEST_SESSION = constant("export/links.js", "MAX_SESSION_BYTES")
+LONGEST_REQUEST = constant("net/protocol.js", "MAX_REQUEST_BYTES")
 
 
 def written(value: Any) -> int:

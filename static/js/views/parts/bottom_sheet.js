@@ -12,7 +12,7 @@ import { t } from '../../lib/i18n.js';
 const HEIGHTS = /** @type {const} */ (['low', 'half', 'high']);
 
 /** Pointer movement below which a press counts as a tap, px. */
-const STILL = 8;
+const DRAG_THRESHOLD = 8;
 
 /** @typedef {typeof HEIGHTS[number]} Height */
 
@@ -27,61 +27,62 @@ export function createBottomSheet(root) {
   let height = 'half';
 
   /** @param {Height} to */
-  function stand(to) {
+  function setHeight(to) {
     height = to;
     attr(document.documentElement, 'data-sheet', to);
     attr(handle, 'aria-label', t(`sheet.${to}`));
     attr(handle, 'aria-expanded', to === 'low' ? 'false' : 'true');
   }
 
-  /** @param {number} by */
-  const step = (by) => stand(HEIGHTS[Math.max(0, Math.min(HEIGHTS.length - 1, HEIGHTS.indexOf(height) + by))]);
+  /** @param {number} delta */
+  const step = (delta) =>
+    setHeight(HEIGHTS[Math.max(0, Math.min(HEIGHTS.length - 1, HEIGHTS.indexOf(height) + delta))]);
 
   /** @type {{y: number, at: number, moved: boolean}|null} */
-  let held = null;
+  let drag = null;
   let dragged = false;
   handle.addEventListener('pointerdown', (event) => {
     if (event.button !== 0) return;
-    held = { y: event.clientY, at: root.getBoundingClientRect().height, moved: false };
+    drag = { y: event.clientY, at: root.getBoundingClientRect().height, moved: false };
     dragged = false;
     handle.setPointerCapture(event.pointerId);
   });
   handle.addEventListener('pointermove', (event) => {
-    if (!held) return;
-    const by = event.clientY - held.y;
-    held.moved ||= Math.abs(by) > STILL;
+    if (!drag) return;
+    const delta = event.clientY - drag.y;
+    drag.moved ||= Math.abs(delta) > DRAG_THRESHOLD;
     // The sheet follows the pointer. The stage is resized only on release.
-    if (held.moved) style(root, 'transform', `translateY(${Math.round(by)}px)`);
+    if (drag.moved) style(root, 'transform', `translateY(${Math.round(delta)}px)`);
   });
   for (const end of ['pointerup', 'pointercancel']) {
     handle.addEventListener(end, (event) => {
-      if (!held) return;
-      const { y, at, moved } = held;
-      held = null;
+      if (!drag) return;
+      const { y, at, moved } = drag;
+      drag = null;
       style(root, 'transform', null);
       dragged = moved;
       if (!moved || event.type === 'pointercancel') return;
       const { clientY } = /** @type {PointerEvent} */ (event);
-      const wanted = (at - (clientY - y)) / innerHeight;
-      stand(wanted < 0.24 ? 'low' : wanted < 0.54 ? 'half' : 'high');
+      const heightFraction = (at - (clientY - y)) / innerHeight;
+      setHeight(heightFraction < 0.24 ? 'low' : heightFraction < 0.54 ? 'half' : 'high');
     });
   }
   handle.addEventListener('click', () => {
     if (dragged) dragged = false;
-    else stand(HEIGHTS[(HEIGHTS.indexOf(height) + 1) % HEIGHTS.length]);
+    else setHeight(HEIGHTS[(HEIGHTS.indexOf(height) + 1) % HEIGHTS.length]);
   });
   handle.addEventListener('keydown', (event) => {
-    const by = { ArrowUp: 1, ArrowDown: -1 }[event.key];
-    if (!by) return;
+    const delta = { ArrowUp: 1, ArrowDown: -1 }[event.key];
+    if (!delta) return;
     event.preventDefault();
-    step(by);
+    step(delta);
   });
 
-  stand('half');
+  setHeight('half');
   return {
     handle,
     rise() {
-      if (height === 'low') stand('half');
+      if (height === 'low') setHeight('half');
     },
   };
 }

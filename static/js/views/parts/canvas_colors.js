@@ -4,13 +4,13 @@
  * @module views/parts/canvas_colors
  */
 
-import { askerColour, inkOf, ownerOf, purposeOf } from '../../lib/protocol.js';
+import { proposerColor, roleStyle, ownerOf, purposeOf } from '../../lib/protocol.js';
 
 /** @typedef {import('../../lib/protocol.js').Purpose} Purpose */
 /** @typedef {import('../../types.js').RoleSpan} RoleSpan */
 
 /** Term color names, indexed by `termColour`. */
-export const TERM_COLOURS = /** @type {const} */ ([
+export const TERM_COLORS = /** @type {const} */ ([
   'term-0',
   'term-1',
   'term-2',
@@ -26,7 +26,7 @@ export const TERM_COLOURS = /** @type {const} */ ([
  * Per-node color names, for protocols in which each term belongs to one node. They color its messages, and the node
  * itself while it seeks votes.
  */
-export const OWNER_COLOURS = /** @type {const} */ ([
+export const OWNER_COLORS = /** @type {const} */ ([
   'owner-1',
   'owner-2',
   'owner-3',
@@ -52,14 +52,14 @@ const NAMES = /** @type {const} */ ([
   'line',
   'card',
   'dead-soft',
-  ...TERM_COLOURS,
-  ...OWNER_COLOURS,
+  ...TERM_COLORS,
+  ...OWNER_COLORS,
 ]);
 
-/** @typedef {Record<(typeof NAMES)[number], string>} CanvasColours */
+/** @typedef {Record<(typeof NAMES)[number], string>} CanvasColors */
 
-/** The color for each message purpose. @type {Readonly<Partial<Record<Purpose, keyof CanvasColours>>>} */
-const MESSAGES = Object.freeze({
+/** The color for each message purpose. @type {Readonly<Partial<Record<Purpose, keyof CanvasColors>>>} */
+const MESSAGE_COLORS = Object.freeze({
   asks: 'candidate',
   'sounds out': 'question',
   'hands over': 'leader',
@@ -68,13 +68,13 @@ const MESSAGES = Object.freeze({
 
 /**
  * @param {import('../../types.js').Message} message
- * @returns {keyof CanvasColours} The message's color: that of the node that owns its term, or else that of its purpose.
+ * @returns {keyof CanvasColors} The message's color: that of the node that owns its term, or else that of its purpose.
  */
-export const colourOfMessage = (message) =>
-  OWNER_COLOURS[ownerOf(message) - 1] ?? MESSAGES[purposeOf(message.type)] ?? 'accent';
+export const messageColor = (message) =>
+  OWNER_COLORS[ownerOf(message) - 1] ?? MESSAGE_COLORS[purposeOf(message.type)] ?? 'accent';
 
-/** @type {Readonly<Record<string, keyof CanvasColours>>} */
-const ROLES = Object.freeze({
+/** @type {Readonly<Record<string, keyof CanvasColors>>} */
+const ROLE_COLORS = Object.freeze({
   follower: 'follower-track',
   precandidate: 'precandidate',
   candidate: 'candidate',
@@ -83,43 +83,43 @@ const ROLES = Object.freeze({
 
 /**
  * @param {Pick<RoleSpan, 'role'|'crashed'>} span
- * @param {number} place The node's 1-based position in the ring.
+ * @param {number} position The node's 1-based position in the ring.
  * @param {import('../../lib/protocol.js').Protocol} protocol
- * @returns {keyof CanvasColours} The color of a span on a node's line in the diagram.
+ * @returns {keyof CanvasColors} The color of a span on a node's line in the diagram.
  */
-export function colourOfSpan({ role, crashed }, place, protocol) {
+export function roleSpanColor({ role, crashed }, position, protocol) {
   if (crashed) return 'dead';
-  return OWNER_COLOURS[askerColour(role, place, protocol) - 1] ?? ROLES[inkOf(role)] ?? 'follower-track';
+  return OWNER_COLORS[proposerColor(role, position, protocol) - 1] ?? ROLE_COLORS[roleStyle(role)] ?? 'follower-track';
 }
 
 /**
  * System colors for forced-colors mode, in which shapes distinguish items of the same color.
  * @type {Partial<Record<(typeof NAMES)[number], string>>}
  */
-const FORCED = { card: 'Canvas', 'dead-soft': 'Canvas', line: 'GrayText', dead: 'GrayText' };
+const FORCED_COLORS = { card: 'Canvas', 'dead-soft': 'Canvas', line: 'GrayText', dead: 'GrayText' };
 
-/** @type {{key: string, inks: CanvasColours}|null} */
-let known = null;
+/** @type {{key: string, inks: CanvasColors}|null} */
+let cache = null;
 
 /**
- * @param {HTMLElement} near An element in the same style context as the canvas.
+ * @param {HTMLElement} container An element in the same style context as the canvas.
  * @param {string} theme
- * @returns {CanvasColours}
+ * @returns {CanvasColors}
  */
-export function canvasColours(near, theme) {
+export function canvasColors(container, theme) {
   const forced = matchMedia('(forced-colors: active)').matches;
   const key = `${theme} ${forced} ${matchMedia('(prefers-contrast: more)').matches}`;
-  if (known?.key === key) return known.inks;
+  if (cache?.key === key) return cache.inks;
   const probe = document.createElement('span');
   // With reduced motion, every color change has a brief transition, so the value would be read too early.
   probe.style.transition = 'none';
-  near.append(probe);
-  const found = /** @type {CanvasColours} */ ({});
+  container.append(probe);
+  const colors = /** @type {CanvasColors} */ ({});
   for (const name of NAMES) {
-    probe.style.color = forced ? (FORCED[name] ?? 'CanvasText') : `var(--${name})`;
-    found[name] = getComputedStyle(probe).color;
+    probe.style.color = forced ? (FORCED_COLORS[name] ?? 'CanvasText') : `var(--${name})`;
+    colors[name] = getComputedStyle(probe).color;
   }
   probe.remove();
-  known = { key, inks: found };
-  return found;
+  cache = { key, inks: colors };
+  return colors;
 }

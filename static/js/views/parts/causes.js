@@ -14,10 +14,10 @@ import { t } from '../../lib/i18n.js';
 /** @typedef {import('../../types.js').WireEvent} WireEvent */
 
 /** Node fields that hold a scalar value. */
-const SCALAR = new Set(['term', 'votedFor', 'vote', 'commitIndex', 'lastApplied', 'leader']);
+const SCALAR_FIELDS = new Set(['term', 'votedFor', 'vote', 'commitIndex', 'lastApplied', 'leader']);
 
 /** Maximum length of a causal chain. Real chains are shorter. */
-const LONGEST = 200;
+const MAX_CHAIN_LENGTH = 200;
 
 /**
  * @param {WireEvent} event
@@ -25,7 +25,7 @@ const LONGEST = 200;
  * @param {string} field
  * @returns {boolean} Whether the event changed the field of the node.
  */
-function changed(event, node, field) {
+function changesField(event, node, field) {
   return event.changes.some(
     ([path]) => path[0] === 'nodes' && path[1] === node && (path.length === 2 || path[2] === field),
   );
@@ -37,7 +37,7 @@ function changed(event, node, field) {
  * @param {number} index
  * @returns {boolean} Whether the event added the entry at this index.
  */
-function wrote(event, node, index) {
+function writesEntry(event, node, index) {
   return event.changes.some(
     ([path, value]) =>
       path[0] === 'nodes' && path[1] === node && path[2] === 'log' && path.length === 4 && value?.index === index,
@@ -50,7 +50,7 @@ function wrote(event, node, index) {
  * @param {string} key
  * @returns {boolean} Whether the event changed the value of the key in the state machine of the node.
  */
-function stored(event, node, key) {
+function changesKey(event, node, key) {
   return event.changes.some(
     ([path]) =>
       path[0] === 'nodes' &&
@@ -64,14 +64,14 @@ function stored(event, node, key) {
  * @param {Exclude<Question, {kind: 'all'}>} question
  * @returns {boolean} Whether this event produced the value that the question is about.
  */
-function answers(event, question) {
+function answersQuestion(event, question) {
   if (question.kind === 'event') return event.seq === question.seq;
-  if (question.kind === 'entry') return wrote(event, question.node, question.index);
-  if (question.kind === 'pair') return stored(event, question.node, question.key);
+  if (question.kind === 'entry') return writesEntry(event, question.node, question.index);
+  if (question.kind === 'pair') return changesKey(event, question.node, question.key);
   if (question.kind === 'link' || question.kind === 'client') {
     return event.changes.some(([path]) => path[0] === `${question.kind}s` && path[1] === question.id);
   }
-  return changed(event, question.node, question.field);
+  return changesField(event, question.node, question.field);
 }
 
 /**
@@ -85,7 +85,7 @@ export function sourceEvent(model, question) {
   const from = question.kind === 'event' ? question.seq : question.at;
   for (let seq = from; seq >= model.first; seq -= 1) {
     const event = model.event(seq);
-    if (event && answers(event, question)) return event;
+    if (event && answersQuestion(event, question)) return event;
   }
   return null;
 }
@@ -97,7 +97,10 @@ export function sourceEvent(model, question) {
  */
 export function causesOf(model, event) {
   const chain = [event];
-  for (let at = event; chain.length < LONGEST && at.cause !== null && at.cause !== undefined && at.cause < at.seq;) {
+  for (
+    let at = event;
+    chain.length < MAX_CHAIN_LENGTH && at.cause !== null && at.cause !== undefined && at.cause < at.seq;
+  ) {
     const cause = model.event(at.cause);
     if (!cause) break;
     chain.push(cause);
@@ -141,6 +144,6 @@ export function questionText(model, question) {
       : t('why.role', { node: id, role: node ? t(`role.${node.state}`) : '' });
   }
   const label = fieldLabel(model.protocol, field);
-  if (!SCALAR.has(field)) return t('why.whole', { node: id, field: label });
+  if (!SCALAR_FIELDS.has(field)) return t('why.whole', { node: id, field: label });
   return t('why.field', { node: id, field: label, value: /** @type {any} */ (node)?.[field] ?? 'null' });
 }

@@ -6,10 +6,10 @@
  */
 
 import { firstAtLeast, toX } from '../../geometry/time_scale.js';
-import { CLIENT_SIGNS } from '../../lib/client_icons.js';
+import { CLIENT_ICONS } from '../../lib/client_icons.js';
 import { t } from '../../lib/i18n.js';
 
-/** @typedef {import('../../lib/client_icons.js').ClientSign} ClientSign */
+/** @typedef {import('../../lib/client_icons.js').ClientIcon} ClientIcon */
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('../../types.js').Canvas2D} Canvas2D */
 /** @typedef {import('../../types.js').WireEvent} WireEvent */
@@ -18,63 +18,63 @@ import { t } from '../../lib/i18n.js';
 const HEIGHT = 9;
 
 /** Minimum spacing between icons, px. A later icon is shifted right to keep it. */
-const APART = 8;
+const ICON_SPACING = 8;
 
-/** @typedef {{picture: HTMLCanvasElement, width: number, height: number}} Stamp */
+/** @typedef {{picture: HTMLCanvasElement, width: number, height: number}} TextSprite */
 
-/** @type {Map<string, Stamp>} */
-const stamps = new Map();
+/** @type {Map<string, TextSprite>} */
+const spriteCache = new Map();
 
 /** Maximum number of cached text sprites. Each theme and font size needs its own. */
-const STAMPS_MOST = 200;
+const MAX_SPRITES = 200;
 
 /**
  * Renders text to a cached image. Setting the font on a visible canvas forces a style recalculation, which takes longer
  * than the rest of the frame.
  * @param {string} text
  * @param {number} weight
- * @param {number} high The font size, px.
- * @param {string} colour
- * @returns {Stamp}
+ * @param {number} fontSize The font size, px.
+ * @param {string} color
+ * @returns {TextSprite}
  */
-function stamp(text, weight, high, colour) {
-  const fine = window.devicePixelRatio;
-  const key = [text, weight, high, colour, fine].join('|');
-  const known = stamps.get(key);
-  if (known) return known;
+function textSprite(text, weight, fontSize, color) {
+  const pixelRatio = window.devicePixelRatio;
+  const key = [text, weight, fontSize, color, pixelRatio].join('|');
+  const cached = spriteCache.get(key);
+  if (cached) return cached;
   const picture = document.createElement('canvas');
   const context = picture.getContext('2d');
-  const font = `${weight} ${high}px sans-serif`;
+  const font = `${weight} ${fontSize}px sans-serif`;
   if (context) context.font = font;
   const width = Math.ceil(context?.measureText(text).width ?? 0);
-  const height = Math.ceil(high * 1.5);
-  Object.assign(picture, { width: Math.max(1, Math.ceil(width * fine)), height: Math.ceil(height * fine) });
+  const height = Math.ceil(fontSize * 1.5);
+  Object.assign(picture, { width: Math.max(1, Math.ceil(width * pixelRatio)), height: Math.ceil(height * pixelRatio) });
   if (context) {
-    context.scale(fine, fine);
-    Object.assign(context, { font, fillStyle: colour, textBaseline: 'middle' });
+    context.scale(pixelRatio, pixelRatio);
+    Object.assign(context, { font, fillStyle: color, textBaseline: 'middle' });
     context.fillText(text, 0, height / 2);
   }
-  const made = { picture, width, height };
-  if (stamps.size >= STAMPS_MOST) stamps.clear();
-  stamps.set(key, made);
-  return made;
+  const sprite = { picture, width, height };
+  if (spriteCache.size >= MAX_SPRITES) spriteCache.clear();
+  spriteCache.set(key, sprite);
+  return sprite;
 }
 
 /**
  * @param {Canvas2D} context
- * @param {Stamp} stamp
+ * @param {TextSprite} stamp
  * @param {number} x The image's center.
  * @param {number} y The image's center.
  */
-function press(context, { picture, width, height }, x, y) {
+function drawSprite(context, { picture, width, height }, x, y) {
   context.drawImage(picture, x - width / 2, y - height / 2, width, height);
 }
 
 /**
  * @param {WireEvent} event
- * @returns {ClientSign|null} The icon for a client request, response or timeout; null for other events.
+ * @returns {ClientIcon|null} The icon for a client request, response or timeout; null for other events.
  */
-export function clientSign({ kind, data }) {
+export function clientEventIcon({ kind, data }) {
   if (kind === 'client_request') return data.attempt > 1 ? 'retry' : 'request';
   if (kind === 'client_timed_out') return 'timeout';
   if (kind !== 'client_reply' && kind !== 'client_gave_up') return null;
@@ -83,10 +83,10 @@ export function clientSign({ kind, data }) {
 }
 
 /**
- * @typedef {object} Meeting
+ * @typedef {object} ClientEvent
  * @property {number} p Presentation time.
  * @property {number} seq
- * @property {ClientSign} sign
+ * @property {ClientIcon} icon
  * @property {string|null} node
  */
 
@@ -95,26 +95,26 @@ export function clientSign({ kind, data }) {
 /** @returns The client lane for one diagram. It scans each event only once. */
 export function createClientLane() {
   /** @type {readonly WireEvent[]|null} */
-  let held = null;
+  let lastEvents = null;
   let scanned = 0;
-  /** @type {Meeting[]} */
-  let meetings = [];
+  /** @type {ClientEvent[]} */
+  let clientEvents = [];
 
-  /** @param {Model} model @returns {Meeting[]} All client events, sorted by presentation time. */
+  /** @param {Model} model @returns {ClientEvent[]} All client events, sorted by presentation time. */
   function all(model) {
-    if (held !== model.events || scanned > model.last) {
-      held = model.events;
+    if (lastEvents !== model.events || scanned > model.last) {
+      lastEvents = model.events;
       scanned = model.first - 1;
-      meetings = [];
+      clientEvents = [];
     }
     for (; scanned < model.last; scanned += 1) {
       const event = model.event(scanned + 1);
-      const sign = event ? clientSign(event) : null;
-      if (event && sign) {
-        meetings.push({ p: model.pOf(event.seq), seq: event.seq, sign, node: event.node ?? event.data.to ?? null });
+      const icon = event ? clientEventIcon(event) : null;
+      if (event && icon) {
+        clientEvents.push({ p: model.pOf(event.seq), seq: event.seq, icon, node: event.node ?? event.data.to ?? null });
       }
     }
-    return meetings;
+    return clientEvents;
   }
 
   return {
@@ -130,53 +130,53 @@ export function createClientLane() {
      * @param {Model} model
      * @param {import('../../geometry/time_scale.js').Window} window
      * @param {{width: number, height: number, scale: number}} size The size of the diagram above the lane.
-     * @param {import('./canvas_colors.js').CanvasColours} colours
-     * @param {number} seen The last event to draw.
+     * @param {import('./canvas_colors.js').CanvasColors} colors
+     * @param {number} revealedSeq The last event to draw.
      * @param {(id: string) => number|null} rowOf The position of a node's line, px from the top.
      */
-    draw(context, model, window, size, colours, seen, rowOf) {
+    draw(context, model, window, size, colors, revealedSeq, rowOf) {
       const list = all(model);
-      const high = Math.round(HEIGHT * size.scale);
-      context.clearRect(0, size.height, size.width, high + 1);
+      const laneHeight = Math.round(HEIGHT * size.scale);
+      context.clearRect(0, size.height, size.width, laneHeight + 1);
       if (list.length === 0) return;
       const y = size.height + 2 * size.scale;
-      context.strokeStyle = colours.line;
+      context.strokeStyle = colors.line;
       context.lineWidth = 1;
       context.beginPath();
       context.moveTo(0, y);
       context.lineTo(size.width, y);
       context.stroke();
-      const name = stamp(t('client.name'), 500, 10 * size.scale, colours['ink-3']);
-      press(context, name, 2 + name.width / 2, y);
+      const name = textSprite(t('client.name'), 500, 10 * size.scale, colors['ink-3']);
+      drawSprite(context, name, 2 + name.width / 2, y);
       let edge = name.width + 6;
       for (let i = firstAtLeast(list, window.p0, (each) => each.p); i < list.length; i += 1) {
-        const { p, seq, sign, node } = list[i];
-        if (p > window.p1 || seq > seen) break;
-        const real = toX(window, p, size.width);
-        const x = Math.max(real, edge + APART * size.scale * 0.5);
+        const { p, seq, icon, node } = list[i];
+        if (p > window.p1 || seq > revealedSeq) break;
+        const exactX = toX(window, p, size.width);
+        const x = Math.max(exactX, edge + ICON_SPACING * size.scale * 0.5);
         const row = node && (!model.observer || node === model.observer) ? rowOf(node) : null;
         if (model.observer && node !== model.observer) continue;
-        const colour =
-          sign === 'failed'
-            ? colours.danger
-            : sign === 'unknown' || sign === 'timeout'
-              ? colours.candidate
-              : sign === 'ok'
-                ? colours.leader
-                : colours.accent;
+        const color =
+          icon === 'failed'
+            ? colors.danger
+            : icon === 'unknown' || icon === 'timeout'
+              ? colors.candidate
+              : icon === 'ok'
+                ? colors.leader
+                : colors.accent;
         if (row !== null) {
-          context.strokeStyle = colour;
+          context.strokeStyle = color;
           context.globalAlpha = 0.55;
           context.setLineDash([1.5, 2.5]);
           context.beginPath();
-          context.moveTo(real, row);
+          context.moveTo(exactX, row);
           context.lineTo(x, y - 5 * size.scale);
           context.stroke();
           context.setLineDash([]);
           context.globalAlpha = 1;
         }
-        press(context, stamp(CLIENT_SIGNS[sign], 700, 11 * size.scale, colour), x, y);
-        edge = x + APART * size.scale * 0.5;
+        drawSprite(context, textSprite(CLIENT_ICONS[icon], 700, 11 * size.scale, color), x, y);
+        edge = x + ICON_SPACING * size.scale * 0.5;
       }
     },
   };

@@ -5,28 +5,29 @@
  */
 
 import { attr, html } from '../../lib/dom.js';
-import { hasRules, knows } from '../../lib/protocol.js';
+import { hasRules, supportsCommand } from '../../lib/protocol.js';
 import { PROTOCOLS } from '../../lib/protocols.js';
 import { urlOf } from '../../lib/urls.js';
 import { t } from '../../lib/i18n.js';
-import { costList } from './forced_cluster.js';
-import { choice, clockFields, field, nodeChoice, writeForm } from './forms.js';
+import { forceWarningList } from './forced_cluster.js';
+import { createSelect, clockFields, field, createNodeSelect, writeForm } from './forms.js';
 import { configurationOf, currentConfiguration, leaderOf } from './roles.js';
 import { bugs, rules } from './rule_forms.js';
 
 /** @typedef {import('../../lib/protocol.js').Protocol} Protocol */
 /** @typedef {import('../../types.js').Model} Model */
-/** @typedef {HTMLElement|null} Piece */
+/** @typedef {HTMLElement|null} FormElement */
 
 /**
- * @typedef {object} Bench The context passed to a command's field builder.
+ * @typedef {object} FormContext The context passed to a command's field builder.
  * @property {Model} model
  * @property {string[]} nodes The current nodes.
  * @property {string[]} members The voting members; all nodes if membership never changes.
- * @property {(make: () => Record<string, any>|string, label: string) => Piece[]} submit Creates the submit button.
+ * @property {(make: () => Record<string, any>|string, label: string) => FormElement[]} submit Creates the submit
+ *   button.
  *   `make` returns a command or an error message.
  * @property {import('../../types.js').Dispatch} dispatch
- * @property {() => Piece} complaint Creates the element for error messages.
+ * @property {() => FormElement} createError Creates the element for error messages.
  */
 
 const SIDES = ['A', 'B', 'C'];
@@ -44,43 +45,46 @@ export function partitionGroups(sideOf, nodes) {
  * @typedef {(
  *   | 'isolate' | 'crash' | 'restart' | 'pause' | 'resume' | 'stall' | 'unstall' | 'backup' | 'restore'
  *   | 'timeout' | 'heartbeat' | 'snapshot'
- * )} OneNode Commands whose only argument is a node.
+ * )} SingleNodeCommand Commands whose only argument is a node.
  */
 
-/** @type {(act: OneNode, command: (node: string) => Record<string, any>) => (bench: Bench) => Piece[]} */
-const oneNode =
+/**
+ * @type {(act: SingleNodeCommand, command: (node: string) => Record<string, any>) => (bench: FormContext) =>
+ *   FormElement[]}
+ */
+const singleNodeFields =
   (act, command) =>
   ({ nodes, submit }) => {
-    const node = nodeChoice(nodes);
+    const node = createNodeSelect(nodes);
     return [field(t('act.node'), node), ...submit(() => command(node.value), t(`act.${act}.do`))];
   };
 
-/** @type {(name: 'cut'|'heal') => (bench: Bench) => Piece[]} */
-const link =
+/** @type {(name: 'cut'|'heal') => (bench: FormContext) => FormElement[]} */
+const linkFields =
   (name) =>
   ({ nodes, submit }) => {
-    const from = nodeChoice(nodes, nodes[0]);
-    const to = nodeChoice(nodes, nodes[1] ?? nodes[0]);
-    const ways = choice([
+    const from = createNodeSelect(nodes, nodes[0]);
+    const to = createNodeSelect(nodes, nodes[1] ?? nodes[0]);
+    const direction = createSelect([
       ['both', t('act.way.both')],
       ['one', t('act.way.one')],
     ]);
     return [
       field(t('act.from'), from),
       field(t('act.to'), to),
-      field(t('act.way'), ways),
+      field(t('act.way'), direction),
       ...submit(
         () => {
           if (from.value === to.value) return t('act.link.ends');
-          return { [name]: ways.value === 'both' ? [from.value, to.value] : { from: from.value, to: to.value } };
+          return { [name]: direction.value === 'both' ? [from.value, to.value] : { from: from.value, to: to.value } };
         },
         t(`act.${name}.do`),
       ),
     ];
   };
 
-/** @param {Bench} bench */
-function partition({ nodes, submit }) {
+/** @param {FormContext} bench */
+function partitionFields({ nodes, submit }) {
   const half = Math.ceil(nodes.length / 2);
   let sideOf = /** @type {Record<string, number>} */ (Object.fromEntries(nodes.map((id, i) => [id, i < half ? 0 : 1])));
   const rows = nodes.map((id) => {
@@ -106,25 +110,25 @@ function partition({ nodes, submit }) {
   return [
     html('div', { class: 'side-rows' }, rows),
     ...submit(() => {
-      const made = partitionGroups(sideOf, nodes);
-      return made.length < 2 ? t('act.partition.one') : { partition: made };
+      const groups = partitionGroups(sideOf, nodes);
+      return groups.length < 2 ? t('act.partition.one') : { partition: groups };
     }, t('act.partition.do')),
   ];
 }
 
-/** @param {Bench} bench */
-function transfer({ model, nodes, submit }) {
-  const leads = leaderOf(model);
-  const to = nodeChoice(
+/** @param {FormContext} bench */
+function transferFields({ model, nodes, submit }) {
+  const leaderId = leaderOf(model);
+  const to = createNodeSelect(
     nodes,
-    nodes.find((id) => id !== leads),
+    nodes.find((id) => id !== leaderId),
   );
   return [field(t('act.to'), to), ...submit(() => ({ transfer: { to: to.value } }), t('act.transfer.do'))];
 }
 
-/** @param {Bench} bench */
-function clock({ model, nodes, submit }) {
-  const node = nodeChoice(nodes);
+/** @param {FormContext} bench */
+function clockRateFields({ model, nodes, submit }) {
+  const node = createNodeSelect(nodes);
   const { fields, rate } = clockFields(1.05);
   node.addEventListener('change', () => {
     const now = model.view.nodes[node.value]?.clock ?? 1;
@@ -153,8 +157,8 @@ export function unusedName(nodes) {
   return `node${number}`;
 }
 
-/** @param {Bench} bench */
-function addNode({ nodes, members, submit }) {
+/** @param {FormContext} bench */
+function addNodeFields({ nodes, members, submit }) {
   const spare = nodes.filter((id) => !members.includes(id));
   const name = html('input', {
     type: 'text',
@@ -180,14 +184,14 @@ function addNode({ nodes, members, submit }) {
   ];
 }
 
-/** @param {Bench} bench */
-function removeNode({ members, submit }) {
-  const node = nodeChoice(members);
+/** @param {FormContext} bench */
+function removeNodeFields({ members, submit }) {
+  const node = createNodeSelect(members);
   return [field(t('act.server'), node), ...submit(() => ({ remove_node: node.value }), t('act.remove.do'))];
 }
 
-/** @param {Bench} bench */
-function reconfigure({ nodes, members, submit }) {
+/** @param {FormContext} bench */
+function reconfigureFields({ nodes, members, submit }) {
   const boxes = nodes.map((id) => {
     const control = html('input', { type: 'checkbox', value: id });
     control.checked = members.includes(id);
@@ -206,11 +210,11 @@ function reconfigure({ nodes, members, submit }) {
   ];
 }
 
-/** @param {Bench} bench */
-function force({ model, nodes, submit }) {
-  const node = nodeChoice(nodes);
-  const cost = html('div', {}, [costList(model, node.value)]);
-  node.addEventListener('change', () => cost.replaceChildren(costList(model, node.value)));
+/** @param {FormContext} bench */
+function forceClusterFields({ model, nodes, submit }) {
+  const node = createNodeSelect(nodes);
+  const cost = html('div', {}, [forceWarningList(model, node.value)]);
+  node.addEventListener('change', () => cost.replaceChildren(forceWarningList(model, node.value)));
   return [field(t('act.node'), node), cost, ...submit(() => ({ force_new_cluster: node.value }), t('force.do'))];
 }
 
@@ -220,13 +224,13 @@ function force({ model, nodes, submit }) {
  * @param {number} high
  * @returns {number|null} The parsed integer, or null if the text is not an integer within the limits.
  */
-function wholeNumber(text, low, high) {
+function parseInteger(text, low, high) {
   const number = Number(text);
   return text.trim() !== '' && Number.isInteger(number) && number >= low && number <= high ? number : null;
 }
 
-/** @param {Bench} bench */
-function client({ model, submit }) {
+/** @param {FormContext} bench */
+function clientFields({ model, submit }) {
   const known = Object.keys(model.view.clients);
   const name = html('input', {
     type: 'text',
@@ -235,95 +239,95 @@ function client({ model, submit }) {
     autocomplete: 'off',
     spellcheck: 'false',
   });
-  const patience = html('input', { type: 'number', min: 0, max: 60000, step: 50, value: 500 });
-  const tries = html('input', { type: 'number', min: 1, max: 100, step: 1, value: 10 });
+  const timeoutInput = html('input', { type: 'number', min: 0, max: 60000, step: 50, value: 500 });
+  const attemptsInput = html('input', { type: 'number', min: 1, max: 100, step: 1, value: 10 });
   return [
     html('p', { class: 'act-hint', text: t('act.client.about') }),
     field(t('act.client.name'), name),
-    field(t('act.client.patience'), patience),
-    field(t('act.client.tries'), tries),
+    field(t('act.client.patience'), timeoutInput),
+    field(t('act.client.tries'), attemptsInput),
     ...submit(() => {
       if (name.value.trim() === '' || [...name.value].length > 40) return t('act.client.name.wrong');
-      const wait = wholeNumber(patience.value, 0, 60000);
-      const most = wholeNumber(tries.value, 1, 100);
-      if (wait === null) return t('act.client.patience.wrong');
-      if (most === null) return t('act.client.tries.wrong');
-      return { client: { client: name.value.trim(), patience: wait, tries: most } };
+      const timeout = parseInteger(timeoutInput.value, 0, 60000);
+      const maxAttempts = parseInteger(attemptsInput.value, 1, 100);
+      if (timeout === null) return t('act.client.patience.wrong');
+      if (maxAttempts === null) return t('act.client.tries.wrong');
+      return { client: { client: name.value.trim(), patience: timeout, tries: maxAttempts } };
     }, t('act.client.do')),
   ];
 }
 
-/** @param {Bench} bench */
-function write({ model, nodes, dispatch, complaint }) {
-  return [writeForm(nodes, dispatch, { clients: Object.keys(model.view.clients) }), complaint()];
+/** @param {FormContext} bench */
+function requestFields({ model, nodes, dispatch, createError }) {
+  return [writeForm(nodes, dispatch, { clients: Object.keys(model.view.clients) }), createError()];
 }
 
-/** @param {Bench} bench */
-function healAll({ submit }) {
+/** @param {FormContext} bench */
+function healAllFields({ submit }) {
   return submit(() => ({ heal: true }), t('act.healAll.do'));
 }
 
 /**
  * Returns the fields for opening a new sandbox with another protocol, the same node count and the same seed.
- * @param {Bench} bench
+ * @param {FormContext} bench
  */
-function protocol({ model, nodes }) {
+function protocolFields({ model, nodes }) {
   const names = Object.values(PROTOCOLS).map(({ name }) => name);
-  const wanted = choice(names.map((name) => [name, t(`protocol.${name}`)]));
-  wanted.value = names.find((name) => name !== model.protocol.name) ?? names[0];
-  const go = html('a', { class: 'button primary', text: t('act.protocol.do') });
-  const aim = () => {
-    attr(go, 'href', urlOf(`/sandbox?protocol=${wanted.value}&nodes=${nodes.length}&seed=${model.session.seed}`));
+  const select = createSelect(names.map((name) => [name, t(`protocol.${name}`)]));
+  select.value = names.find((name) => name !== model.protocol.name) ?? names[0];
+  const anchor = html('a', { class: 'button primary', text: t('act.protocol.do') });
+  const updateHref = () => {
+    attr(anchor, 'href', urlOf(`/sandbox?protocol=${select.value}&nodes=${nodes.length}&seed=${model.session.seed}`));
   };
-  wanted.addEventListener('change', aim);
-  aim();
-  return [html('p', { class: 'act-hint', text: t('act.protocol.about') }), field(t('home.protocol'), wanted), go];
+  select.addEventListener('change', updateHref);
+  updateHref();
+  return [html('p', { class: 'act-hint', text: t('act.protocol.about') }), field(t('home.protocol'), select), anchor];
 }
 
 /** The form's commands: catalog name, group and field builder. */
 export const COMMANDS = /** @type {const} */ ([
-  ['partition', 'network', partition],
-  ['cut', 'network', link('cut')],
-  ['heal', 'network', link('heal')],
-  ['isolate', 'network', oneNode('isolate', (isolate) => ({ isolate }))],
-  ['healAll', 'network', healAll],
-  ['crash', 'nodes', oneNode('crash', (crash) => ({ crash }))],
-  ['restart', 'nodes', oneNode('restart', (restart) => ({ restart }))],
-  ['pause', 'nodes', oneNode('pause', (pause) => ({ pause }))],
-  ['resume', 'nodes', oneNode('resume', (resume) => ({ resume }))],
-  ['stall', 'nodes', oneNode('stall', (disk) => ({ pause: { disk } }))],
-  ['unstall', 'nodes', oneNode('unstall', (disk) => ({ resume: { disk } }))],
-  ['backup', 'nodes', oneNode('backup', (backup) => ({ backup }))],
-  ['restore', 'nodes', oneNode('restore', (restore) => ({ restore }))],
-  ['clock', 'nodes', clock],
-  ['timeout', 'nodes', oneNode('timeout', (timeout) => ({ timeout }))],
-  ['heartbeat', 'nodes', oneNode('heartbeat', (heartbeat) => ({ heartbeat }))],
-  ['snapshot', 'nodes', oneNode('snapshot', (snapshot) => ({ snapshot }))],
-  ['transfer', 'cluster', transfer],
-  ['add', 'cluster', addNode],
-  ['remove', 'cluster', removeNode],
-  ['reconfigure', 'cluster', reconfigure],
-  ['force', 'cluster', force],
-  ['write', 'clients', write],
-  ['client', 'clients', client],
+  ['partition', 'network', partitionFields],
+  ['cut', 'network', linkFields('cut')],
+  ['heal', 'network', linkFields('heal')],
+  ['isolate', 'network', singleNodeFields('isolate', (isolate) => ({ isolate }))],
+  ['healAll', 'network', healAllFields],
+  ['crash', 'nodes', singleNodeFields('crash', (crash) => ({ crash }))],
+  ['restart', 'nodes', singleNodeFields('restart', (restart) => ({ restart }))],
+  ['pause', 'nodes', singleNodeFields('pause', (pause) => ({ pause }))],
+  ['resume', 'nodes', singleNodeFields('resume', (resume) => ({ resume }))],
+  ['stall', 'nodes', singleNodeFields('stall', (disk) => ({ pause: { disk } }))],
+  ['unstall', 'nodes', singleNodeFields('unstall', (disk) => ({ resume: { disk } }))],
+  ['backup', 'nodes', singleNodeFields('backup', (backup) => ({ backup }))],
+  ['restore', 'nodes', singleNodeFields('restore', (restore) => ({ restore }))],
+  ['clock', 'nodes', clockRateFields],
+  ['timeout', 'nodes', singleNodeFields('timeout', (timeout) => ({ timeout }))],
+  ['heartbeat', 'nodes', singleNodeFields('heartbeat', (heartbeat) => ({ heartbeat }))],
+  ['snapshot', 'nodes', singleNodeFields('snapshot', (snapshot) => ({ snapshot }))],
+  ['transfer', 'cluster', transferFields],
+  ['add', 'cluster', addNodeFields],
+  ['remove', 'cluster', removeNodeFields],
+  ['reconfigure', 'cluster', reconfigureFields],
+  ['force', 'cluster', forceClusterFields],
+  ['write', 'clients', requestFields],
+  ['client', 'clients', clientFields],
   ['rules', 'rules', rules],
   ['bugs', 'rules', bugs],
-  ['protocol', 'rules', protocol],
+  ['protocol', 'rules', protocolFields],
 ]);
 
 /** Cluster command names, for the form entries whose names differ. @type {Record<string, string>} */
-const SENDS = { add: 'add_node', remove: 'remove_node', force: 'force_new_cluster' };
+const COMMAND_NAMES = { add: 'add_node', remove: 'remove_node', force: 'force_new_cluster' };
 
 /**
  * @param {Protocol} protocol
  * @param {string} act The name of a form entry.
  * @returns {boolean} Whether the form entry is available for this protocol.
  */
-export function isKnown(protocol, act) {
+export function isSupported(protocol, act) {
   if (act === 'bugs') return Object.keys(protocol.mistakes).length > 0;
   if (act === 'rules') return hasRules(protocol);
   if (act === 'protocol') return !('recorded' in document.body.dataset);
-  return knows(protocol, SENDS[act] ?? act);
+  return supportsCommand(protocol, COMMAND_NAMES[act] ?? act);
 }
 
 /**

@@ -7,7 +7,7 @@
 import { html, text } from '../../lib/dom.js';
 import { hasLeaders } from '../../lib/protocol.js';
 import { t } from '../../lib/i18n.js';
-import { COMMANDS, isKnown, membersOf } from './command_fields.js';
+import { COMMANDS, isSupported, membersOf } from './command_fields.js';
 import { field } from './forms.js';
 
 /** @typedef {import('../../lib/protocol.js').Protocol} Protocol */
@@ -18,8 +18,8 @@ import { field } from './forms.js';
  * @param {Protocol} protocol
  * @returns {HTMLElement[]} Option groups for the commands that the protocol supports.
  */
-function choices(protocol) {
-  const known = COMMANDS.filter(([act]) => isKnown(protocol, act));
+function commandOptions(protocol) {
+  const known = COMMANDS.filter(([act]) => isSupported(protocol, act));
   return [...new Set(known.map(([, group]) => group))].map((name) =>
     html(
       'optgroup',
@@ -40,27 +40,27 @@ function choices(protocol) {
 
 /** @param {Dispatch} dispatch @returns {CommandForm} */
 export function createCommandForm(dispatch) {
-  const what = html('select');
+  const commandSelect = html('select');
   /** @type {Protocol|null} */
   let protocol = null;
   /** The last selected command, which may be set before the options exist. */
-  let wanted = '';
+  let selectedCommand = '';
   const fields = html('div', { class: 'act-fields' });
-  const root = html('div', { class: 'act-form' }, [field(t('act.what'), what), fields]);
+  const root = html('div', { class: 'act-form' }, [field(t('act.what'), commandSelect), fields]);
   /** @type {Model|null} */
   let latest = null;
-  let built = '';
+  let builtKey = '';
   /** @type {HTMLElement} */
-  let complaint = html('p');
+  let errorElement = html('p');
   let sentError = /** @type {string|null} */ (null);
-  what.addEventListener('change', () => {
-    wanted = what.value;
+  commandSelect.addEventListener('change', () => {
+    selectedCommand = commandSelect.value;
     build(true);
   });
 
-  function newComplaint() {
-    complaint = html('p', { class: 'complaint', role: 'alert' });
-    return complaint;
+  function createErrorElement() {
+    errorElement = html('p', { class: 'complaint', role: 'alert' });
+    return errorElement;
   }
 
   /**
@@ -68,43 +68,49 @@ export function createCommandForm(dispatch) {
    * @param {string} label
    */
   function submit(make, label) {
-    const said = newComplaint();
+    const errorOutput = createErrorElement();
     const button = html('button', {
       class: 'primary',
       type: 'button',
       text: label,
       onclick: () => {
-        const made = make();
-        text(said, typeof made === 'string' ? made : '');
-        if (typeof made !== 'string') dispatch({ type: 'command', command: made });
+        const result = make();
+        text(errorOutput, typeof result === 'string' ? result : '');
+        if (typeof result !== 'string') dispatch({ type: 'command', command: result });
       },
     });
-    return [button, said];
+    return [button, errorOutput];
   }
 
   /** Returns a cache key for the fields' choices. The fields are rebuilt when it changes. @param {Model} model */
-  const offered = (model) =>
+  const choicesKey = (model) =>
     JSON.stringify([
       model.nodes,
       membersOf(model),
       model.view.options,
       model.nodes.map((id) => model.view.nodes[id].options),
       // The consequences of forcing a new cluster depend on which nodes are running.
-      what.value === 'force' && model.nodes.map((id) => model.view.nodes[id].crashed),
+      commandSelect.value === 'force' && model.nodes.map((id) => model.view.nodes[id].crashed),
     ]);
 
-  /** @param {boolean} again */
-  function build(again) {
+  /** @param {boolean} force */
+  function build(force) {
     if (!latest) return;
-    const now = offered(latest);
-    if (!again && built === now) return;
-    built = now;
-    const act = COMMANDS.find(([id]) => id === what.value);
+    const key = choicesKey(latest);
+    if (!force && builtKey === key) return;
+    builtKey = key;
+    const act = COMMANDS.find(([id]) => id === commandSelect.value);
     const model = latest;
-    const made =
-      act?.[2]({ model, nodes: model.nodes, members: membersOf(model), submit, dispatch, complaint: newComplaint }) ??
-      [];
-    fields.replaceChildren(...made.filter((each) => each !== null));
+    const result =
+      act?.[2]({
+        model,
+        nodes: model.nodes,
+        members: membersOf(model),
+        submit,
+        dispatch,
+        createError: createErrorElement,
+      }) ?? [];
+    fields.replaceChildren(...result.filter((each) => each !== null));
   }
 
   return {
@@ -113,18 +119,18 @@ export function createCommandForm(dispatch) {
       latest = model;
       if (model.protocol !== protocol) {
         protocol = model.protocol;
-        what.replaceChildren(...choices(protocol));
-        if (wanted && isKnown(protocol, wanted)) what.value = wanted;
+        commandSelect.replaceChildren(...commandOptions(protocol));
+        if (selectedCommand && isSupported(protocol, selectedCommand)) commandSelect.value = selectedCommand;
       }
       build(false);
       if (model.error !== sentError) {
         sentError = model.error;
-        text(complaint, model.error ?? '');
+        text(errorElement, model.error ?? '');
       }
     },
     choose(act) {
-      wanted = act;
-      what.value = act;
+      selectedCommand = act;
+      commandSelect.value = act;
       build(true);
     },
   };

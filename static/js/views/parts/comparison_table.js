@@ -30,12 +30,12 @@ import { t } from '../../lib/i18n.js';
 const DOTS = { counted: '●', there: '◐', none: '○', granted: '●', refused: '×', open: '○' };
 
 /** @param {string[]} sources */
-export function sourcesOf(sources) {
+export function sourceCitations(sources) {
   return sources.length > 0 ? html('span', { class: 'source', text: ` ${sources.join(' · ')}` }) : null;
 }
 
 /** @param {boolean|null} holds */
-function verdict(holds) {
+function verdictCell(holds) {
   const word = t(holds === null ? 'refusal.unread' : holds ? 'refusal.holds' : 'refusal.fails');
   return html('td', { class: 'compared-verdict' }, [
     html('span', { 'aria-hidden': 'true', text: holds === null ? '–' : holds ? '✓' : '✗' }),
@@ -47,39 +47,39 @@ function verdict(holds) {
  * @param {Comparison} compared
  * @returns {HTMLElement} A table with one condition and its result per row.
  */
-export function comparisonTable({ title, heads, facts, moral, sources }) {
+export function comparisonTable({ title, headings, conditions, conclusion, sources }) {
   return html('div', { class: 'compared' }, [
     html('table', {}, [
       html('caption', { text: title }),
       html('thead', {}, [
-        html('tr', {}, [html('td'), ...heads.map((head) => html('th', { scope: 'col', text: head })), html('td')]),
+        html('tr', {}, [html('td'), ...headings.map((head) => html('th', { scope: 'col', text: head })), html('td')]),
       ]),
       html(
         'tbody',
         {},
-        facts.map(({ name, asked, own, holds }) =>
+        conditions.map(({ name, asked, own, holds }) =>
           html('tr', { class: holds === false ? 'fails' : holds === null ? 'unread' : '' }, [
             html('th', { scope: 'row', text: name }),
             html('td', { text: asked }),
             html('td', { text: own }),
-            verdict(holds),
+            verdictCell(holds),
           ]),
         ),
       ),
     ]),
-    ...(moral ? [html('p', {}, [moral, sourcesOf(sources)])] : []),
+    ...(conclusion ? [html('p', {}, [conclusion, sourceCitations(sources)])] : []),
   ]);
 }
 
 /**
  * @param {Count} count
- * @param {'copies'|'votes'|'promises'} what
- * @param {(seq: number) => void} ask Opens the explanation of the event with this sequence number.
+ * @param {'copies'|'votes'|'promises'} kind
+ * @param {(seq: number) => void} onAsk Opens the explanation of the event with this sequence number.
  * @returns {HTMLElement} A dot and a name for each member, and a line at the majority.
  */
-export function countedDots({ dots, needed, have, half }, what, ask) {
+export function quorumDots({ dots, needed, have, half }, kind, onAsk) {
   const of = dots.length;
-  const signs = dots.flatMap(({ id, dot, seq }, place) => {
+  const items = dots.flatMap(({ id, dot, seq }, index) => {
     const name = `${DOTS[dot]} ${id}`;
     const title = t(`dot.${dot}`, { node: id });
     const shown =
@@ -91,19 +91,19 @@ export function countedDots({ dots, needed, have, half }, what, ask) {
               type: 'button',
               title,
               text: name,
-              onclick: () => ask(seq),
+              onclick: () => onAsk(seq),
             }),
           ]);
-    return place === needed - 1 ? [shown, html('span', { class: 'why-majority', text: t('dot.majority') })] : [shown];
+    return index === needed - 1 ? [shown, html('span', { class: 'why-majority', text: t('dot.majority') })] : [shown];
   });
-  const said =
-    what === 'copies'
+  const summary =
+    kind === 'copies'
       ? t(`why.copies.${half}`, { held: dots.filter(({ dot }) => dot !== 'none').length, of, needed })
-      : what === 'promises'
+      : kind === 'promises'
         ? t('why.promises', { have, needed })
         : t(`why.votes.${half}`, { have, needed });
   return html('div', { class: 'why-count' }, [
-    html('p', { 'aria-hidden': 'true', text: said }),
-    html('div', { class: 'why-dots', role: 'list', 'aria-label': said }, signs),
+    html('p', { 'aria-hidden': 'true', text: summary }),
+    html('div', { class: 'why-dots', role: 'list', 'aria-label': summary }, items),
   ]);
 }

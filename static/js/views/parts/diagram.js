@@ -5,10 +5,10 @@
  */
 
 import { shapeOf, traceShape } from '../../geometry/message_shapes.js';
-import { crossSize, isQuiet, quietDots, quietOpacity } from '../../geometry/message_weight.js';
-import { everyNth, firstAtLeast, toX } from '../../geometry/time_scale.js';
-import { inkOf, termColour } from '../../lib/protocol.js';
-import { TERM_COLOURS, colourOfMessage, colourOfSpan } from './canvas_colors.js';
+import { crossSize, isQuiet, quietDotSize, quietOpacity } from '../../geometry/message_weight.js';
+import { samplingStep, firstAtLeast, toX } from '../../geometry/time_scale.js';
+import { roleStyle, termColor } from '../../lib/protocol.js';
+import { TERM_COLORS, messageColor, roleSpanColor } from './canvas_colors.js';
 import { nodesWithLines, revealLimit } from './reveal_limit.js';
 
 /** @typedef {import('../../types.js').Arrow} Arrow */
@@ -16,35 +16,35 @@ import { nodesWithLines, revealLimit } from './reveal_limit.js';
 /** @typedef {import('../../types.js').Canvas2D} Canvas2D */
 /** @typedef {import('../../geometry/time_scale.js').Window} Window */
 /** @typedef {{width: number, height: number, scale: number, dense: number}} Size */
-/** @typedef {{x0: number, y0: number, x1: number, y1: number}} Place The position of an arrow, px. */
-/** @typedef {import('./canvas_colors.js').CanvasColours} CanvasColours */
+/** @typedef {{x0: number, y0: number, x1: number, y1: number}} ArrowPosition The position of an arrow, px. */
+/** @typedef {import('./canvas_colors.js').CanvasColors} CanvasColors */
 
 /** Maximum number of quiet arrows, and of other arrows, to draw. Beyond this, arrows are sampled. */
-const MOST = 1400;
+const MAX_ARROWS = 1400;
 
 /**
  * How far role lines extend past the last event during live playback, µs. The overlay after the cursor hides the excess
  * until the next event arrives.
  */
-const AHEAD = 12_000;
+const LOOKAHEAD = 12_000;
 
 /** Opacity of the remaining path of an in-flight message. */
-const FAINT = 0.35;
+const PENDING_OPACITY = 0.35;
 
 /** Minimum opacity of a lost message's cross. */
-const LOST = 0.5;
+const MIN_CROSS_OPACITY = 0.5;
 
 /** Smaller dots are not drawn, px. */
-const LEAST_DOT = 0.8;
+const MIN_DOT_RADIUS = 0.8;
 
 /** Maximum pointer distance for hitting an arrow, px. */
-const REACH = 8;
+const HIT_RADIUS = 8;
 
 /** Distance penalty for quiet arrows in hit testing, px. */
-const MODEST = 2.5;
+const QUIET_HIT_PENALTY = 2.5;
 
 /** Minimum fraction of the diagram over which the density of quiet arrows is measured. */
-const LEAST_FILLED = 0.25;
+const MIN_FILLED_FRACTION = 0.25;
 
 /** Dash patterns for lost messages and for all others. */
 const DASHES = [4, 3];
@@ -67,42 +67,42 @@ export function rowY(index, count, size) {
 
 /**
  * @param {Arrow} arrow
- * @param {number} seen The last event that is shown.
+ * @param {number} revealedSeq The last event that is shown.
  * @returns {boolean} Whether the message's delivery or loss has been revealed.
  */
-export const ended = ({ endSeq }, seen) => endSeq !== null && endSeq <= seen;
+export const hasEnded = ({ endSeq }, revealedSeq) => endSeq !== null && endSeq <= revealedSeq;
 
 /**
  * Returns the time at which a message's arrow ends. An in-flight message points at its receiver even if it will be
  * lost, so that the diagram does not reveal the outcome.
  * @param {Arrow} arrow
- * @param {number} seen The last event that is shown.
+ * @param {number} revealedSeq The last event that is shown.
  * @returns {number} The actual or expected end, presentation µs.
  */
-export function endOf(arrow, seen) {
+export function arrowEndTime(arrow, revealedSeq) {
   const { message, p0, p1, reach } = arrow;
-  if (p1 !== null && ended(arrow, seen)) return p1;
+  if (p1 !== null && hasEnded(arrow, revealedSeq)) return p1;
   return p0 + (p1 !== null && reach > 0 ? (p1 - p0) / reach : Math.max(1, message.arrives - message.sent));
 }
 
 /**
  * @param {Arrow} arrow
- * @param {number} seen The last event that is shown.
+ * @param {number} revealedSeq The last event that is shown.
  */
-const isLost = (arrow, seen) => arrow.end === 'dropped' && ended(arrow, seen);
+const isLost = (arrow, revealedSeq) => arrow.end === 'dropped' && hasEnded(arrow, revealedSeq);
 
 /**
  * @param {Model} model
  * @param {Window} window
- * @param {number} seen Later events are not shown.
+ * @param {number} revealedSeq Later events are not shown.
  * @returns {Generator<Arrow>} The arrows that overlap the time window, in order.
  */
-function* within(model, window, seen) {
+function* visibleArrows(model, window, revealedSeq) {
   const { arrows } = model;
   for (let i = firstAtLeast(arrows, window.p0 - model.flight, (each) => each.p0); i < arrows.length; i += 1) {
     const arrow = arrows[i];
-    if (arrow.p0 > window.p1 || arrow.sentSeq > seen) return;
-    if (endOf(arrow, seen) >= window.p0) yield arrow;
+    if (arrow.p0 > window.p1 || arrow.sentSeq > revealedSeq) return;
+    if (arrowEndTime(arrow, revealedSeq) >= window.p0) yield arrow;
   }
 }
 
@@ -110,18 +110,23 @@ function* within(model, window, seen) {
  * @param {Model} model
  * @param {Window} window
  * @param {Size} size
- * @param {number} seen Later events are not shown.
- * @returns {(arrow: Arrow) => Place|null} A function that computes an arrow's endpoints.
+ * @param {number} revealedSeq Later events are not shown.
+ * @returns {(arrow: Arrow) => ArrowPosition|null} A function that computes an arrow's endpoints.
  */
-function placing(model, window, size, seen) {
-  const nodes = nodesWithLines(model, seen);
+function arrowLocator(model, window, size, revealedSeq) {
+  const nodes = nodesWithLines(model, revealedSeq);
   const rows = new Map(nodes.map((id, i) => [id, rowY(i, nodes.length, size)]));
   return (arrow) => {
     const y0 = rows.get(arrow.message.from);
     const to = rows.get(arrow.message.to);
     if (y0 === undefined || to === undefined) return null;
-    const y1 = isLost(arrow, seen) ? y0 + (to - y0) * arrow.reach : to;
-    return { x0: toX(window, arrow.p0, size.width), y0, x1: toX(window, endOf(arrow, seen), size.width), y1 };
+    const y1 = isLost(arrow, revealedSeq) ? y0 + (to - y0) * arrow.reach : to;
+    return {
+      x0: toX(window, arrow.p0, size.width),
+      y0,
+      x1: toX(window, arrowEndTime(arrow, revealedSeq), size.width),
+      y1,
+    };
   };
 }
 
@@ -130,44 +135,50 @@ function placing(model, window, size, seen) {
  * @param {Model} model
  * @param {Window} window
  * @param {Size} size
- * @param {CanvasColours} colours
- * @param {number} seen Later events are not drawn.
- * @param {number|null} [known] For exported images, which have no overlay after the cursor: the time up to which
+ * @param {CanvasColors} colors
+ * @param {number} revealedSeq Later events are not drawn.
+ * @param {number|null} [knownUntil] For exported images, which have no overlay after the cursor: the time up to which
  *   message outcomes are known, presentation µs. Past it, arrows are faint and open-ended.
  * @returns {number} The number of arrows.
  */
-export function drawDiagram(context, model, window, size, colours, seen, known = null) {
+export function drawDiagram(context, model, window, size, colors, revealedSeq, knownUntil = null) {
   context.setTransform(size.dense, 0, 0, size.dense, 0, 0);
   context.clearRect(0, 0, size.width, size.height);
-  drawSteps(context, model, window, size, colours, seen);
+  drawSteps(context, model, window, size, colors, revealedSeq);
   /** @type {Arrow[]} */
   const quiet = [];
   /** @type {Arrow[]} */
   const others = [];
   let lost = 0;
-  for (const arrow of within(model, window, seen)) {
-    const over = ended(arrow, seen);
-    const dropped = over && arrow.end === 'dropped';
+  for (const arrow of visibleArrows(model, window, revealedSeq)) {
+    const isEnded = hasEnded(arrow, revealedSeq);
+    const dropped = isEnded && arrow.end === 'dropped';
     if (dropped) lost += 1;
-    (isQuiet(arrow.message) && !dropped && (over || known === null) ? quiet : others).push(arrow);
+    (isQuiet(arrow.message) && !dropped && (isEnded || knownUntil === null) ? quiet : others).push(arrow);
   }
   const filled =
-    quiet.length > 0 ? toX(window, endOf(quiet[quiet.length - 1], seen) - quiet[0].p0 + window.p0, size.width) : 0;
-  const opacity = quietOpacity(quiet.length, Math.max(filled, size.width * LEAST_FILLED));
-  const place = placing(model, window, size, seen);
+    quiet.length > 0
+      ? toX(window, arrowEndTime(quiet[quiet.length - 1], revealedSeq) - quiet[0].p0 + window.p0, size.width)
+      : 0;
+  const opacity = quietOpacity(quiet.length, Math.max(filled, size.width * MIN_FILLED_FRACTION));
+  const locate = arrowLocator(model, window, size, revealedSeq);
   /** @param {Arrow[]} arrows */
   const placed = (arrows) => {
-    const every = everyNth(arrows.length, MOST);
+    const every = samplingStep(arrows.length, MAX_ARROWS);
     const shown = every > 1 ? arrows.filter((_, i) => i % every === 0) : arrows;
     return shown.flatMap((arrow) => {
-      const at = place(arrow);
+      const at = locate(arrow);
       return at ? { ...at, arrow } : [];
     });
   };
-  drawQuiet(context, placed(quiet), colours, opacity, size);
-  drawRoles(context, model, window, size, colours, seen);
-  const look = { quiet: opacity, crosses: crossSize(lost, size.width) * size.scale, dots: others.length <= MOST };
-  drawArrows(context, placed(others), window, size, colours, seen, known, look);
+  drawQuiet(context, placed(quiet), colors, opacity, size);
+  drawRoles(context, model, window, size, colors, revealedSeq);
+  const appearance = {
+    quiet: opacity,
+    crosses: crossSize(lost, size.width) * size.scale,
+    dots: others.length <= MAX_ARROWS,
+  };
+  drawArrows(context, placed(others), window, size, colors, revealedSeq, knownUntil, appearance);
   return quiet.length + others.length;
 }
 
@@ -176,15 +187,15 @@ export function drawDiagram(context, model, window, size, colours, seen, known =
  * @param {Model} model
  * @param {Window} window
  * @param {Size} size
- * @param {CanvasColours} colours
- * @param {number} seen
+ * @param {CanvasColors} colors
+ * @param {number} revealedSeq
  */
-function drawSteps(context, model, window, size, colours, seen) {
-  context.strokeStyle = colours.line;
+function drawSteps(context, model, window, size, colors, revealedSeq) {
+  context.strokeStyle = colors.line;
   context.lineWidth = 1;
   context.beginPath();
   for (const step of model.lesson?.steps ?? []) {
-    if (step.end < step.start || step.start > seen || step.index === 0) continue;
+    if (step.end < step.start || step.start > revealedSeq || step.index === 0) continue;
     const x = Math.round(toX(window, model.pOf(step.start), size.width)) - 0.5;
     context.moveTo(x, 24 * size.scale);
     context.lineTo(x, size.height);
@@ -197,48 +208,48 @@ function drawSteps(context, model, window, size, colours, seen) {
  * @param {Model} model
  * @param {Window} window
  * @param {Size} size
- * @param {CanvasColours} colours
- * @param {number} seen
+ * @param {CanvasColors} colors
+ * @param {number} revealedSeq
  */
-function drawRoles(context, model, window, size, colours, seen) {
-  const nodes = nodesWithLines(model, seen);
+function drawRoles(context, model, window, size, colors, revealedSeq) {
+  const nodes = nodesWithLines(model, revealedSeq);
   const thick = Math.max(3, Math.min(6, 60 / nodes.length)) * size.scale;
-  const next = model.playing ? seen + 1 : seen;
-  const until = seen < model.last ? model.pOf(next) : model.span[1] + (model.live ? AHEAD : 0);
-  const far = Math.min(size.width, toX(window, until, size.width));
+  const next = model.playing ? revealedSeq + 1 : revealedSeq;
+  const until = revealedSeq < model.last ? model.pOf(next) : model.span[1] + (model.live ? LOOKAHEAD : 0);
+  const endX = Math.min(size.width, toX(window, until, size.width));
   nodes.forEach((id, i) => {
     const y = rowY(i, nodes.length, size);
     const spans = model.roles[id] ?? [];
     const begin = spans.length > 0 && spans[0].p > 0 ? Math.max(0, toX(window, spans[0].p, size.width)) : 0;
-    context.fillStyle = colours['follower-track'];
+    context.fillStyle = colors['follower-track'];
     context.globalAlpha = 0.45;
     context.fillRect(begin, y - thick * 0.2, Math.max(0, size.width - begin), thick * 0.4);
     context.globalAlpha = 1;
     const first = Math.max(0, firstAtLeast(spans, window.p0, (each) => each.p) - 1);
     for (let at = first; at < spans.length; at += 1) {
       const span = spans[at];
-      if (span.p > window.p1 || span.seq > seen) break;
+      if (span.p > window.p1 || span.seq > revealedSeq) break;
       const x0 = Math.max(0, toX(window, span.p, size.width));
       const next = spans[at + 1];
-      const x1 = Math.min(next && next.seq <= seen ? toX(window, next.p, size.width) : far, size.width);
+      const x1 = Math.min(next && next.seq <= revealedSeq ? toX(window, next.p, size.width) : endX, size.width);
       if (x1 <= x0) continue;
-      const role = span.crashed ? 'crashed' : inkOf(span.role);
-      context.fillStyle = colours[colourOfSpan(span, i + 1, model.protocol)];
+      const role = span.crashed ? 'crashed' : roleStyle(span.role);
+      context.fillStyle = colors[roleSpanColor(span, i + 1, model.protocol)];
       if (role === 'crashed') {
         for (let x = x0; x < x1; x += 8) context.fillRect(x, y - thick * 0.25, Math.min(4, x1 - x), thick * 0.5);
       } else if (role === 'precandidate') {
         context.fillRect(x0, y - thick / 2, x1 - x0, thick);
-        context.fillStyle = colours.candidate;
+        context.fillStyle = colors.candidate;
         for (let x = x0; x < x1; x += 8) context.fillRect(x, y - thick / 2, Math.min(3, x1 - x), thick);
       } else {
-        const high = role === 'follower' ? thick * 0.6 : thick;
-        context.fillRect(x0, y - high / 2, x1 - x0, high);
-        context.fillStyle = colours.card;
+        const height = role === 'follower' ? thick * 0.6 : thick;
+        context.fillRect(x0, y - height / 2, x1 - x0, height);
+        context.fillStyle = colors.card;
         // A leader gets a stripe in its term's color. A candidate is dashed, as on the stage.
         if (role === 'leader') {
           // The node may know of a later term that is not its own.
           const term = model.protocol.owned ? i + 1 : span.term;
-          context.fillStyle = colours[TERM_COLOURS[termColour(term, model.protocol)]];
+          context.fillStyle = colors[TERM_COLORS[termColor(term, model.protocol)]];
           context.fillRect(x0, y - thick * 0.2, x1 - x0, thick * 0.4);
         } else if (role === 'candidate') {
           for (let x = x0 + 8; x < x1; x += 10) context.fillRect(x, y - thick / 2, Math.min(2, x1 - x), thick);
@@ -252,26 +263,26 @@ function drawRoles(context, model, window, size, colours, seen) {
  * Draws heartbeats and their replies as a single path, so that dense regions form an even, faint area instead of a dark
  * mesh.
  * @param {Canvas2D} context
- * @param {Array<Place & {arrow: Arrow}>} places
- * @param {CanvasColours} colours
+ * @param {Array<ArrowPosition & {arrow: Arrow}>} positions
+ * @param {CanvasColors} colors
  * @param {number} opacity
  * @param {Size} size
  */
-function drawQuiet(context, places, colours, opacity, size) {
+function drawQuiet(context, positions, colors, opacity, size) {
   context.globalAlpha = opacity;
-  context.strokeStyle = context.fillStyle = colours.accent;
+  context.strokeStyle = context.fillStyle = colors.accent;
   context.lineWidth = size.scale;
   context.beginPath();
-  for (const { x0, y0, x1, y1 } of places) {
+  for (const { x0, y0, x1, y1 } of positions) {
     context.moveTo(x0, y0);
     context.lineTo(x1, y1);
   }
   context.stroke();
-  const radius = 3 * quietDots(opacity) * size.scale;
-  if (radius < LEAST_DOT) return;
+  const radius = 3 * quietDotSize(opacity) * size.scale;
+  if (radius < MIN_DOT_RADIUS) return;
   for (const reply of [false, true]) {
     context.beginPath();
-    for (const { x1, y1, arrow } of places) {
+    for (const { x1, y1, arrow } of positions) {
       if (arrow.message.reply !== reply) continue;
       context.moveTo(x1 + radius, y1);
       context.arc(x1, y1, radius, 0, Math.PI * 2);
@@ -283,49 +294,51 @@ function drawQuiet(context, places, colours, opacity, size) {
 
 /**
  * @param {Canvas2D} context
- * @param {Array<Place & {arrow: Arrow}>} places
+ * @param {Array<ArrowPosition & {arrow: Arrow}>} positions
  * @param {Window} window
  * @param {Size} size
- * @param {CanvasColours} colours
- * @param {number} seen
- * @param {number|null} known
+ * @param {CanvasColors} colors
+ * @param {number} revealedSeq
+ * @param {number|null} knownUntil
  * @param {{quiet: number, crosses: number, dots: boolean}} look The opacity of quiet arrows, the scale of crosses, and
  *   whether there is space for dots.
  */
-function drawArrows(context, places, window, size, colours, seen, known, { quiet, crosses, dots }) {
-  const roomy = places.length < 500;
+function drawArrows(context, positions, window, size, colors, revealedSeq, knownUntil, { quiet, crosses, dots }) {
+  const roomy = positions.length < 500;
   const radius = (roomy ? 3 : 2) * size.scale;
   context.lineWidth = (roomy ? 1.4 : 1) * size.scale;
-  for (const { arrow, ...at } of places) {
+  for (const { arrow, ...at } of positions) {
     const { message } = arrow;
     const opacity = isQuiet(message) ? quiet : 1;
-    const lost = isLost(arrow, seen);
-    const open = known !== null && !ended(arrow, seen);
-    const flown = open ? Math.max(0, Math.min(1, (toX(window, known, size.width) - at.x0) / (at.x1 - at.x0 || 1))) : 1;
-    const x = at.x0 + (at.x1 - at.x0) * flown;
-    const y = at.y0 + (at.y1 - at.y0) * flown;
-    const colour = colours[colourOfMessage(message)];
+    const lost = isLost(arrow, revealedSeq);
+    const inFlight = knownUntil !== null && !hasEnded(arrow, revealedSeq);
+    const progress = inFlight
+      ? Math.max(0, Math.min(1, (toX(window, knownUntil, size.width) - at.x0) / (at.x1 - at.x0 || 1)))
+      : 1;
+    const x = at.x0 + (at.x1 - at.x0) * progress;
+    const y = at.y0 + (at.y1 - at.y0) * progress;
+    const color = colors[messageColor(message)];
     context.globalAlpha = opacity;
-    context.strokeStyle = colour;
+    context.strokeStyle = color;
     if (lost) context.setLineDash(DASHES);
     context.beginPath();
     context.moveTo(at.x0, at.y0);
     context.lineTo(x, y);
     context.stroke();
     if (lost) context.setLineDash(SOLID);
-    if (open) {
-      context.globalAlpha *= FAINT;
+    if (inFlight) {
+      context.globalAlpha *= PENDING_OPACITY;
       context.beginPath();
       context.moveTo(x, y);
       context.lineTo(at.x1, at.y1);
       context.stroke();
     } else if (lost) {
-      context.globalAlpha = Math.max(opacity, LOST);
-      cross(context, at.x1, at.y1, (opacity < LOST ? 2.5 : 4) * crosses, colours.danger);
+      context.globalAlpha = Math.max(opacity, MIN_CROSS_OPACITY);
+      drawCross(context, at.x1, at.y1, (opacity < MIN_CROSS_OPACITY ? 2.5 : 4) * crosses, colors.danger);
     } else if (dots) {
       context.beginPath();
       traceShape(context, shapeOf(message.type), at.x1, at.y1, radius);
-      context.fillStyle = message.reply ? colours.card : colour;
+      context.fillStyle = message.reply ? colors.card : color;
       context.fill();
       if (message.reply) context.stroke();
     }
@@ -338,11 +351,11 @@ function drawArrows(context, places, window, size, colours, seen, known, { quiet
  * @param {number} x
  * @param {number} y
  * @param {number} r
- * @param {string} colour
+ * @param {string} color
  */
-function cross(context, x, y, r, colour) {
+function drawCross(context, x, y, r, color) {
   const { lineWidth } = context;
-  context.strokeStyle = colour;
+  context.strokeStyle = color;
   context.lineWidth = lineWidth * 1.35;
   context.beginPath();
   context.moveTo(x - r, y - r);
@@ -358,13 +371,14 @@ function cross(context, x, y, r, colour) {
  * @param {Window} window
  * @param {Size} size
  * @param {number} id The id of a message.
- * @returns {Place & {arrow: Arrow}|null} The endpoints of the message's arrow; null if it is not drawn.
+ * @returns {ArrowPosition & {arrow: Arrow}|null} The endpoints of the message's arrow; null if it is not drawn.
  */
-export function arrowPlace(model, window, size, id) {
-  const seen = revealLimit(model);
+export function arrowPosition(model, window, size, id) {
+  const revealedSeq = revealLimit(model);
   const arrow = model.arrow(id);
-  if (!arrow || arrow.sentSeq > seen || arrow.p0 > window.p1 || endOf(arrow, seen) < window.p0) return null;
-  const at = placing(model, window, size, seen)(arrow);
+  if (!arrow || arrow.sentSeq > revealedSeq || arrow.p0 > window.p1 || arrowEndTime(arrow, revealedSeq) < window.p0)
+    return null;
+  const at = arrowLocator(model, window, size, revealedSeq)(arrow);
   return at && { ...at, arrow };
 }
 
@@ -373,7 +387,7 @@ export function arrowPlace(model, window, size, id) {
  * @param {Window} window
  * @returns {Arrow[]} The message arrows in the time window, in the order sent.
  */
-export const arrowsIn = (model, window) => [...within(model, window, revealLimit(model))];
+export const arrowsIn = (model, window) => [...visibleArrows(model, window, revealLimit(model))];
 
 /**
  * @param {Model} model
@@ -390,7 +404,7 @@ export function nextArrow(model, window, id, direction) {
   return (
     list[
       Math.min(
-        firstAtLeast(list, model.p, (each) => endOf(each, revealLimit(model))),
+        firstAtLeast(list, model.p, (each) => arrowEndTime(each, revealLimit(model))),
         list.length - 1,
       )
     ] ?? null
@@ -406,21 +420,21 @@ export function nextArrow(model, window, id, direction) {
  * @returns {Arrow|null} The arrow at the pointer.
  */
 export function nearestArrow(model, window, size, x, y) {
-  const seen = revealLimit(model);
-  const place = placing(model, window, size, seen);
+  const revealedSeq = revealLimit(model);
+  const locate = arrowLocator(model, window, size, revealedSeq);
   /** @type {Arrow|null} */
   let best = null;
-  let least = REACH * size.scale;
-  for (const arrow of within(model, window, seen)) {
-    const at = place(arrow);
-    if (!at || x < Math.min(at.x0, at.x1) - least || x > Math.max(at.x0, at.x1) + least) continue;
+  let minDistance = HIT_RADIUS * size.scale;
+  for (const arrow of visibleArrows(model, window, revealedSeq)) {
+    const at = locate(arrow);
+    if (!at || x < Math.min(at.x0, at.x1) - minDistance || x > Math.max(at.x0, at.x1) + minDistance) continue;
     const dx = at.x1 - at.x0;
     const dy = at.y1 - at.y0;
     const along = Math.max(0, Math.min(1, ((x - at.x0) * dx + (y - at.y0) * dy) / (dx * dx + dy * dy || 1)));
-    const modest = isQuiet(arrow.message) ? MODEST * size.scale : 0;
-    const distance = Math.hypot(x - at.x0 - dx * along, y - at.y0 - dy * along) + modest;
-    if (distance < least) {
-      least = distance;
+    const penalty = isQuiet(arrow.message) ? QUIET_HIT_PENALTY * size.scale : 0;
+    const distance = Math.hypot(x - at.x0 - dx * along, y - at.y0 - dy * along) + penalty;
+    if (distance < minDistance) {
+      minDistance = distance;
       best = arrow;
     }
   }

@@ -7,122 +7,124 @@
 
 import { toP } from '../../geometry/time_scale.js';
 
-/** @typedef {import('../../types.js').Stretch} Stretch */
-/** @typedef {{x: number, y: number}} Place */
+/** @typedef {import('../../types.js').TimeWindow} TimeWindow */
+/** @typedef {{x: number, y: number}} Point */
 
 /** Pointer movement below which a press counts as a click, px. */
-const STILL = 5;
+const DRAG_THRESHOLD = 5;
 
 /** Wheel zoom rate: each px of scrolling zooms by e to this power. */
-const WHEEL = 0.0022;
+const WHEEL_ZOOM_RATE = 0.0022;
 
 /** Pixels per wheel line, for browsers that report deltas in lines. */
-const LINE = 16;
+const WHEEL_LINE_HEIGHT = 16;
 
 /**
  * @typedef {object} Hooks
- * @property {() => Stretch|null} stretch Returns the visible time window.
+ * @property {() => TimeWindow|null} timeWindow Returns the visible time window.
  * @property {() => boolean} partial Returns whether the timeline is longer than the visible window and can be panned.
- * @property {(stretch: Stretch) => void} show
+ * @property {(stretch: TimeWindow) => void} show
  * @property {(factor: number, p: number) => void} zoom
- * @property {(at: Place) => void} click
- * @property {(at: Place|null) => void} hover Called with null when the pointer leaves or starts dragging.
+ * @property {(at: Point) => void} click
+ * @property {(at: Point|null) => void} hover Called with null when the pointer leaves or starts dragging.
  */
 
 /**
- * @param {HTMLElement} plane
+ * @param {HTMLElement} surface
  * @param {Hooks} hooks
  */
-export function listenToDragAndZoom(plane, hooks) {
-  /** The position of each active pointer. @type {Map<number, Place>} */
-  const fingers = new Map();
+export function listenToDragAndZoom(surface, hooks) {
+  /** The position of each active pointer. @type {Map<number, Point>} */
+  const pointers = new Map();
   /**
    * The time window and pointer positions at the start of the gesture.
-   * @type {{stretch: Stretch, xs: number[], moved: boolean}|null}
+   * @type {{stretch: TimeWindow, xs: number[], moved: boolean}|null}
    */
-  let hold = null;
+  let gesture = null;
 
-  /** @param {MouseEvent} event @returns {Place} */
-  function at(event) {
-    const box = plane.getBoundingClientRect();
+  /** @param {MouseEvent} event @returns {Point} */
+  function pointerPosition(event) {
+    const box = surface.getBoundingClientRect();
     return { x: event.clientX - box.left, y: event.clientY - box.top };
   }
 
-  const xs = () => [...fingers.values()].map(({ x }) => x).slice(0, 2);
+  const xs = () => [...pointers.values()].map(({ x }) => x).slice(0, 2);
 
-  function grip() {
-    const stretch = hooks.stretch();
-    hold =
-      stretch && fingers.size > 0 ? { stretch, xs: xs(), moved: (hold?.moved ?? false) || fingers.size > 1 } : null;
+  function resetGesture() {
+    const timeWindow = hooks.timeWindow();
+    gesture =
+      timeWindow && pointers.size > 0
+        ? { stretch: timeWindow, xs: xs(), moved: (gesture?.moved ?? false) || pointers.size > 1 }
+        : null;
   }
 
   function drag() {
-    if (!hold) return;
-    const width = plane.clientWidth || 1;
-    const { stretch, xs: from } = hold;
+    if (!gesture) return;
+    const width = surface.clientWidth || 1;
+    const { stretch: timeWindow, xs: from } = gesture;
     const to = xs();
     if (to.length > 1) {
-      const apart = Math.max(12, Math.abs(from[0] - from[1])) / Math.max(12, Math.abs(to[0] - to[1]));
-      const length = (stretch.p1 - stretch.p0) * apart;
-      const p0 = toP(stretch, (from[0] + from[1]) / 2, width) - (((to[0] + to[1]) / 2) * length) / width;
+      const zoomFactor = Math.max(12, Math.abs(from[0] - from[1])) / Math.max(12, Math.abs(to[0] - to[1]));
+      const length = (timeWindow.p1 - timeWindow.p0) * zoomFactor;
+      const p0 = toP(timeWindow, (from[0] + from[1]) / 2, width) - (((to[0] + to[1]) / 2) * length) / width;
       hooks.show({ p0, p1: p0 + length });
       return;
     }
     if (!hooks.partial()) return;
-    const by = ((from[0] - to[0]) / width) * (stretch.p1 - stretch.p0);
-    hooks.show({ p0: stretch.p0 + by, p1: stretch.p1 + by });
+    const delta = ((from[0] - to[0]) / width) * (timeWindow.p1 - timeWindow.p0);
+    hooks.show({ p0: timeWindow.p0 + delta, p1: timeWindow.p1 + delta });
   }
 
-  plane.addEventListener('pointerdown', (event) => {
+  surface.addEventListener('pointerdown', (event) => {
     if (event.button !== 0) return;
-    fingers.set(event.pointerId, at(event));
-    if (fingers.size === 1) hold = null;
-    grip();
+    pointers.set(event.pointerId, pointerPosition(event));
+    if (pointers.size === 1) gesture = null;
+    resetGesture();
   });
-  plane.addEventListener('pointermove', (event) => {
-    const place = at(event);
-    if (!fingers.has(event.pointerId)) {
-      if (event.pointerType !== 'touch') hooks.hover(place);
+  surface.addEventListener('pointermove', (event) => {
+    const position = pointerPosition(event);
+    if (!pointers.has(event.pointerId)) {
+      if (event.pointerType !== 'touch') hooks.hover(position);
       return;
     }
-    fingers.set(event.pointerId, place);
-    if (!hold) return;
-    if (!hold.moved && Math.abs(place.x - hold.xs[0]) < STILL) return;
-    if (!hold.moved || !plane.hasPointerCapture(event.pointerId)) plane.setPointerCapture(event.pointerId);
-    hold.moved = true;
+    pointers.set(event.pointerId, position);
+    if (!gesture) return;
+    if (!gesture.moved && Math.abs(position.x - gesture.xs[0]) < DRAG_THRESHOLD) return;
+    if (!gesture.moved || !surface.hasPointerCapture(event.pointerId)) surface.setPointerCapture(event.pointerId);
+    gesture.moved = true;
     hooks.hover(null);
     drag();
   });
-  plane.addEventListener('pointerup', (event) => {
-    if (!fingers.delete(event.pointerId)) return;
-    const clicked = hold !== null && !hold.moved;
-    grip();
-    if (clicked) hooks.click(at(event));
+  surface.addEventListener('pointerup', (event) => {
+    if (!pointers.delete(event.pointerId)) return;
+    const clicked = gesture !== null && !gesture.moved;
+    resetGesture();
+    if (clicked) hooks.click(pointerPosition(event));
   });
-  plane.addEventListener('pointercancel', (event) => {
-    fingers.delete(event.pointerId);
-    grip();
+  surface.addEventListener('pointercancel', (event) => {
+    pointers.delete(event.pointerId);
+    resetGesture();
   });
-  plane.addEventListener('pointerleave', (event) => {
-    if (!fingers.has(event.pointerId)) hooks.hover(null);
+  surface.addEventListener('pointerleave', (event) => {
+    if (!pointers.has(event.pointerId)) hooks.hover(null);
   });
-  plane.addEventListener(
+  surface.addEventListener(
     'wheel',
     (event) => {
-      const stretch = hooks.stretch();
-      if (!stretch) return;
-      const unit = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? LINE : 1;
+      const timeWindow = hooks.timeWindow();
+      if (!timeWindow) return;
+      const unit = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? WHEEL_LINE_HEIGHT : 1;
       const dx = event.deltaX * unit;
       const dy = event.deltaY * unit;
-      const width = plane.clientWidth || 1;
+      const width = surface.clientWidth || 1;
       if (event.ctrlKey || event.metaKey) {
         event.preventDefault();
-        const factor = Math.min(2, Math.max(0.5, Math.exp(dy * WHEEL)));
-        hooks.zoom(factor, toP(stretch, at(event).x, width));
+        const factor = Math.min(2, Math.max(0.5, Math.exp(dy * WHEEL_ZOOM_RATE)));
+        hooks.zoom(factor, toP(timeWindow, pointerPosition(event).x, width));
       } else if (hooks.partial()) {
         event.preventDefault();
-        const by = ((Math.abs(dx) > Math.abs(dy) ? dx : dy) / width) * (stretch.p1 - stretch.p0);
-        hooks.show({ p0: stretch.p0 + by, p1: stretch.p1 + by });
+        const delta = ((Math.abs(dx) > Math.abs(dy) ? dx : dy) / width) * (timeWindow.p1 - timeWindow.p0);
+        hooks.show({ p0: timeWindow.p0 + delta, p1: timeWindow.p1 + delta });
       }
     },
     { passive: false },

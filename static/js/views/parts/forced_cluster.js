@@ -16,12 +16,12 @@ import { configurationOf } from './roles.js';
 /** @typedef {[first: number, last: number]} Span The first and last index. */
 
 /**
- * @typedef {object} Cost
- * @property {Span|null} unsure Entries that the node does not know to be committed but that will be treated as
+ * @typedef {object} ForceImpact
+ * @property {Span|null} unconfirmed Entries that the node does not know to be committed but that will be treated as
  *   committed.
  * @property {Span|null} lost Committed entries that are missing from the node's log.
  * @property {NodeId|null} ahead The running node with the most up-to-date log, if it is not this node.
- * @property {boolean} needless Whether a majority is running, so that a new cluster is not necessary.
+ * @property {boolean} isUnnecessary Whether a majority is running, so that a new cluster is not necessary.
  */
 
 /** @param {NodeView} node @param {number} index */
@@ -59,9 +59,9 @@ function lastCommitted(model) {
  * @param {NodeView} node
  * @returns {Span|null}
  */
-function lacking(model, node) {
-  const { index: last, node: who } = lastCommitted(model);
-  const witness = who === null ? undefined : model.view.nodes[who];
+function missingCommitted(model, node) {
+  const { index: last, node: witnessId } = lastCommitted(model);
+  const witness = witnessId === null ? undefined : model.view.nodes[witnessId];
   const holds = (/** @type {number} */ index) => {
     if (index <= snapshotIndex(node)) return true;
     const own = termAt(node, index);
@@ -76,25 +76,27 @@ function lacking(model, node) {
 /**
  * @param {Model} model
  * @param {NodeId} id
- * @returns {Cost}
+ * @returns {ForceImpact}
  */
-export function costOf(model, id) {
+export function forceImpact(model, id) {
   const { nodes } = model.view;
   const node = nodes[id];
   const up = model.nodes.filter((each) => !nodes[each].crashed);
-  const best = up.reduce((most, each) => (isAhead(nodes[each], nodes[most]) ? each : most), id);
+  const best = up.reduce((leading, each) => (isAhead(nodes[each], nodes[leading]) ? each : leading), id);
   const { members, old } = configurationOf(node) ?? { members: model.nodes, old: [] };
-  const halves = old.length > 0 ? [members, old] : [members];
+  const configurations = old.length > 0 ? [members, old] : [members];
   return {
-    unsure: node.commitIndex < lastIndex(node) ? [node.commitIndex + 1, lastIndex(node)] : null,
-    lost: lacking(model, node),
+    unconfirmed: node.commitIndex < lastIndex(node) ? [node.commitIndex + 1, lastIndex(node)] : null,
+    lost: missingCommitted(model, node),
     ahead: best === id ? null : best,
-    needless: halves.every((half) => half.filter((each) => up.includes(each)).length * 2 > half.length),
+    isUnnecessary: configurations.every(
+      (voters) => voters.filter((each) => up.includes(each)).length * 2 > voters.length,
+    ),
   };
 }
 
 /** @param {Span} span @returns {{entries: string, count: number}} */
-const spoken = ([first, last]) => ({
+const spanParams = ([first, last]) => ({
   entries: first === last ? String(first) : `${first}–${last}`,
   count: last - first + 1,
 });
@@ -104,13 +106,13 @@ const spoken = ([first, last]) => ({
  * @param {NodeId} id
  * @returns {string[]} The warnings to show before forcing a new cluster from this node.
  */
-export function costWords(model, id) {
-  const { unsure, lost, ahead, needless } = costOf(model, id);
+export function forceWarnings(model, id) {
+  const { unconfirmed: unsure, lost, ahead, isUnnecessary: needless } = forceImpact(model, id);
   return [
     needless ? t('force.needless') : '',
     ahead ? t('force.ahead', { node: ahead }) : t('force.best'),
-    lost ? t('force.lost', spoken(lost)) : t('force.whole'),
-    unsure ? t('force.unsure', spoken(unsure)) : '',
+    lost ? t('force.lost', spanParams(lost)) : t('force.whole'),
+    unsure ? t('force.unsure', spanParams(unsure)) : '',
     t('force.back'),
   ].filter(Boolean);
 }
@@ -120,10 +122,10 @@ export function costWords(model, id) {
  * @param {NodeId} id
  * @returns {HTMLElement} A list element with the warnings about forcing a new cluster.
  */
-export function costList(model, id) {
+export function forceWarningList(model, id) {
   return html(
     'ul',
     { class: 'act-hint cost' },
-    costWords(model, id).map((text) => html('li', { text })),
+    forceWarnings(model, id).map((text) => html('li', { text })),
   );
 }

@@ -11,50 +11,50 @@ import { t } from '../../lib/i18n.js';
 /** @typedef {import('../../types.js').Dispatch} Dispatch */
 
 /** Maximum key and value lengths in characters, matching the server. */
-const LONGEST = { key: 200, value: 1000 };
+const MAX_LENGTH = { key: 200, value: 1000 };
 
 /** Minimum and maximum clock rates, matching the server. */
-const RATES = { least: 0.1, most: 10 };
+const CLOCK_RATE_LIMITS = { least: 0.1, most: 10 };
 
-let fields = 0;
+let formCount = 0;
 
 /**
  * @param {string} label
  * @param {HTMLElement} control
- * @param {boolean} [bare] Whether the label is for screen readers only.
+ * @param {boolean} [hideLabel] Whether the label is for screen readers only.
  * @returns {HTMLLabelElement}
  */
-export function field(label, control, bare = false) {
+export function field(label, control, hideLabel = false) {
   return html('label', { class: 'field' }, [
-    html('span', { class: bare ? 'visually-hidden' : 'field-name', text: label }),
+    html('span', { class: hideLabel ? 'visually-hidden' : 'field-name', text: label }),
     control,
   ]);
 }
 
 /**
  * @param {Array<[value: string, label: string]>} options
- * @param {string} [chosen]
+ * @param {string} [selected]
  * @returns {HTMLSelectElement}
  */
-export function choice(options, chosen) {
+export function createSelect(options, selected) {
   const select = html(
     'select',
     {},
     options.map(([value, label]) => html('option', { value, text: label })),
   );
-  if (chosen !== undefined) select.value = chosen;
+  if (selected !== undefined) select.value = selected;
   return select;
 }
 
 /**
  * @param {string[]} nodes
- * @param {string} [chosen]
+ * @param {string} [selected]
  * @returns {HTMLSelectElement}
  */
-export function nodeChoice(nodes, chosen) {
-  return choice(
+export function createNodeSelect(nodes, selected) {
+  return createSelect(
     nodes.map((id) => [id, id]),
-    chosen,
+    selected,
   );
 }
 
@@ -63,9 +63,9 @@ export function nodeChoice(nodes, chosen) {
  * @param {string} text
  * @returns {string|null} An error message for an invalid key or value; null if it is valid.
  */
-export function problem(name, text) {
+export function validateField(name, text) {
   if (name === 'key' && text.trim() === '') return t('form.key.needed');
-  const most = name === 'key' ? LONGEST.key : LONGEST.value;
+  const most = name === 'key' ? MAX_LENGTH.key : MAX_LENGTH.value;
   const long = [...text].length;
   if (long > most) return t(`form.${name}.long`, { long, most });
   return null;
@@ -85,13 +85,13 @@ export function requestCommand({ op, key, value, to, mode = '', client = '' }) {
 }
 
 /**
- * @param {string[]} heirs The nodes that can become leader.
+ * @param {string[]} candidates The nodes that can become leader.
  * @param {Dispatch} dispatch
  * @param {() => void} done
  * @returns {HTMLFormElement}
  */
-export function transferForm(heirs, dispatch, done) {
-  const target = nodeChoice(heirs);
+export function transferForm(candidates, dispatch, done) {
+  const target = createNodeSelect(candidates);
   const form = html('form', { class: 'request-form' }, [
     field(t('form.to'), target),
     html('button', { class: 'primary', type: 'submit', text: t('act.transfer.do') }),
@@ -111,28 +111,36 @@ export function transferForm(heirs, dispatch, done) {
  * @param {string} text
  * @returns {number|string} The parsed clock rate, or an error message.
  */
-export function rateOf(text) {
+export function parseClockRate(text) {
   const rate = text.trim() === '' ? NaN : Number(text);
-  return rate >= RATES.least && rate <= RATES.most ? rate : t('form.rate.needed', RATES);
+  return rate >= CLOCK_RATE_LIMITS.least && rate <= CLOCK_RATE_LIMITS.most
+    ? rate
+    : t('form.rate.needed', CLOCK_RATE_LIMITS);
 }
 
 /**
  * Creates a number input and a linked slider for a clock rate. The slider is logarithmic, with 1 at its center.
- * @param {number} now
+ * @param {number} currentRate
  * @returns {{fields: HTMLElement[], rate: () => number|string}}
  */
-export function clockFields(now) {
-  const input = html('input', { type: 'number', min: RATES.least, max: RATES.most, step: 0.05, value: now });
+export function clockFields(currentRate) {
+  const input = html('input', {
+    type: 'number',
+    min: CLOCK_RATE_LIMITS.least,
+    max: CLOCK_RATE_LIMITS.most,
+    step: 0.05,
+    value: currentRate,
+  });
   const slider = html('input', {
     type: 'range',
-    min: Math.log10(RATES.least),
-    max: Math.log10(RATES.most),
+    min: Math.log10(CLOCK_RATE_LIMITS.least),
+    max: Math.log10(CLOCK_RATE_LIMITS.most),
     step: 0.01,
     class: 'speed-slider',
     'aria-label': t('form.rate.name'),
   });
-  const follow = () => {
-    const rate = rateOf(input.value);
+  const syncSlider = () => {
+    const rate = parseClockRate(input.value);
     if (typeof rate === 'string') return;
     slider.value = String(Math.log10(rate));
     slider.setAttribute('aria-valuetext', String(rate));
@@ -141,30 +149,30 @@ export function clockFields(now) {
     input.value = String(Number((10 ** Number(slider.value)).toFixed(2)));
     slider.setAttribute('aria-valuetext', input.value);
   });
-  input.addEventListener('input', follow);
-  follow();
-  return { fields: [field(t('form.rate'), input), slider], rate: () => rateOf(input.value) };
+  input.addEventListener('input', syncSlider);
+  syncSlider();
+  return { fields: [field(t('form.rate'), input), slider], rate: () => parseClockRate(input.value) };
 }
 
 /**
  * @param {string} node
- * @param {number} now The node's current clock rate.
+ * @param {number} currentRate The node's current clock rate.
  * @param {Dispatch} dispatch
  * @param {() => void} done
  * @returns {HTMLFormElement}
  */
-export function clockForm(node, now, dispatch, done) {
-  const { fields: controls, rate } = clockFields(now);
-  const complaint = html('p', { class: 'complaint', role: 'alert' });
+export function clockForm(node, currentRate, dispatch, done) {
+  const { fields: controls, rate } = clockFields(currentRate);
+  const errorElement = html('p', { class: 'complaint', role: 'alert' });
   const form = html('form', { class: 'request-form', novalidate: true }, [
     ...controls,
     html('button', { class: 'primary', type: 'submit', text: t('act.clock.do') }),
-    complaint,
+    errorElement,
   ]);
   form.addEventListener('submit', (event) => {
     event.preventDefault();
     const found = rate();
-    complaint.textContent = typeof found === 'string' ? found : '';
+    errorElement.textContent = typeof found === 'string' ? found : '';
     if (typeof found === 'string') return;
     dispatch({ type: 'command', command: { clock: { node, rate: found } } });
     done();
@@ -183,19 +191,22 @@ export function clockForm(node, now, dispatch, done) {
  *   default client sends the request.
  * @returns {HTMLFormElement}
  */
-export function writeForm(nodes, dispatch, { to = '', clients, op: wanted = 'write', done = () => {} } = {}) {
-  const op = choice(
+export function writeForm(nodes, dispatch, { to = '', clients, op: initialOp = 'write', done = () => {} } = {}) {
+  const op = createSelect(
     [
       ['write', t('form.write')],
       ['read', t('form.read')],
       ['delete', t('form.delete')],
     ],
-    wanted,
+    initialOp,
   );
   const key = html('input', { type: 'text', value: 'x', size: 8, autocomplete: 'off', spellcheck: 'false' });
   const value = html('input', { type: 'text', value: '1', size: 8, autocomplete: 'off', spellcheck: 'false' });
-  const target = choice([['', t('form.leader')], ...nodes.map((id) => /** @type {[string, string]} */ ([id, id]))], to);
-  const mode = choice([
+  const target = createSelect(
+    [['', t('form.leader')], ...nodes.map((id) => /** @type {[string, string]} */ ([id, id]))],
+    to,
+  );
+  const mode = createSelect([
     ['', t('form.mode')],
     ['linearizable', t('form.mode.linearizable')],
     ['lease', t('rule.read_mode.lease')],
@@ -209,11 +220,11 @@ export function writeForm(nodes, dispatch, { to = '', clients, op: wanted = 'wri
     spellcheck: 'false',
   });
   const modeField = field(t('form.how'), mode);
-  modeField.hidden = wanted !== 'read';
-  fields += 1;
-  const complaint = html('p', { class: 'complaint', id: `complaint-${fields}`, role: 'alert' });
+  modeField.hidden = initialOp !== 'read';
+  formCount += 1;
+  const errorElement = html('p', { class: 'complaint', id: `complaint-${formCount}`, role: 'alert' });
   const valueField = field(t('form.value'), value);
-  valueField.hidden = wanted !== 'write';
+  valueField.hidden = initialOp !== 'write';
   const form = html('form', { class: 'request-form', novalidate: true }, [
     field(t('form.request'), op, true),
     field(t('store.key'), key),
@@ -222,33 +233,33 @@ export function writeForm(nodes, dispatch, { to = '', clients, op: wanted = 'wri
     field(t('form.to'), target),
     clients ? field(t('client.name'), client) : null,
     html('button', { class: 'primary', type: 'submit', text: t('form.send') }),
-    complaint,
+    errorElement,
   ]);
 
   /** @returns {boolean} */
-  function check() {
-    const wrong = {
-      key: problem('key', key.value),
-      value: op.value === 'write' ? problem('value', value.value) : null,
+  function validate() {
+    const errors = {
+      key: validateField('key', key.value),
+      value: op.value === 'write' ? validateField('value', value.value) : null,
     };
     for (const [name, input] of Object.entries({ key, value })) {
-      const text = wrong[/** @type {'key'|'value'} */ (name)];
+      const text = errors[/** @type {'key'|'value'} */ (name)];
       input.setAttribute('aria-invalid', text ? 'true' : 'false');
-      input.setAttribute('aria-describedby', text ? complaint.id : '');
+      input.setAttribute('aria-describedby', text ? errorElement.id : '');
     }
-    complaint.textContent = wrong.key ?? wrong.value ?? '';
-    return !wrong.key && !wrong.value;
+    errorElement.textContent = errors.key ?? errors.value ?? '';
+    return !errors.key && !errors.value;
   }
 
   op.addEventListener('change', () => {
     valueField.hidden = op.value !== 'write';
     modeField.hidden = op.value !== 'read';
-    check();
+    validate();
   });
-  form.addEventListener('input', check);
+  form.addEventListener('input', validate);
   form.addEventListener('submit', (event) => {
     event.preventDefault();
-    if (!check()) return;
+    if (!validate()) return;
     dispatch({
       type: 'command',
       command: requestCommand({

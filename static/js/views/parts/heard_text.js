@@ -36,7 +36,7 @@ export function heardCommit({ heard, commitIndex }) {
  * @returns {string} The time since the observer last heard from the node, such as "24 ms ago"; empty for the observer
  *   itself.
  */
-export function age({ heard }, now) {
+export function ageText({ heard }, now) {
   if (heard === undefined) return '';
   return heard === null ? t('known.never') : t('known.ago', { ms: milliseconds(Math.max(0, now - heard.at)) });
 }
@@ -48,15 +48,15 @@ export function age({ heard }, now) {
  * @param {import('../../lib/protocol.js').Protocol} protocol
  * @returns {string} A one-line summary of what the observer knows about the node.
  */
-export function heardSays(id, node, now, protocol) {
+export function describeHeard(id, node, now, protocol) {
   const { heard } = node;
   if (!heard) return t('known.says.nothing', { node: id });
-  const facts = [
+  const clauses = [
     t(`role.${heard.role ?? 'unknown'}`),
     termText(protocol, heardTerm(node)),
     ...(heard.last > 0 ? [t('known.log', { last: heard.last })] : []),
     ...(heard.commitIndex === null ? [] : [t('node.commit', { index: heard.commitIndex })]),
-    age(node, now),
+    ageText(node, now),
   ];
-  return t('node.says', { id, facts: facts.join(t('comma.clause')) });
+  return t('node.says', { id, facts: clauses.join(t('comma.clause')) });
 }

@@ -23,7 +23,7 @@ import { richText } from './rich_text.js';
  * @returns {HTMLElement} The lesson's introduction: its learning goal, level, duration and prerequisites.
  */
 export function createGoal(lesson, present, linked) {
-  const facts = [
+  const details = [
     t(`level.${/** @type {Level} */ (lesson.level)}`),
     ...(lesson.minutes ? [t('lesson.minutes', { count: lesson.minutes })] : []),
     t('lesson.steps', { count: lesson.steps.length }),
@@ -33,7 +33,7 @@ export function createGoal(lesson, present, linked) {
       ? html('p', {}, [html('strong', { text: t('lesson.heading', { heading: t('lesson.goal') }) }), lesson.goal])
       : null,
     html('div', { class: 'lesson-facts lesson-talk' }, [
-      html('span', { text: facts.join(' · ') }),
+      html('span', { text: details.join(' · ') }),
       lesson.builds?.length
         ? html('span', {}, [
             `${t('catalogue.builds')} `,
@@ -75,18 +75,18 @@ function section(heading, children) {
 }
 
 /** @param {string} markup */
-function rich(markup) {
-  const made = html('div', { class: 'lesson-text' });
-  richText(made, markup);
-  return made;
+function richTextBlock(markup) {
+  const element = html('div', { class: 'lesson-text' });
+  richText(element, markup);
+  return element;
 }
 
 /**
  * @param {LessonInfo} lesson
  * @returns {HTMLElement|null} A section with the author's suggested experiments; null if there are none.
  */
-export function createTries(lesson) {
-  return lesson.try ? section(t('lesson.tries'), [rich(lesson.try)]) : null;
+export function createExperiments(lesson) {
+  return lesson.try ? section(t('lesson.tries'), [richTextBlock(lesson.try)]) : null;
 }
 
 /**
@@ -97,13 +97,13 @@ export function createTries(lesson) {
 function createScore(lesson, answers) {
   const { right, asked, questions } = scoreOf(lesson, answers);
   if (questions === 0) return null;
-  const open = questions - asked;
+  const unanswered = questions - asked;
   return section(t('lesson.score'), [
     html('p', { class: 'lesson-score' }, [
       html('meter', { min: 0, max: questions, value: right, 'aria-hidden': 'true' }),
       html('span', { text: t('lesson.score.right', { right, of: questions }) }),
     ]),
-    open > 0 ? html('p', { class: 'lesson-facts', text: t('lesson.score.open', { count: open }) }) : null,
+    unanswered > 0 ? html('p', { class: 'lesson-facts', text: t('lesson.score.open', { count: unanswered }) }) : null,
   ]);
 }
 
@@ -113,7 +113,7 @@ function createScore(lesson, answers) {
  * @param {(index: number) => void} go
  * @returns {HTMLElement|null} A section that links to the steps the user has not seen; null if there are none.
  */
-function createUnseen(lesson, seen, go) {
+function createSkippedSteps(lesson, seen, go) {
   const missed = unseenSteps(lesson, seen);
   if (missed.length === 0) return null;
   return section(t('lesson.unseen'), [
@@ -143,26 +143,28 @@ function createUnseen(lesson, seen, go) {
  * @returns {HTMLElement[]} The sections of the lesson summary.
  */
 export function createSummary(model, lesson, { tryOut, go: toStep, recorded }) {
-  const tries = createTries(lesson);
+  const experiments = createExperiments(lesson);
   if (!recorded) {
     const go = html('button', { type: 'button', text: t('lesson.tryout'), onclick: tryOut });
     const about = html('p', { class: 'lesson-facts', text: t('lesson.tryout.about') });
-    if (tries) tries.append(about, go);
+    if (experiments) experiments.append(about, go);
   }
-  const leads = lesson.leads ?? [];
-  const ways = leads.map(({ id, title }) =>
+  const nextLessons = lesson.leads ?? [];
+  const nextLinks = nextLessons.map(({ id, title }) =>
     html('li', {}, [html('a', { href: urlOf(`/lesson/${encodeURIComponent(id)}`), text: title })]),
   );
   return [
-    lesson.recap ? section(t('lesson.recap'), [rich(lesson.recap)]) : null,
+    lesson.recap ? section(t('lesson.recap'), [richTextBlock(lesson.recap)]) : null,
     createScore(lesson, model.answers),
-    createUnseen(lesson, model.seen, toStep),
-    tries,
+    createSkippedSteps(lesson, model.seen, toStep),
+    experiments,
     recorded
       ? null
       : html('p', {}, [
           html('a', { href: urlOf(`/lesson/${encodeURIComponent(lesson.id)}/sheet`), text: t('sheet.title') }),
         ]),
-    ways.length > 0 && !recorded ? section(t('lesson.leads'), [html('ul', { class: 'lesson-leads' }, ways)]) : null,
+    nextLinks.length > 0 && !recorded
+      ? section(t('lesson.leads'), [html('ul', { class: 'lesson-leads' }, nextLinks)])
+      : null,
   ].filter((part) => part !== null);
 }

@@ -6,40 +6,40 @@
 
 import { textWidth } from '../../geometry/labels.js';
 import { attr, html, style, text, toggle } from '../../lib/dom.js';
-import { SHORTEST, WHOLE, entryLabel } from '../../lib/format.js';
+import { MAX_ABBREVIATION, NO_ABBREVIATION, entryLabel } from '../../lib/format.js';
 import { entryAt, snapshotIndex } from '../../lib/log.js';
-import { makeStage } from '../../lib/log_icons.js';
-import { termColour, termText } from '../../lib/protocol.js';
+import { createStageIcon } from '../../lib/log_icons.js';
+import { termColor, termText } from '../../lib/protocol.js';
 import { STAGES } from '../../lib/icon_shapes.js';
 import { whyTopic } from '../../lib/why_topic.js';
 import { t } from '../../lib/i18n.js';
-import { unwrittenFrom } from './log_legend.js';
-import { copiesOf, dotsOf, isCounted, stageOf } from './replication.js';
+import { firstUnwrittenIndex } from './log_legend.js';
+import { replicaCounts, replicaDots, isCounted, stageOf } from './replication.js';
 import { leaderOf } from './roles.js';
 
 /** @typedef {import('../../types.js').Entry} Entry */
 /** @typedef {import('../../types.js').Model} Model */
 
 /** Widths of a cell's term, padding and stage icon, in ems. */
-const BESIDE = Object.freeze({ term: 1.65, edge: 0.35, stage: 0.95 });
+const CELL_EXTRAS = Object.freeze({ term: 1.65, edge: 0.35, stage: 0.95 });
 
 /** Width of a term number without its letter prefix, in ems. */
-const NUMBER = 1.3;
+const TERM_NUMBER_WIDTH = 1.3;
 
 /** Width of a replica dot, in ems. */
-const DOT = 0.74;
+const DOT_WIDTH = 0.74;
 
 /** Labels are bold and have many digits, so they are a little wider than other text. */
-const WIDER = 1.08;
+const LABEL_WIDTH_FACTOR = 1.08;
 
-/** @param {string} label @param {number} type The font size, px. */
-const labelWidth = (label, type) => textWidth(label, type) * WIDER;
+/** @param {string} label @param {number} fontSize The font size, px. */
+const labelWidth = (label, fontSize) => textWidth(label, fontSize) * LABEL_WIDTH_FACTOR;
 
-/** @param {number} type The font size, px. @returns {number} The width of a cell without its label, px. */
-const besideLabel = (type) => (BESIDE.term + BESIDE.edge + BESIDE.stage) * type + GAP;
+/** @param {number} fontSize The font size, px. @returns {number} The width of a cell without its label, px. */
+const extrasWidth = (fontSize) => (CELL_EXTRAS.term + CELL_EXTRAS.edge + CELL_EXTRAS.stage) * fontSize + GAP;
 
 /** Number of characters needed to recognize a truncated value. */
-const VALUE = 5;
+const RECOGNIZABLE_LENGTH = 5;
 
 /**
  * Cached label widths, in ems. Entries are immutable.
@@ -49,53 +49,54 @@ const labelWidths = new WeakMap();
 
 /** @param {Entry} entry */
 function labelWidthsOf(entry) {
-  let known = labelWidths.get(entry);
-  if (!known) {
-    const short = entryLabel(entry, SHORTEST);
-    const begin = entry.configuration ? short : short.slice(0, short.indexOf('=') + 1 + VALUE);
-    known = { full: labelWidth(entryLabel(entry), 1), known: labelWidth(begin, 1) };
-    labelWidths.set(entry, known);
+  let widths = labelWidths.get(entry);
+  if (!widths) {
+    const short = entryLabel(entry, MAX_ABBREVIATION);
+    const begin = entry.configuration ? short : short.slice(0, short.indexOf('=') + 1 + RECOGNIZABLE_LENGTH);
+    widths = { full: labelWidth(entryLabel(entry), 1), known: labelWidth(begin, 1) };
+    labelWidths.set(entry, widths);
   }
-  return known;
+  return widths;
 }
 
 /**
  * @param {Entry} entry
- * @param {number} type The font size, px.
+ * @param {number} fontSize The font size, px.
  * @returns {{full: number, least: number, known: number}} The cell widths at which the entry is shown in full, is
  *   legible, and is recognizable, px. A no-op entry needs only its term.
  */
-export function entryWidth(entry, type) {
+export function entryWidth(entry, fontSize) {
   const { full, known } = labelWidthsOf(entry);
-  const beside = besideLabel(type);
-  const alone = NUMBER * type + GAP;
+  const beside = extrasWidth(fontSize);
+  const termOnly = TERM_NUMBER_WIDTH * fontSize + GAP;
   return {
-    full: full * type + beside,
-    least: entry.noop ? alone : full * type + beside,
-    known: entry.noop ? alone : known * type + beside,
+    full: full * fontSize + beside,
+    least: entry.noop ? termOnly : full * fontSize + beside,
+    known: entry.noop ? termOnly : known * fontSize + beside,
   };
 }
 
 /**
  * @param {Entry[]} entries
- * @param {number} type The font size, px.
+ * @param {number} fontSize The font size, px.
  * @param {number} width The width of a column, px.
- * @returns {import('../../lib/format.js').Cut} The truncation settings that make all the entries' labels fit the
+ * @returns {import('../../lib/format.js').Abbreviation} The truncation settings that make all the entries' labels fit
+ *   the
  *   column.
  */
-export function cutFor(entries, type, width) {
-  const room = width - besideLabel(type);
-  const fits = (/** @type {Entry} */ entry, /** @type {import('../../lib/format.js').Cut} */ cut) =>
-    entry.noop || labelWidth(entryLabel(entry, cut), type) <= room;
-  const long = entries.filter((entry) => !fits(entry, WHOLE));
-  let { letters } = WHOLE;
+export function labelTruncation(entries, fontSize, width) {
+  const available = width - extrasWidth(fontSize);
+  const fits = (/** @type {Entry} */ entry, /** @type {import('../../lib/format.js').Abbreviation} */ cut) =>
+    entry.noop || labelWidth(entryLabel(entry, cut), fontSize) <= available;
+  const long = entries.filter((entry) => !fits(entry, NO_ABBREVIATION));
+  let { keyLength: letters } = NO_ABBREVIATION;
   for (const entry of long) {
     const key = Object.keys(entry.set ?? {})[0] ?? entry.delete ?? entry.cas?.key;
     if (key === undefined) continue;
     letters = Math.min(letters, Math.max(1, key.length));
-    while (letters > 1 && !fits(entry, { letters, runs: true })) letters -= 1;
+    while (letters > 1 && !fits(entry, { keyLength: letters, ranges: true })) letters -= 1;
   }
-  return { letters, runs: long.some((entry) => entry.configuration) };
+  return { keyLength: letters, ranges: long.some((entry) => entry.configuration) };
 }
 
 /**
@@ -108,7 +109,8 @@ export function cutFor(entries, type, width) {
  * @property {boolean} committed
  * @property {import('../../lib/log_icons.js').Stage|null} stage The entry's stage: committed, applied or answered.
  * @property {boolean} unwritten Whether the entry is not yet on the node's disk.
- * @property {ReturnType<typeof copiesOf>|null} copies The leader's replica count; only set in the leader's own log.
+ * @property {ReturnType<typeof replicaCounts>|null} copies The leader's replica count; only set in the leader's own
+ *   log.
  * @property {boolean} next
  * @property {boolean} match
  * @property {boolean} marked Whether the current lesson step highlights this entry.
@@ -121,12 +123,12 @@ const GAP = 8;
 export const SNAPSHOT = 0;
 
 /**
- * @typedef {object} Drawing
+ * @typedef {object} CellContext
  * @property {Model} model
  * @property {number} width The width of a column, px.
  * @property {number} type The font size, px.
  * @property {number} dot The font size of the replica dots, px.
- * @property {import('../../lib/format.js').Cut} cut How labels are truncated.
+ * @property {import('../../lib/format.js').Abbreviation} cut How labels are truncated.
  * @property {boolean} highlight Whether new entries are highlighted.
  */
 
@@ -151,7 +153,7 @@ function membersText({ members, old }) {
 function cellTitle({ index, committed, stage, unwritten, copies }, entry, label, protocol) {
   if (entry.unknown) return t(protocol.owned ? 'known.slot' : 'known.entry', { index });
   if (entry.gap) return t('log.gap', { index });
-  const said = t(committed ? 'log.entry.committed' : 'log.entry.open', {
+  const summary = t(committed ? 'log.entry.committed' : 'log.entry.open', {
     index,
     term: termText(protocol, entry.term),
     entry: entry.configuration ? membersText(entry.configuration) : label,
@@ -162,7 +164,7 @@ function cellTitle({ index, committed, stage, unwritten, copies }, entry, label,
     unwritten ? t('log.mark.unwritten') : '',
     ...(copies ?? []).map(({ have, of, needed }) => t('log.copies', { have, of, needed })),
   ];
-  return [said, ...more.filter(Boolean)].join(t('comma.clause'));
+  return [summary, ...more.filter(Boolean)].join(t('comma.clause'));
 }
 
 /**
@@ -174,12 +176,12 @@ function cellTitle({ index, committed, stage, unwritten, copies }, entry, label,
  */
 export function cellsIn(model, id, range, answered) {
   const node = model.view.nodes[id];
-  const leads = leaderOf(model);
-  const leader = leads === null ? null : model.view.nodes[leads];
+  const leaderId = leaderOf(model);
+  const leader = leaderId === null ? null : model.view.nodes[leaderId];
   const next = leader && leader !== node ? leader.nextIndex?.[id] : undefined;
   const match = leader && leader !== node ? leader.matchIndex?.[id] : undefined;
   const upTo = snapshotIndex(node);
-  const unwritten = unwrittenFrom(node);
+  const unwritten = firstUnwrittenIndex(node);
   /** @type {Cell[]} */
   const cells = [];
   if (upTo >= range.first) {
@@ -209,7 +211,7 @@ export function cellsIn(model, id, range, answered) {
       committed: index <= node.commitIndex,
       stage: entry ? stageOf(node, index, answered(id, index)) : null,
       unwritten: unwritten > 0 && index >= unwritten,
-      copies: entry && leader === node && isCounted(node, index) ? copiesOf(id, node, index, model.nodes) : null,
+      copies: entry && leader === node && isCounted(node, index) ? replicaCounts(id, node, index, model.nodes) : null,
       next: next === index,
       match: match === index && index > 0,
       marked: model.screen.marked.includes(`${id} ${index}`),
@@ -227,7 +229,7 @@ function createEntryCell(node) {
     html('span', { class: 'log-text' }),
     html('span', { class: 'log-term' }),
     html('span', { class: 'log-marks' }),
-    makeStage(),
+    createStageIcon(),
   ]);
 }
 
@@ -246,24 +248,24 @@ function createSnapshotCell(node) {
  * @returns {string} The "why?" topic for a node's snapshot: the event that created it, or the node's log if it existed
  *   from the start.
  */
-function askSnapshot({ marks, seq }, node) {
-  const made = marks.findLast((mark) => mark.kind === 'snapshot' && mark.node === node && mark.seq <= seq);
-  return made ? whyTopic('event', made.from) : whyTopic('field', node, 'log');
+function snapshotTopic({ marks, seq }, node) {
+  const created = marks.findLast((mark) => mark.kind === 'snapshot' && mark.node === node && mark.seq <= seq);
+  return created ? whyTopic('event', created.from) : whyTopic('field', node, 'log');
 }
 
 /**
  * @param {Element} element
  * @param {Cell} item
- * @param {Drawing} drawing
+ * @param {CellContext} drawing
  */
-function writeSnapshotCell(element, { upTo, term }, { model, width }) {
+function updateSnapshotCell(element, { upTo, term }, { model, width }) {
   if (element.getAttribute('data-index') !== String(upTo)) {
-    attr(element, 'data-ask', askSnapshot(model, String(element.getAttribute('data-node'))));
+    attr(element, 'data-ask', snapshotTopic(model, String(element.getAttribute('data-node'))));
   }
   attr(element, 'data-index', upTo);
   style(element, 'left', '0px');
   style(element, 'width', `calc(${upTo * width}px - 0.25rem)`);
-  attr(element, 'data-term', termColour(term, model.protocol));
+  attr(element, 'data-term', termColor(term, model.protocol));
   text(element.children[0], upTo > 1 ? t('log.snapshot', { index: upTo }) : t('mark.snapshot'));
   text(element.children[1], `${model.protocol.term[0]}${term}`);
   attr(element, 'title', t('log.snapshot.hint', { index: upTo, term: termText(model.protocol, term) }));
@@ -272,37 +274,40 @@ function writeSnapshotCell(element, { upTo, term }, { model, width }) {
 /**
  * @param {Element} element
  * @param {Cell} item
- * @param {Drawing} drawing
+ * @param {CellContext} drawing
  */
-function writeEntryCell(element, item, { model, width, type, dot, cut, highlight }) {
+function updateEntryCell(element, item, { model, width, type: fontSize, dot, cut, highlight }) {
   const { entry, index } = item;
-  const held = element.getAttribute('data-index') === String(index) && element.classList.contains('filled');
+  const wasFilled = element.getAttribute('data-index') === String(index) && element.classList.contains('filled');
   attr(element, 'data-index', index);
   toggle(element, 'covered', item.covered);
   style(element, 'left', `${(index - 1) * width}px`);
-  attr(element, 'data-term', entry ? termColour(entry.term, model.protocol) : null);
-  toggle(element, 'fresh', highlight && entry !== null && (!held || element.classList.contains('fresh')));
+  attr(element, 'data-term', entry ? termColor(entry.term, model.protocol) : null);
+  toggle(element, 'fresh', highlight && entry !== null && (!wasFilled || element.classList.contains('fresh')));
   toggle(element, 'filled', entry !== null);
   toggle(element, 'spoken', item.marked);
   toggle(element, 'committed', entry !== null && item.committed);
   const label = entry ? entryLabel(entry) : '';
-  const room = width - GAP - (BESIDE.term + BESIDE.edge + (item.stage ? BESIDE.stage : 0)) * type;
-  const blank = Boolean(entry?.noop) && labelWidth(label, type) > room;
+  const available =
+    width - GAP - (CELL_EXTRAS.term + CELL_EXTRAS.edge + (item.stage ? CELL_EXTRAS.stage : 0)) * fontSize;
+  const blank = Boolean(entry?.noop) && labelWidth(label, fontSize) > available;
   toggle(element, 'blank', blank);
   text(element.children[0], blank || !entry ? '' : entryLabel(entry, cut));
-  const bare = blank && room + BESIDE.term * type < 2 * NUMBER * type;
+  const bare = blank && available + CELL_EXTRAS.term * fontSize < 2 * TERM_NUMBER_WIDTH * fontSize;
   text(element.children[1], entry?.term ? `${bare ? '' : model.protocol.term[0]}${entry.term}` : '');
   toggle(element, 'unknown', Boolean(entry?.unknown));
-  const [, , marks, sign] = element.children;
+  const [, , marks, stageIcon] = element.children;
   text(
     marks,
-    item.copies ? dotsOf(item.copies, (width - GAP) / (DOT * dot)) : `${item.match ? '●' : ''}${item.next ? '▲' : ''}`,
+    item.copies
+      ? replicaDots(item.copies, (width - GAP) / (DOT_WIDTH * dot))
+      : `${item.match ? '●' : ''}${item.next ? '▲' : ''}`,
   );
   toggle(marks, 'log-count', item.copies !== null);
   attr(element, 'data-marked', item.match || item.next);
-  attr(sign, 'data-stage', item.stage);
+  attr(stageIcon, 'data-stage', item.stage);
   attr(element, 'data-staged', Boolean(item.stage));
-  attr(sign.children[0], 'd', item.stage && STAGES[item.stage]);
+  attr(stageIcon.children[0], 'd', item.stage && STAGES[item.stage]);
   toggle(element, 'unwritten', entry !== null && item.unwritten);
   attr(element, 'title', entry && cellTitle(item, entry, label, model.protocol));
   attr(element, 'aria-hidden', entry ? null : 'true');
@@ -325,9 +330,9 @@ export function createCell(node, item) {
 /**
  * @param {Element} element
  * @param {Cell} item
- * @param {Drawing} drawing
+ * @param {CellContext} context
  */
-export function writeCell(element, item, drawing) {
-  if (item.index === SNAPSHOT) writeSnapshotCell(element, item, drawing);
-  else writeEntryCell(element, item, drawing);
+export function updateCell(element, item, context) {
+  if (item.index === SNAPSHOT) updateSnapshotCell(element, item, context);
+  else updateEntryCell(element, item, context);
 }

@@ -7,7 +7,7 @@
 import { attr } from '../../lib/dom.js';
 
 /** Row and column offsets for each arrow key. @type {Record<string, [number, number]>} */
-const TURNS = { ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] };
+const ARROW_STEPS = { ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] };
 
 /** @param {Element} cell @returns {number} */
 const columnOf = (cell) => Number(cell.getAttribute('data-index'));
@@ -26,51 +26,51 @@ function cellsOf(row) {
  */
 export function createLogKeyboard(rows) {
   /** @type {Element|null} */
-  let reached = null;
+  let tabStop = null;
 
   /** @param {Element} cell */
-  function reach(cell) {
-    if (reached && reached !== cell) attr(reached, 'tabindex', -1);
-    reached = cell;
+  function setTabStop(cell) {
+    if (tabStop && tabStop !== cell) attr(tabStop, 'tabindex', -1);
+    tabStop = cell;
     attr(cell, 'tabindex', 0);
   }
 
   rows.addEventListener('focusin', (event) => {
     const cell = event.target instanceof Element ? event.target.closest('[data-ask]') : null;
-    if (cell) reach(cell);
+    if (cell) setTabStop(cell);
   });
   rows.addEventListener('keydown', (event) => {
-    const turn = TURNS[event.key];
+    const step = ARROW_STEPS[event.key];
     const cell = event.target instanceof Element ? event.target.closest('[data-ask]') : null;
     const row = cell?.parentElement;
-    if (!turn || !cell || !row || event.shiftKey) return;
+    if (!step || !cell || !row || event.shiftKey) return;
     event.preventDefault();
     event.stopPropagation();
-    const [down, right] = turn;
+    const [down, right] = step;
     const all = [...rows.children];
     const target = all[all.indexOf(row) + down];
     if (!target) return;
     const cells = cellsOf(target);
-    const wanted = columnOf(cell) + right;
+    const targetColumn = columnOf(cell) + right;
     const next =
       down === 0
         ? cells[cells.indexOf(cell) + right]
         : cells.reduce(
             (/** @type {Element|undefined} */ best, each) =>
-              best && Math.abs(columnOf(best) - wanted) <= Math.abs(columnOf(each) - wanted) ? best : each,
+              best && Math.abs(columnOf(best) - targetColumn) <= Math.abs(columnOf(each) - targetColumn) ? best : each,
             undefined,
           );
     if (!(next instanceof HTMLElement)) return;
-    reach(next);
+    setTabStop(next);
     next.focus();
   });
 
   return {
     settle() {
-      if (reached?.isConnected && reached.hasAttribute('data-ask')) return;
+      if (tabStop?.isConnected && tabStop.hasAttribute('data-ask')) return;
       const first = rows.querySelector('[data-ask]');
-      reached = null;
-      if (first) reach(first);
+      tabStop = null;
+      if (first) setTabStop(first);
     },
   };
 }

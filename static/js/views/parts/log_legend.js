@@ -5,7 +5,7 @@
  */
 
 import { attr, html, text } from '../../lib/dom.js';
-import { LOG_MARKS, logMarksOf, logSign } from '../../lib/log_icons.js';
+import { LOG_MARKS, logMarksOf, logIcon } from '../../lib/log_icons.js';
 import { t } from '../../lib/i18n.js';
 
 /** @typedef {import('../../lib/log_icons.js').LogMark} LogMark */
@@ -16,7 +16,7 @@ import { t } from '../../lib/i18n.js';
  * @param {import('../../types.js').Dispatch} dispatch
  * @returns {{
  *   element: HTMLElement,
- *   update: (nodes: NodeView[], led: boolean, protocol: Protocol, range: {first: number, last: number}) => void,
+ *   update: (nodes: NodeView[], hasLeader: boolean, protocol: Protocol, range: {first: number, last: number}) => void,
  * }}
  */
 export function createLogLegend(dispatch) {
@@ -25,12 +25,12 @@ export function createLogLegend(dispatch) {
     LOG_MARKS.map((mark) => [
       mark,
       html('span', { class: 'log-key', 'data-mark': mark }, [
-        logSign(mark),
+        logIcon(mark),
         mark === 'match' ? match : t(`log.mark.${mark}`),
       ]),
     ]),
   );
-  const more = html('button', {
+  const helpButton = html('button', {
     class: 'log-signs quiet',
     type: 'button',
     text: t('log.signs'),
@@ -44,13 +44,13 @@ export function createLogLegend(dispatch) {
       { class: 'log-legend' },
       sorted.map(([, key]) => key),
     ),
-    more,
+    helpButton,
   ]);
 
   return {
     element,
-    update(nodes, led, protocol, range) {
-      const marks = marksIn(nodes, led, protocol, range);
+    update(nodes, hasLeader, protocol, range) {
+      const marks = marksIn(nodes, hasLeader, protocol, range);
       for (const [mark, key] of keys) attr(key, 'hidden', !marks.has(mark));
       text(match, t(`log.mark.${marks.get('match') ?? 'match'}`));
     },
@@ -59,21 +59,21 @@ export function createLogLegend(dispatch) {
 
 /**
  * @param {NodeView[]} nodes
- * @param {boolean} led Whether there is a leader.
+ * @param {boolean} hasLeader Whether there is a leader.
  * @param {Protocol} protocol
  * @param {{first: number, last: number}} range The indices on the screen.
  * @returns {Map<LogMark, LogMark|'confirmed'>} The markers in use, each with the name of its legend text.
  */
-export function marksIn(nodes, led, protocol, { first, last }) {
+export function marksIn(nodes, hasLeader, protocol, { first, last }) {
   /** @type {Partial<Record<LogMark, boolean>>} */
   const used = {
     committed: nodes.some(({ commitIndex }) => commitIndex > 0),
     applied: nodes.some(({ lastApplied }) => lastApplied > 0),
     answered: nodes.some(({ lastApplied }) => lastApplied > 0),
-    unwritten: nodes.some(unwrittenFrom),
-    next: led && nodes.some(({ nextIndex }) => nextIndex),
-    match: led && nodes.some(({ matchIndex }) => matchIndex),
-    count: led,
+    unwritten: nodes.some(firstUnwrittenIndex),
+    next: hasLeader && nodes.some(({ nextIndex }) => nextIndex),
+    match: hasLeader && nodes.some(({ matchIndex }) => matchIndex),
+    count: hasLeader,
     snapshot: nodes.some(({ snapshot }) => snapshot),
     members: nodes.some(({ log }) =>
       log.some(({ index, configuration }) => configuration && index >= first && index <= last),
@@ -91,7 +91,7 @@ export function marksIn(nodes, led, protocol, { first, last }) {
  * @param {NodeView} node
  * @returns {number} The first log index that is not on the node's disk; 0 if all are.
  */
-export function unwrittenFrom({ disk, crashed, log }) {
+export function firstUnwrittenIndex({ disk, crashed, log }) {
   const last = log.length > 0 ? log[log.length - 1].index : 0;
   return disk && !crashed && disk.lastIndex < last ? disk.lastIndex + 1 : 0;
 }

@@ -9,8 +9,8 @@ import { groupsWithout, partitionCommand as dropCommand, regroup } from '../../g
 import { partitionSides } from '../../geometry/sides.js';
 import { html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { costList } from './forced_cluster.js';
-import { choice, field } from './forms.js';
+import { forceWarningList } from './forced_cluster.js';
+import { createSelect, field } from './forms.js';
 import { rulePart } from './rule_forms.js';
 
 /** @typedef {import('../../types.js').Dispatch} Dispatch */
@@ -18,7 +18,7 @@ import { rulePart } from './rule_forms.js';
 /** @typedef {Array<Record<string, any>>} Commands */
 
 /** Maximum message delay and link latency, ms, matching the server. */
-const LONGEST = 3_600_000;
+const MAX_DELAY_MS = 3_600_000;
 
 /**
  * @param {HTMLElement[]} fields
@@ -29,18 +29,18 @@ const LONGEST = 3_600_000;
  * @returns {HTMLFormElement}
  */
 function smallForm(fields, label, read, dispatch, done) {
-  const complaint = html('p', { class: 'complaint', role: 'alert' });
+  const errorElement = html('p', { class: 'complaint', role: 'alert' });
   const form = html('form', { class: 'request-form', novalidate: true }, [
     ...fields,
     html('button', { class: 'primary', type: 'submit', text: label }),
-    complaint,
+    errorElement,
   ]);
   form.addEventListener('submit', (event) => {
     event.preventDefault();
-    const found = read();
-    complaint.textContent = typeof found === 'string' ? found : '';
-    if (typeof found === 'string') return;
-    dispatch({ type: 'gesture', commands: found });
+    const result = read();
+    errorElement.textContent = typeof result === 'string' ? result : '';
+    if (typeof result === 'string') return;
+    dispatch({ type: 'gesture', commands: result });
     done();
   });
   form.addEventListener('keydown', (event) => {
@@ -49,14 +49,14 @@ function smallForm(fields, label, read, dispatch, done) {
   return form;
 }
 
-/** @param {number} value @param {number} most */
-const number = (value, most) => html('input', { type: 'number', min: 0, max: most, value });
+/** @param {number} value @param {number} max */
+const numberInput = (value, max) => html('input', { type: 'number', min: 0, max, value });
 
 /**
  * @param {HTMLInputElement} input
  * @returns {number|null} The input's numeric value, or null if it is empty or out of range.
  */
-function read(input) {
+function readNumber(input) {
   const value = input.value.trim() === '' ? NaN : Number(input.value);
   return value >= Number(input.min) && value <= Number(input.max) ? value : null;
 }
@@ -73,32 +73,35 @@ function read(input) {
 export function linkForm(model, a, b, dispatch, done) {
   const link = model.view.links[`${a}>${b}`];
   const latency = (link?.latency ?? model.session.timing.latency).map((us) => us / 1000);
-  const [low, high] = latency.map((ms) => number(ms, LONGEST));
-  const [loss, twice] = [link?.loss, link?.duplicate].map((share) => number(Math.round((share ?? 0) * 100), 100));
-  const way = choice([
+  const [low, high] = latency.map((ms) => numberInput(ms, MAX_DELAY_MS));
+  const [loss, duplication] = [link?.loss, link?.duplicate].map((share) =>
+    numberInput(Math.round((share ?? 0) * 100), 100),
+  );
+  const direction = createSelect([
     ['both', t('act.way.both')],
     ['there', `${a} → ${b}`],
     ['back', `${b} → ${a}`],
   ]);
   return smallForm(
     [
-      field(t('act.way'), way),
+      field(t('act.way'), direction),
       field(t('form.least'), low),
       field(t('form.most'), high),
       field(t('form.loss'), loss),
-      field(t('form.twice'), twice),
+      field(t('form.twice'), duplication),
     ],
     t('form.link.do'),
     () => {
-      const [least, most, lost, doubled] = [low, high, loss, twice].map(read);
-      if (least === null || most === null || least > most) return t('form.latency.wrong', { most: LONGEST });
+      const [minLatency, maxLatency, lost, doubled] = [low, high, loss, duplication].map(readNumber);
+      if (minLatency === null || maxLatency === null || minLatency > maxLatency)
+        return t('form.latency.wrong', { most: MAX_DELAY_MS });
       if (lost === null || doubled === null) return t('form.share.wrong');
-      const ways = [
+      const directions = [
         { from: a, to: b },
         { from: b, to: a },
-      ].filter((_, i) => way.value === 'both' || way.value === ['there', 'back'][i]);
-      return ways.map((each) => ({
-        link: { ...each, latency: [least, most], loss: lost / 100, duplicate: doubled / 100 },
+      ].filter((_, i) => direction.value === 'both' || direction.value === ['there', 'back'][i]);
+      return directions.map((each) => ({
+        link: { ...each, latency: [minLatency, maxLatency], loss: lost / 100, duplicate: doubled / 100 },
       }));
     },
     dispatch,
@@ -113,13 +116,13 @@ export function linkForm(model, a, b, dispatch, done) {
  * @returns {HTMLFormElement}
  */
 export function delayForm(id, dispatch, done) {
-  const by = number(50, LONGEST);
+  const delayInput = numberInput(50, MAX_DELAY_MS);
   return smallForm(
-    [field(t('form.delay'), by)],
+    [field(t('form.delay'), delayInput)],
     t('form.delay.do'),
     () => {
-      const ms = read(by);
-      return ms === null ? t('form.delay.wrong', { most: LONGEST }) : [{ delay: { messages: { id }, by: ms } }];
+      const ms = readNumber(delayInput);
+      return ms === null ? t('form.delay.wrong', { most: MAX_DELAY_MS }) : [{ delay: { messages: { id }, by: ms } }];
     },
     dispatch,
     done,
@@ -138,7 +141,7 @@ export function sideForm(model, id, dispatch, done) {
   const found = partitionSides(model.nodes, model.view.links);
   const groups = found.length > 0 ? found.map(({ ids }) => ids) : [model.nodes];
   const rest = groupsWithout(id, groups);
-  const goal = choice([
+  const goal = createSelect([
     ['own', t('side.own')],
     ...(groups.length > 1
       ? [
@@ -173,7 +176,7 @@ export function sideForm(model, id, dispatch, done) {
  * @returns {HTMLFormElement}
  */
 export function retryForm(nodes, client, dispatch, done) {
-  const to = choice(nodes.map((id) => [id, id]));
+  const to = createSelect(nodes.map((id) => [id, id]));
   return smallForm(
     [field(t('form.to'), to)],
     t('verb.retry'),
@@ -189,14 +192,14 @@ export function retryForm(nodes, client, dispatch, done) {
  * @param {() => void} done
  * @returns {HTMLFormElement}
  */
-export function selfForm(client, dispatch, done) {
-  const patience = number(300, 60_000);
+export function autoRetryForm(client, dispatch, done) {
+  const timeoutInput = numberInput(300, 60_000);
   const hint = html('p', { class: 'act-hint', text: t('act.client.about') });
   return smallForm(
-    [hint, field(t('act.client.patience'), patience)],
+    [hint, field(t('act.client.patience'), timeoutInput)],
     t('act.client.do'),
     () => {
-      const ms = read(patience);
+      const ms = readNumber(timeoutInput);
       return ms === null ? t('act.client.patience.wrong') : [{ client: { client, patience: ms } }];
     },
     dispatch,
@@ -213,7 +216,7 @@ export function selfForm(client, dispatch, done) {
  * @returns {HTMLFormElement}
  */
 export function forceForm(model, id, dispatch, done) {
-  return smallForm([costList(model, id)], t('force.do'), () => [{ force_new_cluster: id }], dispatch, done);
+  return smallForm([forceWarningList(model, id)], t('force.do'), () => [{ force_new_cluster: id }], dispatch, done);
 }
 
 /**

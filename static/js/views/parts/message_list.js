@@ -12,26 +12,26 @@ import { t } from '../../lib/i18n.js';
 /** @typedef {import('../../types.js').Model} Model */
 
 /** Maximum number of rows. Only the latest messages are listed. */
-const MOST = 300;
+const MAX_ROWS = 300;
 
 /**
  * @param {Model} model
  * @param {Arrow} arrow
- * @param {number} seen The last revealed event.
+ * @param {number} revealedSeq The last revealed event.
  * @returns {string} Text stating whether the message arrived, was lost, or is still in flight.
  */
-function fateOf(model, arrow, seen) {
-  const end = arrow.endSeq !== null && arrow.endSeq <= seen ? model.event(arrow.endSeq) : null;
+function outcomeText(model, arrow, revealedSeq) {
+  const end = arrow.endSeq !== null && arrow.endSeq <= revealedSeq ? model.event(arrow.endSeq) : null;
   if (!end) return t('diagram.list.flies');
   return t(arrow.end === 'dropped' ? 'diagram.list.lost' : 'diagram.list.arrives', { time: milliseconds(end.time) });
 }
 
 /**
- * @param {(arrow: Arrow) => void} pick Called when the user selects a message.
- * @param {(arrow: Arrow) => string} says
- * @returns {{show: (model: Model, arrows: Arrow[], seen: number) => void}}
+ * @param {(arrow: Arrow) => void} onSelect Called when the user selects a message.
+ * @param {(arrow: Arrow) => string} describe
+ * @returns {{show: (model: Model, arrows: Arrow[], revealedSeq: number) => void}}
  */
-export function createMessageList(pick, says) {
+export function createMessageList(onSelect, describe) {
   const title = html('h2', { id: 'message-list-title' });
   const more = html('p', {});
   const body = html('tbody', {});
@@ -61,28 +61,28 @@ export function createMessageList(pick, says) {
   document.body.append(dialog);
 
   return {
-    show(model, arrows, seen) {
-      const told = arrows.slice(-MOST);
+    show(model, arrows, revealedSeq) {
+      const listed = arrows.slice(-MAX_ROWS);
       title.textContent = t('diagram.list.title', { count: arrows.length });
       more.textContent =
-        told.length < arrows.length ? t('diagram.list.latest', { count: told.length }) : t('diagram.list.hint');
-      more.hidden = told.length === 0;
+        listed.length < arrows.length ? t('diagram.list.latest', { count: listed.length }) : t('diagram.list.hint');
+      more.hidden = listed.length === 0;
       body.replaceChildren(
-        ...told.map((arrow) =>
+        ...listed.map((arrow) =>
           html('tr', {}, [
             html('td', { text: milliseconds(arrow.message.sent) }),
             html('td', {}, [
               html('button', {
                 type: 'button',
                 class: 'quiet',
-                text: says(arrow),
+                text: describe(arrow),
                 onclick: () => {
                   dialog.close();
-                  pick(arrow);
+                  onSelect(arrow);
                 },
               }),
             ]),
-            html('td', { text: fateOf(model, arrow, seen) }),
+            html('td', { text: outcomeText(model, arrow, revealedSeq) }),
           ]),
         ),
       );

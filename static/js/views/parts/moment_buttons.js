@@ -27,11 +27,11 @@ import { icon } from './icons.js';
 export function createMomentButtons(dispatch) {
   /**
    * @param {string} name
-   * @param {string} drawing
+   * @param {string} iconName
    * @param {1|-1} direction
    * @param {string} key
    */
-  const button = (name, drawing, direction, key) =>
+  const button = (name, iconName, direction, key) =>
     html(
       'button',
       {
@@ -41,7 +41,7 @@ export function createMomentButtons(dispatch) {
         title: `${name} (${key})`,
         onclick: () => dispatch({ type: 'moment', direction }),
       },
-      [icon(drawing)],
+      [icon(iconName)],
     );
   const boxes = ALL_MOMENTS.map((moment) => {
     const box = html('input', { type: 'checkbox', value: moment, checked: true });

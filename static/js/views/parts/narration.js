@@ -8,7 +8,7 @@
 import { firstAtLeast } from '../../geometry/time_scale.js';
 import { html } from '../../lib/dom.js';
 import { failureText } from '../../lib/failure_text.js';
-import { judged } from '../../lib/choice_verdict.js';
+import { gradeChoice } from '../../lib/choice_verdict.js';
 import { t } from '../../lib/i18n.js';
 import { richText } from './rich_text.js';
 
@@ -22,7 +22,7 @@ import { richText } from './rich_text.js';
  *   events.
  */
 
-const HEADLINES = new Set([
+const HEADLINE_KINDS = new Set([
   'role_changed',
   'crashed',
   'restarted',
@@ -46,28 +46,28 @@ const HEADLINES = new Set([
 ]);
 
 /** Reasons for a commit index advance that involve counting a majority. */
-const DECIDES = new Set(['majority', 'chosen']);
+const QUORUM_REASONS = new Set(['majority', 'chosen']);
 
 /** Commands that only advance time. They are omitted because the resulting events are listed. */
-const SILENT = new Set(['start', 'step', 'advance', 'run_until']);
+const TIME_COMMANDS = new Set(['start', 'step', 'advance', 'run_until']);
 
 /** Number of recent events scanned one by one. Before those, only timeline marks are used. */
-const MEMORY = 600;
+const SCAN_DEPTH = 600;
 
 /** Maximum number of events shown. */
-const RECENT = 11;
+const MAX_SHOWN = 11;
 
 /** Maximum number of events collected. Some are dropped later because a newer event covers them. */
-const HELD = 2 * RECENT;
+const MAX_COLLECTED = 2 * MAX_SHOWN;
 
 /** Number of events scanned backward from a timeline mark. */
-const MOMENT = 60;
+const MARK_SCAN_DEPTH = 60;
 
 /**
  * Maximum distance in events between a candidate's role change and its term change for only the role change to be
  * shown.
  */
-const NEAR = 4;
+const ROLE_CHANGE_DISTANCE = 4;
 
 /**
  * @param {WireEvent} event
@@ -79,14 +79,14 @@ export function isHeadline(event, at = () => undefined) {
   if (!event.say) return false;
   if (kind === 'snapshot_taken') return data.why !== 'given';
   if (kind === 'configuration_changed') {
-    return data.why === 'truncated' || (data.why === 'appended' && !follows(event, at));
+    return data.why === 'truncated' || (data.why === 'appended' && !isFromLeaderAppend(event, at));
   }
-  if (kind === 'index_changed') return data.what === 'commitIndex' && DECIDES.has(data.why);
+  if (kind === 'index_changed') return data.what === 'commitIndex' && QUORUM_REASONS.has(data.why);
   if (kind === 'term_changed') return data.why === 'election';
   // Starting an election is less important than the reason for it.
   if (kind === 'restarted') return at(event.seq - 1)?.kind !== 'disk_restored';
-  if (kind === 'command') return Object.keys(data.command ?? {}).some((name) => !SILENT.has(name));
-  return HEADLINES.has(kind);
+  if (kind === 'command') return Object.keys(data.command ?? {}).some((name) => !TIME_COMMANDS.has(name));
+  return HEADLINE_KINDS.has(kind);
 }
 
 /**
@@ -94,7 +94,7 @@ export function isHeadline(event, at = () => undefined) {
  * @param {Model['event']} at
  * @returns {boolean} Whether the event was caused by the delivery of an AppendEntries request.
  */
-function follows({ cause }, at) {
+function isFromLeaderAppend({ cause }, at) {
   const sent = cause === null ? undefined : at(cause);
   return sent?.kind === 'message_delivered' && sent.data.type === 'AppendEntries' && !sent.data.reply;
 }
@@ -105,9 +105,9 @@ function follows({ cause }, at) {
  * @returns {WireEvent} The event that best describes what happened. For a candidate's new term, this is the role change
  *   that made the node a candidate.
  */
-function bestTold({ event: at }, event) {
+function mostDescriptiveEvent({ event: at }, event) {
   if (event.kind !== 'term_changed') return event;
-  for (let seq = event.seq - 1; seq >= event.seq - NEAR; seq -= 1) {
+  for (let seq = event.seq - 1; seq >= event.seq - ROLE_CHANGE_DISTANCE; seq -= 1) {
     const each = at(seq);
     if (each?.kind === 'role_changed' && each.say && each.node === event.node && each.cause === event.cause) {
       return each;
@@ -121,10 +121,10 @@ function bestTold({ event: at }, event) {
  * @param {number} end The last event of a marked moment.
  * @returns {WireEvent|null} The notable event behind a timeline mark, if any.
  */
-function markedBy(model, end) {
-  for (let seq = end; seq > end - MOMENT; seq -= 1) {
+function eventForMark(model, end) {
+  for (let seq = end; seq > end - MARK_SCAN_DEPTH; seq -= 1) {
     const each = model.event(seq);
-    if (each && isHeadline(each, model.event)) return bestTold(model, each);
+    if (each && isHeadline(each, model.event)) return mostDescriptiveEvent(model, each);
   }
   return null;
 }
@@ -134,20 +134,24 @@ function markedBy(model, end) {
  * @param {number} after Only events after this sequence number are considered.
  * @returns {WireEvent[]} The notable events up to the cursor, newest first.
  */
-function lookBack(model, after) {
+function collectHeadlines(model, after) {
   /** @type {Map<number, WireEvent>} */
   const found = new Map();
-  const oldest = Math.max(model.first, after + 1, model.seq - MEMORY + 1);
-  for (let seq = model.seq; seq >= oldest && found.size < HELD; seq -= 1) {
+  const oldest = Math.max(model.first, after + 1, model.seq - SCAN_DEPTH + 1);
+  for (let seq = model.seq; seq >= oldest && found.size < MAX_COLLECTED; seq -= 1) {
     const each = model.event(seq);
     if (!each || !isHeadline(each, model.event)) continue;
-    const best = bestTold(model, each);
+    const best = mostDescriptiveEvent(model, each);
     if (best.seq > after) found.set(best.seq, best);
   }
-  for (let i = firstAtLeast(model.marks, model.seq + 1, (mark) => mark.seq) - 1; i >= 0 && found.size < HELD; i -= 1) {
+  for (
+    let i = firstAtLeast(model.marks, model.seq + 1, (mark) => mark.seq) - 1;
+    i >= 0 && found.size < MAX_COLLECTED;
+    i -= 1
+  ) {
     const { seq } = model.marks[i];
     if (seq <= after) break;
-    const marked = markedBy(model, seq);
+    const marked = eventForMark(model, seq);
     if (marked && marked.seq > after) found.set(marked.seq, marked);
   }
   return [...found.values()].sort((one, other) => other.seq - one.seq);
@@ -163,14 +167,15 @@ export function createHeadlines() {
   let first = 0;
   let seq = 0;
   /** @type {WireEvent[]} */
-  let held = [];
+  let collected = [];
   return (model) => {
-    const goesOn = branch === model.branch && first === model.first && model.seq >= seq;
-    if (goesOn && model.seq > seq) held = [...lookBack(model, seq), ...held].slice(0, HELD);
-    else if (!goesOn) held = lookBack(model, 0);
+    const movedForward = branch === model.branch && first === model.first && model.seq >= seq;
+    if (movedForward && model.seq > seq)
+      collected = [...collectHeadlines(model, seq), ...collected].slice(0, MAX_COLLECTED);
+    else if (!movedForward) collected = collectHeadlines(model, 0);
     ({ branch, first, seq } = model);
-    const done = new Set(held.map(({ cause }) => cause));
-    return held.filter((each) => each.kind !== 'command' || !done.has(each.seq)).slice(0, RECENT);
+    const causes = new Set(collected.map(({ cause }) => cause));
+    return collected.filter((each) => each.kind !== 'command' || !causes.has(each.seq)).slice(0, MAX_SHOWN);
   };
 }
 
@@ -193,54 +198,54 @@ const choiceClass = (choice) => (/^[\d_ ]+$/.test(choice) ? 'choice digits' : 'c
  * @returns {HTMLElement}
  */
 export function createQuestion(question, heading, given, order, answer) {
-  const open = given < 0;
-  const right = question.choices.indexOf(question.answer);
+  const unanswered = given < 0;
+  const correct = question.choices.indexOf(question.answer);
 
-  /** @param {number} place */
-  function settled(place) {
-    const choice = question.choices[place];
-    const taken = place === given;
-    const { mark, said } = judged(question, place, given);
-    const told = html('p', {
-      class: taken ? 'feedback' : 'reason',
-      role: taken ? 'status' : null,
-      tabindex: taken ? -1 : null,
-      'data-right': taken ? String(place === right) : null,
+  /** @param {number} index */
+  function answeredChoice(index) {
+    const choice = question.choices[index];
+    const isChosen = index === given;
+    const { mark, said: explanation } = gradeChoice(question, index, given);
+    const feedback = html('p', {
+      class: isChosen ? 'feedback' : 'reason',
+      role: isChosen ? 'status' : null,
+      tabindex: isChosen ? -1 : null,
+      'data-right': isChosen ? String(index === correct) : null,
       hidden: mark === 'other',
-      text: said,
+      text: explanation,
     });
     const button = html('button', {
       class: choiceClass(choice),
       type: 'button',
       'data-mark': mark,
-      disabled: mark !== 'other' || said === '',
-      'aria-expanded': mark === 'other' && said ? 'false' : null,
+      disabled: mark !== 'other' || explanation === '',
+      'aria-expanded': mark === 'other' && explanation ? 'false' : null,
       text: choice,
       onclick() {
-        told.hidden = !told.hidden;
-        button.setAttribute('aria-expanded', String(!told.hidden));
+        feedback.hidden = !feedback.hidden;
+        button.setAttribute('aria-expanded', String(!feedback.hidden));
       },
     });
-    return html('li', {}, [button, told]);
+    return html('li', {}, [button, feedback]);
   }
 
-  const reasoned = new Set([given, right]);
-  const choices = open
+  const explained = new Set([given, correct]);
+  const choices = unanswered
     ? html(
         'div',
         { class: 'choices', role: 'group', 'aria-label': question.question },
-        order.map((place) =>
+        order.map((index) =>
           html('button', {
-            class: choiceClass(question.choices[place]),
+            class: choiceClass(question.choices[index]),
             type: 'button',
-            text: question.choices[place],
-            onclick: () => answer(place),
+            text: question.choices[index],
+            onclick: () => answer(index),
           }),
         ),
       )
     : html('ul', { class: 'choices', 'aria-label': question.question }, [
-        ...[...reasoned].map(settled),
-        ...order.filter((place) => !reasoned.has(place)).map(settled),
+        ...[...explained].map(answeredChoice),
+        ...order.filter((index) => !explained.has(index)).map(answeredChoice),
       ]);
   return html('section', { class: 'question' }, [
     html('p', {}, [html('strong', { text: t('lesson.heading', { heading }) }), question.question]),
@@ -266,10 +271,10 @@ export function createFailures(failures) {
 }
 
 /** @param {string} markup */
-function rich(markup) {
-  const made = html('dd');
-  richText(made, markup);
-  return made;
+function richDefinition(markup) {
+  const element = html('dd');
+  richText(element, markup);
+  return element;
 }
 
 /**
@@ -278,8 +283,8 @@ function rich(markup) {
  */
 export function createAfterword(differs) {
   return html('dl', { class: 'differs' }, [
-    html('div', {}, [html('dt', { text: t('lesson.document') }), rich(differs.document)]),
-    html('div', {}, [html('dt', { text: t('lesson.paper') }), rich(differs.paper)]),
+    html('div', {}, [html('dt', { text: t('lesson.document') }), richDefinition(differs.document)]),
+    html('div', {}, [html('dt', { text: t('lesson.paper') }), richDefinition(differs.paper)]),
   ]);
 }
 
@@ -287,5 +292,5 @@ export function createAfterword(differs) {
  * @param {string} protocol
  * @returns {string} Fallback text for a step's side-by-side comparison, for pages with no server to run it.
  */
-export const besideInWords = (protocol) =>
+export const comparisonText = (protocol) =>
   t('lesson.beside', { protocol: t(`protocol.${/** @type {Protocol['name']} */ (protocol)}`) });

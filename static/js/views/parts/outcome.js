@@ -17,7 +17,7 @@ import { t } from '../../lib/i18n.js';
  * @param {string} field node.field, node.field.part, or leader.
  * @returns {boolean} Whether the event changed the field.
  */
-function touches(event, field) {
+function changesField(event, field) {
   if (field === 'leader') return event.kind === 'role_changed' && [event.data.from, event.data.to].includes('leader');
   const [node, name] = field.split('.');
   return event.changes.some(
@@ -31,7 +31,7 @@ function touches(event, field) {
  * @param {number} from
  * @returns {WireEvent|null} The event or its nearest cause after `from` that has narration; null if none does.
  */
-function toldOf(model, event, from) {
+function nearestNarrated(model, event, from) {
   for (
     let at = /** @type {WireEvent|undefined} */ (event);
     at && at.seq > from;
@@ -51,14 +51,14 @@ function toldOf(model, event, from) {
  */
 export function reasonOf(model, { from, end }, field) {
   const node = field.split('.')[0];
-  let about = null;
+  let fallback = null;
   for (let seq = end; seq > from; seq -= 1) {
     const event = model.event(seq);
     if (!event) continue;
-    if (touches(event, field)) return { changed: true, event: toldOf(model, event, from) };
-    if (!about && event.say && event.node === node && event.kind !== 'message_sent') about = event;
+    if (changesField(event, field)) return { changed: true, event: nearestNarrated(model, event, from) };
+    if (!fallback && event.say && event.node === node && event.kind !== 'message_sent') fallback = event;
   }
-  return { changed: false, event: about };
+  return { changed: false, event: fallback };
 }
 
 /**
@@ -67,7 +67,7 @@ export function reasonOf(model, { from, end }, field) {
  * @returns {string} A sentence that describes a prediction's outcome, such as "node2.votedFor becomes 1: node2 votes
  *   for node1 …".
  */
-export function tellOutcome(model, predict) {
+export function describeOutcome(model, predict) {
   if (!model.aside || !predict.field) return '';
   const { changed, event } = reasonOf(model, model.aside, predict.field);
   const { field, answer: value } = predict;
@@ -104,7 +104,7 @@ export function createOutcome(model, step, predict, dispatch) {
   return html('div', { class: 'outcome', 'data-shown': true }, [
     html('p', { role: 'status' }, [
       html('strong', { text: t('lesson.heading', { heading: t('outcome.title') }) }),
-      tellOutcome(model, predict),
+      describeOutcome(model, predict),
     ]),
     back,
     show,

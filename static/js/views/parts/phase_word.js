@@ -7,7 +7,7 @@
 import { t } from '../../lib/i18n.js';
 
 /** Phases between an election and normal operation. In other phases, the role alone is enough. */
-const BETWEEN = /** @type {const} */ (['discovery', 'synchronization']);
+const TRANSITION_PHASES = /** @type {const} */ (['discovery', 'synchronization']);
 
 /**
  * @param {import('../../types.js').NodeView} node
@@ -15,8 +15,8 @@ const BETWEEN = /** @type {const} */ (['discovery', 'synchronization']);
  * @returns {string} The label for the node's phase, such as "phase 1, discovery" or "phase 1"; empty outside the
  *   transition phases.
  */
-export function phaseWord({ phase, crashed }, short = false) {
-  const now = crashed ? undefined : BETWEEN.find((each) => each === phase);
-  if (!now) return '';
-  return short ? t(`phase.${now}.short`) : t(`phase.${now}`);
+export function phaseLabel({ phase, crashed }, short = false) {
+  const current = crashed ? undefined : TRANSITION_PHASES.find((each) => each === phase);
+  if (!current) return '';
+  return short ? t(`phase.${current}.short`) : t(`phase.${current}`);
 }

@@ -13,17 +13,17 @@ import { t } from '../../lib/i18n.js';
 /** @typedef {import('../../store/prediction.js').Guess} Guess */
 
 /** @param {Model} model @param {Field} field @returns {string} */
-const fieldWords = ({ protocol }, field) => t(`guess.field.${field === 'term' ? protocol.term : field}`);
+const guessFieldLabel = ({ protocol }, field) => t(`guess.field.${field === 'term' ? protocol.term : field}`);
 
 /** The choice for "nothing changes". */
-const NOTHING = '-';
+const NO_CHANGE = '-';
 
 /**
  * @param {string} name
  * @param {() => void} change
  * @returns {{select: HTMLSelectElement, label: HTMLElement}}
  */
-function chooser(name, change) {
+function labeledSelect(name, change) {
   const select = html('select', {});
   select.addEventListener('change', change);
   return { select, label: html('label', {}, [html('span', { text: name }), select]) };
@@ -34,13 +34,13 @@ function chooser(name, change) {
  * @param {Array<[value: string, shown: string]>} choices The new options. The current selection is kept if it is among
  *   them.
  */
-function offer(select, choices) {
-  const was = select.value;
+function setOptions(select, choices) {
+  const previous = select.value;
   const key = JSON.stringify(choices);
   if (select.dataset.choices === key) return;
   select.dataset.choices = key;
   select.replaceChildren(...choices.map(([value, shown]) => html('option', { value, text: shown })));
-  if (choices.some(([value]) => value === was)) select.value = was;
+  if (choices.some(([value]) => value === previous)) select.value = previous;
 }
 
 /**
@@ -50,11 +50,11 @@ function offer(select, choices) {
 export function createPrediction(dispatch) {
   /** @type {Model|null} */
   let latest = null;
-  const node = chooser(t('guess.node'), () => weigh());
-  const field = chooser(t('guess.field'), () => weigh());
-  const value = chooser(t('guess.value'), () => weigh());
-  const go = html('button', { class: 'primary', type: 'submit', text: t('guess.go') });
-  const form = html('form', { class: 'guess-form' }, [node.label, field.label, value.label, go]);
+  const node = labeledSelect(t('guess.node'), () => onChange());
+  const field = labeledSelect(t('guess.field'), () => onChange());
+  const value = labeledSelect(t('guess.value'), () => onChange());
+  const submit = html('button', { class: 'primary', type: 'submit', text: t('guess.go') });
+  const form = html('form', { class: 'guess-form' }, [node.label, field.label, value.label, submit]);
   const verdict = html('p', { class: 'guess-verdict', role: 'status' });
   const chips = html('ul', { class: 'guess-chips', 'aria-label': t('guess.changed') });
   const score = html('p', { class: 'lesson-facts' });
@@ -67,38 +67,38 @@ export function createPrediction(dispatch) {
   ]);
   form.addEventListener('submit', (event) => {
     event.preventDefault();
-    dispatch({ type: 'guess', guess: chosen() });
+    dispatch({ type: 'guess', guess: currentGuess() });
   });
 
   /** @returns {Guess|null} */
-  function chosen() {
-    if (node.select.value === NOTHING) return null;
+  function currentGuess() {
+    if (node.select.value === NO_CHANGE) return null;
     return { node: node.select.value, field: /** @type {Field} */ (field.select.value), value: value.select.value };
   }
 
-  function weigh() {
+  function onChange() {
     redraw();
-    dispatch({ type: 'weigh', guess: chosen() });
+    dispatch({ type: 'weigh', guess: currentGuess() });
   }
 
   function redraw() {
     if (!latest?.guess) return;
     const model = latest;
     const { guess, nodes } = latest;
-    offer(node.select, [
+    setOptions(node.select, [
       ...nodes.map((id) => /** @type {[string, string]} */ ([id, id])),
-      [NOTHING, t('guess.nothing')],
+      [NO_CHANGE, t('guess.nothing')],
     ]);
-    const nothing = node.select.value === NOTHING;
+    const nothing = node.select.value === NO_CHANGE;
     field.label.hidden = nothing;
     value.label.hidden = nothing;
     if (!nothing) {
-      offer(
+      setOptions(
         field.select,
-        guess.fields.map((each) => [each, fieldWords(model, each)]),
+        guess.fields.map((each) => [each, guessFieldLabel(model, each)]),
       );
-      const values = guess.fitting(node.select.value, /** @type {Field} */ (field.select.value));
-      offer(
+      const values = guess.plausibleValues(node.select.value, /** @type {Field} */ (field.select.value));
+      setOptions(
         value.select,
         values.map((each) => [each, each]),
       );
@@ -107,15 +107,15 @@ export function createPrediction(dispatch) {
       turn,
       score: { right, partly, wrong },
     } = guess;
-    const known = turn?.mark && latest.seq >= turn.to ? turn : null;
-    verdict.hidden = !known;
-    chips.hidden = !known;
-    if (known?.mark) {
-      text(verdict, t(`guess.${known.mark}`));
-      verdict.dataset.mark = known.mark;
+    const gradedTurn = turn?.mark && latest.seq >= turn.to ? turn : null;
+    verdict.hidden = !gradedTurn;
+    chips.hidden = !gradedTurn;
+    if (gradedTurn?.mark) {
+      text(verdict, t(`guess.${gradedTurn.mark}`));
+      verdict.dataset.mark = gradedTurn.mark;
       chips.replaceChildren(
-        ...(known.changes.length > 0
-          ? known.changes.map((each) =>
+        ...(gradedTurn.changes.length > 0
+          ? gradedTurn.changes.map((each) =>
               html('li', {}, [
                 html('button', {
                   class: 'ask',
@@ -124,7 +124,7 @@ export function createPrediction(dispatch) {
                   title: t('guess.why'),
                   text: t('guess.change', {
                     node: each.node,
-                    field: fieldWords(model, each.field),
+                    field: guessFieldLabel(model, each.field),
                     from: each.from,
                     to: each.to,
                   }),

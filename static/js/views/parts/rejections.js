@@ -15,20 +15,20 @@ import { nodeNumber } from './disk.js';
 
 /**
  * One checked condition. `holds` is whether it was met, or null if it was never evaluated.
- * @typedef {{name: string, asked: string, own: string, holds: boolean|null}} Fact
+ * @typedef {{name: string, asked: string, own: string, holds: boolean|null}} Condition
  */
 
 /**
  * @typedef {object} Comparison
  * @property {string} title
- * @property {[string, string]} heads Column headings for the request's values and the receiver's.
- * @property {Fact[]} facts The conditions. The last failed one decided the result.
- * @property {string} moral The conclusion.
+ * @property {[string, string]} headings Column headings for the request's values and the receiver's.
+ * @property {Condition[]} conditions The conditions. The last failed one decided the result.
+ * @property {string} conclusion The conclusion.
  * @property {string[]} sources
  */
 
 /** Number of causes to search for a rejection. Its effects follow closely. */
-const NEAR = 7;
+const MAX_CAUSE_DEPTH = 7;
 
 /** Placeholder for a missing value. */
 const NONE = '–';
@@ -54,7 +54,7 @@ export function termAt(node, index) {
 function requestOf(model, event, type) {
   /** @type {WireEvent|undefined} */
   let at = event;
-  for (let step = 0; at && step < NEAR; step += 1) {
+  for (let step = 0; at && step < MAX_CAUSE_DEPTH; step += 1) {
     if (at.kind === 'message_delivered' && at.data.type === type && !at.data.reply) return at;
     at = at.cause ? model.event(at.cause) : undefined;
   }
@@ -62,14 +62,18 @@ function requestOf(model, event, type) {
 }
 
 /**
- * @param {Fact[]} facts
- * @returns {Fact[]} The conditions up to the first failed one. If all were met, an injected bug caused the rejection,
+ * @param {Condition[]} conditions
+ * @returns {Condition[]} The conditions up to the first failed one. If all were met, an injected bug caused the
+ *   rejection,
  *   and the last is marked as failed.
  */
-function decided(facts) {
-  const at = facts.findIndex((fact) => fact.holds === false);
-  if (at < 0) return facts.map((fact, place) => (place === facts.length - 1 ? { ...fact, holds: false } : fact));
-  return facts.slice(0, at + 1);
+function untilFirstFailure(conditions) {
+  const at = conditions.findIndex((condition) => condition.holds === false);
+  if (at < 0)
+    return conditions.map((condition, index) =>
+      index === conditions.length - 1 ? { ...condition, holds: false } : condition,
+    );
+  return conditions.slice(0, at + 1);
 }
 
 /**
@@ -77,7 +81,7 @@ function decided(facts) {
  * @param {WireEvent} event A denied vote or pre-vote.
  * @returns {Comparison|null}
  */
-function ofVote(model, event) {
+function explainVote(model, event) {
   const pre = event.kind === 'pre_voted';
   const request = requestOf(model, event, pre ? 'PreVote' : 'RequestVote');
   const node = model.viewAt(event.seq).nodes[String(event.node)];
@@ -87,18 +91,18 @@ function ofVote(model, event) {
   const last = lastIndex(node);
   const lastTerm = termAt(node, lastIndex(node)) ?? 0;
   const why = String(event.data.why);
-  const ends = {
+  const lastTermCheck = {
     name: t('refusal.term.last'),
     asked: String(lastLogTerm),
     own: String(lastTerm),
     holds: lastLogTerm >= lastTerm,
   };
   const length = { name: t('refusal.index.last'), asked: String(lastLogIndex), own: String(last) };
-  const loyal = why === 'refused_leader_stickiness' || why === 'refused_leader_alive';
+  const hasLiveLeader = why === 'refused_leader_stickiness' || why === 'refused_leader_alive';
   const voted = term === node.term ? node.votedFor : null;
-  const facts = [
+  const conditions = [
     { name: t('refusal.term'), asked: String(term), own: String(node.term), holds: term >= node.term },
-    ...(loyal
+    ...(hasLiveLeader
       ? [
           {
             name: t('refusal.leader'),
@@ -118,24 +122,24 @@ function ofVote(model, event) {
           },
         ]
       : []),
-    ends,
+    lastTermCheck,
     { ...length, holds: lastLogTerm > lastTerm || lastLogIndex >= last },
   ];
-  const shown = decided(facts);
-  const decides = shown[shown.length - 1];
+  const shown = untilFirstFailure(conditions);
+  const decisive = shown[shown.length - 1];
   // Readers expect the longer log to win, so show that length is ignored when the last terms differ.
-  if (decides === ends) shown.push({ ...length, holds: null });
-  const moral =
+  if (decisive === lastTermCheck) shown.push({ ...length, holds: null });
+  const conclusion =
     why === 'refused_log_behind'
       ? lastLogTerm === lastTerm
         ? 'refusal.moral.length'
         : 'refusal.moral.last'
-      : loyal
+      : hasLiveLeader
         ? 'refusal.moral.leader'
         : why === 'refused_stale_term'
           ? 'refusal.moral.term'
           : 'refusal.moral.voted';
-  const sources = loyal
+  const sources = hasLiveLeader
     ? [pre ? 'Dissertation §9.6' : 'Raft §6']
     : [
         `Fig. 2, RequestVote receiver ${why === 'refused_stale_term' ? 1 : 2}`,
@@ -143,9 +147,9 @@ function ofVote(model, event) {
       ];
   return {
     title: t(pre ? 'refusal.prevote' : 'refusal.vote', { node: String(event.node) }),
-    heads: [candidate, String(event.node)],
-    facts: shown,
-    moral: t(moral),
+    headings: [candidate, String(event.node)],
+    conditions: shown,
+    conclusion: t(conclusion),
     sources,
   };
 }
@@ -155,14 +159,14 @@ function ofVote(model, event) {
  * @param {WireEvent} event The event that sent the AppendEntries rejection.
  * @returns {Comparison|null}
  */
-function ofAppend(model, event) {
+function explainAppend(model, event) {
   const request = requestOf(model, event, 'AppendEntries');
   const node = model.viewAt(event.seq).nodes[String(event.node)];
   if (!request || !node) return null;
   const { term, prevLogIndex, prevLogTerm } = request.data;
   const why = String(event.data.reason);
   const own = termAt(node, prevLogIndex);
-  const facts = decided([
+  const conditions = untilFirstFailure([
     { name: t('refusal.term'), asked: String(term), own: String(node.term), holds: term >= node.term },
     {
       name: t('refusal.prevIndex'),
@@ -177,7 +181,7 @@ function ofAppend(model, event) {
       holds: own === prevLogTerm,
     },
   ]);
-  const moral =
+  const conclusion =
     why === 'stale_term'
       ? 'refusal.moral.term'
       : why === 'prev_missing'
@@ -187,9 +191,9 @@ function ofAppend(model, event) {
           : 'refusal.moral.append';
   return {
     title: t('refusal.append', { node: String(event.node) }),
-    heads: [String(request.data.leaderId ?? request.data.from), String(event.node)],
-    facts,
-    moral: t(moral),
+    headings: [String(request.data.leaderId ?? request.data.from), String(event.node)],
+    conditions,
+    conclusion: t(conclusion),
     sources: [
       `Fig. 2, AppendEntries receiver ${why === 'stale_term' ? 1 : 2}`,
       ...(why === 'stale_term' ? [] : ['Raft §5.3']),
@@ -202,10 +206,10 @@ function ofAppend(model, event) {
  * @param {WireEvent[]} chain The event in question and its causes.
  * @returns {Comparison|null} The comparison that explains a rejection in the causal chain; null if there is none.
  */
-export function refusalIn(model, chain) {
-  for (const event of chain.slice(0, NEAR)) {
+export function explainRejection(model, chain) {
+  for (const event of chain.slice(0, MAX_CAUSE_DEPTH)) {
     if ((event.kind === 'voted' || event.kind === 'pre_voted') && event.data.granted === false) {
-      return ofVote(model, event);
+      return explainVote(model, event);
     }
     if (
       event.kind === 'message_sent' &&
@@ -213,7 +217,7 @@ export function refusalIn(model, chain) {
       event.data.reply &&
       event.data.success === false
     ) {
-      return ofAppend(model, event);
+      return explainAppend(model, event);
     }
   }
   return null;

@@ -18,13 +18,13 @@ import { configurationOf } from './roles.js';
  */
 export function createAnsweredEntries() {
   /** @type {readonly any[]|null} */
-  let held = null;
+  let lastEvents = null;
   let scanned = 0;
   /** The sequence number of each entry's response. @type {Map<string, number>} */
   let answers = new Map();
   return (model) => {
-    if (held !== model.events || scanned > model.last) {
-      held = model.events;
+    if (lastEvents !== model.events || scanned > model.last) {
+      lastEvents = model.events;
       scanned = model.first - 1;
       answers = new Map();
     }
@@ -67,7 +67,7 @@ export const isCounted = ({ matchIndex, acceptances }, index) => Boolean(matchIn
  * @returns {Array<{have: number, of: number, needed: number}>} The leader's replica count for the entry (Fig. 2,
  *   Leaders 4); one per configuration during joint consensus.
  */
-export function copiesOf(id, leader, index, all) {
+export function replicaCounts(id, leader, index, all) {
   const { members, old } = configurationOf(leader) ?? { members: all, old: [] };
   const { matchIndex, acceptances = {} } = leader;
   const has = (/** @type {string} */ peer) =>
@@ -82,13 +82,13 @@ export function copiesOf(id, leader, index, all) {
 }
 
 /**
- * @param {ReturnType<typeof copiesOf>} copies
- * @param {number} [room] The maximum number of characters.
+ * @param {ReturnType<typeof replicaCounts>} copies
+ * @param {number} [maxLength] The maximum number of characters.
  * @returns {string} A filled dot per counted replica, a hollow dot per missing one, and a bar at the majority. Falls
  *   back to a count such as "4/7" if the dots do not fit.
  */
-export function dotsOf(copies, room = Infinity) {
-  if (copies.reduce((sum, { of }) => sum + of + 1, 0) > room) {
+export function replicaDots(copies, maxLength = Infinity) {
+  if (copies.reduce((sum, { of }) => sum + of + 1, 0) > maxLength) {
     return copies.map(({ have, of }) => `${have}/${of}`).join(' ');
   }
   return copies

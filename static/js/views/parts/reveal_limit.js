@@ -10,7 +10,7 @@
  * During live playback, lines extend past the last event by up to this much, hidden by the overlay after the cursor,
  * µs.
  */
-const AHEAD = 10_000;
+const LOOKAHEAD = 10_000;
 
 /** The furthest event shown in each lesson, keyed by its event list. @type {WeakMap<object, number>} */
 const furthest = new WeakMap();
@@ -22,29 +22,29 @@ const furthest = new WeakMap();
 export function revealLimit(model) {
   if (model.live) return model.last;
   if (!model.lesson) return Math.max(model.reveal, model.seq);
-  const far = Math.max(furthest.get(model.events) ?? 0, model.seq);
-  furthest.set(model.events, far);
-  return far;
+  const limit = Math.max(furthest.get(model.events) ?? 0, model.seq);
+  furthest.set(model.events, limit);
+  return limit;
 }
 
 /**
  * @param {Model} model
- * @param {number} seen The last event that the timeline may show.
+ * @param {number} revealedSeq The last event that the timeline may show.
  * @returns {string[]} The nodes that have a line in the diagram. It covers a time range, so this includes nodes added
  *   after the cursor.
  */
-export function nodesWithLines(model, seen) {
-  const ids = Object.keys(model.roles).filter((id) => model.roles[id][0].seq <= seen);
+export function nodesWithLines(model, revealedSeq) {
+  const ids = Object.keys(model.roles).filter((id) => model.roles[id][0].seq <= revealedSeq);
   return ids.length > 0 ? ids : model.nodes;
 }
 
 /**
  * @param {Model} model
- * @param {number} seen The last event that the timeline may show.
+ * @param {number} revealedSeq The last event that the timeline may show.
  * @param {boolean} playing Whether the lines extend to the next event.
  * @returns {number} The time until which the drawn node lines need no redraw, presentation µs.
  */
-export function linesTo(model, seen, playing) {
-  if (seen < model.last) return model.pOf(playing ? seen + 1 : seen);
-  return model.span[1] + (model.live ? AHEAD : 0);
+export function linesValidUntil(model, revealedSeq, playing) {
+  if (revealedSeq < model.last) return model.pOf(playing ? revealedSeq + 1 : revealedSeq);
+  return model.span[1] + (model.live ? LOOKAHEAD : 0);
 }

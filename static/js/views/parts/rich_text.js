@@ -7,35 +7,49 @@
 
 import { urlOf } from '../../lib/urls.js';
 
-const KEPT = new Set(['P', 'EM', 'STRONG', 'CODE', 'UL', 'OL', 'LI', 'BR', 'BLOCKQUOTE', 'PRE', 'H3', 'H4', 'A']);
+const ALLOWED_TAGS = new Set([
+  'P',
+  'EM',
+  'STRONG',
+  'CODE',
+  'UL',
+  'OL',
+  'LI',
+  'BR',
+  'BLOCKQUOTE',
+  'PRE',
+  'H3',
+  'H4',
+  'A',
+]);
 
 /** Whether this is an exported page. Internal links would not work there, so only their text is kept. */
-const nowhere = 'document' in globalThis && 'recorded' in document.body.dataset;
+const isExported = 'document' in globalThis && 'recorded' in document.body.dataset;
 
 /**
  * @param {Node} from
  * @param {Element} to
  */
-function copy(from, to) {
+function copySanitized(from, to) {
   for (const child of from.childNodes) {
     if (child instanceof Text) {
       to.append(child.data);
-    } else if (child instanceof Element && KEPT.has(child.tagName)) {
+    } else if (child instanceof Element && ALLOWED_TAGS.has(child.tagName)) {
       const href = child.getAttribute('href') ?? '';
-      if (nowhere && href.startsWith('/')) {
-        copy(child, to);
+      if (isExported && href.startsWith('/')) {
+        copySanitized(child, to);
         continue;
       }
-      const made = document.createElement(child.tagName);
+      const element = document.createElement(child.tagName);
       if (child.tagName === 'A' && /^(https?:|\/(?!\/)|#)/.test(href)) {
-        made.setAttribute('href', href.startsWith('/') ? urlOf(href) : href);
-        made.setAttribute('rel', 'noopener noreferrer');
-        if (href.startsWith('http')) made.setAttribute('target', '_blank');
+        element.setAttribute('href', href.startsWith('/') ? urlOf(href) : href);
+        element.setAttribute('rel', 'noopener noreferrer');
+        if (href.startsWith('http')) element.setAttribute('target', '_blank');
       }
-      copy(child, made);
-      to.append(made);
+      copySanitized(child, element);
+      to.append(element);
     } else {
-      copy(child, to);
+      copySanitized(child, to);
     }
   }
 }
@@ -47,5 +61,5 @@ function copy(from, to) {
 export function richText(into, markup) {
   const inert = new DOMParser().parseFromString(markup, 'text/html');
   into.replaceChildren();
-  copy(inert.body, into);
+  copySanitized(inert.body, into);
 }

@@ -6,7 +6,7 @@
  */
 
 import { attr } from '../../lib/dom.js';
-import { askerColour, inkOf } from '../../lib/protocol.js';
+import { proposerColor, roleStyle } from '../../lib/protocol.js';
 
 /**
  * @param {Element} element
@@ -14,7 +14,7 @@ import { askerColour, inkOf } from '../../lib/protocol.js';
  * @param {string} id
  * @param {import('../../types.js').Model} model
  */
-export function colourRole(element, role, id, { nodes, protocol }) {
-  attr(element, 'data-role', inkOf(role));
-  attr(element, 'data-owner', askerColour(role, nodes.indexOf(id) + 1, protocol) || null);
+export function applyRoleColor(element, role, id, { nodes, protocol }) {
+  attr(element, 'data-role', roleStyle(role));
+  attr(element, 'data-owner', proposerColor(role, nodes.indexOf(id) + 1, protocol) || null);
 }

@@ -19,14 +19,14 @@ import { t } from '../../lib/i18n.js';
  */
 
 /**
- * @param {Membership} standing
+ * @param {Membership} membership
  * @param {boolean} [short] Whether to use the short form.
  * @returns {string} The label for a membership status; empty for a regular member.
  */
-export function membershipWord(standing, short = false) {
-  if (standing === 'member') return '';
-  if (short && (standing === 'learner' || standing === 'outside')) return t(`standing.${standing}.short`);
-  return t(`standing.${standing}`);
+export function membershipLabel(membership, short = false) {
+  if (membership === 'member') return '';
+  if (short && (membership === 'learner' || membership === 'outside')) return t(`standing.${membership}.short`);
+  return t(`standing.${membership}`);
 }
 
 /**
@@ -45,15 +45,15 @@ export function leaderOf({ nodes: ids, view: { nodes } }) {
  * @param {NodeId} id
  * @returns {boolean} Whether the node still considers itself leader although a later term has had another leader.
  */
-export function isReplaced({ view: { nodes }, roles = {}, seq = 0 }, id) {
+export function isStaleLeader({ view: { nodes }, roles = {}, seq = 0 }, id) {
   const node = nodes[id];
   if (node?.state !== 'leader' || node.crashed) return false;
-  const later = (/** @type {number} */ term) => term > node.term;
-  if (!Object.values(nodes).some(({ term }) => later(term))) return false;
+  const isLater = (/** @type {number} */ term) => term > node.term;
+  if (!Object.values(nodes).some(({ term }) => isLater(term))) return false;
   return (
-    Object.values(nodes).some(({ state, leader, term }) => later(term) && (state === 'leader' || leader)) ||
+    Object.values(nodes).some(({ state, leader, term }) => isLater(term) && (state === 'leader' || leader)) ||
     Object.values(roles).some((spans) =>
-      spans.some((span) => span.role === 'leader' && later(span.term) && span.seq <= seq),
+      spans.some((span) => span.role === 'leader' && isLater(span.term) && span.seq <= seq),
     )
   );
 }
@@ -94,13 +94,13 @@ export function voters({ members, old }) {
  *   leader.
  */
 export function membershipOf(model, id) {
-  const leads = leaderOf(model);
-  const leader = leads === null ? null : model.view.nodes[leads];
+  const leaderId = leaderOf(model);
+  const leader = leaderId === null ? null : model.view.nodes[leaderId];
   const configuration = configurationOf(leader ?? model.view.nodes[id]);
   if (!configuration) return 'member';
-  const now = configuration.members.includes(id);
-  const before = configuration.old.includes(id);
-  if (now) return configuration.old.length > 0 && !before ? 'joining' : 'member';
-  if (before) return 'leaving';
+  const inNew = configuration.members.includes(id);
+  const inOld = configuration.old.includes(id);
+  if (inNew) return configuration.old.length > 0 && !inOld ? 'joining' : 'member';
+  if (inOld) return 'leaving';
   return leader?.learners?.includes(id) ? 'learner' : 'outside';
 }

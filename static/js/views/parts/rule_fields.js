@@ -7,7 +7,7 @@
 import { html } from '../../lib/dom.js';
 import { propertyName } from '../../lib/property_names.js';
 import { t } from '../../lib/i18n.js';
-import { mistakeText } from './rules.js';
+import { bugDescription } from './rules.js';
 
 /** @typedef {import('./rules.js').Rule} Rule */
 
@@ -22,62 +22,65 @@ import { mistakeText } from './rules.js';
 
 /**
  * @param {Rule} rule
- * @param {any} [now] The current value.
+ * @param {any} [current] The current value.
  * @returns {RuleField}
  */
-export function ruleField(rule, now) {
-  const { name, choices, most } = rule;
-  const words = t(`rule.${name}`);
-  const does = t(`rule.${name}.hint`);
-  const hint = { title: does };
+export function ruleField(rule, current) {
+  const { name, choices, most: max } = rule;
+  const caption = t(`rule.${name}`);
+  const description = t(`rule.${name}.hint`);
+  const hint = { title: description };
   if (choices) {
     const control = html(
       'select',
       { name },
       choices.map(([value, label]) => html('option', { value, text: t(label) })),
     );
-    control.value = now ?? choices[0][0];
+    control.value = current ?? choices[0][0];
     return {
       rule,
       control,
-      label: html('label', { class: 'field', ...hint }, [html('span', { class: 'field-name', text: words }), control]),
+      label: html('label', { class: 'field', ...hint }, [
+        html('span', { class: 'field-name', text: caption }),
+        control,
+      ]),
       value: () => control.value,
     };
   }
-  if (most) {
+  if (max) {
     const control = html('input', {
       type: 'number',
       name,
       min: 1,
-      max: most,
+      max,
       step: 1,
       placeholder: t('rule.off'),
-      value: now ?? null,
+      value: current ?? null,
     });
     const label = html('label', { class: 'field', ...hint }, [
-      html('span', { class: 'field-name', text: words }),
+      html('span', { class: 'field-name', text: caption }),
       control,
     ]);
-    return { rule, control, label, value: () => whole(control, most) };
+    return { rule, control, label, value: () => readInteger(control, max) };
   }
   const control = html('input', { type: 'checkbox', name, value: '1' });
-  control.checked = now === true;
+  control.checked = current === true;
   const label = html('label', { class: 'tick', ...hint }, [
     control,
-    html('span', {}, [html('b', { text: words }), html('span', { class: 'tick-hint', text: ` ${does}` })]),
+    html('span', {}, [html('b', { text: caption }), html('span', { class: 'tick-hint', text: ` ${description}` })]),
   ]);
   return { rule, control, label, value: () => control.checked };
 }
 
 /**
  * @param {HTMLInputElement} input
- * @param {number} most
+ * @param {number} max
  * @returns {number|null}
  */
-function whole(input, most) {
+function readInteger(input, max) {
   if (input.value.trim() === '' && !input.validity.badInput) return null;
   const number = Number(input.value);
-  return Number.isInteger(number) && number >= 1 && number <= most && !input.validity.badInput ? number : NaN;
+  return Number.isInteger(number) && number >= 1 && number <= max && !input.validity.badInput ? number : NaN;
 }
 
 /**
@@ -85,7 +88,7 @@ function whole(input, most) {
  * and disabling either deselects leases.
  * @param {RuleField[]} fields
  */
-export function coupleLease(fields) {
+export function linkLeaseRules(fields) {
   const find = (/** @type {string} */ name) => fields.find(({ rule }) => rule.name === name)?.control;
   const reads = find('read_mode');
   const needed = [find('check_quorum'), find('leader_stickiness')];
@@ -105,21 +108,21 @@ export function coupleLease(fields) {
 
 /**
  * @param {import('../../lib/protocol.js').Protocol} protocol
- * @param {string[]} [made] The bugs that are already enabled.
+ * @param {string[]} [enabled] The bugs that are already enabled.
  * @returns {{root: HTMLElement, chosen: () => string[]}}
  */
-export function mistakeFields(protocol, made = []) {
+export function bugFields(protocol, enabled = []) {
   const boxes = Object.entries(protocol.mistakes).map(([name, breaks]) => {
     const control = html('input', { type: 'checkbox', name: 'bugs', value: name });
-    control.checked = made.includes(name);
-    const words = html('span', {}, [
+    control.checked = enabled.includes(name);
+    const caption = html('span', {}, [
       html('b', { text: name }),
       html('span', {
         class: 'tick-hint',
-        text: ` ${t('mistake.option', { what: mistakeText(name, protocol), breaks: propertyName(breaks) })}`,
+        text: ` ${t('mistake.option', { what: bugDescription(name, protocol), breaks: propertyName(breaks) })}`,
       }),
     ]);
-    return { control, label: html('label', { class: 'tick' }, [control, words]) };
+    return { control, label: html('label', { class: 'tick' }, [control, caption]) };
   });
   return {
     root: html(

@@ -6,12 +6,12 @@
 
 import { html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { choice, field } from './forms.js';
-import { coupleLease, mistakeFields, ruleField } from './rule_fields.js';
-import { RULES, mistakesInForce } from './rules.js';
+import { createSelect, field } from './forms.js';
+import { linkLeaseRules, bugFields, ruleField } from './rule_fields.js';
+import { RULES, activeBugs } from './rules.js';
 
 /** @typedef {import('../../types.js').Model} Model */
-/** @typedef {import('./command_fields.js').Bench} Bench */
+/** @typedef {import('./command_fields.js').FormContext} FormContext */
 /**
  * @typedef {{root: HTMLElement, changed: () => Record<string, any>|string}} Part `changed` returns the modified options
  *   or an error message.
@@ -22,7 +22,7 @@ import { RULES, mistakesInForce } from './rules.js';
  * @param {Record<string, any>} chosen
  * @returns {Record<string, any>} The chosen options that differ from the current ones.
  */
-export function differing(before, chosen) {
+export function changedOptions(before, chosen) {
   return Object.fromEntries(Object.entries(chosen).filter(([name, value]) => (before[name] ?? null) !== value));
 }
 
@@ -42,7 +42,7 @@ export function rulePart(model, id) {
   const options = optionsOf(model, id);
   const known = RULES.filter((rule) => model.protocol.options.includes(rule.name) && !(id && rule.shared));
   const fields = known.map((rule) => ruleField(rule, options[rule.name]));
-  coupleLease(fields);
+  linkLeaseRules(fields);
   return {
     root: html(
       'div',
@@ -50,9 +50,9 @@ export function rulePart(model, id) {
       fields.map(({ label }) => label),
     ),
     changed() {
-      const wrong = fields.find(({ value }) => Number.isNaN(value()));
-      if (wrong) return t('rule.wrong', { rule: t(`rule.${wrong.rule.name}`), most: wrong.rule.most ?? '' });
-      const found = differing(options, Object.fromEntries(fields.map(({ rule, value }) => [rule.name, value()])));
+      const invalid = fields.find(({ value }) => Number.isNaN(value()));
+      if (invalid) return t('rule.wrong', { rule: t(`rule.${invalid.rule.name}`), most: invalid.rule.most ?? '' });
+      const found = changedOptions(options, Object.fromEntries(fields.map(({ rule, value }) => [rule.name, value()])));
       return Object.keys(found).length > 0 ? found : t('act.rules.same');
     },
   };
@@ -63,45 +63,49 @@ export function rulePart(model, id) {
  * @param {string} id
  * @returns {Part}
  */
-function mistakePart(model, id) {
-  const made = mistakesInForce(optionsOf(model, id));
-  const { root, chosen } = mistakeFields(model.protocol, made);
-  return { root, changed: () => (chosen().join() === made.join() ? t('act.bugs.same') : { bugs: chosen() }) };
+function bugPart(model, id) {
+  const enabled = activeBugs(optionsOf(model, id));
+  const { root, chosen } = bugFields(model.protocol, enabled);
+  return { root, changed: () => (chosen().join() === enabled.join() ? t('act.bugs.same') : { bugs: chosen() }) };
 }
 
 /**
- * @type {(make: (model: Model, id: string) => Part, act: 'rules'|'bugs') => (bench: Bench) => Array<HTMLElement|null>}
+ * @type {(make: (model: Model, id: string) => Part, act: 'rules'|'bugs') => (bench: FormContext) =>
+ *   Array<HTMLElement|null>}
  */
-const ofSomebody =
+const withNodeSelector =
   (make, act) =>
   ({ model, nodes, submit }) => {
-    const whose = choice([['', t('act.rules.all')], ...nodes.map((id) => /** @type {[string, string]} */ ([id, id]))]);
-    const place = html('div');
+    const nodeSelect = createSelect([
+      ['', t('act.rules.all')],
+      ...nodes.map((id) => /** @type {[string, string]} */ ([id, id])),
+    ]);
+    const container = html('div');
     let part = make(model, '');
-    place.append(part.root);
-    whose.addEventListener('change', () => {
-      part = make(model, whose.value);
-      place.replaceChildren(part.root);
+    container.append(part.root);
+    nodeSelect.addEventListener('change', () => {
+      part = make(model, nodeSelect.value);
+      container.replaceChildren(part.root);
     });
     return [
-      field(t('act.node'), whose),
-      place,
+      field(t('act.node'), nodeSelect),
+      container,
       ...submit(
         () => {
           const changed = part.changed();
           return typeof changed === 'string'
             ? changed
-            : { option: { ...(whose.value ? { node: whose.value } : {}), ...changed } };
+            : { option: { ...(nodeSelect.value ? { node: nodeSelect.value } : {}), ...changed } };
         },
         t(`act.${act}.do`),
       ),
     ];
   };
 
-export const rules = ofSomebody(rulePart, 'rules');
+export const rules = withNodeSelector(rulePart, 'rules');
 
-/** @param {Bench} bench */
-export const bugs = (bench) => [
+/** @param {FormContext} context */
+export const bugs = (context) => [
   html('p', { class: 'act-hint', text: t('act.bugs.about') }),
-  ...ofSomebody(mistakePart, 'bugs')(bench),
+  ...withNodeSelector(bugPart, 'bugs')(context),
 ];

@@ -5,7 +5,7 @@
  * @module views/parts/rules
  */
 
-import { isWord, t } from '../../lib/i18n.js';
+import { hasTranslation, t } from '../../lib/i18n.js';
 
 /** @typedef {import('../../lib/protocol.js').Protocol} Protocol */
 
@@ -21,7 +21,8 @@ import { isWord, t } from '../../lib/i18n.js';
  * @typedef {object} Rule An optional protocol rule. The catalog has its name under rule.NAME and its explanation under
  *   rule.NAME.hint.
  * @property {RuleName} name The name of the option.
- * @property {Array<[value: string, label: import('../../lib/i18n.js').Word]>} [choices] The allowed values; the first
+ * @property {Array<[value: string, label: import('../../lib/i18n.js').TranslationKey]>} [choices] The allowed values;
+ *   the first
  *   is the default.
  * @property {number} [most] The maximum, for a rule whose value is an optional positive integer.
  * @property {boolean} [shared] Whether the rule is cluster-wide and cannot be overridden per node.
@@ -62,8 +63,8 @@ export const RULES = Object.freeze([
  * @param {Pick<Protocol, 'name'>} protocol Some protocols have a more specific description.
  * @returns {string} A localized description of the bug.
  */
-export function mistakeText(name, protocol) {
-  const key = [`mistake.${name}.${protocol.name}`, `mistake.${name}`].find(isWord);
+export function bugDescription(name, protocol) {
+  const key = [`mistake.${name}.${protocol.name}`, `mistake.${name}`].find(hasTranslation);
   return t(key ?? 'mistake.unknown');
 }
 
@@ -72,7 +73,7 @@ export function mistakeText(name, protocol) {
  * @param {string} name The name of an injected bug.
  * @returns {string} The safety property that the bug violates, as named in events.
  */
-export function brokenBy({ mistakes }, name) {
+export function propertyViolatedBy({ mistakes }, name) {
   return mistakes[name] ?? t('mistake.unknown.breaks');
 }
 
@@ -80,23 +81,23 @@ export function brokenBy({ mistakes }, name) {
  * @param {Record<string, any>} options The current options.
  * @returns {string[]} Labels for the rules that differ from Figure 2, excluding injected bugs.
  */
-export function rulesInForce(options) {
+export function activeRules(options) {
   return RULES.flatMap((rule) => {
     const value = options[rule.name];
     if (value === undefined || value === null || value === false || value === rule.choices?.[0][0]) return [];
     const chosen = `rule.${rule.name}.${value}.shown`;
-    return [isWord(chosen) ? t(chosen) : t(`rule.${rule.name}.shown`, { value: String(value) })];
+    return [hasTranslation(chosen) ? t(chosen) : t(`rule.${rule.name}.shown`, { value: String(value) })];
   });
 }
 
 /**
  * @param {Protocol} protocol
  * @param {Record<string, any>} options The current options.
- * @param {string[]} [more] Additional items to list.
+ * @param {string[]} [extra] Additional items to list.
  * @returns {string} A one-line summary of the protocol and its active rules.
  */
-export function rulesInWords({ name }, options, more = []) {
-  const rules = [...rulesInForce(options), ...more].join(t('comma.list'));
+export function describeRules({ name }, options, extra = []) {
+  const rules = [...activeRules(options), ...extra].join(t('comma.list'));
   return rules ? t(`rules.${name}.with`, { rules }) : t(`rules.${name}`);
 }
 
@@ -104,7 +105,7 @@ export function rulesInWords({ name }, options, more = []) {
  * @param {Record<string, any>} options One node's options that differ from the cluster's.
  * @returns {string[]} A label with the value of each overridden rule, excluding injected bugs.
  */
-export function ownRules(options) {
+export function describeOverrides(options) {
   return RULES.filter(({ name }) => name in options).map(({ name }) => {
     const rule = t(`rule.${name}`);
     const value = options[name];
@@ -117,9 +118,9 @@ export function ownRules(options) {
  * @param {import('../../types.js').View} view
  * @returns {string[]} For each node that overrides rules, a text that lists its overrides.
  */
-export function ownInForce({ nodes }) {
+export function describeNodeOverrides({ nodes }) {
   return Object.entries(nodes).flatMap(([node, { options = {} }]) => {
-    const rules = ownRules(options).join(t('comma.list'));
+    const rules = describeOverrides(options).join(t('comma.list'));
     return rules ? [t('rule.own', { node, rules })] : [];
   });
 }
@@ -128,6 +129,6 @@ export function ownInForce({ nodes }) {
  * @param {Record<string, any>} options
  * @returns {string[]} The names of the enabled injected bugs.
  */
-export function mistakesInForce(options) {
+export function activeBugs(options) {
   return Array.isArray(options.bugs) ? options.bugs : [];
 }

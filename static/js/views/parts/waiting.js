@@ -6,7 +6,7 @@
 
 import { html } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { comparisonTable, countedDots, sourcesOf } from './comparison_table.js';
+import { comparisonTable, quorumDots, sourceCitations } from './comparison_table.js';
 
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('../../types.js').Say} Say */
@@ -14,7 +14,7 @@ import { comparisonTable, countedDots, sourcesOf } from './comparison_table.js';
 /** @typedef {import('./comparison_table.js').Count} Count */
 
 /** Dot statuses that refer to replicas of an entry. */
-const COPIES = new Set(['counted', 'there', 'none']);
+const REPLICA_DOTS = new Set(['counted', 'there', 'none']);
 
 /** The order of the dots. @type {Record<string, number>} */
 const ORDER = { counted: 0, there: 1, none: 2, granted: 0, refused: 1, open: 2 };
@@ -26,13 +26,13 @@ const ORDER = { counted: 0, there: 1, none: 2, granted: 0, refused: 1, open: 2 }
  * @returns {Count[]}
  */
 function countsOf(model, { about, counts = [] }, at) {
-  return counts.map(({ needed, members }, place) => {
+  return counts.map(({ needed, members }, index) => {
     const dots = Object.entries(members).map(([id, dot]) => ({
       id,
       dot: /** @type {import('./comparison_table.js').Dot} */ (dot),
-      seq: dot === 'granted' || dot === 'refused' ? counting(model, String(about[1]), id, at) : null,
+      seq: dot === 'granted' || dot === 'refused' ? voteCountedAt(model, String(about[1]), id, at) : null,
     }));
-    const half = counts.length === 1 ? 'all' : place === 0 ? 'new' : 'old';
+    const half = counts.length === 1 ? 'all' : index === 0 ? 'new' : 'old';
     return {
       half,
       needed,
@@ -43,7 +43,7 @@ function countsOf(model, { about, counts = [] }, at) {
 }
 
 /** Kinds of event in which a node counts a vote or a promise. */
-const COUNTS = new Set(['vote_counted', 'promise_counted']);
+const COUNTING_EVENTS = new Set(['vote_counted', 'promise_counted']);
 
 /**
  * @param {Pick<Model, 'event'|'first'>} model
@@ -52,11 +52,11 @@ const COUNTS = new Set(['vote_counted', 'promise_counted']);
  * @param {number} at
  * @returns {number|null} The event at which the node counted that vote.
  */
-function counting(model, node, from, at) {
+function voteCountedAt(model, node, from, at) {
   for (let seq = at; seq >= model.first; seq -= 1) {
     const event = model.event(seq);
     if (event?.node !== node) continue;
-    if (COUNTS.has(event.kind) && event.data.from === from) return seq;
+    if (COUNTING_EVENTS.has(event.kind) && event.data.from === from) return seq;
     if (event.kind === 'voted' && event.data.for === node && from === node) return seq;
   }
   return null;
@@ -68,20 +68,20 @@ function counting(model, node, from, at) {
  * @returns {HTMLElement} A table of the two conditions a leader needs to commit an entry: a majority of replicas, and
  *   the current term.
  */
-function rule(counts, [term, now]) {
+function commitRuleTable(counts, [term, leaderTerm]) {
   return comparisonTable({
     title: t('why.rule'),
-    heads: [t('why.rule.needed'), t('why.rule.have')],
-    moral: '',
+    headings: [t('why.rule.needed'), t('why.rule.have')],
+    conclusion: '',
     sources: [],
-    facts: [
+    conditions: [
       ...counts.map(({ have, needed, half }) => ({
         name: t(`why.rule.copies.${half}`),
         asked: String(needed),
         own: String(have),
         holds: have >= needed,
       })),
-      { name: t('why.rule.term'), asked: String(now), own: String(term), holds: term === now },
+      { name: t('why.rule.term'), asked: String(leaderTerm), own: String(term), holds: term === leaderTerm },
     ],
   });
 }
@@ -96,18 +96,18 @@ function rule(counts, [term, now]) {
  */
 export function waitingSection(model, wait, at, dispatch) {
   /** @param {Say} say */
-  const words = (say) => model.explain(/** @type {any} */ ({ kind: '', say }))?.text ?? '';
+  const explainText = (say) => model.explain(/** @type {any} */ ({ kind: '', say }))?.text ?? '';
   const counts = countsOf(model, wait, at);
-  const copies = wait.terms || counts.some(({ dots }) => dots.some(({ dot }) => COPIES.has(dot)));
-  const what = copies ? 'copies' : model.protocol.agreement;
+  const copies = wait.terms || counts.some(({ dots }) => dots.some(({ dot }) => REPLICA_DOTS.has(dot)));
+  const kind = copies ? 'copies' : model.protocol.agreement;
   const { helps, ends } = wait;
-  const can = helps && at === model.seq && model.role === 'presenter' && !('recorded' in document.body.dataset);
+  const canResolve = helps && at === model.seq && model.role === 'presenter' && !('recorded' in document.body.dataset);
   return html('section', { class: 'why-not' }, [
-    html('p', {}, [words(wait.say), sourcesOf(wait.sources ?? [])]),
+    html('p', {}, [explainText(wait.say), sourceCitations(wait.sources ?? [])]),
     ends
       ? html('p', {}, [
-          `${words(ends)} `,
-          can
+          `${explainText(ends)} `,
+          canResolve
             ? html('button', {
                 class: 'soft why-help',
                 type: 'button',
@@ -118,8 +118,8 @@ export function waitingSection(model, wait, at, dispatch) {
         ])
       : null,
     ...counts.map((each) =>
-      countedDots(each, what, (seq) => dispatch({ type: 'why', question: { kind: 'event', seq } })),
+      quorumDots(each, kind, (seq) => dispatch({ type: 'why', question: { kind: 'event', seq } })),
     ),
-    ...(wait.terms ? [rule(counts, wait.terms)] : []),
+    ...(wait.terms ? [commitRuleTable(counts, wait.terms)] : []),
   ]);
 }

@@ -32,53 +32,53 @@ export function whenVisible(root, draw) {
 }
 
 /** @type {MediaQueryList|null} */
-let still = null;
+let reducedMotionQuery = null;
 
 /** @returns {boolean} Whether the user prefers reduced motion. */
 export function prefersLessMotion() {
-  still ??= matchMedia('(prefers-reduced-motion: reduce)');
-  return still.matches;
+  reducedMotionQuery ??= matchMedia('(prefers-reduced-motion: reduce)');
+  return reducedMotionQuery.matches;
 }
 
 /**
  * Font scale in projector mode, on regular and small screens. Matches css/tokens.css.
  */
-const PROJECTOR = Object.freeze({ usual: 1.5, small: 1.25 });
+const PROJECTOR_SCALE = Object.freeze({ usual: 1.5, small: 1.25 });
 
 /** @type {MediaQueryList|null} */
-let small = null;
+let smallScreenQuery = null;
 
 /** @returns {number} The font scale of projector mode; 1 if it is off. */
-function projected() {
+function projectorScale() {
   if (!document.documentElement.hasAttribute('data-projector')) return 1;
-  small ??= matchMedia('(width <= 1400px), (height <= 800px)');
-  return small.matches ? PROJECTOR.small : PROJECTOR.usual;
+  smallScreenQuery ??= matchMedia('(width <= 1400px), (height <= 800px)');
+  return smallScreenQuery.matches ? PROJECTOR_SCALE.small : PROJECTOR_SCALE.usual;
 }
 
 /** The user's font scale. It is measured only once, because measuring forces a layout. @type {number|null} */
-let own = null;
+let userFontScale = null;
 
 /** @returns {number} The page's font size relative to the 16 px default. */
-export function typeScale() {
-  const factor = projected();
-  own ??= (parseFloat(getComputedStyle(document.documentElement).fontSize) || 16) / 16 / factor;
-  return own * factor;
+export function fontScale() {
+  const factor = projectorScale();
+  userFontScale ??= (parseFloat(getComputedStyle(document.documentElement).fontSize) || 16) / 16 / factor;
+  return userFontScale * factor;
 }
 
 /** Minimum size at which each of two side-by-side stages keeps the normal font size, px. */
-const AMPLE = Object.freeze({ width: 530, height: 330 });
+const FULL_SCALE_SIZE = Object.freeze({ width: 530, height: 330 });
 
 /** Minimum font scale. */
-const LEAST = 0.8;
+const MIN_SCALE = 0.8;
 
 /** Width-to-height ratio above which a stage counts as wide. */
-const WIDE = 1.4;
+const WIDE_ASPECT_RATIO = 1.4;
 
 /** Minimum font sizes at normal scale, px: on the stage, and inside a small node. */
-const TYPE = Object.freeze({ least: 12, node: 9 });
+const MIN_FONT_SIZE = Object.freeze({ least: 12, node: 9 });
 
 /** Minimum text size in projector mode as a fraction of the window height, so that it is legible from the back row. */
-const LAST_ROW = 0.025;
+const PROJECTED_TEXT_RATIO = 0.025;
 
 /**
  * Computes a stage's size and font scale, and exposes the scale to CSS as `--k`. When two stages share the space, text
@@ -91,12 +91,17 @@ const LAST_ROW = 0.025;
  */
 export function stageSize(stage, width, height) {
   const page = document.documentElement;
-  const far = page.hasAttribute('data-projector');
-  const usual = far ? Math.max(typeScale(), (innerHeight * LAST_ROW) / TYPE.least) : typeScale();
-  const fits = Math.min(height / AMPLE.height, width > height * WIDE ? width / AMPLE.width : Infinity);
-  const shares = page.hasAttribute('data-compare') && !far;
-  const scale = shares ? Math.max(Math.min(usual, LEAST), Math.min(usual, fits)) : usual;
+  const isProjected = page.hasAttribute('data-projector');
+  const baseScale = isProjected
+    ? Math.max(fontScale(), (innerHeight * PROJECTED_TEXT_RATIO) / MIN_FONT_SIZE.least)
+    : fontScale();
+  const fits = Math.min(
+    height / FULL_SCALE_SIZE.height,
+    width > height * WIDE_ASPECT_RATIO ? width / FULL_SCALE_SIZE.width : Infinity,
+  );
+  const isShared = page.hasAttribute('data-compare') && !isProjected;
+  const scale = isShared ? Math.max(Math.min(baseScale, MIN_SCALE), Math.min(baseScale, fits)) : baseScale;
   style(stage, '--k', scale);
-  const whole = { width: Math.round(width), height: Math.round(height) };
-  return { ...whole, scale, least: scale * (far ? TYPE.least : TYPE.node) };
+  const rounded = { width: Math.round(width), height: Math.round(height) };
+  return { ...rounded, scale, least: scale * (isProjected ? MIN_FONT_SIZE.least : MIN_FONT_SIZE.node) };
 }

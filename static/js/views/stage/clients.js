@@ -4,22 +4,22 @@
  * @module views/stage/clients
  */
 
-import { placeClients, placeWord } from '../../geometry/client_positions.js';
+import { placeClients, placeClientLabel } from '../../geometry/client_positions.js';
 import { bendAround, curvePoints } from '../../geometry/message_path.js';
 import { clientBox } from '../../geometry/node_labels.js';
 import { attr, keyed, svg, text, toggle } from '../../lib/dom.js';
 import { value as printed } from '../../lib/format.js';
 import { whyTopic } from '../../lib/why_topic.js';
-import { isWord, t } from '../../lib/i18n.js';
+import { hasTranslation, t } from '../../lib/i18n.js';
 import { prefersLessMotion } from '../parts/when_visible.js';
 
 /** @typedef {import('../../types.js').ClientView} ClientView */
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('./layout.js').Layout} Layout */
 
-/** @param {string} text @param {number} most */
-function short(text, most) {
-  return text.length > most ? `${text.slice(0, most - 1)}…` : text;
+/** @param {string} text @param {number} maxLength */
+function truncate(text, maxLength) {
+  return text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;
 }
 
 /**
@@ -31,7 +31,7 @@ function requestText(client) {
   if (op === 'set') return `${key}=${printed(value)}`;
   if (op === 'cas') return `${key}: ${printed(client.request.expected)}→${printed(value)}`;
   const known = `client.op.${op}`;
-  return isWord(known) ? t(known, { key }) : `${op} ${key}`;
+  return hasTranslation(known) ? t(known, { key }) : `${op} ${key}`;
 }
 
 /**
@@ -40,7 +40,7 @@ function requestText(client) {
  * @returns {string} A label for the client's latest request or response.
  */
 export function lastMessageText(client, brief = false) {
-  const question = brief ? '' : short(requestText(client), 15);
+  const question = brief ? '' : truncate(requestText(client), 15);
   if (client.outcome === 'waiting' && (client.attempt ?? 1) > 1) {
     return t('client.retry', { asked: question, attempt: client.attempt ?? 1 });
   }
@@ -48,13 +48,13 @@ export function lastMessageText(client, brief = false) {
   if (client.outcome === 'ok') {
     if (client.request.op === 'read' || client.request.op === 'get') {
       const answer = client.value === null || client.value === undefined ? t('client.nothing') : printed(client.value);
-      return t('client.is', { key: short(client.request.key, 8), value: short(answer, 12) });
+      return t('client.is', { key: truncate(client.request.key, 8), value: truncate(answer, 12) });
     }
     return t('client.ok', { asked: question });
   }
   if (client.outcome === 'unknown') return t('client.unknown', { asked: question });
   return client.hint
-    ? t('client.redirected', { node: short(client.hint, 10) })
+    ? t('client.redirected', { node: truncate(client.hint, 10) })
     : t('client.refused', { asked: question });
 }
 
@@ -64,25 +64,25 @@ const briefText = (client) => lastMessageText(client, true).replace(/^\s+|[\s:�
 /**
  * @param {SVGGElement} lines The layer below the nodes.
  * @param {SVGGElement} boxes The layer above the nodes.
- * @param {(id: string) => void} pick Called when a client was clicked.
+ * @param {(id: string) => void} onSelect Called when a client was clicked.
  * @returns {{
  *   update: (model: Model, layout: Layout) => void,
  *   boxes: () => import('../../geometry/labels.js').Box[],
  *   at: (id: string) => {x: number, y: number}|null,
  * }}
  */
-export function createClients(lines, boxes, pick) {
+export function createClients(lines, boxes, onSelect) {
   /** @type {Record<string, ClientView>|null} */
-  let held = null;
+  let lastClients = null;
   /** @type {Layout|null} */
-  let drawn = null;
+  let lastLayout = null;
   /** @type {import('../../geometry/client_positions.js').PlacedClient[]} */
   let list = [];
   /** @type {import('../../geometry/labels.js').Box[]} */
   let taken = [];
 
   /** Bounding boxes of the visible client labels. @type {import('../../geometry/labels.js').Box[]} */
-  let spoken = [];
+  let labelBoxes = [];
 
   /** @typedef {(typeof list)[number]} Item */
 
@@ -94,7 +94,7 @@ export function createClients(lines, boxes, pick) {
    *   | null
    * )} The curve to the node that received the request.
    */
-  function way(item, layout) {
+  function curveToNode(item, layout) {
     const { places } = layout.ring;
     const node = item.client ? places[item.client.to] : null;
     if (!item.client || !node) return null;
@@ -110,7 +110,7 @@ export function createClients(lines, boxes, pick) {
     (/** @type {Item} */ item) => item.id,
     () => svg('path', { class: 'client-line' }),
     (line, item) => {
-      const found = drawn && way(item, drawn);
+      const found = lastLayout && curveToNode(item, lastLayout);
       toggle(line, 'on', Boolean(found));
       if (found) {
         const [x, y, cx, cy] = [found.to.x, found.to.y, found.control.x, found.control.y].map((each) =>
@@ -126,7 +126,7 @@ export function createClients(lines, boxes, pick) {
     boxes,
     (/** @type {Item} */ item) => item.id,
     ({ id }) => {
-      const group = svg('g', { class: 'client', 'data-client': id, onclick: () => pick(id) }, [
+      const group = svg('g', { class: 'client', 'data-client': id, onclick: () => onSelect(id) }, [
         svg('rect', { class: 'client-box' }),
         svg('text', { class: 'client-name', 'text-anchor': 'middle' }),
         ' ',
@@ -137,8 +137,8 @@ export function createClients(lines, boxes, pick) {
       return group;
     },
     (group, item) => {
-      if (!drawn) return;
-      const { scale } = drawn;
+      if (!lastLayout) return;
+      const { scale } = lastLayout;
       const [body, name, pill, word] = group.children;
       attr(group, 'transform', `translate(${item.x} ${item.y})`);
       const own = clientBox(item, scale);
@@ -154,20 +154,20 @@ export function createClients(lines, boxes, pick) {
       }
       text(
         name,
-        item.id === 'client' ? t('client.name') : short(item.id, Math.min(9, Math.floor((wide / scale - 12) / 7.5))),
+        item.id === 'client' ? t('client.name') : truncate(item.id, Math.min(9, Math.floor((wide / scale - 12) / 7.5))),
       );
       attr(name, 'y', 5 * scale);
       attr(group, 'data-outcome', item.client?.outcome ?? null);
       attr(group, 'data-ask', item.client ? whyTopic('client', item.id) : null);
-      const said = item.client ? lastMessageText(item.client) : '';
-      attr(group, 'aria-label', t('client.open', { client: item.id, says: said || t('not.asked') }));
-      const texts = item.client ? [said, briefText(item.client)] : [];
-      const found = placeWord(item, texts, list, spoken, drawn);
+      const label = item.client ? lastMessageText(item.client) : '';
+      attr(group, 'aria-label', t('client.open', { client: item.id, says: label || t('not.asked') }));
+      const texts = item.client ? [label, briefText(item.client)] : [];
+      const found = placeClientLabel(item, texts, list, labelBoxes, lastLayout);
       toggle(group, 'spoken', found !== null);
-      text(word, found?.said ?? said);
+      text(word, found?.said ?? label);
       if (found) {
         const { x, y, width, height } = found.box;
-        spoken.push(found.box);
+        labelBoxes.push(found.box);
         attr(word, 'x', x + width / 2 - item.x);
         attr(word, 'y', y + 16 * scale - item.y);
         for (const [key, each] of Object.entries({ x: x - item.x, y: y - item.y, width, height, rx: height / 2 })) {
@@ -185,8 +185,8 @@ export function createClients(lines, boxes, pick) {
    * @param {boolean} outward
    * @param {Layout} layout
    */
-  function run(item, outward, layout) {
-    const found = way(item, layout);
+  function animateDot(item, outward, layout) {
+    const found = curveToNode(item, layout);
     const group = [...boxes.children].find((_, i) => list[i] === item);
     const dot = group?.querySelector('.client-dot');
     if (!found || !dot || prefersLessMotion()) return;
@@ -206,22 +206,22 @@ export function createClients(lines, boxes, pick) {
   return {
     update(model, layout) {
       const { clients } = model.view;
-      if (clients === held && layout === drawn) return;
-      const before = held;
-      const moved = layout !== drawn;
-      held = clients;
-      drawn = layout;
+      if (clients === lastClients && layout === lastLayout) return;
+      const before = lastClients;
+      const moved = layout !== lastLayout;
+      lastClients = clients;
+      lastLayout = layout;
       list = placeClients(clients, layout);
       taken = [];
-      spoken = [];
+      labelBoxes = [];
       drawLines(list);
       drawBoxes(list);
       if (moved || !before || !model.playing) return;
       for (const item of list) {
-        const was = before[item.id];
-        if (!item.client || item.client === was) continue;
-        if (item.client.outcome === 'waiting') run(item, true, layout);
-        else if (was?.outcome === 'waiting') run(item, false, layout);
+        const previous = before[item.id];
+        if (!item.client || item.client === previous) continue;
+        if (item.client.outcome === 'waiting') animateDot(item, true, layout);
+        else if (previous?.outcome === 'waiting') animateDot(item, false, layout);
       }
     },
     boxes: () => taken,

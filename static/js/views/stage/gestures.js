@@ -21,10 +21,10 @@ import { createSides, sideLayers } from './sides.js';
 /** @typedef {{kind: 'cut'|'mend'|'none', pairs: Array<[string, string]>, commands: Array<Record<string, any>>}} Plan */
 
 /** Pointer movement below which a press counts as a click, px. */
-const SLACK = 8;
+const DRAG_THRESHOLD = 8;
 
 /** @type {Plan} */
-const NOTHING = { kind: 'none', pairs: [], commands: [] };
+const EMPTY_PLAN = { kind: 'none', pairs: [], commands: [] };
 
 /**
  * @param {Model} model
@@ -37,13 +37,13 @@ function groupsOf(model, layout) {
 }
 
 /**
- * @param {SVGSVGElement} picture
+ * @param {SVGSVGElement} svgRoot
  * @param {SVGGElement} links The layer of the links, each with `data-link`.
  * @param {HTMLElement} root The stage element.
  * @param {Dispatch} dispatch
- * @param {() => {model: Model, layout: Layout, partition: Partition}|null} look Returns the stage's current state.
+ * @param {() => {model: Model, layout: Layout, partition: Partition}|null} getState Returns the stage's current state.
  */
-export function createGestures(picture, links, root, dispatch, look) {
+export function createGestures(svgRoot, links, root, dispatch, getState) {
   const layers = sideLayers();
   for (const each of Object.values(layers)) each.classList.add('preview');
   const middle = svg('circle', { class: 'drop-middle' });
@@ -53,34 +53,34 @@ export function createGestures(picture, links, root, dispatch, look) {
     svg('circle'),
     svg('text', { 'text-anchor': 'middle', dy: '.35em' }),
   ]);
-  const says = html('p', { class: 'stage-says', hidden: true });
-  picture.prepend(layers.areas);
+  const hint = html('p', { class: 'stage-says', hidden: true });
+  svgRoot.prepend(layers.areas);
   links.after(layers.walls);
-  picture.append(layers.names, layers.signs, middle, pull, line, ghost);
-  root.append(says);
+  svgRoot.append(layers.names, layers.signs, middle, pull, line, ghost);
+  root.append(hint);
   const preview = createSides(layers);
 
   /** @type {{pointer: number, from: Point, node: string|null, arm: Arm|null, on: boolean, plan: Plan}|null} */
-  let held = null;
+  let drag = null;
   /** Whether to suppress the click that ends a gesture. */
-  let swallow = false;
+  let suppressClick = false;
 
   /** @param {PointerEvent} event @returns {Point} */
-  function at(event) {
-    const box = picture.getBoundingClientRect();
+  function pointerPosition(event) {
+    const box = svgRoot.getBoundingClientRect();
     return { x: event.clientX - box.left, y: event.clientY - box.top };
   }
 
-  /** @param {string} words @param {'cut'|'mend'|'none'} kind */
-  function say(words, kind) {
-    text(says, words ? t('gesture.cancel', { says: words }) : '');
-    attr(says, 'data-kind', kind);
-    says.hidden = !words;
-    attr(root, 'data-says', Boolean(words));
+  /** @param {string} message @param {'cut'|'mend'|'none'} kind */
+  function showHint(message, kind) {
+    text(hint, message ? t('gesture.cancel', { says: message }) : '');
+    attr(hint, 'data-kind', kind);
+    hint.hidden = !message;
+    attr(root, 'data-says', Boolean(message));
   }
 
   /** @param {Plan} plan The plan whose links to highlight. */
-  function light({ kind, pairs }) {
+  function highlightLinks({ kind, pairs }) {
     const lit = new Set(pairs.map((pair) => pair.join('>')));
     for (const each of links.children) {
       const on = lit.has(each.getAttribute('data-link') ?? '');
@@ -90,7 +90,7 @@ export function createGestures(picture, links, root, dispatch, look) {
   }
 
   /** Cache key of the links in the current preview. */
-  let foreseen = '';
+  let previewKey = '';
 
   /**
    * Previews the partition that the given link states would produce.
@@ -98,12 +98,12 @@ export function createGestures(picture, links, root, dispatch, look) {
    * @param {Layout} layout
    * @param {Record<string, any>} shown The link states.
    */
-  function foresee(model, layout, shown) {
+  function previewSides(model, layout, shown) {
     const key = Object.keys(shown)
       .filter((id) => shown[id]?.cut)
       .join();
-    if (key !== foreseen) preview({ ...model, view: { ...model.view, links: shown } }, layout);
-    foreseen = key;
+    if (key !== previewKey) preview({ ...model, view: { ...model.view, links: shown } }, layout);
+    previewKey = key;
   }
 
   /**
@@ -112,32 +112,32 @@ export function createGestures(picture, links, root, dispatch, look) {
    * @param {Model} model
    * @param {Layout} layout
    */
-  function draw(from, to, model, layout) {
+  function dragCutLine(from, to, model, layout) {
     for (const [name, value] of Object.entries({ x1: from.x, y1: from.y, x2: to.x, y2: to.y })) attr(line, name, value);
     const now = planCut(crossedLinks(from, to, layout.ids, layout.ring.places), model.view.links);
     attr(line, 'data-kind', now.kind);
     const changed = now.pairs.flatMap(([a, b]) => [`${a}>${b}`, `${b}>${a}`]);
     const cut = now.kind === 'cut';
-    foresee(model, layout, { ...model.view.links, ...Object.fromEntries(changed.map((id) => [id, { cut }])) });
-    light(now);
-    say(t(`gesture.${now.kind}`, { count: now.pairs.length }), now.kind);
+    previewSides(model, layout, { ...model.view.links, ...Object.fromEntries(changed.map((id) => [id, { cut }])) });
+    highlightLinks(now);
+    showHint(t(`gesture.${now.kind}`, { count: now.pairs.length }), now.kind);
     return now;
   }
 
   /**
    * Previews a partition command and returns its plan.
-   * @param {Record<string, any>|null} wanted The command; null if nothing changes.
+   * @param {Record<string, any>|null} command The command; null if nothing changes.
    * @param {string[][]} result The resulting groups.
    * @param {Model} model
    * @param {Layout} layout
    * @returns {Plan}
    */
-  function plan(wanted, result, model, layout) {
+  function plan(command, result, model, layout) {
     const { links: now } = model.view;
-    const shown = wanted ? linksBetween(result) : now;
-    foresee(model, layout, shown);
+    const shown = command ? linksBetween(result) : now;
+    previewSides(model, layout, shown);
     /** @param {boolean} cut @returns {Array<[string, string]>} */
-    const turned = (cut) =>
+    const changedPairs = (cut) =>
       layout.ids.flatMap((a, i) =>
         layout.ids.slice(i + 1).flatMap((b) => {
           const was = Boolean(now[`${a}>${b}`]?.cut && now[`${b}>${a}`]?.cut);
@@ -146,10 +146,10 @@ export function createGestures(picture, links, root, dispatch, look) {
             : [];
         }),
       );
-    const cuts = wanted ? turned(true) : [];
-    const kind = cuts.length > 0 ? 'cut' : wanted ? 'mend' : 'none';
-    light({ kind, pairs: wanted && kind === 'mend' ? turned(false) : cuts, commands: [] });
-    return { kind, pairs: cuts, commands: wanted ? [wanted] : [] };
+    const cuts = command ? changedPairs(true) : [];
+    const kind = cuts.length > 0 ? 'cut' : command ? 'mend' : 'none';
+    highlightLinks({ kind, pairs: command && kind === 'mend' ? changedPairs(false) : cuts, commands: [] });
+    return { kind, pairs: cuts, commands: command ? [command] : [] };
   }
 
   /**
@@ -160,7 +160,7 @@ export function createGestures(picture, links, root, dispatch, look) {
    * @param {Layout} layout
    * @returns {Plan}
    */
-  function pullWall({ points, between }, from, to, model, layout) {
+  function dragWall({ points, between }, from, to, model, layout) {
     const { moved, side } = sweptNodes(from, to, between, layout.ring.places, layout.radius);
     let result = groupsOf(model, layout);
     for (const id of moved) result = regroup(id, result, { kind: 'join', ids: side });
@@ -169,9 +169,9 @@ export function createGestures(picture, links, root, dispatch, look) {
     toggle(pull, 'on', moved.length === 0);
     attr(pull, 'd', `M${a.x} ${a.y}Q${2 * to.x - (a.x + b.x) / 2} ${2 * to.y - (a.y + b.y) / 2} ${b.x} ${b.y}`);
     const [nodes, others] = [moved, side].map((ids) => ids.join(t('comma.list')));
-    if (moved.length === 0) say(t('gesture.wall.none'), 'none');
-    else if (result.length === 1) say(t('gesture.all'), now.kind);
-    else say(t('gesture.wall', { count: moved.length, nodes, others }), now.kind);
+    if (moved.length === 0) showHint(t('gesture.wall.none'), 'none');
+    else if (result.length === 1) showHint(t('gesture.all'), now.kind);
+    else showHint(t('gesture.wall', { count: moved.length, nodes, others }), now.kind);
     return now;
   }
 
@@ -182,7 +182,7 @@ export function createGestures(picture, links, root, dispatch, look) {
    * @param {Layout} layout
    * @returns {Plan}
    */
-  function carry(id, to, model, layout) {
+  function dragNode(id, to, model, layout) {
     const groups = groupsOf(model, layout);
     const { places, center } = layout.ring;
     const inside = to.x >= 0 && to.y >= 0 && to.x <= layout.width && to.y <= layout.height;
@@ -191,8 +191,8 @@ export function createGestures(picture, links, root, dispatch, look) {
       ? dropTarget(to, id, groups, { places, center, radius: layout.radius, margin })
       : { kind: /** @type {const} */ ('stay') };
     const result = regroup(id, groups, goal);
-    const wanted = goal.kind === 'stay' ? null : partitionCommand(result, model.view.links);
-    const now = plan(wanted, result, model, layout);
+    const command = goal.kind === 'stay' ? null : partitionCommand(result, model.view.links);
+    const now = plan(command, result, model, layout);
     attr(ghost, 'transform', `translate(${to.x} ${to.y})`);
     for (const each of [ghost.firstElementChild, middle]) {
       if (each) attr(each, 'r', layout.radius);
@@ -203,18 +203,19 @@ export function createGestures(picture, links, root, dispatch, look) {
     toggle(middle, 'on', groups.length > 1);
     toggle(middle, 'aimed', goal.kind === 'all');
     const { kind } = now;
-    if (!wanted) say(t('gesture.stay', { node: id }), 'none');
-    else if (result.length === 1) say(t('gesture.all'), kind);
-    else if (goal.kind === 'join') say(t('gesture.join', { node: id, nodes: goal.ids.join(t('comma.list')) }), kind);
-    else say(t('gesture.own', { node: id }), kind);
+    if (!command) showHint(t('gesture.stay', { node: id }), 'none');
+    else if (result.length === 1) showHint(t('gesture.all'), kind);
+    else if (goal.kind === 'join')
+      showHint(t('gesture.join', { node: id, nodes: goal.ids.join(t('comma.list')) }), kind);
+    else showHint(t('gesture.own', { node: id }), kind);
     return now;
   }
 
   function stop() {
-    held = null;
-    light(NOTHING);
-    say('', 'none');
-    for (const name of ['cutting', 'carrying', 'pulling', 'foreseeing']) toggle(picture, name, false);
+    drag = null;
+    highlightLinks(EMPTY_PLAN);
+    showHint('', 'none');
+    for (const name of ['cutting', 'carrying', 'pulling', 'foreseeing']) toggle(svgRoot, name, false);
     document.removeEventListener('keydown', onKey, true);
   }
 
@@ -226,10 +227,10 @@ export function createGestures(picture, links, root, dispatch, look) {
     event.stopPropagation();
   }
 
-  picture.addEventListener('pointerdown', (event) => {
-    swallow = false;
-    const now = look();
-    if (held) stop();
+  svgRoot.addEventListener('pointerdown', (event) => {
+    suppressClick = false;
+    const now = getState();
+    if (drag) stop();
     if (event.button !== 0 || !event.isPrimary || !now) return;
     const { target: on } = event;
     const node = on instanceof Element ? (on.closest('[data-node]')?.getAttribute('data-node') ?? null) : null;
@@ -238,46 +239,46 @@ export function createGestures(picture, links, root, dispatch, look) {
     const wall = on instanceof Element ? on.closest('.wall') : null;
     const part = [...(wall?.parentElement?.children ?? [])].findIndex((each) => each === wall);
     const arm = selects && now.model.may('partition') ? (now.partition.wall?.arms[part] ?? null) : null;
-    const empty = on === picture || wall !== null || (on instanceof Element && on.matches('.link-hit'));
+    const empty = on === svgRoot || wall !== null || (on instanceof Element && on.matches('.link-hit'));
     if (node ? selects && now.model.nodes.length > 1 : empty) {
-      held = { pointer: event.pointerId, from: at(event), node, arm, on: false, plan: NOTHING };
+      drag = { pointer: event.pointerId, from: pointerPosition(event), node, arm, on: false, plan: EMPTY_PLAN };
     }
   });
-  picture.addEventListener('pointermove', (event) => {
-    const now = look();
-    if (!held || event.pointerId !== held.pointer || !now) return;
-    const to = at(event);
-    if (!held.on) {
-      if (Math.hypot(to.x - held.from.x, to.y - held.from.y) < SLACK) return;
-      held.on = true;
-      swallow = true;
-      picture.setPointerCapture(event.pointerId);
+  svgRoot.addEventListener('pointermove', (event) => {
+    const now = getState();
+    if (!drag || event.pointerId !== drag.pointer || !now) return;
+    const to = pointerPosition(event);
+    if (!drag.on) {
+      if (Math.hypot(to.x - drag.from.x, to.y - drag.from.y) < DRAG_THRESHOLD) return;
+      drag.on = true;
+      suppressClick = true;
+      svgRoot.setPointerCapture(event.pointerId);
       document.addEventListener('keydown', onKey, true);
-      toggle(picture, held.node ? 'carrying' : held.arm ? 'pulling' : 'cutting', true);
-      toggle(picture, 'foreseeing', true);
-      foreseen = '-';
+      toggle(svgRoot, drag.node ? 'carrying' : drag.arm ? 'pulling' : 'cutting', true);
+      toggle(svgRoot, 'foreseeing', true);
+      previewKey = '-';
       if (now.model.selection) dispatch({ type: 'select', selection: null });
     }
-    const { node, arm, from } = held;
-    if (node) held.plan = carry(node, to, now.model, now.layout);
-    else if (arm) held.plan = pullWall(arm, from, to, now.model, now.layout);
-    else held.plan = draw(from, to, now.model, now.layout);
+    const { node, arm, from } = drag;
+    if (node) drag.plan = dragNode(node, to, now.model, now.layout);
+    else if (arm) drag.plan = dragWall(arm, from, to, now.model, now.layout);
+    else drag.plan = dragCutLine(from, to, now.model, now.layout);
   });
-  picture.addEventListener('pointerup', (event) => {
-    if (!held || event.pointerId !== held.pointer) return;
+  svgRoot.addEventListener('pointerup', (event) => {
+    if (!drag || event.pointerId !== drag.pointer) return;
     const {
       on,
       plan: { commands },
-    } = held;
+    } = drag;
     stop();
     if (on && commands.length > 0) dispatch({ type: 'gesture', commands });
   });
-  picture.addEventListener('pointercancel', stop);
-  picture.addEventListener(
+  svgRoot.addEventListener('pointercancel', stop);
+  svgRoot.addEventListener(
     'click',
     (event) => {
-      if (!swallow) return;
-      swallow = false;
+      if (!suppressClick) return;
+      suppressClick = false;
       event.stopPropagation();
     },
     true,

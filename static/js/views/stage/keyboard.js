@@ -15,7 +15,7 @@ import { linkState } from './link_state.js';
 /** @typedef {import('./layout.js').Layout} Layout */
 
 /** Long-press duration, ms, and movement tolerance, px. */
-const PRESS = Object.freeze({ after: 550, slack: 9 });
+const LONG_PRESS = Object.freeze({ after: 550, slack: 9 });
 
 /** @type {ReadonlyArray<'node'|'link'|'message'|'client'>} */
 const KINDS = ['node', 'link', 'message', 'client'];
@@ -25,7 +25,7 @@ const KINDS = ['node', 'link', 'message', 'client'];
  * @returns {{selection: Selection, element: Element}|null} The node, link, message or client that contains the event
  *   target, if any.
  */
-function found(target) {
+function selectionAt(target) {
   for (const kind of KINDS) {
     const element = target instanceof Element ? target.closest(`[data-${kind}]`) : null;
     const id = element?.getAttribute(`data-${kind}`);
@@ -36,49 +36,50 @@ function found(target) {
 
 /**
  * @param {HTMLElement} root The stage element.
- * @param {SVGSVGElement} picture
+ * @param {SVGSVGElement} svgRoot
  * @param {SVGGElement} clients
- * @param {HTMLElement} air The layer of the messages.
+ * @param {HTMLElement} messageLayer The layer of the messages.
  * @param {(selection: Selection) => void} open
  * @returns {{update: (model: Model, layout: Layout) => void}}
  */
-export function createStageKeyboard(root, picture, clients, air, open) {
+export function createStageKeyboard(root, svgRoot, clients, messageLayer, open) {
   const stops = svg('g', { class: 'link-stops' });
   // Added after the nodes, so that Tab reaches the nodes first.
-  picture.insertBefore(stops, clients);
+  svgRoot.insertBefore(stops, clients);
   /** @type {Layout|null} */
-  let drawn = null;
+  let lastLayout = null;
   /** @type {Model['view']['links']|null} */
   let links = null;
   /** @type {Element|null} */
-  let held = null;
+  let focusedMessage = null;
 
   /**
    * @param {Element} parent
    * @param {Element} [wanted] The child to make the tab stop; defaults to the current one, or the first.
    */
-  function rove(parent, wanted) {
+  function setTabStop(parent, wanted) {
     const all = [...parent.children];
     const now = wanted ?? all.find((each) => each.getAttribute('tabindex') === '0') ?? all[0];
     for (const each of all) attr(each, 'tabindex', each === now ? 0 : -1);
   }
 
   root.addEventListener('focusin', (event) => {
-    held = event.target instanceof Element && event.target.parentElement === air ? event.target : null;
+    focusedMessage =
+      event.target instanceof Element && event.target.parentElement === messageLayer ? event.target : null;
   });
 
   root.addEventListener('keydown', (event) => {
-    const here = found(event.target);
-    if (!here || here.element !== event.target) return;
-    const { element, selection } = here;
+    const hit = selectionAt(event.target);
+    if (!hit || hit.element !== event.target) return;
+    const { element, selection } = hit;
     const parent = /** @type {Element} */ (element.parentElement);
-    const turn = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
+    const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
     const menu = event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey);
     if (menu || ((event.key === 'Enter' || event.key === ' ') && selection.kind !== 'node')) open(selection);
-    else if (turn && selection.kind !== 'node') {
+    else if (step && selection.kind !== 'node') {
       const all = [...parent.children];
-      const next = all[(all.indexOf(element) + turn + all.length) % all.length];
-      rove(parent, next);
+      const next = all[(all.indexOf(element) + step + all.length) % all.length];
+      setTabStop(parent, next);
       if (next instanceof SVGElement || next instanceof HTMLElement) next.focus();
     } else return;
     event.preventDefault();
@@ -86,37 +87,37 @@ export function createStageKeyboard(root, picture, clients, air, open) {
   });
 
   root.addEventListener('contextmenu', (event) => {
-    const here = found(event.target);
+    const hit = selectionAt(event.target);
     // A value next to a node has its own menu.
-    if (!here || (event.target instanceof Element && event.target.closest('.ask'))) return;
+    if (!hit || (event.target instanceof Element && event.target.closest('.ask'))) return;
     event.preventDefault();
-    open(here.selection);
+    open(hit.selection);
   });
 
   /** @type {ReturnType<typeof setTimeout>|undefined} */
-  let resting;
+  let pressTimer;
   let from = { x: 0, y: 0 };
   let pressed = false;
   root.addEventListener('pointerdown', (event) => {
-    clearTimeout(resting);
+    clearTimeout(pressTimer);
     pressed = false;
-    const here = event.pointerType === 'touch' && event.isPrimary ? found(event.target) : null;
-    if (!here) return;
+    const hit = event.pointerType === 'touch' && event.isPrimary ? selectionAt(event.target) : null;
+    if (!hit) return;
     from = { x: event.clientX, y: event.clientY };
-    resting = setTimeout(() => {
+    pressTimer = setTimeout(() => {
       pressed = true;
-      open(here.selection);
-    }, PRESS.after);
+      open(hit.selection);
+    }, LONG_PRESS.after);
   });
   root.addEventListener('pointermove', (event) => {
-    if (Math.hypot(event.clientX - from.x, event.clientY - from.y) > PRESS.slack) clearTimeout(resting);
+    if (Math.hypot(event.clientX - from.x, event.clientY - from.y) > LONG_PRESS.slack) clearTimeout(pressTimer);
   });
-  for (const end of ['pointerup', 'pointercancel']) root.addEventListener(end, () => clearTimeout(resting));
+  for (const end of ['pointerup', 'pointercancel']) root.addEventListener(end, () => clearTimeout(pressTimer));
   // Suppress the click that ends a long press.
   root.addEventListener(
     'click',
     (event) => {
-      if (pressed && found(event.target)) event.stopPropagation();
+      if (pressed && selectionAt(event.target)) event.stopPropagation();
       pressed = false;
     },
     true,
@@ -124,14 +125,14 @@ export function createStageKeyboard(root, picture, clients, air, open) {
 
   /** @param {Model} model @param {Layout} layout */
   function drawStops(model, layout) {
-    if (!drawn || drawn.ids !== layout.ids) {
+    if (!lastLayout || lastLayout.ids !== layout.ids) {
       const pairs = layout.ids.flatMap((a, i) => layout.ids.slice(i + 1).map((b) => `${a}>${b}`));
       stops.replaceChildren(
         ...pairs.map((id) =>
           svg('line', { class: 'link-stop', role: 'button', 'data-link': id, 'aria-haspopup': 'dialog' }),
         ),
       );
-      rove(stops);
+      setTabStop(stops);
     }
     for (const stop of stops.children) {
       const [a, b] = (stop.getAttribute('data-link') ?? '').split('>');
@@ -143,10 +144,10 @@ export function createStageKeyboard(root, picture, clients, air, open) {
 
   return {
     update(model, layout) {
-      if (layout !== drawn || model.view.links !== links) drawStops(model, layout);
-      drawn = layout;
+      if (layout !== lastLayout || model.view.links !== links) drawStops(model, layout);
+      lastLayout = layout;
       links = model.view.links;
-      for (const each of air.children) {
+      for (const each of messageLayer.children) {
         attr(each, 'role', 'button');
         attr(each, 'aria-label', each.getAttribute('title'));
         attr(each, 'aria-haspopup', 'dialog');
@@ -155,14 +156,14 @@ export function createStageKeyboard(root, picture, clients, air, open) {
         attr(each, 'role', 'button');
         attr(each, 'aria-haspopup', 'dialog');
       }
-      rove(air);
-      rove(clients);
-      if (!held || held.isConnected) return;
-      held = null;
+      setTabStop(messageLayer);
+      setTabStop(clients);
+      if (!focusedMessage || focusedMessage.isConnected) return;
+      focusedMessage = null;
       // The focused message has left the stage. Move focus to another message, or to the nodes.
       const next =
         document.activeElement === document.body
-          ? (air.firstElementChild ?? picture.querySelector('[data-node][tabindex="0"]'))
+          ? (messageLayer.firstElementChild ?? svgRoot.querySelector('[data-node][tabindex="0"]'))
           : null;
       if (next instanceof HTMLElement || next instanceof SVGElement) next.focus();
     },

@@ -4,8 +4,8 @@
  * @module views/stage/layout
  */
 
-import { labelPlaces } from '../../geometry/node_labels.js';
-import { ringBetween, ringLayout } from '../../geometry/ring.js';
+import { layoutNodeLabels } from '../../geometry/node_labels.js';
+import { interpolateRing, ringLayout } from '../../geometry/ring.js';
 import { ARRIVAL_GAP } from '../../lib/presentation_gaps.js';
 
 /** @typedef {import('../../geometry/ring.js').Ring} Ring */
@@ -26,7 +26,7 @@ import { ARRIVAL_GAP } from '../../lib/presentation_gaps.js';
  * @property {number} radius The radius of a node.
  * @property {number} gap Distance from a node's center to the start of its links.
  * @property {number} lane A lane's offset from its link's center line.
- * @property {import('../../geometry/node_labels.js').LabelPlaces} labels
+ * @property {import('../../geometry/node_labels.js').LabelLayout} labels
  * @property {import('../../geometry/labels.js').Box[]} obstacles The nodes and their labels.
  * @property {import('../../geometry/labels.js').Box[]} outlines Like `obstacles`, but with each node's circle
  *   approximated by three boxes.
@@ -37,7 +37,7 @@ import { ARRIVAL_GAP } from '../../lib/presentation_gaps.js';
  * @param {number} radius
  * @returns {import('../../geometry/labels.js').Box[]} Three boxes that approximate a circle.
  */
-const disc = ({ x, y }, radius) =>
+const circleBoxes = ({ x, y }, radius) =>
   [
     [1, 0.4],
     [0.75, 0.75],
@@ -55,15 +55,15 @@ const disc = ({ x, y }, radius) =>
  * @param {Size} size
  * @returns {Layout}
  */
-function furnish(ids, placed, { width, height, scale, least = 9 * scale }) {
+function buildLayout(ids, placed, { width, height, scale, least: minFontSize = 9 * scale }) {
   const { radius } = placed;
-  const labels = labelPlaces(placed, width, height, scale);
+  const labels = layoutNodeLabels(placed, width, height, scale);
   const lane = Math.max(4, Math.min(7, radius * 0.15)) * scale;
   return {
     width,
     height,
     scale,
-    least,
+    least: minFontSize,
     ids,
     ring: placed,
     radius,
@@ -71,7 +71,7 @@ function furnish(ids, placed, { width, height, scale, least = 9 * scale }) {
     lane,
     labels,
     obstacles: labels.boxes,
-    outlines: [...Object.values(placed.places).flatMap((at) => disc(at, radius + 9 * scale)), ...labels.texts],
+    outlines: [...Object.values(placed.places).flatMap((at) => circleBoxes(at, radius + 9 * scale)), ...labels.texts],
   };
 }
 
@@ -93,9 +93,9 @@ export function joiningNode({ p, roles, view }) {
 }
 
 /** @returns {(model: Model, size: Size) => Layout} A memoized function that computes the stage layout. */
-export function createLayouts() {
+export function createLayoutCache() {
   /** @type {Layout|null} */
-  let held = null;
+  let cached = null;
   let key = '';
   /**
    * The two most recent rings. Each frame needs both while the nodes make room for a new one.
@@ -113,13 +113,13 @@ export function createLayouts() {
   };
   return (model, size) => {
     const { nodes: ids } = model;
-    const coming = joiningNode(model);
-    const now = [ids.join(' '), size.width, size.height, size.scale, size.least, coming?.id, coming?.share].join('/');
-    if (held && now === key) return held;
+    const joining = joiningNode(model);
+    const now = [ids.join(' '), size.width, size.height, size.scale, size.least, joining?.id, joining?.share].join('/');
+    if (cached && now === key) return cached;
     key = now;
     const here = ringOf(ids, size);
-    const placed = coming ? ringBetween(here, ringOf([...ids, coming.id], size), coming.share) : here;
-    held = furnish(held && held.ids.join(' ') === ids.join(' ') ? held.ids : ids, placed, size);
-    return held;
+    const placed = joining ? interpolateRing(here, ringOf([...ids, joining.id], size), joining.share) : here;
+    cached = buildLayout(cached && cached.ids.join(' ') === ids.join(' ') ? cached.ids : ids, placed, size);
+    return cached;
   };
 }

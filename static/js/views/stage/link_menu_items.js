@@ -18,39 +18,39 @@ import { leaderOf } from '../parts/roles.js';
  */
 export function linkMenuItems(model, a, b) {
   const group = /** @type {const} */ ('cuts');
-  const there = model.view.links[`${a}>${b}`];
+  const forward = model.view.links[`${a}>${b}`];
   const back = model.view.links[`${b}>${a}`];
-  const ways = [
+  const directions = [
     { from: a, to: b },
     { from: b, to: a },
   ];
-  const all = Boolean(there?.cut && back?.cut);
-  const none = !there?.cut && !back?.cut;
+  const all = Boolean(forward?.cut && back?.cut);
+  const none = !forward?.cut && !back?.cut;
   /** @type {MenuItem[]} */
   const cuts = [
     { group, label: t('verb.cut'), commands: [{ cut: [a, b] }], danger: true, why: all ? t('not.uncut') : null },
     { group, label: t('verb.heal'), commands: [{ heal: [a, b] }], why: none ? t('not.cut') : null },
-    ...ways.map((way) =>
-      model.view.links[`${way.from}>${way.to}`]?.cut
-        ? { group, label: t('verb.heal.way', way), commands: [{ heal: way }] }
-        : { group, label: t('verb.cut.way', way), commands: [{ cut: way }] },
+    ...directions.map((direction) =>
+      model.view.links[`${direction.from}>${direction.to}`]?.cut
+        ? { group, label: t('verb.heal.way', direction), commands: [{ heal: direction }] }
+        : { group, label: t('verb.cut.way', direction), commands: [{ cut: direction }] },
     ),
   ];
-  const why = none ? null : t('not.open');
+  const disabledReason = none ? null : t('not.open');
   /** @param {Record<string, any>} settings */
-  const both = (settings) => ways.map((way) => ({ link: { ...way, ...settings } }));
-  const usual = model.session.timing.latency.map((us) => us / 1000);
+  const both = (settings) => directions.map((direction) => ({ link: { ...direction, ...settings } }));
+  const defaultLatency = model.session.timing.latency.map((us) => us / 1000);
   return [
     ...cuts,
-    there?.latency || back?.latency
-      ? { group: 'quality', label: t('verb.usual'), commands: both({ latency: usual }), why }
-      : { group: 'quality', label: t('verb.slow'), commands: both({ latency: [120, 200] }), why },
-    there?.loss || back?.loss
-      ? { group: 'quality', label: t('verb.lossless'), commands: both({ loss: 0 }), why }
-      : { group: 'quality', label: t('verb.lossy'), commands: both({ loss: 0.5 }), why },
-    there?.duplicate || back?.duplicate
-      ? { group: 'quality', label: t('verb.single'), commands: both({ duplicate: 0 }), why }
-      : { group: 'quality', label: t('verb.double'), commands: both({ duplicate: 0.5 }), why },
+    forward?.latency || back?.latency
+      ? { group: 'quality', label: t('verb.usual'), commands: both({ latency: defaultLatency }), why: disabledReason }
+      : { group: 'quality', label: t('verb.slow'), commands: both({ latency: [120, 200] }), why: disabledReason },
+    forward?.loss || back?.loss
+      ? { group: 'quality', label: t('verb.lossless'), commands: both({ loss: 0 }), why: disabledReason }
+      : { group: 'quality', label: t('verb.lossy'), commands: both({ loss: 0.5 }), why: disabledReason },
+    forward?.duplicate || back?.duplicate
+      ? { group: 'quality', label: t('verb.single'), commands: both({ duplicate: 0 }), why: disabledReason }
+      : { group: 'quality', label: t('verb.double'), commands: both({ duplicate: 0.5 }), why: disabledReason },
     { group: 'quality', label: t('verb.quality'), form: 'link' },
   ];
 }
@@ -77,16 +77,16 @@ export function messageMenuItems(id) {
  */
 export function clientMenuItems(model, id) {
   const group = /** @type {const} */ ('client');
-  const asked = model.view.clients[id];
-  const why = asked ? null : t('not.asked');
+  const lastRequest = model.view.clients[id];
+  const disabledReason = lastRequest ? null : t('not.asked');
   // Without a leader, the client retries with the same node.
-  const again = asked && leaderOf(model) === null ? { client: id, to: asked.to } : { client: id };
+  const retryParams = lastRequest && leaderOf(model) === null ? { client: id, to: lastRequest.to } : { client: id };
   return [
     { group, label: t('verb.write'), form: 'write' },
     { group, label: t('verb.read'), form: 'read' },
     { group, label: t('verb.delete'), form: 'delete' },
-    { group, label: t('verb.retry'), commands: [{ retry: again }], why },
-    { group, label: t('verb.retry.to'), form: 'retry', why },
+    { group, label: t('verb.retry'), commands: [{ retry: retryParams }], why: disabledReason },
+    { group, label: t('verb.retry.to'), form: 'retry', why: disabledReason },
     { group, label: t('verb.self'), form: 'self' },
   ];
 }

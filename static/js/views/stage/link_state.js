@@ -15,9 +15,9 @@ import { t } from '../../lib/i18n.js';
  * @returns {string} Localized text stating whether the link is cut, and in which direction.
  */
 export function linkState(model, a, b) {
-  const there = model.view.links[`${a}>${b}`]?.cut;
-  const back = model.view.links[`${b}>${a}`]?.cut;
-  if (there && back) return t('link.cut');
-  if (there) return t('link.cut.way', { from: a, to: b });
-  return back ? t('link.cut.way', { from: b, to: a }) : t('link.open');
+  const forward = model.view.links[`${a}>${b}`]?.cut;
+  const backward = model.view.links[`${b}>${a}`]?.cut;
+  if (forward && backward) return t('link.cut');
+  if (forward) return t('link.cut.way', { from: a, to: b });
+  return backward ? t('link.cut.way', { from: b, to: a }) : t('link.open');
 }

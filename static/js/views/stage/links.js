@@ -18,7 +18,7 @@ import { t } from '../../lib/i18n.js';
 /** @typedef {import('../../geometry/wall.js').Wall} Wall */
 
 /** Node count at which an uncut link is drawn as a single line. */
-const CROWD = 6;
+const SINGLE_LINE_NODE_COUNT = 6;
 
 const ENDS = /** @type {const} */ (['x1', 'y1', 'x2', 'y2']);
 
@@ -28,7 +28,7 @@ const ENDS = /** @type {const} */ (['x1', 'y1', 'x2', 'y2']);
  * @property {SVGLineElement} line
  * @property {SVGGElement} cross
  * @property {SVGTextElement} note
- * @property {string} said A description of the lane's latency, loss and duplication.
+ * @property {string} qualityText A description of the lane's latency, loss and duplication.
  */
 
 /**
@@ -45,19 +45,19 @@ function makeLane(id) {
     line: svg('line', { class: 'lane' }),
     cross,
     note: svg('text', { class: 'lane-note', 'text-anchor': 'middle' }),
-    said: '',
+    qualityText: '',
   };
 }
 
 /**
  * @param {string} id "from>to".
  * @param {Layout} layout
- * @param {boolean} whole Whether the link is cut in both directions.
+ * @param {boolean} singleLine Whether the link is cut in both directions.
  * @returns {import('../../geometry/labels.js').Box} The area around the cross of a cut lane.
  */
-function crossBox(id, layout, whole) {
+function crossBox(id, layout, singleLine) {
   const [from, to] = id.split('>').map((each) => layout.ring.places[each]);
-  const { x, y } = pointOnLane(laneBetween(from, to, layout.gap, whole ? 0 : layout.lane), 0.5);
+  const { x, y } = pointOnLane(laneBetween(from, to, layout.gap, singleLine ? 0 : layout.lane), 0.5);
   const half = 7 * layout.scale;
   return { x: x - half, y: y - half, width: half * 2, height: half * 2 };
 }
@@ -66,7 +66,7 @@ function crossBox(id, layout, whole) {
  * @param {LinkView|undefined} link
  * @returns {string} A description of a working link's custom loss, latency and duplication; empty if it has none.
  */
-function unusual(link) {
+function linkQualityText(link) {
   if (!link || link.cut) return '';
   const parts = [];
   if (link.loss > 0) parts.push(t('link.loses', { share: Math.round(link.loss * 100) }));
@@ -78,15 +78,15 @@ function unusual(link) {
 /**
  * @param {SVGGElement} layer
  * @param {SVGGElement} marks The layer above the lanes, for crosses and labels.
- * @param {(id: string) => void} pick Called when a link was clicked.
+ * @param {(id: string) => void} onSelect Called when a link was clicked.
  * @returns {{update: (model: Model, layout: Layout, taken: Box[], wall: Wall|null) => void, boxes: () => Box[]}}
  *   `taken` are the areas that no label may cover; `boxes` are the areas of the crosses and labels.
  */
-export function createLinks(layer, marks, pick) {
+export function createLinks(layer, marks, onSelect) {
   /** @type {Array<{id: string, hit: SVGLineElement, lanes: LaneParts[]}>} */
   let pairs = [];
   /** @type {Layout|null} */
-  let drawn = null;
+  let lastLayout = null;
   /** @type {Record<string, LinkView>|null} */
   let links = null;
   /** @type {string|null} */
@@ -94,8 +94,8 @@ export function createLinks(layer, marks, pick) {
   /** @type {Box[]} */
   let crosses = [];
   /** @type {Box[]} */
-  let noted = [];
-  let around = '';
+  let noteBoxes = [];
+  let obstaclesKey = '';
 
   /** @param {string[]} ids */
   function build(ids) {
@@ -106,7 +106,7 @@ export function createLinks(layer, marks, pick) {
       ids.slice(i + 1).forEach((b) => {
         const id = `${a}>${b}`;
         const lanes = [makeLane(id), makeLane(`${b}>${a}`)];
-        const hit = svg('line', { class: 'link-hit', onclick: () => pick(id) }, [
+        const hit = svg('line', { class: 'link-hit', onclick: () => onSelect(id) }, [
           svg('title', { text: t('link.between', { a, b }) }),
         ]);
         layer.append(svg('g', { class: 'link', 'data-link': id }, [hit, ...lanes.map((each) => each.line)]));
@@ -144,9 +144,13 @@ export function createLinks(layer, marks, pick) {
     const whole = lanes.filter(({ id }) => !links?.[id]?.cut);
     const [first] = whole;
     // Show a single label if all lanes have the same settings.
-    const alike = whole.length > 2 && whole.every(({ said }) => said !== '' && said === first.said);
+    const isUniform =
+      whole.length > 2 && whole.every(({ qualityText: said }) => said !== '' && said === first.qualityText);
     for (const each of lanes) {
-      text(each.note, alike && each === first ? t('link.all', { note: each.said }) : alike ? '' : each.said);
+      text(
+        each.note,
+        isUniform && each === first ? t('link.all', { note: each.qualityText }) : isUniform ? '' : each.qualityText,
+      );
     }
     const notes = lanes.filter(({ note }) => note.textContent);
     const wanted = notes.map(({ id, note }) => {
@@ -168,14 +172,14 @@ export function createLinks(layer, marks, pick) {
       width: layout.width - 4,
       height: layout.height - 4,
     });
-    noted = [];
+    noteBoxes = [];
     wanted.forEach(({ id, places }, i) => {
       const at = shown.get(id);
       const { note } = notes[i];
       attr(note, 'visibility', at === undefined ? 'hidden' : null);
       if (at === undefined) return;
       const box = places[at];
-      noted.push(box);
+      noteBoxes.push(box);
       attr(note, 'x', (box.x + box.width / 2).toFixed(1));
       attr(note, 'y', (box.y + high * 0.78).toFixed(1));
     });
@@ -192,19 +196,19 @@ export function createLinks(layer, marks, pick) {
 
   return {
     update(model, layout, taken, wall) {
-      const moved = layout !== drawn;
+      const moved = layout !== lastLayout;
       const before = links;
       if (moved) {
-        if (!drawn || drawn.ids !== layout.ids) build(layout.ids);
+        if (!lastLayout || lastLayout.ids !== layout.ids) build(layout.ids);
         placeHits(layout);
-        drawn = layout;
+        lastLayout = layout;
       }
       if (moved || model.view.links !== links) {
         links = model.view.links;
         crosses = [];
         for (const pair of pairs) {
           const cuts = pair.lanes.filter(({ id }) => model.view.links[id]?.cut).length;
-          const whole = cuts === 2 || (cuts === 0 && layout.ids.length >= CROWD);
+          const whole = cuts === 2 || (cuts === 0 && layout.ids.length >= SINGLE_LINE_NODE_COUNT);
           placeLanes(pair, layout, whole);
           pair.lanes.forEach((lane, i) => {
             const { id, line, cross } = lane;
@@ -214,17 +218,17 @@ export function createLinks(layer, marks, pick) {
             toggle(line, 'cut', Boolean(link?.cut));
             toggle(line, 'walled', walled);
             toggle(line, 'spare', spare);
-            toggle(line, 'odd', unusual(link) !== '');
+            toggle(line, 'odd', linkQualityText(link) !== '');
             const crossed = Boolean(link?.cut) && !spare && !walled;
             toggle(cross, 'on', crossed);
             if (crossed) crosses.push(crossBox(id, layout, whole));
-            lane.said = unusual(link);
+            lane.qualityText = linkQualityText(link);
           });
         }
       }
       const others = taken.map(({ x, y, width }) => `${Math.round(x)} ${Math.round(y)} ${Math.round(width)}`).join();
-      if (moved || before !== links || others !== around) {
-        around = others;
+      if (moved || before !== links || others !== obstaclesKey) {
+        obstaclesKey = others;
         placeNotes(layout, taken);
       }
       const now = model.selection?.kind === 'link' ? model.selection.id : null;
@@ -234,6 +238,6 @@ export function createLinks(layer, marks, pick) {
         for (const pair of pairs) toggle(pair.hit, 'selected', pair.id === now || pair.id === back);
       }
     },
-    boxes: () => [...crosses, ...noted],
+    boxes: () => [...crosses, ...noteBoxes],
   };
 }

@@ -9,7 +9,15 @@ import { whyTopic } from '../../lib/why_topic.js';
 import { t } from '../../lib/i18n.js';
 import { clockForm, transferForm, writeForm } from '../parts/forms.js';
 import { icon } from '../parts/icons.js';
-import { delayForm, forceForm, linkForm, ownRulesForm, retryForm, selfForm, sideForm } from '../parts/menu_forms.js';
+import {
+  delayForm,
+  forceForm,
+  linkForm,
+  ownRulesForm,
+  retryForm,
+  autoRetryForm,
+  sideForm,
+} from '../parts/menu_forms.js';
 import { causeSentences, menuFor } from './menu_items.js';
 
 /** @typedef {import('../../types.js').Dispatch} Dispatch */
@@ -21,7 +29,7 @@ import { causeSentences, menuFor } from './menu_items.js';
  * @param {Model} model
  * @returns {number|null} The sequence number of the event that best explains the selected object's state, if any.
  */
-function reasonFor(model) {
+function explainingEvent(model) {
   const { selection } = model;
   if (!selection) return null;
   if (selection.kind === 'message') {
@@ -29,7 +37,7 @@ function reasonFor(model) {
     return flight ? flight.sentSeq : null;
   }
   if (selection.kind !== 'node') return null;
-  const telling = new Set([
+  const relevantKinds = new Set([
     'role_changed',
     'term_changed',
     'promised',
@@ -52,18 +60,18 @@ function reasonFor(model) {
     'disk_restored',
     'node_added',
   ]);
-  for (let seq = model.seq, looked = 0; seq >= model.first && looked < 4000; seq -= 1, looked += 1) {
+  for (let seq = model.seq, scanned = 0; seq >= model.first && scanned < 4000; seq -= 1, scanned += 1) {
     const event = model.event(seq);
-    if (event && event.node === selection.id && telling.has(event.kind)) return seq;
+    if (event && event.node === selection.id && relevantKinds.has(event.kind)) return seq;
   }
   return null;
 }
 
 /** Forms whose first field is a select element. @type {ReadonlyArray<string>} */
-const CHOSEN = ['transfer', 'side', 'link', 'retry'];
+const SELECT_FIRST_FORMS = ['transfer', 'side', 'link', 'retry'];
 
 /** @param {Model} model @param {string} id @returns {HTMLElement} A "why?" button for each value of the node. */
-function asks({ protocol }, id) {
+function whyButtons({ protocol }, id) {
   return html(
     'div',
     { class: 'menu-asks', role: 'group', 'aria-label': t('menu.asks', { node: id }) },
@@ -90,7 +98,7 @@ export function createMenu(root, dispatch) {
   /** @type {import('../../types.js').Selection|null} */
   let open = null;
   /** @type {string} */
-  let shape = '';
+  let contentKey = '';
   /** @type {Element|null} */
   let opener = null;
 
@@ -100,38 +108,38 @@ export function createMenu(root, dispatch) {
       event.stopPropagation();
       return;
     }
-    const turn = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (!turn || event.target instanceof HTMLInputElement) return;
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (!step || event.target instanceof HTMLInputElement) return;
     const items = [...box.querySelectorAll('.menu-verb')].filter((each) => each instanceof HTMLElement);
     const next =
-      items[(items.indexOf(/** @type {any} */ (document.activeElement)) + turn + items.length) % items.length];
+      items[(items.indexOf(/** @type {any} */ (document.activeElement)) + step + items.length) % items.length];
     if (next instanceof HTMLElement) next.focus();
     event.preventDefault();
   });
 
-  /** @param {boolean} back Whether the focus returns to the selected object. */
-  function close(back) {
+  /** @param {boolean} restoreFocus Whether the focus returns to the selected object. */
+  function close(restoreFocus) {
     dispatch({ type: 'select', selection: null });
-    if (back && (opener instanceof SVGElement || opener instanceof HTMLElement) && opener.isConnected) {
+    if (restoreFocus && (opener instanceof SVGElement || opener instanceof HTMLElement) && opener.isConnected) {
       opener.focus({ preventScroll: true });
     }
   }
 
-  /** @param {Model} model @param {import('./menu_items.js').Menu} found */
-  function build(model, found) {
+  /** @param {Model} model @param {import('./menu_items.js').Menu} menu */
+  function build(model, menu) {
     const reason = html('p', { class: 'menu-reason', hidden: true });
     /** @param {import('./menu_items.js').MenuItem} item */
-    const tell = (item) => {
+    const showDisabledReason = (item) => {
       reason.textContent = item.why ?? '';
       reason.hidden = !item.why;
-      settle();
+      reposition();
     };
-    const names = [...new Set(found.items.map(({ group }) => group))];
+    const names = [...new Set(menu.items.map(({ group }) => group))];
     const groups = names.map((name) =>
       html(
         'div',
         { class: 'menu-verbs', role: 'group', 'aria-label': t(`verb.group.${name}`) },
-        found.items
+        menu.items
           .filter(({ group }) => group === name)
           .map((item) =>
             html('button', {
@@ -140,14 +148,14 @@ export function createMenu(root, dispatch) {
               text: item.label,
               'aria-disabled': item.why ? 'true' : null,
               title: item.why ?? null,
-              onfocus: () => tell(item),
-              onpointerenter: () => tell(item),
-              onclick: () => act(model, item),
+              onfocus: () => showDisabledReason(item),
+              onpointerenter: () => showDisabledReason(item),
+              onclick: () => activate(model, item),
             }),
           ),
       ),
     );
-    const seq = reasonFor(model);
+    const seq = explainingEvent(model);
     const chain = seq === null ? [] : causeSentences(model, seq, 4);
     const why = chain.length
       ? html('details', { class: 'menu-why' }, [
@@ -168,12 +176,12 @@ export function createMenu(root, dispatch) {
             text: t('menu.why.follow'),
             onclick: () => dispatch({ type: 'why', question: { kind: 'event', seq: chain[0].seq } }),
           }),
-          ...(model.selection?.kind === 'node' ? [asks(model, model.selection.id)] : []),
+          ...(model.selection?.kind === 'node' ? [whyButtons(model, model.selection.id)] : []),
         ])
       : null;
     box.replaceChildren(
       html('div', { class: 'menu-head' }, [
-        html('div', {}, [html('strong', { text: found.title }), html('p', { class: 'menu-fact', text: found.fact })]),
+        html('div', {}, [html('strong', { text: menu.title }), html('p', { class: 'menu-fact', text: menu.fact })]),
         html(
           'button',
           { class: 'icon quiet', type: 'button', 'aria-label': t('keys.close'), onclick: () => close(true) },
@@ -187,7 +195,7 @@ export function createMenu(root, dispatch) {
   }
 
   /** @param {Model} model @param {import('./menu_items.js').MenuItem} item */
-  function act(model, item) {
+  function activate(model, item) {
     if (item.why) return;
     if (item.form) {
       showForm(model, item.form);
@@ -224,31 +232,32 @@ export function createMenu(root, dispatch) {
       link: () => linkForm(model, a, b, dispatch, done),
       delay: () => delayForm(Number(id), dispatch, done),
       retry: () => retryForm(nodes, id, dispatch, done),
-      self: () => selfForm(id, dispatch, done),
+      self: () => autoRetryForm(id, dispatch, done),
     }[kind]();
     box.querySelector('.menu-groups')?.replaceChildren(form);
-    const told = box.querySelector('.menu-reason');
-    if (told instanceof HTMLElement) told.hidden = true;
-    const first = form.querySelector(CHOSEN.includes(kind) ? 'select' : 'input') ?? form.querySelector('button');
+    const reasonElement = box.querySelector('.menu-reason');
+    if (reasonElement instanceof HTMLElement) reasonElement.hidden = true;
+    const first =
+      form.querySelector(SELECT_FIRST_FORMS.includes(kind) ? 'select' : 'input') ?? form.querySelector('button');
     if (first instanceof HTMLElement) first.focus();
-    settle();
+    reposition();
   }
 
   /** @type {{layout: Layout, anchor: Anchor}|null} */
   let at = null;
-  box.addEventListener('toggle', () => settle(), true);
+  box.addEventListener('toggle', () => reposition(), true);
 
   /** Keeps the menu within the stage after its size has changed. */
-  function settle() {
+  function reposition() {
     if (at && !box.hidden) place(at.layout, at.anchor);
   }
 
   /** Repositions the menu only if it overflows the stage, which a validation message can cause. */
-  function complained() {
+  function repositionIfOverflowing() {
     const [own, stage] = [box, root].map((each) => each.getBoundingClientRect());
-    if (own.bottom > stage.bottom - 4 || own.right > stage.right - 4) settle();
+    if (own.bottom > stage.bottom - 4 || own.right > stage.right - 4) reposition();
   }
-  for (const name of ['submit', 'input', 'change']) box.addEventListener(name, complained);
+  for (const name of ['submit', 'input', 'change']) box.addEventListener(name, repositionIfOverflowing);
 
   /** @param {Layout} layout @param {Anchor} anchor */
   function place(layout, anchor) {
@@ -265,9 +274,9 @@ export function createMenu(root, dispatch) {
   return {
     update(model, layout, anchor) {
       // For a viewer who follows the teacher, highlight the selection without covering the stage with a menu.
-      const shows = model.role === 'viewer' && model.classroom.following;
-      const found = anchor && !shows ? menuFor(model, model.selection) : null;
-      if (!found || !anchor) {
+      const isFollowing = model.role === 'viewer' && model.classroom.following;
+      const menu = anchor && !isFollowing ? menuFor(model, model.selection) : null;
+      if (!menu || !anchor) {
         if (!box.hidden) {
           const inside = box.contains(document.activeElement);
           box.hidden = true;
@@ -278,22 +287,22 @@ export function createMenu(root, dispatch) {
             )?.focus({ preventScroll: true });
           }
           open = null;
-          shape = '';
+          contentKey = '';
         }
         return;
       }
-      const now = `${found.title}/${found.items.map((each) => `${each.label}${each.why ?? ''}`).join('/')}`;
-      const fresh = model.selection !== open;
-      if (!fresh && now === shape) return;
-      if (!fresh && box.querySelector('form')) return;
-      if (fresh) opener = document.activeElement;
+      const now = `${menu.title}/${menu.items.map((each) => `${each.label}${each.why ?? ''}`).join('/')}`;
+      const isNewSelection = model.selection !== open;
+      if (!isNewSelection && now === contentKey) return;
+      if (!isNewSelection && box.querySelector('form')) return;
+      if (isNewSelection) opener = document.activeElement;
       open = model.selection;
-      shape = now;
-      build(model, found);
+      contentKey = now;
+      build(model, menu);
       box.hidden = false;
-      if (model.tool === 'write' && fresh && model.selection?.kind === 'node') showForm(model, 'write');
+      if (model.tool === 'write' && isNewSelection && model.selection?.kind === 'node') showForm(model, 'write');
       place(layout, anchor);
-      if (fresh && opener && opener !== root && root.contains(opener)) {
+      if (isNewSelection && opener && opener !== root && root.contains(opener)) {
         const first = box.querySelector('.menu-verb:not([aria-disabled])') ?? box.querySelector('.menu-verb');
         if (first instanceof HTMLElement) first.focus({ preventScroll: true });
       }

@@ -6,12 +6,12 @@
 
 import { clockRate } from '../../lib/format.js';
 import { lastIndex } from '../../lib/log.js';
-import { hasRules, knows, termText } from '../../lib/protocol.js';
+import { hasRules, supportsCommand, termText } from '../../lib/protocol.js';
 import { topicOfSelection } from '../../lib/why_topic.js';
 import { t } from '../../lib/i18n.js';
 import { diskState, diskText } from '../parts/disk.js';
-import { membershipOf, membershipWord } from '../parts/roles.js';
-import { ownRules } from '../parts/rules.js';
+import { membershipOf, membershipLabel } from '../parts/roles.js';
+import { describeOverrides } from '../parts/rules.js';
 import { lastMessageText } from './clients.js';
 import { clientMenuItems, linkMenuItems, messageMenuItems } from './link_menu_items.js';
 import { linkState } from './link_state.js';
@@ -48,14 +48,17 @@ import { nodeMenuItems } from './node_menu_items.js';
  * @param {string} id
  * @returns {Menu|null}
  */
-function ofNode(model, id) {
+function nodeMenu(model, id) {
   const node = model.view.nodes[id];
   if (!node) return null;
   const role = t(`role.${node.crashed ? 'crashed' : node.state}`);
-  const facts = [!node.crashed && node.paused ? t('menu.paused', { role }) : role, termText(model.protocol, node.term)];
-  if (node.leader && node.state !== 'leader') facts.push(t('menu.follows', { node: node.leader }));
-  if (node.transferTo) facts.push(t('menu.heir', { node: node.transferTo }));
-  return { title: id, fact: [...facts, ...remarks(model, id)].join(' · '), items: nodeMenuItems(model, id) };
+  const summary = [
+    !node.crashed && node.paused ? t('menu.paused', { role }) : role,
+    termText(model.protocol, node.term),
+  ];
+  if (node.leader && node.state !== 'leader') summary.push(t('menu.follows', { node: node.leader }));
+  if (node.transferTo) summary.push(t('menu.heir', { node: node.transferTo }));
+  return { title: id, fact: [...summary, ...nodeDetails(model, id)].join(' · '), items: nodeMenuItems(model, id) };
 }
 
 /**
@@ -63,18 +66,18 @@ function ofNode(model, id) {
  * @param {string} id
  * @returns {string[]} Descriptions of the node's membership, snapshot, lease, clock, disk, rule overrides and backup.
  */
-function remarks(model, id) {
+function nodeDetails(model, id) {
   const node = model.view.nodes[id];
-  const words = [membershipWord(membershipOf(model, id))];
-  if (node.snapshot) words.push(t('menu.snapshot', { index: node.snapshot.index, last: lastIndex(node) }));
-  if (node.lease && !node.crashed) words.push(t('menu.lease'));
-  if (node.clock !== undefined && node.clock !== 1) words.push(t('menu.clock', { pace: clockRate(node.clock) }));
-  if (diskState(node) !== 'written') words.push(diskText(node));
-  const own = ownRules(node.options ?? {}).join(t('comma.list'));
-  if (own) words.push(t('menu.own', { rules: own }));
+  const details = [membershipLabel(membershipOf(model, id))];
+  if (node.snapshot) details.push(t('menu.snapshot', { index: node.snapshot.index, last: lastIndex(node) }));
+  if (node.lease && !node.crashed) details.push(t('menu.lease'));
+  if (node.clock !== undefined && node.clock !== 1) details.push(t('menu.clock', { pace: clockRate(node.clock) }));
+  if (diskState(node) !== 'written') details.push(diskText(node));
+  const own = describeOverrides(node.options ?? {}).join(t('comma.list'));
+  if (own) details.push(t('menu.own', { rules: own }));
   if (node.backup)
-    words.push(t('menu.backup', { term: termText(model.protocol, node.backup.term), last: node.backup.lastIndex }));
-  return words.filter(Boolean);
+    details.push(t('menu.backup', { term: termText(model.protocol, node.backup.term), last: node.backup.lastIndex }));
+  return details.filter(Boolean);
 }
 
 /**
@@ -82,7 +85,7 @@ function remarks(model, id) {
  * @param {string} id "a>b"
  * @returns {Menu|null}
  */
-function ofLink(model, id) {
+function linkMenu(model, id) {
   const [a, b] = id.split('>');
   if (!model.view.nodes[a] || !model.view.nodes[b]) return null;
   return { title: `${a} – ${b}`, fact: linkState(model, a, b), items: linkMenuItems(model, a, b) };
@@ -93,12 +96,12 @@ function ofLink(model, id) {
  * @param {string} id
  * @returns {Menu|null}
  */
-function ofMessage(model, id) {
+function messageMenu(model, id) {
   const message = model.view.messages[id];
   if (!message) return null;
   const fields = Object.entries(message)
     .filter(([name, value]) => FIELDS.has(name) && value !== undefined && value !== null)
-    .filter(([name]) => !model.screen.hidden.includes('nextIndex') || !PLACES.includes(name))
+    .filter(([name]) => !model.screen.hidden.includes('nextIndex') || !LOG_POSITION_FIELDS.includes(name))
     .map(([name, value]) => `${name} ${fieldText(name, value)}`);
   return {
     title: t('menu.message', {
@@ -151,10 +154,10 @@ const FIELDS = new Set([
 ]);
 
 /** Log-matching fields, which are hidden whenever nextIndex is. */
-const PLACES = ['prevLogIndex', 'prevLogTerm', 'matchIndex', 'conflictIndex', 'conflictTerm'];
+const LOG_POSITION_FIELDS = ['prevLogIndex', 'prevLogTerm', 'matchIndex', 'conflictIndex', 'conflictTerm'];
 
 /** The command that each form sends. @type {Record<FormKind, string>} */
-const SENT_BY = {
+const FORM_COMMANDS = {
   write: 'write',
   read: 'read',
   delete: 'delete',
@@ -176,8 +179,8 @@ const SENT_BY = {
  */
 function isOffered(model, { action, commands = [], form }) {
   if (action) return true;
-  const names = form ? [SENT_BY[form]] : commands.flatMap((command) => Object.keys(command));
-  if (!names.every((name) => knows(model.protocol, name))) return false;
+  const names = form ? [FORM_COMMANDS[form]] : commands.flatMap((command) => Object.keys(command));
+  if (!names.every((name) => supportsCommand(model.protocol, name))) return false;
   if (form === 'rules' && !hasRules(model.protocol)) return false;
   return model.role !== 'viewer' || (names.length > 0 && names.every(model.may));
 }
@@ -188,7 +191,7 @@ function isOffered(model, { action, commands = [], form }) {
  * @returns {Menu|null} The menu for the selection; null if the selected object does not exist.
  */
 export function menuFor(model, selection) {
-  const found = selection && ofSelection(model, selection);
+  const found = selection && selectionMenu(model, selection);
   if (!selection || !found) return null;
   const items = found.items
     .filter((item) => isOffered(model, item))
@@ -208,11 +211,11 @@ export function menuFor(model, selection) {
  * @param {Selection} selection
  * @returns {Menu|null}
  */
-function ofSelection(model, { kind, id }) {
-  if (kind === 'node') return ofNode(model, id);
-  if (kind === 'link') return ofLink(model, id);
-  if (kind === 'message') return ofMessage(model, id);
-  return kind === 'client' ? ofClient(model, id) : null;
+function selectionMenu(model, { kind, id }) {
+  if (kind === 'node') return nodeMenu(model, id);
+  if (kind === 'link') return linkMenu(model, id);
+  if (kind === 'message') return messageMenu(model, id);
+  return kind === 'client' ? clientMenu(model, id) : null;
 }
 
 /**
@@ -220,7 +223,7 @@ function ofSelection(model, { kind, id }) {
  * @param {string} id
  * @returns {Menu}
  */
-function ofClient(model, id) {
+function clientMenu(model, id) {
   const client = model.view.clients[id];
   return {
     title: t('menu.client', { client: id }),
@@ -233,15 +236,15 @@ function ofClient(model, id) {
  * Returns the narration for an event and its chain of causes, back to the originating command.
  * @param {Model} model
  * @param {number} seq
- * @param {number} [most]
+ * @param {number} [max]
  * @returns {Array<{seq: number, text: string, sources: string[]}>} The event itself comes first. Events without
  *   narration are omitted.
  */
-export function causeSentences(model, seq, most = 6) {
+export function causeSentences(model, seq, max = 6) {
   const out = [];
-  for (let at = model.event(seq), steps = 0; at && out.length < most && steps < 64; steps += 1) {
-    const said = model.explain(at);
-    if (said) out.push({ seq: at.seq, text: said.text, sources: said.sources });
+  for (let at = model.event(seq), steps = 0; at && out.length < max && steps < 64; steps += 1) {
+    const sentence = model.explain(at);
+    if (sentence) out.push({ seq: at.seq, text: sentence.text, sources: sentence.sources });
     if (at.cause === null || at.cause === undefined || at.cause >= at.seq) break;
     at = model.event(at.cause);
   }

@@ -8,21 +8,21 @@
 import { shapeOf, traceShape } from '../../geometry/message_shapes.js';
 import { isQuiet } from '../../geometry/message_weight.js';
 import { hide, html, style, toggle } from '../../lib/dom.js';
-import { canvasColours, colourOfMessage } from '../parts/canvas_colors.js';
-import { messagePlaces } from './message_positions.js';
+import { canvasColors, messageColor } from '../parts/canvas_colors.js';
+import { messagePositions } from './message_positions.js';
 
 /** @typedef {import('../../types.js').Flight} Flight */
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('./layout.js').Layout} Layout */
-/** @typedef {import('../parts/canvas_colors.js').CanvasColours} CanvasColours */
+/** @typedef {import('../parts/canvas_colors.js').CanvasColors} CanvasColors */
 
 /** The canvas is used above `from` messages, until their number drops to `until`. */
-const CROWD = Object.freeze({ from: 80, until: 60 });
+const CANVAS_THRESHOLD = Object.freeze({ from: 80, until: 60 });
 
 /**
  * Frames between element updates during playback: by default, and while the pointer moves over the stage.
  */
-const EVERY = Object.freeze({ usual: 40, pointed: 6 });
+const UPDATE_INTERVAL = Object.freeze({ usual: 40, pointed: 6 });
 
 /** Size and opacity of a heartbeat, relative to other messages. */
 const QUIET = Object.freeze({ size: 0.65, opacity: 0.75 });
@@ -32,13 +32,13 @@ const QUIET = Object.freeze({ size: 0.65, opacity: 0.75 });
 /**
  * @param {import('../../types.js').Canvas2D} context A context whose origin is the shape's center.
  * @param {Shape} shape
- * @param {string} colour
- * @param {string} inside
+ * @param {string} color
+ * @param {string} fill
  */
-function paintDot(context, shape, colour, inside) {
+function paintDot(context, shape, color, fill) {
   Object.assign(context, {
-    strokeStyle: colour,
-    fillStyle: inside,
+    strokeStyle: color,
+    fillStyle: fill,
     lineWidth: 2.5,
     lineCap: 'round',
     lineJoin: 'round',
@@ -56,30 +56,31 @@ function paintDot(context, shape, colour, inside) {
   context.stroke();
 }
 
-/** @type {{colours: CanvasColours, fine: number, made: Map<string, ImageBitmap>}|null} */
-let kept = null;
+/** @type {{colours: CanvasColors, fine: number, made: Map<string, ImageBitmap>}|null} */
+let spriteCache = null;
 
 /**
  * Returns a function that renders each message shape once and caches the bitmap.
- * @param {CanvasColours} colours
+ * @param {CanvasColors} colors
  * @param {number} scale
- * @returns {(colour: keyof CanvasColours, shape: Shape, hollow?: boolean) => ImageBitmap}
+ * @returns {(color: keyof CanvasColors, shape: Shape, hollow?: boolean) => ImageBitmap}
  */
-function dots(colours, scale) {
-  const fine = window.devicePixelRatio * scale;
-  if (kept?.colours !== colours || kept.fine !== fine) kept = { colours, fine, made: new Map() };
-  const { made } = kept;
-  return (colour, shape, hollow = false) => {
-    const key = `${colour} ${shape} ${hollow}`;
-    const known = made.get(key);
-    if (known) return known;
-    const size = Math.ceil(16 * fine);
-    const paper = new OffscreenCanvas(size, size);
-    const context = paper.getContext('2d');
-    context?.setTransform(fine, 0, 0, fine, 8 * fine, 8 * fine);
-    if (context) paintDot(context, shape, colours[colour], hollow ? colours.card : colours[colour]);
-    const sprite = paper.transferToImageBitmap();
-    made.set(key, sprite);
+function createSpriteFactory(colors, scale) {
+  const pixelRatio = window.devicePixelRatio * scale;
+  if (spriteCache?.colours !== colors || spriteCache.fine !== pixelRatio)
+    spriteCache = { colours: colors, fine: pixelRatio, made: new Map() };
+  const { made: sprites } = spriteCache;
+  return (color, shape, hollow = false) => {
+    const key = `${color} ${shape} ${hollow}`;
+    const cached = sprites.get(key);
+    if (cached) return cached;
+    const size = Math.ceil(16 * pixelRatio);
+    const offscreen = new OffscreenCanvas(size, size);
+    const context = offscreen.getContext('2d');
+    context?.setTransform(pixelRatio, 0, 0, pixelRatio, 8 * pixelRatio, 8 * pixelRatio);
+    if (context) paintDot(context, shape, colors[color], hollow ? colors.card : colors[color]);
+    const sprite = offscreen.transferToImageBitmap();
+    sprites.set(key, sprite);
     return sprite;
   };
 }
@@ -104,13 +105,13 @@ export function createMessageCanvas(layer) {
 
   /** @param {Layout} layout */
   function fit({ width, height }) {
-    const fine = window.devicePixelRatio;
-    const across = Math.round(width * fine);
-    const down = Math.round(height * fine);
+    const pixelRatio = window.devicePixelRatio;
+    const across = Math.round(width * pixelRatio);
+    const down = Math.round(height * pixelRatio);
     if (canvas.width !== across || canvas.height !== down) Object.assign(canvas, { width: across, height: down });
     style(canvas, 'width', `${width}px`);
     style(canvas, 'height', `${height}px`);
-    context?.setTransform(fine, 0, 0, fine, 0, 0);
+    context?.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0);
     context?.clearRect(0, 0, width, height);
   }
 
@@ -118,9 +119,9 @@ export function createMessageCanvas(layer) {
   function paint({ flights, theme }, layout) {
     if (!context) return;
     fit(layout);
-    const dot = dots(canvasColours(layer, theme), layout.scale);
+    const dot = createSpriteFactory(canvasColors(layer, theme), layout.scale);
     const half = 8 * layout.scale;
-    const places = messagePlaces(flights, layout);
+    const places = messagePositions(flights, layout);
     const quiet = flights.filter(({ message, fade }) => fade === 0 && isQuiet(message));
     for (const { id, message } of quiet) {
       const place = places.get(id);
@@ -134,7 +135,7 @@ export function createMessageCanvas(layer) {
       if (!place || (fade === 0 && isQuiet(message))) continue;
       context.globalAlpha = fade > 0 ? Math.max(0, 1 - fade ** 2) : 1;
       const sprite =
-        fade > 0 ? dot('danger', 'cross') : dot(colourOfMessage(message), shapeOf(message.type), message.reply);
+        fade > 0 ? dot('danger', 'cross') : dot(messageColor(message), shapeOf(message.type), message.reply);
       context.drawImage(sprite, place.x - half, place.y - half, 2 * half, 2 * half);
     }
     context.globalAlpha = 1;
@@ -148,13 +149,13 @@ export function createMessageCanvas(layer) {
      *   the elements are either updated in this frame (`follow`) or not (`wait`).
      */
     draw(model, layout) {
-      crowded = model.flights.length > (crowded ? CROWD.until : CROWD.from);
+      crowded = model.flights.length > (crowded ? CANVAS_THRESHOLD.until : CANVAS_THRESHOLD.from);
       toggle(layer, 'crowded', crowded);
       hide(canvas, !crowded);
       if (!crowded) return 'alone';
       paint(model, layout);
       frame += 1;
-      if (model.playing && frame % (moved ? EVERY.pointed : EVERY.usual) !== 0) return 'wait';
+      if (model.playing && frame % (moved ? UPDATE_INTERVAL.pointed : UPDATE_INTERVAL.usual) !== 0) return 'wait';
       moved = false;
       return 'follow';
     },

@@ -4,7 +4,7 @@
  * @module views/stage/message_positions
  */
 
-import { laneBetween, pointOnLane, sidesteps } from '../../geometry/message_path.js';
+import { laneBetween, pointOnLane, lateralOffsets } from '../../geometry/message_path.js';
 import { isQuiet } from '../../geometry/message_weight.js';
 
 /** @typedef {import('../../types.js').Flight} Flight */
@@ -15,16 +15,16 @@ import { isQuiet } from '../../geometry/message_weight.js';
 const SIZE = Object.freeze({ usual: 14, quiet: 9 });
 
 /**
- * @typedef {object} MessagePlace
- * @property {Lane} on
+ * @typedef {object} MessagePosition
+ * @property {Lane} lane
  * @property {number} fraction Progress along the lane, from 0 to 1.
- * @property {{x: number, y: number}} aside Sideways offset from the lane, px.
+ * @property {{x: number, y: number}} offset Sideways offset from the lane, px.
  * @property {number} x
  * @property {number} y
  */
 
 /** Cached lanes of the most recent layout, by sender and receiver. */
-let known = { layout: /** @type {Layout|null} */ (null), lanes: /** @type {Map<string, Lane|null>} */ (new Map()) };
+let laneCache = { layout: /** @type {Layout|null} */ (null), lanes: /** @type {Map<string, Lane|null>} */ (new Map()) };
 
 /**
  * @param {Layout} layout
@@ -33,56 +33,56 @@ let known = { layout: /** @type {Layout|null} */ (null), lanes: /** @type {Map<s
  * @returns {Lane|null} The lane between two nodes; null if either is not on the stage.
  */
 function laneOf(layout, from, to) {
-  if (known.layout !== layout) known = { layout, lanes: new Map() };
+  if (laneCache.layout !== layout) laneCache = { layout, lanes: new Map() };
   const key = `${from}>${to}`;
-  let lane = known.lanes.get(key);
+  let lane = laneCache.lanes.get(key);
   if (lane === undefined) {
     const { [from]: start, [to]: end } = layout.ring.places;
     lane = start && end ? laneBetween(start, end, layout.gap, layout.lane) : null;
-    known.lanes.set(key, lane);
+    laneCache.lanes.set(key, lane);
   }
   return lane;
 }
 
-const NOWHERE = Object.freeze({ x: 0, y: 0 });
+const ZERO_OFFSET = Object.freeze({ x: 0, y: 0 });
 
 /**
  * @param {readonly Flight[]} flights
  * @param {Layout} layout
- * @returns {Map<number, MessagePlace>} The position of each in-flight message, by message id.
+ * @returns {Map<number, MessagePosition>} The position of each in-flight message, by message id.
  */
-export function messagePlaces(flights, layout) {
-  /** @type {Map<number, MessagePlace>} */
-  const places = new Map();
+export function messagePositions(flights, layout) {
+  /** @type {Map<number, MessagePosition>} */
+  const positions = new Map();
   /** @type {Map<Lane, Flight[]>} */
-  const together = new Map();
+  const byLane = new Map();
   for (const flight of flights) {
     const { id, message, fade, dies } = flight;
     const on = laneOf(layout, message.from, message.to);
     if (!on) continue;
     const fraction = fade > 0 && dies !== null ? dies : flight.fraction;
-    places.set(id, { on, fraction, aside: NOWHERE, ...pointOnLane(on, fraction) });
-    const others = together.get(on);
+    positions.set(id, { lane: on, fraction, offset: ZERO_OFFSET, ...pointOnLane(on, fraction) });
+    const others = byLane.get(on);
     if (others) others.push(flight);
-    else together.set(on, [flight]);
+    else byLane.set(on, [flight]);
   }
-  for (const [on, group] of together) {
+  for (const [on, group] of byLane) {
     if (group.length < 2) continue;
     const length = Math.hypot(on.x2 - on.x1, on.y2 - on.y1);
     group.sort((a, b) => a.id - b.id);
-    const steps = sidesteps(
+    const offsets = lateralOffsets(
       group.map(({ id, message }) => ({
-        at: Number(places.get(id)?.fraction) * length,
+        at: Number(positions.get(id)?.fraction) * length,
         size: (isQuiet(message) ? SIZE.quiet : SIZE.usual) * layout.scale,
       })),
     );
     group.forEach(({ id }, i) => {
-      const place = places.get(id);
-      if (!place || steps[i] === 0) return;
-      place.aside = { x: -Math.sin(on.angle) * steps[i], y: Math.cos(on.angle) * steps[i] };
-      place.x += place.aside.x;
-      place.y += place.aside.y;
+      const position = positions.get(id);
+      if (!position || offsets[i] === 0) return;
+      position.offset = { x: -Math.sin(on.angle) * offsets[i], y: Math.cos(on.angle) * offsets[i] };
+      position.x += position.offset.x;
+      position.y += position.offset.y;
     });
   }
-  return places;
+  return positions;
 }

@@ -14,8 +14,8 @@ import { attr, html, keyed, style, svg, text, toggle } from '../../lib/dom.js';
 import { moveAlong, moveTo } from '../../lib/motion.js';
 import { ownerOf, purposeOf } from '../../lib/protocol.js';
 import { whyTopic } from '../../lib/why_topic.js';
-import { isWord, t } from '../../lib/i18n.js';
-import { messagePlaces } from './message_positions.js';
+import { hasTranslation, t } from '../../lib/i18n.js';
+import { messagePositions } from './message_positions.js';
 
 /** @typedef {import('../../types.js').Flight} Flight */
 /** @typedef {import('../../types.js').Model} Model */
@@ -23,9 +23,9 @@ import { messagePlaces } from './message_positions.js';
 /** @typedef {import('../../geometry/labels.js').Box} Box */
 
 /** @param {Flight} flight @returns {string} Localized text for the reason the message was lost. */
-function lost({ why }) {
+function lossReasonText({ why }) {
   const key = `lost.${why}`;
-  return isWord(key) ? t(key) : t('lost.other');
+  return hasTranslation(key) ? t(key) : t('lost.other');
 }
 
 /**
@@ -43,14 +43,14 @@ function labelWeight(flight) {
 }
 
 /** @param {{x: number, y: number}} place */
-const shift = ({ x, y }) => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`;
+const toTranslate = ({ x, y }) => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`;
 
 /**
  * @param {Flight} flight
  * @param {string} detail
  * @returns {string} Tooltip text with the message's type, details, sender and receiver.
  */
-function says({ label, message }, detail) {
+function messageTitle({ label, message }, detail) {
   return t('message.says', { label, detail, from: message.from, to: message.to });
 }
 
@@ -61,12 +61,12 @@ function says({ label, message }, detail) {
  *   group: HTMLElement,
  *   label: HTMLElement|null,
  *   detail: HTMLElement|null,
- *   death: SVGElement|null,
- *   said: string,
+ *   lossMark: SVGElement|null,
+ *   detailText: string,
  *   width: number,
- *   named: number,
+ *   nameWidth: number,
  *   scale: number,
- *   held: number,
+ *   labelIndex: number,
  *   x: number,
  *   y: number,
  *   angle: number,
@@ -80,7 +80,7 @@ function says({ label, message }, detail) {
  */
 function labelOf(part, flight) {
   if (!part.label) {
-    part.detail = html('span', { class: 'message-detail', text: part.said });
+    part.detail = html('span', { class: 'message-detail', text: part.detailText });
     part.label = html('span', { class: 'message-label' }, [
       html('span', { class: 'message-name', text: flight.label }),
       ' ',
@@ -92,43 +92,44 @@ function labelOf(part, flight) {
 }
 
 /** @param {Parts} part */
-function cross(part) {
-  if (part.death) return;
-  part.death = svg('svg', { class: 'message-death', viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, [
+function ensureCross(part) {
+  if (part.lossMark) return;
+  part.lossMark = svg('svg', { class: 'message-death', viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, [
     svg('path', { d: 'M-6 -6L6 6M6 -6L-6 6' }),
   ]);
-  part.group.firstElementChild?.after(part.death);
+  part.group.firstElementChild?.after(part.lossMark);
 }
 
 /**
  * @param {HTMLElement} layer
- * @param {(id: string) => void} pick Called when a message was clicked.
- * @param {(id: number|null) => void} point Called when the pointer is over a message.
- * @param {import('./message_canvas.js').MessageCanvas|null} [crowd] Draws the messages when there are very many.
+ * @param {(id: string) => void} onSelect Called when a message was clicked.
+ * @param {(id: number|null) => void} onHover Called when the pointer is over a message.
+ * @param {import('./message_canvas.js').MessageCanvas|null} [messageCanvas] Draws the messages when there are very
+ *   many.
  *   Exported images do not use it.
  * @returns {{
  *   update: (model: Model, layout: Layout, taken: Box[]) => void,
  *   at: (id: string) => {x: number, y: number}|null,
  * }}
  */
-export function createMessages(layer, pick, point, crowd = null) {
+export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
   /** @type {Map<number, Parts>} */
   const parts = new Map();
-  const way = html('div', { class: 'message-lane' });
-  layer.before(way);
+  const laneHighlight = html('div', { class: 'message-lane' });
+  layer.before(laneHighlight);
   /** @type {Layout|null} */
-  let drawn = null;
-  /** @type {ReturnType<typeof messagePlaces>} */
+  let lastLayout = null;
+  /** @type {ReturnType<typeof messagePositions>} */
   let places = new Map();
   /** @type {Model|null} */
-  let shown = null;
+  let lastModel = null;
   /** Whether the canvas draws the messages. */
   let crowded = false;
   /** Cache key of the other labels' positions in the previous frame. */
-  let around = '';
+  let obstaclesKey = '';
 
   /** @param {Flight} flight */
-  const detailOf = (flight) => (shown?.screen.hidden.includes('nextIndex') ? flight.plain : flight.detail);
+  const detailOf = (flight) => (lastModel?.screen.hidden.includes('nextIndex') ? flight.plain : flight.detail);
 
   const draw = keyed(
     layer,
@@ -146,10 +147,10 @@ export function createMessages(layer, pick, point, crowd = null) {
           'data-owner': ownerOf(message) || null,
           'data-reply': message.reply ? 'true' : null,
           'data-weight': isQuiet(message) ? 'light' : null,
-          title: says(flight, detailOf(flight)),
-          onclick: () => pick(String(flight.id)),
-          onpointerenter: () => point(flight.id),
-          onpointerleave: () => point(null),
+          title: messageTitle(flight, detailOf(flight)),
+          onclick: () => onSelect(String(flight.id)),
+          onpointerenter: () => onHover(flight.id),
+          onpointerleave: () => onHover(null),
         },
         [html('span', { class: 'message-dot' })],
       );
@@ -157,12 +158,12 @@ export function createMessages(layer, pick, point, crowd = null) {
         group,
         label: null,
         detail: null,
-        death: null,
-        said: detailOf(flight),
+        lossMark: null,
+        detailText: detailOf(flight),
         width: 0,
-        named: 0,
+        nameWidth: 0,
         scale: 0,
-        held: -1,
+        labelIndex: -1,
         x: 0,
         y: 0,
         angle: 0,
@@ -171,33 +172,33 @@ export function createMessages(layer, pick, point, crowd = null) {
     },
     (group, flight) => {
       const part = parts.get(flight.id);
-      if (!part || !drawn) return;
+      if (!part || !lastLayout) return;
       const place = places.get(flight.id);
       if (!place) return;
-      const { on, fraction, aside } = place;
+      const { lane: on, fraction, offset: aside } = place;
       part.x = place.x;
       part.y = place.y;
       part.angle = on.angle;
-      if (crowded) moveTo(group, shift(pointOnLane(on, fraction)));
-      else moveAlong(group, shift(pointOnLane(on, 0)), shift(pointOnLane(on, 1)), fraction);
+      if (crowded) moveTo(group, toTranslate(pointOnLane(on, fraction)));
+      else moveAlong(group, toTranslate(pointOnLane(on, 0)), toTranslate(pointOnLane(on, 1)), fraction);
       // Round to whole pixels, which change less often. Style changes cost more than the smoother motion is worth.
       const beside = [aside.x, aside.y].map(Math.round);
       style(group, 'translate', beside.some(Boolean) ? beside.map((each) => `${each}px`).join(' ') : null);
-      const dead = flight.fade > 0;
-      toggle(group, 'dead', dead);
-      style(group, 'opacity', dead ? Math.max(0, 1 - flight.fade ** 2).toFixed(2) : null);
-      const said = dead ? lost(flight) : detailOf(flight);
-      if (dead) cross(part);
-      const other = said !== part.said;
-      if (other) {
-        part.said = said;
-        if (part.detail) text(part.detail, said);
-        attr(group, 'title', says(flight, said));
+      const isLost = flight.fade > 0;
+      toggle(group, 'dead', isLost);
+      style(group, 'opacity', isLost ? Math.max(0, 1 - flight.fade ** 2).toFixed(2) : null);
+      const detailText = isLost ? lossReasonText(flight) : detailOf(flight);
+      if (isLost) ensureCross(part);
+      const changed = detailText !== part.detailText;
+      if (changed) {
+        part.detailText = detailText;
+        if (part.detail) text(part.detail, detailText);
+        attr(group, 'title', messageTitle(flight, detailText));
       }
-      if (part.scale === drawn.scale && !dead && !other) return;
-      part.scale = drawn.scale;
-      part.named = textWidth(flight.label, 13.5 * drawn.scale) + 4;
-      part.width = Math.max(part.named, textWidth(said, 12 * drawn.scale, true) + 4);
+      if (part.scale === lastLayout.scale && !isLost && !changed) return;
+      part.scale = lastLayout.scale;
+      part.nameWidth = textWidth(flight.label, 13.5 * lastLayout.scale) + 4;
+      part.width = Math.max(part.nameWidth, textWidth(detailText, 12 * lastLayout.scale, true) + 4);
     },
   );
 
@@ -207,8 +208,8 @@ export function createMessages(layer, pick, point, crowd = null) {
    * @param {boolean} brief Whether the label has only the type of the message.
    * @returns {Beside[]} Candidate label boxes next to the message, starting on the lane's outer side.
    */
-  function options(part, scale, brief) {
-    const width = brief ? part.named : part.width;
+  function labelCandidates(part, scale, brief) {
+    const width = brief ? part.nameWidth : part.width;
     const height = (brief ? 17 : 33) * scale;
     const gap = 12 * scale;
     const beside = (/** @type {number} */ dx, /** @type {number} */ dy) => ({
@@ -236,11 +237,11 @@ export function createMessages(layer, pick, point, crowd = null) {
 
   /**
    * @param {Flight[]} flights
-   * @param {(flight: Flight) => boolean} isNamed Whether a message has a label if there is space.
+   * @param {(flight: Flight) => boolean} wantsLabel Whether a message has a label if there is space.
    * @param {Layout} layout
    * @param {Box[]} taken
    */
-  function placeMessageLabels(flights, isNamed, layout, taken) {
+  function placeMessageLabels(flights, wantsLabel, layout, taken) {
     const dot = 9 * layout.scale;
     // A small stage falls back to one-line labels, which fit more easily.
     const small = layout.ring.corners.length > 0 ? [false, true] : [false];
@@ -250,7 +251,7 @@ export function createMessages(layer, pick, point, crowd = null) {
       const part = parts.get(flight.id);
       if (!part) continue;
       all.push({ x: part.x - dot, y: part.y - dot, width: dot * 2, height: dot * 2 });
-      if (!isNamed(flight)) {
+      if (!wantsLabel(flight)) {
         if (part.label) toggle(part.label, 'folded', true);
         continue;
       }
@@ -258,8 +259,8 @@ export function createMessages(layer, pick, point, crowd = null) {
         id: flight.id,
         flight,
         weight: labelWeight(flight),
-        places: small.flatMap((brief) => options(part, layout.scale, brief)),
-        held: part.held,
+        places: small.flatMap((brief) => labelCandidates(part, layout.scale, brief)),
+        previous: part.labelIndex,
       });
     }
     const within = { x: 2, y: 2, width: layout.width - 4, height: layout.height - 4 };
@@ -274,11 +275,11 @@ export function createMessages(layer, pick, point, crowd = null) {
       }
       const label = labelOf(part, flight);
       toggle(label, 'folded', false);
-      part.held = place;
+      part.labelIndex = place;
       const box = places[place];
       toggle(label, 'brief', box.brief);
       const align = box.dx > 0 ? 'start' : box.dx + box.width < 0 ? 'end' : 'center';
-      style(label, 'transform', shift({ x: box.dx, y: box.dy }));
+      style(label, 'transform', toTranslate({ x: box.dx, y: box.dy }));
       style(label, 'width', `${Math.ceil(box.width)}px`);
       style(label, 'align-items', align);
     }
@@ -289,15 +290,15 @@ export function createMessages(layer, pick, point, crowd = null) {
    * @param {Model} model
    * @param {Layout} layout
    */
-  function drawWay({ pointed, arrow }, layout) {
+  function highlightLane({ pointed, arrow }, layout) {
     const message = pointed === null || parts.has(pointed) ? undefined : arrow(pointed)?.message;
     const [from, to] = message ? [layout.ring.places[message.from], layout.ring.places[message.to]] : [];
-    toggle(way, 'on', Boolean(from && to));
+    toggle(laneHighlight, 'on', Boolean(from && to));
     if (!from || !to) return;
     const on = laneBetween(from, to, layout.gap, layout.lane);
-    style(way, 'width', `${Math.hypot(on.x2 - on.x1, on.y2 - on.y1).toFixed(1)}px`);
+    style(laneHighlight, 'width', `${Math.hypot(on.x2 - on.x1, on.y2 - on.y1).toFixed(1)}px`);
     style(
-      way,
+      laneHighlight,
       'transform',
       `translate(${on.x1.toFixed(1)}px, ${on.y1.toFixed(1)}px) rotate(${on.angle.toFixed(4)}rad)`,
     );
@@ -307,21 +308,21 @@ export function createMessages(layer, pick, point, crowd = null) {
     update(model, layout, taken) {
       const others = taken.map(({ x, y, width }) => `${Math.round(x)} ${Math.round(y)} ${Math.round(width)}`).join();
       const same =
-        shown &&
-        layout === drawn &&
-        model.flights === shown.flights &&
-        model.screen === shown.screen &&
-        model.selection === shown.selection &&
-        model.pointed === shown.pointed &&
-        others === around;
-      around = others;
+        lastModel &&
+        layout === lastLayout &&
+        model.flights === lastModel.flights &&
+        model.screen === lastModel.screen &&
+        model.selection === lastModel.selection &&
+        model.pointed === lastModel.pointed &&
+        others === obstaclesKey;
+      obstaclesKey = others;
       if (same) return;
-      const how = crowd?.draw(model, layout) ?? 'alone';
-      if (how === 'wait') return;
-      drawn = layout;
-      shown = model;
-      crowded = how === 'follow';
-      places = messagePlaces(model.flights, layout);
+      const mode = messageCanvas?.draw(model, layout) ?? 'alone';
+      if (mode === 'wait') return;
+      lastLayout = layout;
+      lastModel = model;
+      crowded = mode === 'follow';
+      places = messagePositions(model.flights, layout);
       draw(model.flights);
       if (parts.size > model.flights.length) {
         const alive = new Set(model.flights.map((each) => each.id));
@@ -329,18 +330,23 @@ export function createMessages(layer, pick, point, crowd = null) {
           if (!alive.has(id)) parts.delete(id);
         }
       }
-      const chosen = model.selection?.kind === 'message' ? model.selection.id : null;
+      const selectedId = model.selection?.kind === 'message' ? model.selection.id : null;
       // During playback with automatic timers, heartbeats pass too quickly to read.
-      const calm = model.playing && model.session.timers === 'auto';
-      const isMeant = (/** @type {Flight} */ { id }) => String(id) === chosen || id === model.pointed;
-      const isNamed = (/** @type {Flight} */ flight) =>
-        !calm || flight.fade > 0 || !isQuiet(flight.message) || isMeant(flight);
-      placeMessageLabels(how === 'alone' ? model.flights : model.flights.filter(isMeant), isNamed, layout, taken);
+      const hideHeartbeatLabels = model.playing && model.session.timers === 'auto';
+      const isHighlighted = (/** @type {Flight} */ { id }) => String(id) === selectedId || id === model.pointed;
+      const wantsLabel = (/** @type {Flight} */ flight) =>
+        !hideHeartbeatLabels || flight.fade > 0 || !isQuiet(flight.message) || isHighlighted(flight);
+      placeMessageLabels(
+        mode === 'alone' ? model.flights : model.flights.filter(isHighlighted),
+        wantsLabel,
+        layout,
+        taken,
+      );
       for (const [id, part] of parts) {
-        toggle(part.group, 'selected', String(id) === chosen);
+        toggle(part.group, 'selected', String(id) === selectedId);
         toggle(part.group, 'pointed', id === model.pointed);
       }
-      drawWay(model, layout);
+      highlightLane(model, layout);
     },
     at(id) {
       const part = parts.get(Number(id));

@@ -8,21 +8,21 @@
 import { textWidth } from '../../geometry/labels.js';
 import { voteDots } from '../../geometry/vote_dots.js';
 import { attr, style, svg, text, toggle } from '../../lib/dom.js';
-import { agreed, inkOf, isAsking, termColour, termText, voteOf } from '../../lib/protocol.js';
+import { supportersOf, roleStyle, isAsking, termColor, termText, voteOf } from '../../lib/protocol.js';
 import { whyTopic } from '../../lib/why_topic.js';
 import { t } from '../../lib/i18n.js';
-import { age, heardCommit, heardTerm } from '../parts/heard_text.js';
-import { colourRole } from '../parts/role_color.js';
-import { configurationOf, isReplaced, membershipOf, voters } from '../parts/roles.js';
-import { clockInWords, makeSigns, placeSigns, signsInWords, unusualState, writeSigns } from './node_icons.js';
-import { condition, joinFacts, roleWords, tally } from './node_description.js';
+import { ageText, heardCommit, heardTerm } from '../parts/heard_text.js';
+import { applyRoleColor } from '../parts/role_color.js';
+import { configurationOf, isStaleLeader, membershipOf, voters } from '../parts/roles.js';
+import { clockRateText, createNodeIcons, placeIcons, iconDescriptions, statusNote, updateIcons } from './node_icons.js';
+import { nodeStatus, joinClauses, roleLabels, voteCountText } from './node_description.js';
 
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('../../types.js').NodeView} NodeView */
 /** @typedef {import('./layout.js').Layout} Layout */
 
 /** Maximum number of vote dots drawn. */
-const MOST = 18;
+const MAX_VOTE_DOTS = 18;
 
 /** Creates the elements of a node. @param {string} id */
 export function createNode(id) {
@@ -40,10 +40,10 @@ export function createNode(id) {
     commit: svg('text', { class: 'node-fact fact-commit ask', 'data-ask': whyTopic('field', id, 'commitIndex') }),
     note: svg('text', { class: 'node-fact node-note' }),
   };
-  const pips = Array.from({ length: MOST }, () => svg('rect', { class: 'pip' }));
+  const pips = Array.from({ length: MAX_VOTE_DOTS }, () => svg('rect', { class: 'pip' }));
   const majority = svg('line', { class: 'pip-majority' });
   parts.pips.append(...pips, majority);
-  const signs = makeSigns();
+  const icons = createNodeIcons();
   const { halo, ring, disc, hatch, name, role, pill, term, vote, commit } = parts;
   // Spaces separate the words for screen readers; SVG does not draw them.
   const group = svg(
@@ -68,19 +68,28 @@ export function createNode(id) {
       ' ',
       parts.note,
       ' ',
-      signs.group,
+      icons.group,
     ],
   );
   const track = svg('circle', { class: 'node-track' });
   const arc = svg('circle', { class: 'node-arc', pathLength: 100, transform: 'rotate(-90)' });
-  return { ...parts, group, signs, dots: pips, majority, track, arc, dial: svg('g', { class: 'dial' }, [track, arc]) };
+  return {
+    ...parts,
+    group,
+    signs: icons,
+    dots: pips,
+    majority,
+    track,
+    arc,
+    dial: svg('g', { class: 'dial' }, [track, arc]),
+  };
 }
 
 /** The font sizes of the name and the role, px at the normal font size. */
-const TYPE = Object.freeze({ name: 16, role: 12 });
+const FONT_SIZE = Object.freeze({ name: 16, role: 12 });
 
 /** Maximum text widths, as multiples of the radius. A name may grow to `most` before it is truncated. */
-const WIDE = Object.freeze({ name: 1.56, most: 1.95, role: 1.72 });
+const MAX_TEXT_WIDTH = Object.freeze({ name: 1.56, most: 1.95, role: 1.72 });
 
 /** @typedef {ReturnType<typeof createNode>} Parts */
 
@@ -90,27 +99,27 @@ const WIDE = Object.freeze({ name: 1.56, most: 1.95, role: 1.72 });
  * @returns {{said: string, size: number}} The node's name and a font size that fit inside the node. A name that would
  *   be too small is abbreviated to its first letter and number, or truncated.
  */
-export function nameOn(id, { radius, scale, least }) {
-  const sizeOf = (/** @type {string} */ said) =>
-    Math.min(TYPE.name * scale, (radius * WIDE.name) / (textWidth(said, 1) || 1));
+export function fitName(id, { radius, scale, least }) {
+  const sizeOf = (/** @type {string} */ label) =>
+    Math.min(FONT_SIZE.name * scale, (radius * MAX_TEXT_WIDTH.name) / (textWidth(label, 1) || 1));
   if (sizeOf(id) >= least) return { said: id, size: sizeOf(id) };
-  if (textWidth(id, least) <= radius * WIDE.most) return { said: id, size: least };
+  if (textWidth(id, least) <= radius * MAX_TEXT_WIDTH.most) return { said: id, size: least };
   const short = id.replace(/^(\D)\D*(\d+)$/, '$1$2');
   if (short !== id && sizeOf(short) >= least) return { said: short, size: sizeOf(short) };
-  let said = id;
-  while (said.length > 1 && textWidth(`${said}…`, least) > radius * WIDE.most) said = said.slice(0, -1);
-  return { said: `${said}…`, size: least };
+  let label = id;
+  while (label.length > 1 && textWidth(`${label}…`, least) > radius * MAX_TEXT_WIDTH.most) label = label.slice(0, -1);
+  return { said: `${label}…`, size: least };
 }
 
 /**
- * @param {string[]} words Candidate role labels, longest first.
+ * @param {string[]} labels Candidate role labels, longest first.
  * @param {Layout} layout
  * @returns {{said: string, size: number}} The first text that fits into the node; empty if none does.
  */
-function roleOn(words, { radius, scale, least }) {
-  const fitted = words.map((said) => ({
-    said,
-    size: Math.min(TYPE.role * scale, (radius * WIDE.role) / textWidth(said, 1)),
+function fitRole(labels, { radius, scale, least }) {
+  const fitted = labels.map((label) => ({
+    said: label,
+    size: Math.min(FONT_SIZE.role * scale, (radius * MAX_TEXT_WIDTH.role) / textWidth(label, 1)),
   }));
   return fitted.find(({ size }) => size >= least) ?? { said: '', size: least };
 }
@@ -146,10 +155,10 @@ export function placeNode(parts, id, layout, protocol) {
   attr(parts.track, 'r', radius + 7 * scale);
   attr(parts.arc, 'r', radius + 7 * scale);
   attr(parts.halo, 'r', radius + 12 * scale);
-  const name = nameOn(id, layout);
+  const name = fitName(id, layout);
   text(parts.name, name.said);
   style(parts.name, 'font-size', `${name.size.toFixed(1)}px`);
-  placeSigns(parts.signs, id, layout);
+  placeIcons(parts.signs, id, layout);
   const { lines } = layout.labels.of[id];
   const written = protocol.line.some(({ holds }) => holds === 'vote')
     ? [parts.vote, parts.commit, parts.note]
@@ -180,11 +189,11 @@ function voteText({ name, whom }) {
  * @param {NodeView} node
  * @param {Layout} layout
  */
-function writeVotes(parts, node, layout) {
+function drawVotes(parts, node, layout) {
   const configuration = configurationOf(node);
-  const count = Math.min(MOST, (configuration && voters(configuration).length) || layout.ids.length);
+  const count = Math.min(MAX_VOTE_DOTS, (configuration && voters(configuration).length) || layout.ids.length);
   const { r, dots, majority } = voteDots(count, layout.radius, baselines(layout, true).votes, layout.scale);
-  const yes = agreed(node).length;
+  const yes = supportersOf(node).length;
   const no = node.votesRefused?.length ?? 0;
   parts.dots.forEach((dot, i) => {
     toggle(dot, 'spare', i >= count);
@@ -192,7 +201,7 @@ function writeVotes(parts, node, layout) {
     attr(dot, 'x', (dots[i].x - r).toFixed(1));
     attr(dot, 'y', (dots[i].y - r).toFixed(1));
     for (const side of ['width', 'height']) attr(dot, side, (2 * r).toFixed(1));
-    attr(dot, 'rx', inkOf(node.state) === 'precandidate' ? 0 : r.toFixed(1));
+    attr(dot, 'rx', roleStyle(node.state) === 'precandidate' ? 0 : r.toFixed(1));
     attr(dot, 'data-vote', i < yes ? 'yes' : i < yes + no ? 'no' : 'open');
   });
   // One line cannot show two majorities.
@@ -209,56 +218,60 @@ function writeVotes(parts, node, layout) {
  * @param {string} id
  * @param {Layout} layout
  */
-export function writeNode(parts, model, id, layout) {
+export function updateNode(parts, model, id, layout) {
   const node = model.view.nodes[id];
   const { scale } = layout;
-  const now = condition(node);
+  const status = nodeStatus(node);
   const member = membershipOf(model, id);
   attr(parts.group, 'data-standing', member);
   const known = heardTerm(node);
-  for (const part of [parts.group, parts.dial]) colourRole(part, now, id, model);
+  for (const part of [parts.group, parts.dial]) applyRoleColor(part, status, id, model);
   toggle(parts.group, 'paused', node.paused && !node.crashed);
   toggle(parts.dial, 'paused', node.paused && !node.crashed);
-  const replaced = isReplaced(model, id);
+  const replaced = isStaleLeader(model, id);
   toggle(parts.group, 'replaced', replaced);
-  attr(parts.group, 'data-term', Number(known) > 0 ? termColour(Number(known), model.protocol) : null);
-  const words = roleWords(replaced ? 'replaced' : now, member, node);
-  const [said] = words;
-  const { said: shown, size } = roleOn(words, layout);
+  attr(parts.group, 'data-term', Number(known) > 0 ? termColor(Number(known), model.protocol) : null);
+  const roleTexts = roleLabels(replaced ? 'replaced' : status, member, node);
+  const [label] = roleTexts;
+  const { said: shown, size } = fitRole(roleTexts, layout);
   text(parts.role, shown);
   style(parts.role, 'font-size', `${size.toFixed(1)}px`);
   const term = termText(model.protocol, known, layout.labels.short);
   const { pill } = layout.labels.of[id];
   const width = Math.max(pill.width, textWidth(term, 12.5 * scale, true) + 18 * scale);
-  const high = pill.height;
+  const height = pill.height;
   const middle = { x: pill.x + (Math.sign(pill.x) * (width - pill.width)) / 2, y: pill.y };
   text(parts.term, term);
   attr(parts.term, 'x', middle.x.toFixed(1));
   attr(parts.term, 'y', (middle.y + 4.4 * scale).toFixed(1));
   attr(parts.pill, 'x', (middle.x - width / 2).toFixed(1));
-  attr(parts.pill, 'y', (middle.y - high / 2).toFixed(1));
+  attr(parts.pill, 'y', (middle.y - height / 2).toFixed(1));
   attr(parts.pill, 'width', width.toFixed(1));
-  attr(parts.pill, 'height', high);
-  attr(parts.pill, 'rx', high / 2);
+  attr(parts.pill, 'height', height);
+  attr(parts.pill, 'rx', height / 2);
   const vote = voteOf(node);
-  text(parts.vote, age(node, model.time) || (vote ? voteText(vote) : ''));
+  text(parts.vote, ageText(node, model.time) || (vote ? voteText(vote) : ''));
   if (vote) attr(parts.vote, 'data-ask', whyTopic('field', id, vote.name));
   text(parts.commit, t('node.commit', { index: heardCommit(node) }));
   toggle(parts.group, 'veiled', node.heard !== undefined);
-  const unusual = unusualState(node);
+  const unusual = statusNote(node);
   text(parts.note, unusual ? t(`disk.${unusual}`) : '');
   attr(parts.note, 'data-note', unusual);
-  writeSigns(parts.signs, node, id, layout);
+  updateIcons(parts.signs, node, id, layout);
   const beside = layout.labels.of[id].lines;
   const written = [parts.vote, parts.commit, parts.note].slice(0, beside?.rows ?? 0);
   // The accessible name begins with the visible text, in the same order.
-  const facts = [parts.term, ...written].map((each) => each.textContent);
-  const read = [id, shown, ...facts, clockInWords(node)].filter(Boolean).join(' ');
-  attr(parts.group, 'aria-label', joinFacts(read, shown === said ? '' : said, tally(now, node), ...signsInWords(node)));
-  const voting = isAsking(now);
+  const visibleTexts = [parts.term, ...written].map((each) => each.textContent);
+  const read = [id, shown, ...visibleTexts, clockRateText(node)].filter(Boolean).join(' ');
+  attr(
+    parts.group,
+    'aria-label',
+    joinClauses(read, shown === label ? '' : label, voteCountText(status, node), ...iconDescriptions(node)),
+  );
+  const voting = isAsking(status);
   toggle(parts.group, 'voting', voting);
   const lines = baselines(layout, voting);
   attr(parts.name, 'y', lines.name);
   attr(parts.role, 'y', lines.role);
-  if (voting) writeVotes(parts, node, layout);
+  if (voting) drawVotes(parts, node, layout);
 }

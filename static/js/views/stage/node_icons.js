@@ -20,7 +20,7 @@ import { iconPath } from '../parts/icons.js';
  * @param {NodeView} node
  * @returns {'stalled'|'unwritten'|'lease'|null} The disk or lease status to show as a note next to the node, if any.
  */
-export function unusualState(node) {
+export function statusNote(node) {
   const disk = diskState(node);
   if (disk === 'stalled' || disk === 'unwritten') return disk;
   return node.lease && !node.crashed ? 'lease' : null;
@@ -30,7 +30,7 @@ export function unusualState(node) {
  * @param {NodeView} node
  * @returns {string[]} Screen-reader descriptions of the node's pause, lease and disk icons.
  */
-export function signsInWords(node) {
+export function iconDescriptions(node) {
   const words = [
     node.paused && !node.crashed ? t('node.paused') : '',
     node.lease && !node.crashed ? t('menu.lease') : '',
@@ -43,12 +43,12 @@ export function signsInWords(node) {
  * @param {NodeView} node
  * @returns {string} Text for the node's clock rate; empty if the clock runs at normal speed.
  */
-export function clockInWords({ clock = 1 }) {
+export function clockRateText({ clock = 1 }) {
   return clock === 1 ? '' : t('node.clock', { pace: clockRate(clock) });
 }
 
 /** @returns The SVG elements for one node's status icons. */
-export function makeSigns() {
+export function createNodeIcons() {
   const titles = { disk: svg('title') };
   const diskGround = svg('rect', { class: 'disk-ground', x: -9, y: -9, height: 18, rx: 9 });
   const clockText = svg('text', { class: 'sign-word' });
@@ -86,43 +86,43 @@ export function makeSigns() {
   };
 }
 
-/** @typedef {ReturnType<typeof makeSigns>} NodeSigns */
+/** @typedef {ReturnType<typeof createNodeIcons>} NodeIcons */
 
 /** Font size of the clock rate before the icon is scaled, px. */
-const TYPE = 12;
+const FONT_SIZE = 12;
 
 /**
  * @param {number} radius
  * @param {number} scale
  * @returns {number} The scale factor for a node's status icons.
  */
-const signSize = (radius, scale) => scale * Math.max(0.72, Math.min(1, radius / (36 * scale)));
+const iconScale = (radius, scale) => scale * Math.max(0.72, Math.min(1, radius / (36 * scale)));
 
 /**
- * @param {NodeSigns} signs
+ * @param {NodeIcons} icons
  * @param {string} id
  * @param {Layout} layout
  */
-export function placeSigns(signs, id, layout) {
+export function placeIcons(icons, id, layout) {
   const { radius, scale } = layout;
   const edge = radius + 7 * scale;
   const { out } = layout.labels.of[id];
-  const size = signSize(radius, scale).toFixed(3);
+  const size = iconScale(radius, scale).toFixed(3);
   const at = (/** @type {number} */ x, /** @type {number} */ y) =>
     `translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${size})`;
-  attr(signs.hand, 'transform', at(0, -edge));
-  attr(signs.bars, 'transform', at(-out * radius * 0.74, radius * 0.74));
-  attr(signs.lease, 'transform', at((layout.ring.narrow ? out : -out) * edge * 0.72, -edge * 0.72));
+  attr(icons.hand, 'transform', at(0, -edge));
+  attr(icons.bars, 'transform', at(-out * radius * 0.74, radius * 0.74));
+  attr(icons.lease, 'transform', at((layout.ring.narrow ? out : -out) * edge * 0.72, -edge * 0.72));
 }
 
 /** Angle by which the disk icon shifts along the node's edge to avoid a link, radians. */
-const ASIDE = 0.56;
+const DISK_SHIFT_ANGLE = 0.56;
 
 /** A link within this angle of the disk icon's default position would cover the icon, radians. */
-const AT_IT = 0.26;
+const DEFAULT_CLEARANCE = 0.26;
 
 /** A link within this angle of the shifted position would cover the icon there, radians. */
-const NEAR = 0.44;
+const SHIFTED_CLEARANCE = 0.44;
 
 /**
  * @param {string} id
@@ -130,74 +130,75 @@ const NEAR = 0.44;
  * @returns {number} The disk icon's position on the node's edge, in radians clockwise from the bottom. The icon shifts
  *   outward if messages would cover it.
  */
-export function diskAside(id, { ids, ring, labels }) {
+export function diskIconAngle(id, { ids, ring, labels }) {
   const { x, y } = ring.places[id];
-  const aside = -labels.of[id].out * ASIDE;
-  const free = (/** @type {number} */ angle, /** @type {number} */ least) =>
+  const shifted = -labels.of[id].out * DISK_SHIFT_ANGLE;
+  const free = (/** @type {number} */ angle, /** @type {number} */ clearance) =>
     ids.every((each) => {
       const other = ring.places[each];
-      return each === id || Math.abs(Math.atan2(x - other.x, other.y - y) - angle) > least;
+      return each === id || Math.abs(Math.atan2(x - other.x, other.y - y) - angle) > clearance;
     });
-  return !free(0, AT_IT) && free(aside, NEAR) ? aside : 0;
+  return !free(0, DEFAULT_CLEARANCE) && free(shifted, SHIFTED_CLEARANCE) ? shifted : 0;
 }
 
 /**
  * Positions and sizes the disk icon. It is small when all state is on disk, and grows to show dots for pending writes
  * or bars for a stalled disk.
- * @param {NodeSigns} signs
+ * @param {NodeIcons} icons
  * @param {NodeView} node
  * @param {string} id
  * @param {Layout} layout
  */
-function placeDisk(signs, node, id, layout) {
+function placeDisk(icons, node, id, layout) {
   const { radius, scale } = layout;
-  const quiet = diskState(node) === 'written';
-  const size = signSize(radius, scale) * (quiet ? 1 : 1.2);
-  attr(signs.diskGround, 'width', quiet ? 18 : 30);
+  const isSynced = diskState(node) === 'written';
+  const size = iconScale(radius, scale) * (isSynced ? 1 : 1.2);
+  attr(icons.diskGround, 'width', isSynced ? 18 : 30);
   const edge = radius + 7 * scale;
-  const aside = diskAside(id, layout);
-  const x = -edge * Math.sin(aside) - (quiet ? 0 : 6 * size);
-  const y = edge * Math.cos(aside);
-  attr(signs.disk, 'transform', `translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${size.toFixed(3)})`);
+  const angle = diskIconAngle(id, layout);
+  const x = -edge * Math.sin(angle) - (isSynced ? 0 : 6 * size);
+  const y = edge * Math.cos(angle);
+  attr(icons.disk, 'transform', `translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${size.toFixed(3)})`);
 }
 
 /**
- * @param {NodeSigns} signs
+ * @param {NodeIcons} icons
  * @param {NodeView} node
  * @param {string} id
  * @param {Layout} layout
  */
-export function writeSigns(signs, node, id, layout) {
+export function updateIcons(icons, node, id, layout) {
   const disk = diskState(node);
-  attr(signs.disk, 'data-disk', disk);
-  placeDisk(signs, node, id, layout);
-  text(signs.titles.disk, t('node.says', { id, facts: diskText(node) }));
-  toggle(signs.lease, 'on', Boolean(node.lease) && !node.crashed);
+  attr(icons.disk, 'data-disk', disk);
+  placeDisk(icons, node, id, layout);
+  text(icons.titles.disk, t('node.says', { id, facts: diskText(node) }));
+  toggle(icons.lease, 'on', Boolean(node.lease) && !node.crashed);
   const rate = node.clock ?? 1;
-  toggle(signs.clock, 'on', rate !== 1);
+  toggle(icons.clock, 'on', rate !== 1);
   if (rate === 1) return;
-  const said = clockRate(rate);
-  const width = textWidth(said, TYPE, true) + 24;
+  const rateText = clockRate(rate);
+  const width = textWidth(rateText, FONT_SIZE, true) + 24;
   const { radius, scale, ring } = layout;
-  const size = Math.max(signSize(radius, scale), layout.least / TYPE);
+  const size = Math.max(iconScale(radius, scale), layout.least / FONT_SIZE);
   const { out } = layout.labels.of[id];
   const { x } = ring.places[id];
   const edge = radius + 7 * scale;
   // On the inner side of the disk icon, or higher if there is text under the node. Always within the stage.
-  const away = (width * size) / 2;
-  const wanted = x + (ring.narrow ? out * (edge * 0.6 + away) : -out * ((disk === 'written' ? 12 : 26) * size + away));
-  const middle = Math.max(away + 3, Math.min(layout.width - away - 3, wanted)) - x;
+  const halfWidth = (width * size) / 2;
+  const wanted =
+    x + (ring.narrow ? out * (edge * 0.6 + halfWidth) : -out * ((disk === 'written' ? 12 : 26) * size + halfWidth));
+  const middle = Math.max(halfWidth + 3, Math.min(layout.width - halfWidth - 3, wanted)) - x;
   attr(
-    signs.clock,
+    icons.clock,
     'transform',
     `translate(${middle.toFixed(1)} ${(ring.narrow ? edge * 0.72 : edge).toFixed(1)}) scale(${size.toFixed(3)})`,
   );
   const left = -width / 2;
-  text(signs.clockText, said);
-  attr(signs.clockText, 'x', left + 19);
-  attr(signs.clockText, 'y', 4);
-  attr(signs.clockFace, 'transform', `translate(${left + 11} 0)`);
+  text(icons.clockText, rateText);
+  attr(icons.clockText, 'x', left + 19);
+  attr(icons.clockText, 'y', 4);
+  attr(icons.clockFace, 'transform', `translate(${left + 11} 0)`);
   for (const [name, value] of Object.entries({ x: left, y: -9, width, height: 18, rx: 9 })) {
-    attr(signs.clockBox, name, value);
+    attr(icons.clockBox, name, value);
   }
 }

@@ -12,15 +12,22 @@ import { configurationOf, currentConfiguration, leaderOf, membershipOf } from '.
 /** @typedef {import('./menu_items.js').MenuItem} MenuItem */
 
 /** Timers that have a dedicated menu item. */
-const OWN = new Set(['election', 'heartbeat']);
+const DEDICATED_TIMERS = new Set(['election', 'heartbeat']);
 
 /** Timers that have a specific label in the catalog. */
-const TOLD = /** @type {const} */ (['catch_up', 'check_quorum', 'leader_contact', 'lease_a', 'lease_b', 'transfer']);
+const LABELED_TIMERS = /** @type {const} */ ([
+  'catch_up',
+  'check_quorum',
+  'leader_contact',
+  'lease_a',
+  'lease_b',
+  'transfer',
+]);
 
 /** @param {string} name @returns {string} The label of the menu item that fires this timer. */
-function runsOut(name) {
-  const told = TOLD.find((each) => each === name);
-  return told ? t(`verb.timer.${told}`) : t('verb.timer', { name });
+function timerLabel(name) {
+  const known = LABELED_TIMERS.find((each) => each === name);
+  return known ? t(`verb.timer.${known}`) : t('verb.timer', { name });
 }
 
 /**
@@ -32,17 +39,17 @@ export function nodeMenuItems(model, id) {
   const node = model.view.nodes[id];
   const down = node.crashed ? t('not.down', { node: id }) : null;
   /** @type {MenuItem} */
-  const knows = {
+  const observeItem = {
     group: 'why',
     label: t(model.observer === id ? 'verb.knows.not' : 'verb.knows', { node: id }),
     action: { type: 'observe', id },
   };
   return [
-    ...ofRaft(model, id, down),
-    ...ofClients(down),
-    ...ofNetwork(model, id),
-    ...ofMachine(model, id, down),
-    knows,
+    ...protocolItems(model, id, down),
+    ...clientItems(down),
+    ...networkItems(model, id),
+    ...machineItems(model, id, down),
+    observeItem,
   ];
 }
 
@@ -52,19 +59,19 @@ export function nodeMenuItems(model, id) {
  * @param {string|null} down
  * @returns {MenuItem[]}
  */
-function ofRaft(model, id, down) {
+function protocolItems(model, id, down) {
   const group = /** @type {const} */ ('raft');
   const node = model.view.nodes[id];
-  const leads = node.state === 'leader';
-  const timers = Object.keys(node.timers ?? {}).filter((name) => !OWN.has(name));
+  const isLeader = node.state === 'leader';
+  const timers = Object.keys(node.timers ?? {}).filter((name) => !DEDICATED_TIMERS.has(name));
   const compact = node.lastApplied > snapshotIndex(node) ? null : t('not.snapshot');
-  const still = down ?? (node.paused ? t('not.paused', { node: id }) : null);
+  const notRunning = down ?? (node.paused ? t('not.paused', { node: id }) : null);
   return [
     {
       group,
       label: t('verb.timeout'),
       commands: [{ timeout: id }],
-      why: down ?? (leads ? t('not.follower', { node: id }) : null),
+      why: down ?? (isLeader ? t('not.follower', { node: id }) : null),
     },
     ...(model.protocol.oneDecision && !node.timers?.heartbeat
       ? [] // Only a node that knows the chosen value can resend it.
@@ -73,40 +80,40 @@ function ofRaft(model, id, down) {
             group,
             label: t('verb.heartbeat'),
             commands: [{ heartbeat: id }],
-            why: down ?? (leads || node.timers?.heartbeat ? null : t('not.leader', { node: id })),
+            why: down ?? (isLeader || node.timers?.heartbeat ? null : t('not.leader', { node: id })),
           },
         ]),
-    ...timers.map((name) => ({ group, label: runsOut(name), commands: [{ timer: { node: id, name } }], why: down })),
+    ...timers.map((name) => ({ group, label: timerLabel(name), commands: [{ timer: { node: id, name } }], why: down })),
     ...(timers.length > 0 ? [] : [{ group, label: t('verb.timer.any'), why: down ?? t('not.timer', { node: id }) }]),
-    handOver(model, id, still),
-    { group, label: t('verb.snapshot'), commands: [{ snapshot: id }], why: still ?? compact },
-    ofMember(model, id),
+    transferItem(model, id, notRunning),
+    { group, label: t('verb.snapshot'), commands: [{ snapshot: id }], why: notRunning ?? compact },
+    membershipItem(model, id),
     { group, label: t('verb.rules'), form: 'rules' },
-    alone(model, id, still),
+    forceClusterItem(model, id, notRunning),
   ];
 }
 
 /**
  * @param {Model} model
  * @param {string} id
- * @param {string|null} still
+ * @param {string|null} notRunning
  * @returns {MenuItem}
  */
-function handOver(model, id, still) {
+function transferItem(model, id, notRunning) {
   const group = /** @type {const} */ ('raft');
   const leader = leaderOf(model);
-  const nobody = leader === null ? t('not.nobody') : null;
+  const noLeader = leader === null ? t('not.nobody') : null;
   const paused = leader !== null && model.view.nodes[leader].paused ? t('not.paused', { node: leader }) : null;
   const alone = model.nodes.length < 2 ? t('not.single') : null;
   if (model.view.nodes[id].state === 'leader') {
     const stale = leader !== null && leader !== id ? t('not.stale', { node: leader }) : null;
-    return { group, label: t('verb.transfer'), form: 'transfer', why: still ?? stale ?? alone };
+    return { group, label: t('verb.transfer'), form: 'transfer', why: notRunning ?? stale ?? alone };
   }
   return {
     group,
     label: t('verb.promote'),
     commands: [{ transfer: { to: id } }],
-    why: still ?? nobody ?? paused ?? alone,
+    why: notRunning ?? noLeader ?? paused ?? alone,
   };
 }
 
@@ -115,36 +122,36 @@ function handOver(model, id, still) {
  * @param {string} id
  * @returns {MenuItem}
  */
-function ofMember(model, id) {
+function membershipItem(model, id) {
   const group = /** @type {const} */ ('raft');
   const configuration = currentConfiguration(model);
   const leader = leaderOf(model);
   const fixed = configuration?.members.length ? null : t('not.members');
-  const nobody = leader === null ? t('not.nobody') : null;
+  const noLeader = leader === null ? t('not.nobody') : null;
   const paused = leader !== null && model.view.nodes[leader].paused ? t('not.paused', { node: leader }) : null;
   if (configuration?.members.length && !configuration.members.includes(id)) {
-    const coming = membershipOf(model, id) === 'outside' ? null : t('not.coming', { node: id });
-    return { group, label: t('verb.add'), commands: [{ add_node: id }], why: nobody ?? paused ?? coming };
+    const alreadyJoining = membershipOf(model, id) === 'outside' ? null : t('not.coming', { node: id });
+    return { group, label: t('verb.add'), commands: [{ add_node: id }], why: noLeader ?? paused ?? alreadyJoining };
   }
   const last = configuration && configuration.members.length < 2 ? t('not.last') : null;
-  return { group, label: t('verb.remove'), commands: [{ remove_node: id }], why: fixed ?? nobody ?? paused ?? last };
+  return { group, label: t('verb.remove'), commands: [{ remove_node: id }], why: fixed ?? noLeader ?? paused ?? last };
 }
 
 /**
  * @param {Model} model
  * @param {string} id
- * @param {string|null} still
+ * @param {string|null} notRunning
  * @returns {MenuItem}
  */
-function alone(model, id, still) {
+function forceClusterItem(model, id, notRunning) {
   const { members, old } = configurationOf(model.view.nodes[id]) ?? { members: model.nodes, old: [] };
   const never = members.length + old.length === 0 ? t('not.never', { node: id }) : null;
   const own = members.length === 1 && members[0] === id && old.length === 0 ? t('not.own', { node: id }) : null;
-  return { group: 'raft', label: t('verb.force'), form: 'force', danger: true, why: still ?? never ?? own };
+  return { group: 'raft', label: t('verb.force'), form: 'force', danger: true, why: notRunning ?? never ?? own };
 }
 
 /** @param {string|null} down @returns {MenuItem[]} */
-function ofClients(down) {
+function clientItems(down) {
   const group = /** @type {const} */ ('client');
   return [
     { group, label: t('verb.write'), form: 'write', why: down },
@@ -157,16 +164,18 @@ function ofClients(down) {
  * @param {string} id
  * @returns {MenuItem[]}
  */
-function ofNetwork(model, id) {
+function networkItems(model, id) {
   const group = /** @type {const} */ ('network');
   const others = model.nodes.filter((each) => each !== id);
   const cut = (/** @type {string} */ a, /** @type {string} */ b) => Boolean(model.view.links[`${a}>${b}`]?.cut);
   const single = others.length > 0 ? null : t('not.single');
-  const alone = others.every((each) => cut(each, id) && cut(id, each)) ? t('not.together', { node: id }) : null;
-  const whole = others.some((each) => cut(each, id) || cut(id, each)) ? null : t('not.whole', { node: id });
+  const alreadyIsolated = others.every((each) => cut(each, id) && cut(id, each))
+    ? t('not.together', { node: id })
+    : null;
+  const fullyConnected = others.some((each) => cut(each, id) || cut(id, each)) ? null : t('not.whole', { node: id });
   return [
-    { group, label: t('verb.isolate'), commands: [{ isolate: id }], why: single ?? alone },
-    { group, label: t('verb.mend'), commands: [{ heal: id }], why: single ?? whole },
+    { group, label: t('verb.isolate'), commands: [{ isolate: id }], why: single ?? alreadyIsolated },
+    { group, label: t('verb.mend'), commands: [{ heal: id }], why: single ?? fullyConnected },
     { group, label: t('verb.side'), form: 'side', why: single },
   ];
 }
@@ -177,7 +186,7 @@ function ofNetwork(model, id) {
  * @param {string|null} down
  * @returns {MenuItem[]}
  */
-function ofMachine(model, id, down) {
+function machineItems(model, id, down) {
   const group = /** @type {const} */ ('machine');
   const node = model.view.nodes[id];
   /** @type {MenuItem[]} */

@@ -4,11 +4,11 @@
  * @module views/stage/nodes
  */
 
-import { timerShareLeft } from '../../geometry/message_path.js';
+import { timerFractionLeft } from '../../geometry/message_path.js';
 import { attr, text, toggle } from '../../lib/dom.js';
-import { age } from '../parts/heard_text.js';
-import { isReplaced, leaderOf } from '../parts/roles.js';
-import { createNode, placeNode, writeNode } from './node_drawing.js';
+import { ageText } from '../parts/heard_text.js';
+import { isStaleLeader, leaderOf } from '../parts/roles.js';
+import { createNode, placeNode, updateNode } from './node_drawing.js';
 
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('../../types.js').NodeView} NodeView */
@@ -22,7 +22,7 @@ const DIAL_FRAMES = 3;
  * @param {Event} event
  * @returns {boolean} Whether the click was on a value next to a node, which opens a "why?" explanation.
  */
-function asks({ target }) {
+function isWhyClick({ target }) {
   return target instanceof Element && target.matches('[data-tool="select"] .ask');
 }
 
@@ -30,28 +30,28 @@ function asks({ target }) {
  * @param {SVGGElement} layer
  * @param {SVGElement} dials A separate layer for the timers, behind the main SVG, so that running timers repaint only
  *   this layer.
- * @param {(id: string) => void} pick Called when a node is clicked or activated with the keyboard.
+ * @param {(id: string) => void} onSelect Called when a node is clicked or activated with the keyboard.
  * @returns {{update: (model: Model, layout: Layout) => void, pulse: (id: string, kind: string) => void}}
  */
-export function createNodes(layer, dials, pick) {
+export function createNodes(layer, dials, onSelect) {
   /** @type {Map<string, Parts>} */
   const nodes = new Map();
   /** @type {Layout|null} */
-  let drawn = null;
+  let lastLayout = null;
   /** @type {Record<string, NodeView>} */
-  let written = {};
+  let lastNodes = {};
   /** @type {string|null} */
   let selected = null;
   let time = -1;
   let skipped = 0;
   /** Cache key of the leaders and voting members in the previous frame. */
-  let counted = '';
+  let lastMembershipKey = '';
 
   /** @param {Model} model */
-  function voting(model) {
+  function membershipKey(model) {
     const leader = leaderOf(model);
     const node = leader === null ? null : model.view.nodes[leader];
-    const replaced = model.nodes.filter((id) => isReplaced(model, id));
+    const replaced = model.nodes.filter((id) => isStaleLeader(model, id));
     return `${leader} ${replaced} ${node?.members} ${node?.oldMembers} ${node?.learners}`;
   }
 
@@ -67,25 +67,25 @@ export function createNodes(layer, dials, pick) {
       if (nodes.has(id)) continue;
       const parts = createNode(id);
       parts.group.addEventListener('click', (event) => {
-        if (asks(event)) return;
+        if (isWhyClick(event)) return;
         event.preventDefault();
-        pick(id);
+        onSelect(id);
       });
       parts.group.addEventListener('keydown', (event) => onKey(event, id));
       nodes.set(id, parts);
       layer.append(parts.group);
       dials.append(parts.dial);
     }
-    const reached = [...nodes.values()].some(({ group }) => group.getAttribute('tabindex') === '0');
+    const hasTabStop = [...nodes.values()].some(({ group }) => group.getAttribute('tabindex') === '0');
     const first = nodes.get(ids[0]);
-    if (first && !reached) attr(first.group, 'tabindex', 0);
+    if (first && !hasTabStop) attr(first.group, 'tabindex', 0);
   }
 
   /** @param {KeyboardEvent} event @param {string} id */
   function onKey(event, id) {
     const ids = [...nodes.keys()];
     const turn = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
-    if (event.key === 'Enter' || event.key === ' ') pick(id);
+    if (event.key === 'Enter' || event.key === ' ') onSelect(id);
     else if (turn) {
       const next = nodes.get(ids[(ids.indexOf(id) + turn + ids.length) % ids.length]);
       for (const parts of nodes.values()) attr(parts.group, 'tabindex', parts === next ? 0 : -1);
@@ -106,53 +106,53 @@ export function createNodes(layer, dials, pick) {
     toggle(parts.group, 'timed', running);
     toggle(parts.dial, 'timed', running);
     if (!running) return;
-    const waits = timer.due === null;
-    toggle(parts.group, 'by-hand', waits);
-    toggle(parts.dial, 'by-hand', waits);
-    const left = waits ? 100 : Math.round(timerShareLeft(timer, now) * 400) / 4;
+    const isManual = timer.due === null;
+    toggle(parts.group, 'by-hand', isManual);
+    toggle(parts.dial, 'by-hand', isManual);
+    const left = isManual ? 100 : Math.round(timerFractionLeft(timer, now) * 400) / 4;
     attr(parts.arc, 'stroke-dasharray', left >= 100 ? null : `${left} 100`);
-    toggle(parts.dial, 'nearly', !waits && left < 22);
+    toggle(parts.dial, 'nearly', !isManual && left < 22);
   }
 
   /** The items that the current lesson step highlights. @type {string[]} */
-  let spoken = [];
+  let lastMarked = [];
   return {
     update(model, layout) {
-      const moved = layout !== drawn;
+      const moved = layout !== lastLayout;
       if (moved) {
-        if (!drawn || drawn.ids !== layout.ids) build(layout.ids);
+        if (!lastLayout || lastLayout.ids !== layout.ids) build(layout.ids);
         for (const [id, parts] of nodes) placeNode(parts, id, layout, model.protocol);
-        drawn = layout;
+        lastLayout = layout;
       }
-      const votes = model.view.nodes === written ? counted : voting(model);
-      const ranked = votes !== counted;
-      counted = votes;
+      const currentKey = model.view.nodes === lastNodes ? lastMembershipKey : membershipKey(model);
+      const membershipChanged = currentKey !== lastMembershipKey;
+      lastMembershipKey = currentKey;
       const now = model.time;
       skipped = now === time ? 0 : skipped + 1;
       const turn = now !== time && (!model.playing || skipped % DIAL_FRAMES === 0);
       for (const [id, parts] of nodes) {
         const node = model.view.nodes[id];
         if (!node) continue;
-        const changed = moved || ranked || node !== written[id];
-        if (changed) writeNode(parts, model, id, layout);
+        const changed = moved || membershipChanged || node !== lastNodes[id];
+        if (changed) updateNode(parts, model, id, layout);
         if (changed || turn) drawTimer(parts, node, now);
-        if (turn && node.heard) text(parts.vote, age(node, now));
+        if (turn && node.heard) text(parts.vote, ageText(node, now));
       }
-      written = model.view.nodes;
+      lastNodes = model.view.nodes;
       if (turn) time = now;
-      if (model.screen.marked !== spoken || moved) {
-        spoken = model.screen.marked;
+      if (model.screen.marked !== lastMarked || moved) {
+        lastMarked = model.screen.marked;
         for (const [id, parts] of nodes)
           toggle(
             parts.group,
             'spoken',
-            spoken.some((each) => each.split(' ')[0] === id),
+            lastMarked.some((each) => each.split(' ')[0] === id),
           );
       }
-      const chosen = model.selection?.kind === 'node' ? model.selection.id : null;
-      if (chosen !== selected || moved) {
-        selected = chosen;
-        for (const [id, parts] of nodes) toggle(parts.group, 'selected', id === chosen);
+      const selectedId = model.selection?.kind === 'node' ? model.selection.id : null;
+      if (selectedId !== selected || moved) {
+        selected = selectedId;
+        for (const [id, parts] of nodes) toggle(parts.group, 'selected', id === selectedId);
       }
     },
     pulse(id, kind) {

@@ -18,10 +18,10 @@ import { createWall } from './wall.js';
 /** @typedef {import('../../geometry/labels.js').Box} Box */
 
 /** @type {Box[]} */
-const NOTHING = [];
+const NO_BOXES = [];
 
 /** The height of a name, px. */
-const HIGH = 20;
+const NAME_HEIGHT = 20;
 
 /** @typedef {import('../../geometry/wall.js').Wall} Wall */
 
@@ -39,36 +39,36 @@ export const sideLayers = () => ({
  * @property {Wall|null} wall
  * @property {Box|null} button The position of the button that heals the partition.
  * @property {Box[]} boxes The bounding boxes of the names.
- * @property {Box[]} standing The areas that the wall covers.
+ * @property {Box[]} wallAreas The areas that the wall covers.
  */
 
 /**
  * @param {ReturnType<typeof sideLayers>} layers
- * @returns {(model: Model, layout: Layout, taken?: Box[], mend?: boolean) => Partition} A function that draws the
+ * @returns {(model: Model, layout: Layout, taken?: Box[], canHeal?: boolean) => Partition} A function that draws the
  *   partition. `taken` lists areas that names must avoid, and the last argument reserves space for the heal button next
  *   to the wall's name. It returns the same object until something changes.
  */
-export function createSides({ areas, walls, names, signs }) {
+export function createSides({ areas, walls, names, signs: labelLayer }) {
   /** @type {Record<string, any>|null} */
   let links = null;
   /** @type {Layout|null} */
-  let drawn = null;
+  let lastLayout = null;
   /** @type {Side[]} */
-  let found = [];
+  let currentSides = [];
   /** @type {Partition} */
-  let shown = { sides: [], wall: null, button: null, boxes: [], standing: [] };
-  const drawWall = createWall(walls, signs);
+  let partition = { sides: [], wall: null, button: null, boxes: [], wallAreas: [] };
+  const drawWall = createWall(walls, labelLayer);
 
   const drawAreas = keyed(
     areas,
     (/** @type {Side} */ side) => side.key,
     () => svg('path', { class: 'side-area' }),
     (path, side) => {
-      if (!drawn) return;
-      const layout = drawn;
+      if (!lastLayout) return;
+      const layout = lastLayout;
       const margin = layout.radius + 30 * layout.scale;
       const at = (/** @type {string} */ id) => layout.ring.places[id];
-      const others = found.filter((each) => each !== side).map((each) => each.ids.map(at));
+      const others = currentSides.filter((each) => each !== side).map((each) => each.ids.map(at));
       attr(path, 'd', areaPath(side.ids.map(at), others, margin + layout.radius * 0.6));
       attr(path, 'stroke-width', margin * 2);
       attr(path, 'data-kind', side.kind);
@@ -91,9 +91,12 @@ export function createSides({ areas, walls, names, signs }) {
    * @returns {Box[]} The bounding boxes of the placed names.
    */
   function placeNames(layout, taken) {
-    const high = HIGH * layout.scale;
-    const labels = found.map((side) => {
-      const texts = [side.name, side.brief].map((said) => ({ said, boxes: placesFor(side, said, layout) }));
+    const lineHeight = NAME_HEIGHT * layout.scale;
+    const labels = currentSides.map((side) => {
+      const texts = [side.name, side.brief].map((caption) => ({
+        said: caption,
+        boxes: nameCandidates(side, caption, layout),
+      }));
       const places = texts.flatMap(({ boxes }) => boxes);
       return { id: side.key, weight: side.ids.length, places, texts };
     });
@@ -107,7 +110,7 @@ export function createSides({ areas, walls, names, signs }) {
     const clients = layout.ring.corners.length > 0 ? [] : [reserved];
     const free = placeLabels(labels, [...layout.outlines, ...clients, ...taken]);
     /** @type {Box[]} */
-    const named = [];
+    const nameBoxes = [];
     labels.forEach((label, i) => {
       const at = free.get(label.id);
       const element = names.children[i];
@@ -115,60 +118,66 @@ export function createSides({ areas, walls, names, signs }) {
       attr(element, 'visibility', at === undefined ? 'hidden' : null);
       if (at === undefined) return;
       const place = label.places[at];
-      named.push(place);
+      nameBoxes.push(place);
       text(element, label.texts.find(({ boxes }) => boxes.includes(place))?.said ?? '');
       attr(element, 'x', place.x + place.width / 2);
-      attr(element, 'y', place.y + high * 0.72);
+      attr(element, 'y', place.y + lineHeight * 0.72);
     });
-    return named;
+    return nameBoxes;
   }
 
-  let voted = '';
-  let mendable = false;
+  let lastMembershipKey = '';
+  let lastCanHeal = false;
   /** The other labels' boxes at the last placement. @type {Box[]} */
   let others = [];
 
-  return (model, layout, taken = NOTHING, mend = false) => {
+  return (model, layout, taken = NO_BOXES, canHeal = false) => {
     const configuration = currentConfiguration(model);
-    const votes = configuration ? `${configuration.members} ${configuration.old}` : '';
-    const same = model.view.links === links && layout === drawn && votes === voted;
-    if (same && taken === others && mend === mendable) return shown;
+    const membershipKey = configuration ? `${configuration.members} ${configuration.old}` : '';
+    const same = model.view.links === links && layout === lastLayout && membershipKey === lastMembershipKey;
+    if (same && taken === others && canHeal === lastCanHeal) return partition;
     others = taken;
-    mendable = mend;
+    lastCanHeal = canHeal;
     links = model.view.links;
-    drawn = layout;
-    voted = votes;
-    found = partitionSides(layout.ids, model.view.links, configuration);
+    lastLayout = layout;
+    lastMembershipKey = membershipKey;
+    currentSides = partitionSides(layout.ids, model.view.links, configuration);
     const { ring, ids, radius, gap, scale, width, height } = layout;
     const wall = wallBetween(
-      found.map((side) => side.ids),
+      currentSides.map((side) => side.ids),
       model.view.links,
       { ids, places: ring.places, center: ring.center, radius, gap, scale, width, height, texts: layout.labels.texts },
     );
-    drawAreas(wall?.whole ? [] : found);
-    drawNames(found);
+    drawAreas(wall?.isComplete ? [] : currentSides);
+    drawNames(currentSides);
     const standing = wallBoxes(wall?.arms ?? [], 6 * scale);
-    const named = placeNames(layout, [...taken, ...standing]);
-    const { sign, button } = drawWall(wall, layout, [...layout.outlines, ...taken, ...named], mend);
-    shown = { sides: found, wall, button, boxes: sign ? [...named, sign] : named, standing };
-    return shown;
+    const nameBoxes = placeNames(layout, [...taken, ...standing]);
+    const { sign, button } = drawWall(wall, layout, [...layout.outlines, ...taken, ...nameBoxes], canHeal);
+    partition = {
+      sides: currentSides,
+      wall,
+      button,
+      boxes: sign ? [...nameBoxes, sign] : nameBoxes,
+      wallAreas: standing,
+    };
+    return partition;
   };
 }
 
 /**
  * @param {Side} side
- * @param {string} said
+ * @param {string} caption
  * @param {Layout} layout
  * @returns {Box[]} Candidate boxes for a side's name, best first: above the side, below it, then next to each of its
  *   nodes.
  */
-function placesFor(side, said, layout) {
+function nameCandidates(side, caption, layout) {
   const { scale } = layout;
-  const high = HIGH * scale;
+  const lineHeight = NAME_HEIGHT * scale;
   const reach = layout.radius + 32 * scale;
-  const width = textWidth(said, 13 * scale) + 8;
+  const width = textWidth(caption, 13 * scale) + 8;
   const places = side.ids.map((id) => layout.ring.places[id]);
-  const top = Math.min(...places.map((each) => each.y)) - reach - high;
+  const top = Math.min(...places.map((each) => each.y)) - reach - lineHeight;
   const bottom = Math.max(...places.map((each) => each.y)) + reach;
   const middle = places.reduce((sum, each) => sum + each.x, 0) / places.length;
   const highest = places.reduce((best, each) => (each.y < best.y ? each : best));
@@ -177,14 +186,14 @@ function placesFor(side, said, layout) {
   const lower = layout.ring.corners.length > 0 ? 4 : 26 * scale;
   const box = (/** @type {number} */ x, /** @type {number} */ y) => ({
     x: Math.max(4, Math.min(layout.width - width - 4, x - width / 2)),
-    y: Math.max(2, Math.min(layout.height - high - lower, y)),
+    y: Math.max(2, Math.min(layout.height - lineHeight - lower, y)),
     width,
-    height: high,
+    height: lineHeight,
   });
   const beside = places.flatMap((each) =>
-    [each.side === 'left' ? -1 : 1, each.side === 'left' ? 1 : -1].flatMap((way) => {
-      const x = each.x + way * (reach + width / 2 - 18 * scale);
-      return [box(x, each.y + 24 * scale), box(x, each.y - reach - high), box(x, each.y + reach)];
+    [each.side === 'left' ? -1 : 1, each.side === 'left' ? 1 : -1].flatMap((direction) => {
+      const x = each.x + direction * (reach + width / 2 - 18 * scale);
+      return [box(x, each.y + 24 * scale), box(x, each.y - reach - lineHeight), box(x, each.y + reach)];
     }),
   );
   const between = places.map((each, i) => {
@@ -207,6 +216,7 @@ function placesFor(side, said, layout) {
  * @returns {string} The node closest to the box's center.
  */
 function nearestNode({ x, y, width, height }, { ids, ring: { places } }) {
-  const far = (/** @type {string} */ id) => Math.hypot(places[id].x - x - width / 2, places[id].y - y - height / 2);
-  return ids.reduce((best, each) => (far(each) < far(best) ? each : best));
+  const distanceTo = (/** @type {string} */ id) =>
+    Math.hypot(places[id].x - x - width / 2, places[id].y - y - height / 2);
+  return ids.reduce((best, each) => (distanceTo(each) < distanceTo(best) ? each : best));
 }

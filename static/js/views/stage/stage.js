@@ -13,14 +13,14 @@ import { prefersLessMotion, stageSize } from '../parts/when_visible.js';
 import { createClients } from './clients.js';
 import { createGestures } from './gestures.js';
 import { createStageKeyboard } from './keyboard.js';
-import { createLayouts } from './layout.js';
+import { createLayoutCache } from './layout.js';
 import { createLinks } from './links.js';
 import { createMessageCanvas } from './message_canvas.js';
 import { createMessages } from './messages.js';
 import { describeNode } from './node_description.js';
 import { createNodes } from './nodes.js';
 import { createSides, sideLayers } from './sides.js';
-import { createStops } from './wall.js';
+import { createWallStops } from './wall.js';
 
 /** @typedef {import('../../types.js').Dispatch} Dispatch */
 /** @typedef {import('../../types.js').Model} Model */
@@ -54,7 +54,7 @@ export function createStage(root, dispatch) {
     marks: layer('marks'),
     clients: layer('clients'),
   };
-  const picture = svg('svg', { class: 'stage-picture', role: 'group', 'aria-label': t('stage.name') }, [
+  const svgRoot = svg('svg', { class: 'stage-picture', role: 'group', 'aria-label': t('stage.name') }, [
     definitions(),
     layers.areas,
     layers.clientLines,
@@ -67,11 +67,11 @@ export function createStage(root, dispatch) {
     layers.clients,
   ]);
   const dials = svg('svg', { class: 'stage-dials', 'aria-hidden': 'true' });
-  const air = html('div', { class: 'stage-air' });
+  const messageLayer = html('div', { class: 'stage-air' });
   const hint = html('p', { class: 'stage-hint' });
-  const words = html('p', { class: 'visually-hidden', id: 'stage-words' });
-  attr(picture, 'aria-describedby', 'stage-words');
-  const mend = html(
+  const description = html('p', { class: 'visually-hidden', id: 'stage-words' });
+  attr(svgRoot, 'aria-describedby', 'stage-words');
+  const healButton = html(
     'button',
     {
       type: 'button',
@@ -82,7 +82,7 @@ export function createStage(root, dispatch) {
     },
     [html('span', { text: t('wall.mend') })],
   );
-  root.append(dials, picture, air, mend, hint, words);
+  root.append(dials, svgRoot, messageLayer, healButton, hint, description);
 
   /** @type {Model|null} */
   let latest = null;
@@ -96,7 +96,7 @@ export function createStage(root, dispatch) {
     if (latest.tool === 'crash') {
       dispatch({ type: 'command', command: node?.crashed ? { restart: id } : { crash: id } });
     } else if (latest.tool === 'isolate') {
-      dispatch({ type: 'command', command: alone(latest, id) ? { heal: id } : { isolate: id } });
+      dispatch({ type: 'command', command: isIsolated(latest, id) ? { heal: id } : { isolate: id } });
     } else {
       select({ kind: 'node', id });
     }
@@ -118,13 +118,13 @@ export function createStage(root, dispatch) {
   const links = createLinks(layers.links, layers.marks, pickLink);
   const nodes = createNodes(layers.nodes, dials, pickNode);
   const messages = createMessages(
-    air,
+    messageLayer,
     (id) => select({ kind: 'message', id }),
     (message) => dispatch({ type: 'point', message }),
-    createMessageCanvas(air),
+    createMessageCanvas(messageLayer),
   );
   const clients = createClients(layers.clientLines, layers.clients, (id) => select({ kind: 'client', id }));
-  const reach = createStageKeyboard(root, picture, layers.clients, air, (selection) =>
+  const keyboard = createStageKeyboard(root, svgRoot, layers.clients, messageLayer, (selection) =>
     dispatch({ type: 'select', selection }),
   );
   const menu = createWhenIdle(
@@ -132,14 +132,14 @@ export function createStage(root, dispatch) {
     (/** @type {Model} */ _model, /** @type {Layout} */ _layout, /** @type {Anchor|null} */ at) => at !== null,
   );
   /** @type {import('./sides.js').Partition} */
-  let partition = { sides: [], wall: null, button: null, boxes: [], standing: [] };
-  createGestures(picture, layers.links, root, dispatch, () => latest && layout && { model: latest, layout, partition });
+  let partition = { sides: [], wall: null, button: null, boxes: [], wallAreas: [] };
+  createGestures(svgRoot, layers.links, root, dispatch, () => latest && layout && { model: latest, layout, partition });
   layers.walls.addEventListener('click', () => {
-    if (latest?.tool === 'cut') mend.click();
-    else mend.focus();
+    if (latest?.tool === 'cut') healButton.click();
+    else healButton.focus();
   });
-  picture.addEventListener('click', (event) => {
-    if (event.target === picture && latest?.selection) dispatch({ type: 'select', selection: null });
+  svgRoot.addEventListener('click', (event) => {
+    if (event.target === svgRoot && latest?.selection) dispatch({ type: 'select', selection: null });
   });
 
   new ResizeObserver(([entry]) => {
@@ -171,16 +171,22 @@ export function createStage(root, dispatch) {
 
   /**
    * Animates a ripple around each node whose role or commitIndex changed.
-   * @param {Model} now
-   * @param {Model|null} was
+   * @param {Model} current
+   * @param {Model|null} previous
    */
-  function pulses(now, was) {
-    if (!was || now.branch !== was.branch || now.seq <= was.seq || now.seq - was.seq > 400 || prefersLessMotion()) {
+  function animateChanges(current, previous) {
+    if (
+      !previous ||
+      current.branch !== previous.branch ||
+      current.seq <= previous.seq ||
+      current.seq - previous.seq > 400 ||
+      prefersLessMotion()
+    ) {
       return;
     }
-    for (const id of now.nodes) {
-      const node = now.view.nodes[id];
-      const before = was.view.nodes[id];
+    for (const id of current.nodes) {
+      const node = current.view.nodes[id];
+      const before = previous.view.nodes[id];
       if (!node || !before || node === before) continue;
       if (node.state !== before.state && node.state !== 'follower') nodes.pulse(id, node.state);
       else if (node.commitIndex > before.commitIndex) nodes.pulse(id, 'commit');
@@ -188,65 +194,70 @@ export function createStage(root, dispatch) {
   }
 
   /** @param {import('../../geometry/labels.js').Box|null} place */
-  function placeMend(place) {
-    mend.hidden = !place;
+  function placeHealButton(place) {
+    healButton.hidden = !place;
     if (!place) return;
     const { x, y, width, height } = place;
-    style(mend, 'left', `${(x + width / 2).toFixed(1)}px`);
-    style(mend, 'top', `${(y + height / 2).toFixed(1)}px`);
-    style(mend, '--wide', `${width.toFixed(1)}px`);
-    style(mend, '--high', `${height.toFixed(1)}px`);
+    style(healButton, 'left', `${(x + width / 2).toFixed(1)}px`);
+    style(healButton, 'top', `${(y + height / 2).toFixed(1)}px`);
+    style(healButton, '--wide', `${width.toFixed(1)}px`);
+    style(healButton, '--high', `${height.toFixed(1)}px`);
   }
 
   /** @type {Model|null} */
-  let drawn = null;
-  const layouts = createLayouts();
-  const stops = createStops();
+  let lastModel = null;
+  const layouts = createLayoutCache();
+  const stops = createWallStops();
   /** The hint's bounding box, if it is displayed. @type {import('../../geometry/labels.js').Box[]} */
-  let hinted = [];
+  let hintBoxes = [];
   /** @param {Model} model */
   function draw(model) {
     if (size.width < 40 || size.height < 40) return;
-    const was = layout;
+    const previous = layout;
     layout = layouts(model, size);
-    if (layout !== was) {
-      for (const each of [picture, dials]) attr(each, 'viewBox', `0 0 ${layout.width} ${layout.height}`);
+    if (layout !== previous) {
+      for (const each of [svgRoot, dials]) attr(each, 'viewBox', `0 0 ${layout.width} ${layout.height}`);
     }
     clients.update(model, layout);
     partition = sides(model, layout, clients.boxes(), model.may('heal'));
     const { wall, boxes } = partition;
-    placeMend(partition.button);
-    const tool = drawn?.tool !== model.tool || drawn.role !== model.role;
+    placeHealButton(partition.button);
+    const toolChanged = lastModel?.tool !== model.tool || lastModel.role !== model.role;
     text(hint, t(`stage.hint.${model.role === 'viewer' ? 'watch' : model.tool}`));
-    if (tool || layout !== was) {
-      hinted =
+    if (toolChanged || layout !== previous) {
+      hintBoxes =
         hint.offsetWidth > 0
           ? [{ x: hint.offsetLeft - 4, y: hint.offsetTop, width: hint.offsetWidth + 8, height: hint.offsetHeight }]
           : [];
     }
-    const firm = [...layout.outlines, ...clients.boxes(), ...boxes];
-    const free = hinted.length > 0 && ![...firm, ...partition.standing].some((each) => overlap(each, hinted[0]));
-    toggle(hint, 'folded', !free);
-    const written = free ? [...firm, ...hinted] : firm;
-    links.update(model, layout, written, wall);
-    const all = [...written, ...partition.standing, ...links.boxes()];
+    const obstacles = [...layout.outlines, ...clients.boxes(), ...boxes];
+    const hintFits =
+      hintBoxes.length > 0 && ![...obstacles, ...partition.wallAreas].some((each) => overlap(each, hintBoxes[0]));
+    toggle(hint, 'folded', !hintFits);
+    const reserved = hintFits ? [...obstacles, ...hintBoxes] : obstacles;
+    links.update(model, layout, reserved, wall);
+    const all = [...reserved, ...partition.wallAreas, ...links.boxes()];
     nodes.update(model, layout);
     messages.update(stops(model, wall), layout, all);
-    reach.update(model, layout);
-    if (model.selection !== drawn?.selection || model.view !== drawn?.view || model.flights !== drawn?.flights) {
+    keyboard.update(model, layout);
+    if (
+      model.selection !== lastModel?.selection ||
+      model.view !== lastModel?.view ||
+      model.flights !== lastModel?.flights
+    ) {
       menu.update(model, layout, anchor(model));
     }
-    attr(picture, 'data-tool', model.tool);
-    if (model.view.nodes !== drawn?.view.nodes && !(model.playing && model.live)) {
+    attr(svgRoot, 'data-tool', model.tool);
+    if (model.view.nodes !== lastModel?.view.nodes && !(model.playing && model.live)) {
       text(
-        words,
+        description,
         model.nodes
           .map((id) => (model.view.nodes[id] ? t('node.sentence', { says: describeNode(id, model) }) : ''))
           .join(' '),
       );
     }
-    pulses(model, drawn);
-    drawn = model;
+    animateChanges(model, lastModel);
+    lastModel = model;
   }
 
   return {
@@ -262,7 +273,7 @@ export function createStage(root, dispatch) {
  * @param {string} id
  * @returns {boolean} Whether all links of a node are cut in both directions.
  */
-function alone(model, id) {
+function isIsolated(model, id) {
   const others = model.nodes.filter((each) => each !== id);
   return others.every((each) => model.view.links[`${id}>${each}`]?.cut && model.view.links[`${each}>${id}`]?.cut);
 }

@@ -19,10 +19,10 @@ import { t } from '../../lib/i18n.js';
 /** @typedef {import('./layout.js').Layout} Layout */
 
 /** Height of the wall's label, px. */
-const HIGH = 26;
+const LABEL_HEIGHT = 26;
 
 /** The font size of the name, px. */
-const TYPE = 13;
+const FONT_SIZE = 13;
 
 /**
  * @param {Wall} wall
@@ -35,7 +35,7 @@ export const wallName = ({ arms }) => t(arms.some(({ open }) => open) ? 'wall.wa
  * @param {Layout} layout
  * @returns {boolean}
  */
-const onStage = ({ x, y, width, height }, layout) =>
+const isOnStage = ({ x, y, width, height }, layout) =>
   x >= 3 && y >= 3 && x + width <= layout.width - 3 && y + height <= layout.height - 3;
 
 /**
@@ -64,10 +64,10 @@ function crosses({ x, y, width, height }, [a, b]) {
  * @returns {{box: Box, covered: number, cost: number}} The position on or next to the wall where its label covers the
  *   least. Positions near the wall's ends are preferred.
  */
-function placeSign(arms, { width, height }, layout, taken, lanes) {
+function placeWallLabel(arms, { width, height }, layout, taken, lanes) {
   const { center } = layout.ring;
   let best = { x: center.x - width / 2, y: center.y - height / 2, width, height };
-  let least = Infinity;
+  let minCost = Infinity;
   let covered = Infinity;
   for (const { points } of arms) {
     points.forEach((at, i) => {
@@ -79,31 +79,31 @@ function placeSign(arms, { width, height }, layout, taken, lanes) {
         [0, -height],
       ]) {
         const box = { x: at.x + dx - width / 2, y: at.y + dy - height / 2, width, height };
-        if (!onStage(box, layout)) continue;
+        if (!isOnStage(box, layout)) continue;
         const area = taken.reduce((sum, each) => sum + (overlap(each, box) ? sharedArea(each, box) : 0), 0);
         // With several segments, the last point is where they meet.
         const inward = (arms.length > 1 ? i : Math.min(i, points.length - 1 - i)) / points.length;
-        if (area >= least) continue;
+        if (area >= minCost) continue;
         const crossed = lanes.filter((each) => crosses(box, each)).length;
         const cost = area + crossed * 25 + (dx || dy ? 20 : 0) + inward * 60;
-        if (cost < least) [best, least, covered] = [box, cost, area];
+        if (cost < minCost) [best, minCost, covered] = [box, cost, area];
       }
     });
   }
-  return { box: best, covered, cost: least };
+  return { box: best, covered, cost: minCost };
 }
 
 /**
  * @param {SVGGElement} layer The layer of the wall itself.
- * @param {SVGGElement} signs The layer for the wall's label.
- * @returns {(wall: Wall|null, layout: Layout, taken: Box[], mend: boolean) => {sign: Box|null, button: Box|null}} A
+ * @param {SVGGElement} labelLayer The layer for the wall's label.
+ * @returns {(wall: Wall|null, layout: Layout, taken: Box[], canHeal: boolean) => {sign: Box|null, button: Box|null}} A
  *   function that draws the wall, or clears it if null, and returns the boxes of the label and the heal button. `taken`
  *   lists areas for the label to avoid, and the last argument reserves space for the button.
  */
-export function createWall(layer, signs) {
+export function createWall(layer, labelLayer) {
   const plate = svg('rect', { class: 'wall-sign' });
   const name = svg('text', { class: 'wall-name', 'text-anchor': 'middle' });
-  signs.append(svg('g', { class: 'wall-label' }, [plate, name]));
+  labelLayer.append(svg('g', { class: 'wall-label' }, [plate, name]));
   let scale = 1;
 
   const drawArms = keyed(
@@ -139,17 +139,17 @@ export function createWall(layer, signs) {
     },
   );
 
-  return (wall, layout, taken, mend) => {
+  return (wall, layout, taken, canHeal) => {
     ({ scale } = layout);
     const arms = wall?.arms ?? [];
     drawArms(arms);
     toggle(/** @type {Element} */ (plate.parentElement), 'on', false);
     if (!wall || arms.length === 0) return { sign: null, button: null };
-    const said = wallName(wall);
+    const label = wallName(wall);
     const pad = 10 * scale;
-    const written = textWidth(said, TYPE * scale) + pad * 2;
-    const pressed = mend ? textWidth(t('wall.mend'), TYPE * scale) + pad * 2 : 0;
-    const height = HIGH * scale;
+    const labelWidth = textWidth(label, FONT_SIZE * scale) + pad * 2;
+    const buttonWidth = canHeal ? textWidth(t('wall.mend'), FONT_SIZE * scale) + pad * 2 : 0;
+    const height = LABEL_HEIGHT * scale;
     const { places } = layout.ring;
     const lanes = layout.ids.flatMap((a, i) =>
       layout.ids
@@ -157,20 +157,33 @@ export function createWall(layer, signs) {
         .filter((b) => !wall.stops.has(`${a}>${b}`) || !wall.stops.has(`${b}>${a}`))
         .map((b) => /** @type {[Point, Point]} */ ([places[a], places[b]])),
     );
-    const firm = wall.whole ? taken : [...taken, ...wallBoxes(arms, 8 * scale)];
-    let { box, covered, cost } = placeSign(arms, { width: written + pressed, height }, layout, firm, lanes);
+    const obstacles = wall.isComplete ? taken : [...taken, ...wallBoxes(arms, 8 * scale)];
+    let { box, covered, cost } = placeWallLabel(
+      arms,
+      { width: labelWidth + buttonWidth, height },
+      layout,
+      obstacles,
+      lanes,
+    );
     // If both do not fit, show only the button. Its accessible name includes the wall's name.
-    const brief = covered > 0 || ((layout.ring.narrow || layout.ring.bare) && mend && cost > 20);
-    if (brief) ({ box, covered, cost } = placeSign(arms, { width: pressed || written, height }, layout, firm, lanes));
-    const named = !brief || (!mend && covered === 0);
-    toggle(/** @type {Element} */ (plate.parentElement), 'on', named);
-    text(name, said);
-    attr(name, 'x', (box.x + (box.width - pressed) / 2).toFixed(1));
+    const brief = covered > 0 || ((layout.ring.narrow || layout.ring.bare) && canHeal && cost > 20);
+    if (brief)
+      ({ box, covered, cost } = placeWallLabel(
+        arms,
+        { width: buttonWidth || labelWidth, height },
+        layout,
+        obstacles,
+        lanes,
+      ));
+    const showsName = !brief || (!canHeal && covered === 0);
+    toggle(/** @type {Element} */ (plate.parentElement), 'on', showsName);
+    text(name, label);
+    attr(name, 'x', (box.x + (box.width - buttonWidth) / 2).toFixed(1));
     attr(name, 'y', (box.y + height * 0.68).toFixed(1));
     for (const [key, value] of Object.entries({ ...box, rx: height / 2 })) attr(plate, key, value.toFixed(1));
     return {
-      sign: named || mend ? box : null,
-      button: mend ? { x: box.x + box.width - pressed, y: box.y, width: pressed, height } : null,
+      sign: showsName || canHeal ? box : null,
+      button: canHeal ? { x: box.x + box.width - buttonWidth, y: box.y, width: buttonWidth, height } : null,
     };
   };
 }
@@ -179,7 +192,7 @@ export function createWall(layer, signs) {
  * @returns {(model: Model, wall: Wall|null) => Model} A function that returns the model with blocked messages stopping
  *   at the wall instead of at the middle of their link.
  */
-export function createStops() {
+export function createWallStops() {
   /** @type {{from: Flight[], wall: Wall|null, to: Flight[]}|null} */
   let last = null;
   return (model, wall) => {
