@@ -8,11 +8,18 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 import pytest
-from playwright.sync_api import Browser, BrowserContext, Page, sync_playwright
+from playwright.sync_api import (
+    Browser,
+    BrowserContext,
+    ConsoleMessage,
+    Page,
+    expect,
+    sync_playwright,
+)
 
 from tests.browser.bundles import fresh_bundles  # noqa: F401 (an autouse fixture)
 from tests.browser.proxy import Proxy
-from tests.browser.room import Room
+from tests.browser.room import TIMEOUT_MS, Room
 from tests.server.log_report import pytest_runtest_makereport, pytest_runtest_setup  # noqa: F401
 from tests.server.process import Server
 
@@ -20,16 +27,20 @@ FIRST_PORT = 5220
 KNOWN = "if (location.protocol !== 'about:') localStorage.setItem('raftviz:seen:tour', 'yes')"
 """Run in a page before its own scripts: this person has been here before."""
 EXPECTED = re.compile(
-    "WebSocket|ERR_(CONNECTION_(REFUSED|RESET)|EMPTY_RESPONSE|SOCKET_NOT_CONNECTED)|was preloaded using link preload"
+    "WebSocket|was preloaded using link preload"
+    "|ERR_(CONNECTION_(REFUSED|RESET)|EMPTY_RESPONSE|SOCKET_NOT_CONNECTED)"
+    r"|status of 400 .*/socket\.io/\?.*&sid="
 )
-"""What a browser may say where servers end, and where a busy machine is slow to draw."""
+"""Console messages caused by a stopped server, an expired polling session or a busy machine."""
 
 DESK = {"width": 1440, "height": 900}
-USUAL = {"reduced_motion", "has_touch", "is_mobile"}
-"""Wishes that many tests have: the browsers that fulfil them are used again."""
+REUSABLE = {"reduced_motion", "has_touch", "is_mobile"}
+"""Options common enough that a context created with them is kept for later tests."""
 
 ONE_PROCESS = "--renderer-process-limit=1"
 """The pages of a person follow each other in one process, which has read the page's scripts already."""
+
+expect.set_options(timeout=TIMEOUT_MS)
 
 
 @pytest.fixture(scope="session")
@@ -50,9 +61,9 @@ def browser(chrome: str, chrome_flags: list[str]) -> Iterator[Browser]:
 
 
 def newcomer(browser: Browser, *, first_visit: bool = False, **options: Any) -> BrowserContext:
-    """Return a context that nobody has used yet."""
-    new = browser.new_context(**{"viewport": DESK, "reduced_motion": "no-preference", **options})
-    new.set_default_timeout(15_000)
+    """Create a browser context. Motion is reduced by default because animation is costly to draw."""
+    new = browser.new_context(**{"viewport": DESK, "reduced_motion": "reduce", **options})
+    new.set_default_timeout(TIMEOUT_MS)
     if not first_visit:
         new.add_init_script(KNOWN)
     return new
@@ -88,8 +99,24 @@ def regulars() -> defaultdict[frozenset[Any], list[Regular]]:
 
 
 @pytest.fixture
+def start_server() -> Iterator[Callable[..., Server]]:
+    """Return a factory for servers that belong to one test and are stopped after it."""
+    started: list[Server] = []
+
+    def start(**options: Any) -> Server:
+        started.append(Server(**options))
+        return started[-1]
+
+    yield start
+    for server in started:
+        server.stop()
+
+
+@pytest.fixture
 def context(
-    browser: Browser, request: pytest.FixtureRequest
+    browser: Browser,
+    request: pytest.FixtureRequest,
+    start_server: Callable[..., Server],  # Torn down later, so no page sees its server stop.
 ) -> Iterator[Callable[..., BrowserContext]]:
     """Make browser contexts (people, so to say). At the end none of their pages may have complained.
 
@@ -101,19 +128,17 @@ def context(
     regulars = request.getfixturevalue("regulars") if known else {}
     complaints: list[str] = []
 
+    def record(message: ConsoleMessage) -> None:
+        text = f"{message.text} ({message.location['url']})"
+        if message.type in ("error", "warning") and not EXPECTED.search(text):
+            complaints.append(text)
+
     def watch(page: Page) -> None:
         page.on("pageerror", lambda error: complaints.append(str(error)))
-        page.on(
-            "console",
-            lambda line: (
-                complaints.append(line.text)
-                if line.type in ("error", "warning") and not EXPECTED.search(line.text)
-                else None
-            ),
-        )
+        page.on("console", record)
 
     def make(**options: Any) -> BrowserContext:
-        if known and options.keys() <= USUAL:
+        if known and options.keys() <= REUSABLE:
             wishes = frozenset(options.items())
             free = regulars[wishes]
             regular = free.pop() if free else Regular(browser, **options)
@@ -146,9 +171,14 @@ def open_room(context: Callable[..., BrowserContext], server: Server) -> Callabl
     def open_page(
         path: str, *, url: str | None = None, page: Page | None = None, **options: Any
     ) -> Room:
+        # Set on the page, these options do not need a new context with a cold cache.
+        viewport = options.pop("viewport", None)
+        media = {name: options.pop(name, None) for name in ("color_scheme", "reduced_motion")}
         room = Room(page or context(**options).new_page())
-        if page and "viewport" in options:
-            page.set_viewport_size(options["viewport"])
+        if viewport:
+            room.page.set_viewport_size(viewport)
+        if any(media.values()):
+            room.page.emulate_media(**media)
         if path.startswith("/sandbox") and "play=" not in path:
             path += ("&" if "?" in path else "?") + "play=no"
         room.page.goto((url or server.url) + path)

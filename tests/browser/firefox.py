@@ -12,14 +12,15 @@ import os
 import re
 import subprocess
 import tempfile
+import threading
 import time
 from pathlib import Path
-from typing import Any
+from typing import IO, Any
 
 import websocket
 
-from tests.browser.room import PATIENCE
 from tests.conventions.files import ROOT
+from tests.server.process import DEADLINE
 
 QUIET = {
     "app.normandy.enabled": False,
@@ -46,6 +47,11 @@ BUTTON = """
 """Where to press a button that can be seen; null where none can be pressed."""
 
 
+def _drain(output: IO[str]) -> None:
+    with output:
+        output.read()
+
+
 class Firefox:
     """One window of a new Firefox. `complaints` are what its pages wrote of errors and warnings."""
 
@@ -59,7 +65,6 @@ class Firefox:
             f"user_pref({json.dumps(key)}, {json.dumps(value)});" for key, value in prefs.items()
         ]
         (Path(self._folder.name) / "user.js").write_text("\n".join(lines), "utf-8")
-        self._log = (Path(self._folder.name) / "firefox.log").open("w+", encoding="utf-8")
         self._process = subprocess.Popen(
             [
                 path,
@@ -71,13 +76,15 @@ class Firefox:
                 "0",
             ],
             env={**os.environ, "MOZ_REMOTE_SETTINGS_DEVTOOLS": "1"},
-            stdout=self._log,
-            stderr=self._log,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            encoding="utf-8",
+            errors="replace",
         )
         self._numbers = itertools.count(1)
         self.complaints: list[str] = []
         self._socket = websocket.create_connection(
-            f"{self._address()}/session", timeout=60, suppress_origin=True
+            f"{self._address()}/session", timeout=DEADLINE, suppress_origin=True
         )
         self.tell("session.new", capabilities={})
         self.tell("session.subscribe", events=["log.entryAdded"])
@@ -89,16 +96,17 @@ class Firefox:
         )
 
     def _address(self) -> str:
-        """Return where it listens, which it says once it does."""
-        deadline = time.monotonic() + 60
-        while time.monotonic() < deadline and self._process.poll() is None:
-            found = re.search(
-                r"BiDi listening on (ws://\S+)", Path(self._log.name).read_text("utf-8")
-            )
-            if found:
+        """Read Firefox's output until it prints its BiDi address, and return that address."""
+        output = self._process.stdout
+        assert output is not None
+        lines = []
+        for line in output:
+            if found := re.search(r"BiDi listening on (ws://\S+)", line):
+                # Keep reading, or Firefox would block on a full pipe.
+                threading.Thread(target=_drain, args=(output,), daemon=True).start()
                 return found[1]
-            time.sleep(0.05)
-        raise AssertionError(f"Firefox did not start: {Path(self._log.name).read_text('utf-8')}")
+            lines.append(line)
+        raise AssertionError(f"Firefox did not start: {''.join(lines)}")
 
     def tell(self, method: str, **parameters: Any) -> dict[str, Any]:
         """Carry out a command of WebDriver BiDi and return its result."""
@@ -131,14 +139,14 @@ class Firefox:
 
     def wait_for(self, script: str) -> Any:
         """Wait until an expression gives something, and return it."""
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + DEADLINE
         while not (found := self.ask(script)):
             assert time.monotonic() < deadline, f"never came true: {script}"
         return found
 
     def expect(self, script: str, value: Any) -> None:
         """Wait until an expression gives this value."""
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + DEADLINE
         while (found := self.ask(script)) != value:
             assert time.monotonic() < deadline, f"{script} is {found!r}, not {value!r}"
 
@@ -163,6 +171,5 @@ class Firefox:
         """End Firefox and forget its profile."""
         self.tell("browser.close")
         self._socket.close()
-        self._process.wait(60)
-        self._log.close()
+        self._process.wait(DEADLINE)
         self._folder.cleanup()

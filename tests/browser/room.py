@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 import re
-import time
 from collections.abc import Callable
 from typing import Any
 
 from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import TimeoutError as PlaywrightTimeoutError
 
-PATIENCE = 20.0
-"""Seconds to wait for what must come true."""
+TIMEOUT_MS = 60_000
+"""The limit for every wait. It is generous because only a failing test reaches it."""
 
+POLL_MS = 20
 
 SPEEDS = (-2, -1.7, -1.3, -1, -0.7, -0.3, 0, 0.3, 0.7, 1)
 """The round speeds as the slider has them: decimal logarithms of virtual seconds a real second."""
@@ -32,9 +33,14 @@ class Room:
 
     def wait_until_open(self) -> None:
         """Wait for the first state and for the connection."""
-        # `wait_for` looks again sooner than `expect`, which rests for up to a second.
-        self.page.locator("[data-node-line]").first.wait_for(state="attached")
+        self.wait_for("model.connection === 'open' && document.querySelector('[data-node-line]')")
         expect(self.page.get_by_text(re.compile("^(connected|watching)$"))).to_be_attached()
+
+    def wait_until_loaded(self) -> None:
+        """Wait for the fonts and for the parts of the page that load when the browser is idle."""
+        self.wait_for("document.querySelector('#panel-why > *')")
+        self.page.evaluate("document.fonts.ready.then(() => true)")
+        self.drawn()
 
     # What can be seen
 
@@ -67,19 +73,14 @@ class Room:
         return self.page.evaluate(f"raftviz.model().{field}")
 
     def wait_for(self, condition: str) -> None:
-        """Wait until a JavaScript condition over `model` holds. (The page's policy forbids eval.)"""
-        look = f"(() => {{ const model = raftviz.model(); return {condition}; }})()"
-        self._until(lambda: self.page.evaluate(look), condition)
-
-    def wait_to_see(self, what: Locator, count: int = 1) -> None:
-        """Wait until so many of these are there, while time runs: `expect` looks again only after up to a second."""
-        self._until(lambda: what.count() == count, f"{count} of {what}")
-
-    def _until(self, holds: Callable[[], Any], what: str) -> None:
-        deadline = time.monotonic() + PATIENCE
-        while not holds():
-            assert time.monotonic() < deadline, f"never came true: {what}, but {self.where()}"
-            self.page.wait_for_timeout(30)
+        """Wait until a JavaScript condition over `model` holds."""
+        check = (
+            f"() => {{ const model = window.raftviz?.model(); return model && !!({condition}); }}"
+        )
+        try:
+            self.page.wait_for_function(check, polling=POLL_MS)
+        except PlaywrightTimeoutError:
+            raise AssertionError(f"timed out waiting for {condition} at {self.where()}") from None
 
     def where(self) -> Any:
         """Return where the page is in time, for the message of a test that fails."""
@@ -90,11 +91,13 @@ class Room:
 
     def rest(self) -> None:
         """Wait until nothing moves any more: two looks, a few frames apart, see the same."""
+        # The server may still be playing after the page has stopped.
+        self.wait_for("model.connection !== 'open' || !raftviz.store.playing().on")
         seen = None
         while seen is None or seen != self.model("p"):
             self.wait_for("!model.playing && !model.live")
             seen = self.model("p")
-            self.page.wait_for_timeout(150)
+            self.drawn()
 
     def drawn(self) -> None:
         """Wait until what the model holds now is on the screen, as a person who looks does."""

@@ -12,6 +12,7 @@ from playwright.sync_api import BrowserContext, Page, Route, expect
 from raftviz import lessons
 from tests.browser.conftest import DESK
 from tests.browser.room import Room, elected
+from tests.browser.sweep import sweep
 from tests.server.process import Server
 
 pytestmark = pytest.mark.usefixtures("regulars")
@@ -56,9 +57,8 @@ def wrong(
     if phone:
         size = page.viewport_size
         page.set_viewport_size(PHONE)
-        page.evaluate(
-            "() => new Promise((done) => setTimeout(() => requestAnimationFrame(done), 150))"
-        )
+        page.wait_for_function(f"() => innerWidth === {PHONE['width']}")
+        Room(page).drawn()
         found += [f"phone: {each}" for each in page.evaluate(RUN, [where, RULES, False])]
         if size:
             page.set_viewport_size(size)
@@ -72,55 +72,57 @@ def _without_its_status(route: Route) -> None:
 
 @pytest.mark.parametrize(
     ("path", "ready"),
-    [
+    sweep(
+        ("/embed?lesson=election", "[data-node]"),
         ("/", "#opener *"),
         ("/lesson/nothing", "h1"),
         ("/lectures?answers=1", "#exercises"),
         ("/edit", "text=Everything that it expects holds"),
-        ("/embed?lesson=election", "[data-node]"),
         ("/embed?lesson=nothing", "h1"),
-    ],
+    ),
 )
 def test_pages_around_the_room(
     context: Callable[..., BrowserContext], server: Server, path: str, ready: str
 ) -> None:
-    page = context(reduced_motion="reduce").new_page()
+    page = context().new_page()
     page.route(re.compile("/nothing|=nothing"), _without_its_status)
     page.goto(server.url + path)
     page.wait_for_selector(ready)
     assert wrong(page, phone=True) == []
 
 
-def test_a_lesson_its_panels_and_what_is_compared(open_room: Open) -> None:
-    room = open_room("/lesson/partition?step=9", reduced_motion="reduce")
+@pytest.mark.parametrize("every_view", sweep(False, True), ids=["light-desktop", "dark-and-phone"])
+def test_a_lesson_its_panels_and_what_is_compared(open_room: Open, every_view: bool) -> None:
+    room = open_room("/lesson/partition?step=9")
     page = room.page
-    assert wrong(page, phone=True) == []
+    assert wrong(page, phone=every_view, dark=every_view) == []
     page.get_by_title("Why is the term of node3 so?").click()
     expect(page.get_by_role("heading", name="Why is node3's term 3?")).to_be_visible()
-    assert wrong(page, "#tabs") == []
+    assert wrong(page, "#tabs", dark=every_view) == []
     message = page.locator("[data-message]").first
     message.focus()
     page.keyboard.press("Enter")
     expect(room.menu()).to_be_visible()
     page.get_by_role("tab", name="Events").click()
-    assert wrong(page, "#tabs, .menu") == []
+    assert wrong(page, "#tabs, .menu", dark=every_view) == []
     page.keyboard.press("Escape")
     page.keyboard.press("d")
     expect(page.get_by_role("dialog", name="Compare with")).to_be_visible()
     page.get_by_role("button", name=re.compile("^Figure 2 alone")).click()
     expect(page.get_by_role("region", name="Differences")).to_be_visible()
-    assert wrong(page, "#cluster, .compare-bar, #tabs", phone=True) == []
+    assert wrong(page, "#cluster, .compare-bar, #tabs", phone=every_view, dark=every_view) == []
     page.keyboard.press("d")
     expect(page.get_by_role("dialog", name="Compare with")).to_be_visible()
-    assert wrong(page, ":popover-open") == []
+    assert wrong(page, ":popover-open", dark=every_view) == []
     page.keyboard.press("Escape")
     page.keyboard.press("x")
 
 
+@pytest.mark.slow
 def test_a_question_and_the_end_of_a_lesson(open_room: Open) -> None:
     steps = lessons.run(lessons.find("partition")).steps
     asking = next(step for step in steps if step.ask or step.predict)
-    room = open_room(f"/lesson/partition?step={asking.index + 1}", reduced_motion="reduce")
+    room = open_room(f"/lesson/partition?step={asking.index + 1}")
     expect(room.page.locator(".question")).to_be_visible()
     assert wrong(room.page, "#lesson") == []
     room.page.locator(".choice").first.click()
@@ -134,10 +136,11 @@ def test_a_question_and_the_end_of_a_lesson(open_room: Open) -> None:
     assert wrong(room.page, "#lesson", phone=True) == []
 
 
+@pytest.mark.slow
 def test_a_sandbox_and_all_that_opens_on_it(open_room: Open) -> None:
-    room = elected(open_room, "/sandbox?nodes=5&seed=1", reduced_motion="reduce")
+    room = elected(open_room, "/sandbox?nodes=5&seed=1")
     page = room.page
-    viewer = open_room(f"/room/{room.model('room')}", reduced_motion="reduce")
+    viewer = open_room(f"/room/{room.model('room')}")
     assert wrong(viewer.page, phone=True, dark=False) == []
     for key, name in (("?", "Keyboard"), ("s", "Take away")):
         page.keyboard.press(key)
@@ -178,7 +181,7 @@ def test_a_sandbox_and_all_that_opens_on_it(open_room: Open) -> None:
 
 
 def test_the_diagram_can_be_read_as_a_table(open_room: Open) -> None:
-    room = open_room("/lesson/partition?step=9", reduced_motion="reduce")
+    room = open_room("/lesson/partition?step=9")
     page = room.page
     page.get_by_role("button", name="List these messages").focus()
     page.keyboard.press("Enter")
@@ -226,26 +229,28 @@ PLACES = """(controls) => {
 }"""
 
 
-def test_nothing_that_is_pressed_moves_while_time_runs(open_room: Open) -> None:
-    for path, far in (
-        ("/lesson/partition?step=3", "model.seq > 60"),
+@pytest.mark.parametrize(
+    ("path", "far"),
+    sweep(
         ("/sandbox?nodes=5&seed=1", "model.last > 400"),
-    ):
-        room = open_room(path)
-        page = room.page
-        page.evaluate("() => document.fonts.ready.then(() => undefined)")
-        room.speed(9)
-        page.evaluate(WATCH, CONTROLS)
-        before = page.evaluate(PLACES, CONTROLS)
-        room.press("Play")
-        room.wait_for(far)
-        for name in ("Key-value", "Events", "Why?", "Safety", "Logs"):
-            page.get_by_role("tab", name=re.compile(f"^{re.escape(name)}")).click()
-            page.evaluate(
-                "() => new Promise((done) => requestAnimationFrame(() => setTimeout(done, 50)))"
-            )
-            after = page.evaluate(PLACES, CONTROLS)
-            assert [pair for pair in zip(before, after, strict=True) if pair[0] != pair[1]] == [], (
-                name
-            )
-        assert page.evaluate("window.shifts") == []
+        ("/lesson/partition?step=3", "model.seq > 60"),
+    ),
+    ids=["sandbox", "lesson"],
+)
+def test_nothing_that_is_pressed_moves_while_time_runs(
+    open_room: Open, path: str, far: str
+) -> None:
+    room = open_room(path, reduced_motion="no-preference")
+    page = room.page
+    room.wait_until_loaded()
+    room.speed(9)
+    page.evaluate(WATCH, CONTROLS)
+    before = page.evaluate(PLACES, CONTROLS)
+    room.press("Play")
+    room.wait_for(far)
+    for name in ("Key-value", "Events", "Why?", "Safety", "Logs"):
+        page.get_by_role("tab", name=re.compile(f"^{re.escape(name)}")).click()
+        room.drawn()
+        after = page.evaluate(PLACES, CONTROLS)
+        assert [pair for pair in zip(before, after, strict=True) if pair[0] != pair[1]] == [], name
+    assert page.evaluate("window.shifts") == []

@@ -34,7 +34,7 @@ def count(page: Page, text: str) -> None:
 
 
 def test_lessons_are_found(context: Contexts, server: Server) -> None:
-    page = context(reduced_motion="reduce").new_page()
+    page = context().new_page()
     asked: list[str] = []
     page.on("request", lambda request: asked.append(request.url))
     page.goto(f"{server.url}/?lang=en")
@@ -79,7 +79,7 @@ def test_lessons_are_found(context: Contexts, server: Server) -> None:
 
 
 def test_progress_is_told_and_forgotten(context: Contexts, server: Server) -> None:
-    browser = context(reduced_motion="reduce", permissions=["clipboard-write", "clipboard-read"])
+    browser = context(permissions=["clipboard-write", "clipboard-read"])
     browser.add_init_script(KEEP)
     page = browser.new_page()
     page.goto(f"{server.url}/?lang=en")
@@ -113,6 +113,7 @@ def test_pictures_come_when_near_and_play_while_one_is_there(
     context: Contexts, server: Server
 ) -> None:
     page = context().new_page()
+    page.emulate_media(reduced_motion="no-preference")
     asked: list[str] = []
     page.on("request", lambda request: asked.append(request.url))
     page.goto(f"{server.url}/?lang=en")

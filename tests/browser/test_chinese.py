@@ -35,7 +35,7 @@ def chinese(page: Page, address: str) -> Room:
 def test_a_lesson_speaks_chinese_and_keeps_the_answers_in_english(
     context: Contexts, server: Server
 ) -> None:
-    page = context(reduced_motion="reduce").new_page()
+    page = context().new_page()
     room = chinese(page, f"{server.url}/lesson/partition?lang=zh&step={ASKING.index + 1}")
     assert page.title().startswith(CHINESE.lesson.title)
     expect(page.locator(".header-title")).to_have_text(CHINESE.lesson.title)
@@ -58,7 +58,7 @@ def test_a_lesson_speaks_chinese_and_keeps_the_answers_in_english(
 
 def test_narration_and_differences_in_chinese(context: Contexts, server: Server) -> None:
     step = next(step for step in CHINESE.steps if step.differs and step.say)
-    page = context(reduced_motion="reduce").new_page()
+    page = context().new_page()
     chinese(page, f"{server.url}/lesson/partition?lang=zh&step={step.index + 1}")
     first = re.sub("<[^>]*>", "", step.say_html.split("</p>")[0])
     expect(page.locator(".lesson-text p").first).to_have_text(first)
@@ -70,9 +70,9 @@ def test_narration_and_differences_in_chinese(context: Contexts, server: Server)
 def test_two_people_in_one_room_read_it_each_in_their_language(
     open_room: Open, context: Contexts, server: Server
 ) -> None:
-    presenter = open_room("/lesson/partition?step=3", reduced_motion="reduce", locale="en-GB")
+    presenter = open_room("/lesson/partition?step=3", locale="en-GB")
     number = presenter.model("room")
-    page = context(reduced_motion="reduce", locale="zh-CN").new_page()
+    page = context(locale="zh-CN").new_page()
     viewer = chinese(page, f"{server.url}/room/{number}?lang=zh")
     assert viewer.model("role") == "viewer"
     expect(page.get_by_role("heading", name=CHINESE.steps[2].title, exact=True)).to_be_visible()
@@ -97,7 +97,7 @@ REFUSED = (
 
 
 def test_what_cannot_be_done_is_said_in_chinese(context: Contexts, server: Server) -> None:
-    page = context(reduced_motion="reduce").new_page()
+    page = context().new_page()
     room = chinese(page, f"{server.url}/sandbox?nodes=3&seed=1&lang=zh&play=no")
     page.locator('[aria-controls="acts"]').click()
     form = page.locator(".act-form")

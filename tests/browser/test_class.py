@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import signal
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from pathlib import Path
 
 import pytest
@@ -15,31 +15,13 @@ from tests.server.process import Server
 
 pytestmark = pytest.mark.usefixtures("regulars")
 
-STILL = {"reduced_motion": "reduce"}
-"""Nothing is played, so that a lecture takes seconds."""
-PHONE = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobile": True, **STILL}
+PHONE = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobile": True}
 Context = Callable[..., BrowserContext]
-
-
-@pytest.fixture
-def own_server(tmp_path: Path) -> Iterator[Callable[[], Server]]:
-    """Start a server, or the next one at the same port and with the same rooms."""
-    started: list[Server] = []
-
-    def start() -> Server:
-        started.append(
-            Server(port=started[-1].port if started else 5330, RAFTVIZ_DATA=str(tmp_path))
-        )
-        return started[-1]
-
-    yield start
-    for server in started:
-        server.stop()
 
 
 def teach(context: Context, server: Server, path: str) -> tuple[Room, str]:
     """Open a page and teach there; return the room and its code."""
-    teacher = Room(context(**STILL).new_page())
+    teacher = Room(context().new_page())
     teacher.page.goto(server.url + path)
     teacher.wait_until_open()
     teacher.press("Teach this")
@@ -66,15 +48,16 @@ def bar(room: Room, words: str) -> None:
     expect(room.page.locator(".class-words")).to_have_text(re.compile(words))
 
 
+@pytest.mark.slow
 def test_a_lecture_from_the_code_to_the_last_step(
-    context: Context, own_server: Callable[[], Server]
+    context: Context, start_server: Callable[..., Server], tmp_path: Path
 ) -> None:
-    server = own_server()
+    server = start_server(port=5330, RAFTVIZ_DATA=str(tmp_path))
     teacher, code = teach(context, server, "/lesson/leader-crash")
-    ann = join(context(**STILL).new_page(), server, code)
+    ann = join(context().new_page(), server, code)
     teacher.press("Next step")
     ben = join(context(**PHONE).new_page(), server, code)
-    cleo = join(context(color_scheme="dark", locale="zh-CN", **STILL).new_page(), server, code)
+    cleo = join(context(color_scheme="dark", locale="zh-CN").new_page(), server, code)
     students = (ann, ben, cleo)
     for student in students:
         student.expect_step(2) if student is not cleo else student.wait_for("model.step === 1")
@@ -90,7 +73,7 @@ def test_a_lecture_from_the_code_to_the_last_step(
     server.stop(signal.SIGKILL)
     for student in students:
         student.wait_for("model.connection === 'reconnecting'")
-    server = own_server()
+    server = start_server(port=server.port, RAFTVIZ_DATA=str(tmp_path))
     for student in students:
         student.wait_for("model.connection === 'open'")
     teacher.wait_for("model.connection === 'open'")

@@ -28,7 +28,7 @@ def test_a_lesson_is_written_checked_kept_and_shown(
     page.goto(f"{server.url}/edit")
     expect(page.get_by_text(GOOD)).to_be_visible()
     preview = page.frame_locator("iframe")
-    expect(preview.get_by_text("Step 1 of 3")).to_be_visible(timeout=15_000)
+    expect(preview.get_by_text("Step 1 of 3")).to_be_visible()
 
     text = page.get_by_role("textbox", name="The lesson, as YAML")
     text.click()
@@ -82,6 +82,7 @@ def test_a_lesson_is_written_checked_kept_and_shown(
     page.keyboard.press("End")
     page.keyboard.press("Enter")
     page.keyboard.type("timeout: node3")
+    page.keyboard.press("Escape")  # If the completion list has opened, Enter would accept it.
     page.keyboard.press("Enter")
     page.keyboard.type("settle: true")
     solved = page.get_by_role("link", name="Next exercise: A term without a leader")

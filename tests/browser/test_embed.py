@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, BrowserContext, expect
 
+from tests.browser.conftest import newcomer
 from tests.browser.room import Room
 from tests.conventions.files import ROOT
 from tests.server.process import Server
@@ -96,7 +97,7 @@ def test_a_lesson_inside_another_site(
 def test_no_other_page_is_shown_by_another_site(
     browser: Browser, server: Server, host: Host
 ) -> None:
-    people = browser.new_context()
+    people = newcomer(browser, first_visit=True)
     page = people.new_page()
     refused: list[str] = []
     page.on("console", lambda line: refused.append(line.text))

@@ -196,6 +196,7 @@ def gif_frames(data: bytes) -> tuple[int, int, list[int]]:
     return width, height, delays
 
 
+@pytest.mark.slow
 def test_a_film_has_every_frame_and_can_be_given_up(open_room: Open, tmp_path: Path) -> None:
     room = open_room("/lesson/partition?step=2")
     room.speed(0)
@@ -278,6 +279,7 @@ PLAYED = """async (data) => {
 """What a browser makes of a film: how long it takes it to be, and whether one can jump in it."""
 
 
+@pytest.mark.slow
 def test_a_film_that_plays(open_room: Open, tmp_path: Path) -> None:
     room = open_room("/lesson/election?step=2")
     sheet = dialog(room)
@@ -368,6 +370,7 @@ def test_a_wrong_file_is_told_in_place(
     expect(veil).to_contain_text("nodes is missing")
 
 
+@pytest.mark.slow
 def test_a_long_session_opens_from_its_file(
     context: Callable[..., BrowserContext], server: Server, tmp_path: Path
 ) -> None:
@@ -383,7 +386,7 @@ def test_a_long_session_opens_from_its_file(
     page.goto(server.url)
     page.locator("#session-file").set_input_files(file)
     back = Room(page)
-    expect(page.get_by_text("connected", exact=True)).to_be_attached(timeout=20_000)
+    expect(page.get_by_text("connected", exact=True)).to_be_attached()
     back.wait_until_open()
     assert back.model("last") == steered.room.active.last
     assert back.model("session.replayed") == {"differs": []}
@@ -405,8 +408,8 @@ def links(room: Room) -> dict[str, str]:
     return found
 
 
-def open_link(context: Callable[..., BrowserContext], link: str) -> Room:
-    room = Room(context().new_page())
+def open_link(guest: BrowserContext, link: str) -> Room:
+    room = Room(guest.new_page())
     room.page.goto(link)
     room.wait_until_open()
     return room
@@ -420,28 +423,31 @@ def test_links_open_the_same_moment(
     seq, view = room.model("seq"), room.model("view")
     moment = links(room)["This moment"]
     assert moment.endswith(f"/lesson/partition?step=9&event={seq}")
-    other = open_link(context, moment)
+    guest = context()
+    other = open_link(guest, moment)
     assert (other.model("seq"), other.model("view")) == (seq, view)
     assert other.model("room") != room.model("room")
+    other.page.close()
 
     fork(room)
     room.page.keyboard.press("ArrowLeft")
     seq, view = room.model("seq"), room.model("view")
     found = links(room)
     assert f"?branch=b1&event={seq}" in found["This moment"]
-    watching = open_link(context, found["This moment"])
+    watching = open_link(guest, found["This moment"])
     assert watching.model("role") == "viewer"
     assert (watching.model("seq"), watching.model("view")) == (seq, view)
     assert set(links(watching)) == set(found)  # who watches may share too
+    watching.page.close()
 
     room.branch("The lesson").click()
     room.wait_for("model.branch === 'main'")
-    late = open_link(context, found["This moment"])  # the room shows another branch by now
+    late = open_link(guest, found["This moment"])  # the room shows another branch by now
     late.wait_for(f"model.branch === 'b1' && model.seq === {seq}")
     assert late.model("view") == view
     assert room.model("branch") == "main"
 
-    alone = open_link(context, found["This run, without a room"])
+    alone = open_link(guest, found["This run, without a room"])
     alone.wait_for(f"model.branch === 'b1' && model.seq === {seq}")
     assert alone.model("view") == view
     assert alone.model("role") == "presenter"

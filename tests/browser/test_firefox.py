@@ -30,6 +30,7 @@ def window(firefox: str) -> Iterator[Firefox]:
     window.close()
 
 
+@pytest.mark.slow
 def test_a_lesson_is_played_and_filmed(window: Firefox, server: Server) -> None:
     window.open(server.url)
     # What is on its way when a page is left, Firefox reports as an error.
@@ -61,7 +62,7 @@ def film(window: Firefox) -> bytes:
     # Firefox first writes to a file with another name.
     saved = window.downloads / window.ask(f"{said}.match(/[\\w-]+\\.webm/)[0]")
     while not (saved.exists() and saved.stat().st_size):
-        window.ask("new Promise((resolve) => setTimeout(resolve, 50))")
+        window.ask("new Promise(requestAnimationFrame)")
     data = saved.read_bytes()
     saved.unlink()
     return data

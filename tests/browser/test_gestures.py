@@ -40,7 +40,7 @@ def around(room: Room, name: str) -> tuple[Point, Point]:
 
 
 def test_a_line_cuts_what_it_crosses_and_a_second_one_mends_it(open_room: Open) -> None:
-    room = open_room("/sandbox?nodes=5&seed=1", reduced_motion="reduce")
+    room = open_room("/sandbox?nodes=5&seed=1")
     lit = room.page.locator(".will-cut")
     line = around(room, "node1")
     before = room.model("last")
@@ -70,7 +70,7 @@ def test_a_line_cuts_what_it_crosses_and_a_second_one_mends_it(open_room: Open) 
 
 
 def test_a_node_is_carried_to_a_side_and_back(open_room: Open) -> None:
-    room = open_room("/sandbox?nodes=5&seed=1", reduced_motion="reduce")
+    room = open_room("/sandbox?nodes=5&seed=1")
     stage = room.page.get_by_role("group", name="The cluster").bounding_box()
     assert stage is not None
     corner = (stage["x"] + stage["width"] - 30, stage["y"] + 30)
@@ -110,8 +110,8 @@ WALL = """(() => {
 
 
 def test_a_wall_between_the_sides_is_dragged_over_a_node_and_mended(open_room: Open) -> None:
-    room = open_room("/sandbox?nodes=5&seed=1", reduced_motion="reduce")
-    watching = open_room(f"/room/{room.model('room')}", reduced_motion="reduce")
+    room = open_room("/sandbox?nodes=5&seed=1")
+    watching = open_room(f"/room/{room.model('room')}")
     mend = room.button("Mend the partition")
     crosses = room.page.locator(".cut-mark.on")
     expect(mend).to_be_hidden()
@@ -151,8 +151,8 @@ def test_a_wall_between_the_sides_is_dragged_over_a_node_and_mended(open_room: O
 
 
 def test_what_was_done_is_taken_back_and_brought_back(open_room: Open) -> None:
-    room = open_room("/sandbox?nodes=3&seed=1", reduced_motion="reduce")
-    watching = open_room(f"/room/{room.model('room')}", reduced_motion="reduce")
+    room = open_room("/sandbox?nodes=3&seed=1")
+    watching = open_room(f"/room/{room.model('room')}")
     expect(watching.page.get_by_role("heading", name="A cluster to watch")).to_be_visible()
     expect(watching.page.get_by_text("Click anything for what it is, and why.")).to_be_visible()
     expect(watching.page.get_by_role("toolbar", name="Tools")).to_be_hidden()
@@ -214,7 +214,7 @@ def test_what_was_done_is_taken_back_and_brought_back(open_room: Open) -> None:
 
 
 def test_everything_has_a_menu_by_mouse_and_by_keyboard(open_room: Open) -> None:
-    room = open_room("/sandbox?nodes=3&seed=1", reduced_motion="reduce")
+    room = open_room("/sandbox?nodes=3&seed=1")
     menu, keys = room.menu(), room.page.keyboard
     stage = room.page.get_by_role("group", name="The cluster")
     link = stage.get_by_role("button", name="Link between node1 and node2")

@@ -54,7 +54,7 @@ DIALOGS = (("D", "d", "Compare with"), ("S", "s", "Take away"), ("?", "?", "Keyb
 
 
 def test_each_key_of_the_help_does_what_it_says(open_room: Open) -> None:
-    room = open_room("/lesson/partition?step=3", reduced_motion="reduce")
+    room = open_room("/lesson/partition?step=3")
     page = room.page
     page.evaluate("window.print = () => { window.printed = true; }; window.open = () => null;")
     page.evaluate(AT)

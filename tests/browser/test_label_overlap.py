@@ -3,19 +3,21 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from typing import Any
 
 import pytest
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import BrowserContext, Page, expect
 
 from raftviz import session
 from raftviz.simulation import Simulation
-from tests.browser.conftest import KNOWN
 from tests.browser.room import Room
+from tests.browser.sweep import sweep
 from tests.server.process import Client, Server
 
 pytestmark = pytest.mark.usefixtures("regulars")
+
+Open = Callable[..., Room]
 
 SIZES = [(1440, 900, False), (1024, 768, False), (390, 844, False), (1600, 900, True)]
 """Width, height, and whether the type is the projector's."""
@@ -129,15 +131,12 @@ BESIDE = """() => {
 }"""
 
 
-@pytest.fixture(scope="module")
-def watcher(browser: Browser) -> Iterator[Page]:
-    context = browser.new_context(reduced_motion="reduce")
-    context.add_init_script(KNOWN)
-    yield context.new_page()
-    context.close()
+@pytest.fixture
+def watcher(context: Callable[..., BrowserContext]) -> Page:
+    return context().new_page()
 
 
-@pytest.mark.parametrize("nodes", [3, 5, 7, 9])
+@pytest.mark.parametrize("nodes", sweep(9, 3, 5, 7))
 def test_no_label_lies_on_another(watcher: Page, server: Server, nodes: int) -> None:
     client, name = crowded(server, nodes)
     watcher.set_viewport_size({"width": 1440, "height": 900})
@@ -196,21 +195,25 @@ def test_the_projectors_lines_have_room(watcher: Page, server: Server) -> None:
     assert wrong == []
 
 
-def test_nothing_is_cut_where_room_is_short(watcher: Page, server: Server) -> None:
+NINE_NODES = "/sandbox?nodes=9&seed=3&play=no"
+
+
+@pytest.mark.parametrize(
+    "path", sweep("/lesson/partition?step=9", "/lesson/two-sides?step=6", NINE_NODES)
+)
+def test_nothing_is_cut_where_room_is_short(open_room: Open, path: str) -> None:
+    room = open_room(path)
+    room.page.evaluate("document.fonts.ready.then(() => true)")
     wrong = []
-    for path in (
-        "/lesson/partition?step=9",
-        "/lesson/two-sides?step=6",
-        "/sandbox?nodes=9&seed=3&play=no",
-    ):
-        watcher.goto(server.url + path)
-        room = Room(watcher)
-        room.wait_until_open()
-        watcher.evaluate("document.fonts.ready.then(() => true)")
-        for width, height in SHORT:
-            room.resize(width, height)
-            wrong += [f"{path} {width}×{height}: {each}" for each in watcher.evaluate(CUT)]
+    for width, height in SHORT:
+        room.resize(width, height)
+        wrong += [f"{width}×{height}: {each}" for each in room.page.evaluate(CUT)]
     assert wrong == []
+
+
+def test_notice_help_and_log_names_fit_a_small_window(open_room: Open) -> None:
+    room = open_room(NINE_NODES, viewport={"width": 1366, "height": 650})
+    room.page.evaluate("document.fonts.ready.then(() => true)")
     room.page.keyboard.press("Control+z")
     said = room.page.locator("#status").get_by_text("There is nothing to take back.")
     said.wait_for()
@@ -223,8 +226,9 @@ def test_nothing_is_cut_where_room_is_short(watcher: Page, server: Server) -> No
     heights = room.page.locator(".help kbd").evaluate_all("all => all.map(e => e.offsetHeight)")
     assert len(set(heights)) == 1
     room.page.keyboard.press("Escape")
-    room.page.set_viewport_size({"width": 390, "height": 844})
+    room.resize(390, 844)
     room.page.get_by_role("tab", name="Logs").click()
+    room.drawn()
     apart = room.page.evaluate(BESIDE)
     assert len(apart) == 9 and max(apart) <= 1
 
@@ -262,14 +266,13 @@ TYPE = """() => [...document.querySelectorAll('#stage :is(text, span, p)')].flat
 RADIUS = "Number(document.querySelector('#stage .node-disc').getAttribute('r'))"
 
 
-@pytest.mark.parametrize("nodes", [3, 5, 9])
+@pytest.mark.parametrize("nodes", sweep(9, 3, 5))
 def test_the_last_row_reads_every_text_on_a_projected_stage(
     open_room: Callable[..., Room], nodes: int
 ) -> None:
     height = 720
     room = open_room(
         f"/sandbox?nodes={nodes}&seed=1",
-        reduced_motion="reduce",
         viewport={"width": 1280, "height": height},
     )
     radius = room.page.evaluate(RADIUS)
@@ -283,6 +286,7 @@ def test_the_last_row_reads_every_text_on_a_projected_stage(
         {"advance": 5},
     ):
         room.page.evaluate(act, command)
+    room.wait_for("model.events.some(({ data }) => data.command?.advance)")
     room.wait_for("model.flights.some(({ fraction }) => fraction > 0.2)")
     room.rest()
     seen = dict(room.page.evaluate(TYPE))

@@ -10,6 +10,7 @@ from playwright.sync_api import expect
 
 from raftviz import lessons
 from tests.browser.room import Room
+from tests.browser.sweep import sweep
 from tests.lessons.test_document import document_lines, missing
 
 Open = Callable[..., Room]
@@ -18,7 +19,7 @@ STEPS = lessons.run(lessons.find("partition")).steps
 
 
 def test_the_partition_from_the_first_step_to_the_last(open_room: Open) -> None:
-    room = open_room("/lesson/partition", reduced_motion="reduce")
+    room = open_room("/lesson/partition")
     seen: list[str] = []
     for step in STEPS:
         room.expect_step(step.index + 1)
@@ -31,7 +32,7 @@ def test_the_partition_from_the_first_step_to_the_last(open_room: Open) -> None:
 
 
 def test_next_in_motion_ends_where_the_step_ends(open_room: Open) -> None:
-    room = open_room("/lesson/partition")
+    room = open_room("/lesson/partition", reduced_motion="no-preference")
     room.speed(6)
     for step in STEPS[:4]:
         room.expect_step(step.index + 1)
@@ -41,7 +42,7 @@ def test_next_in_motion_ends_where_the_step_ends(open_room: Open) -> None:
 
 
 def test_messages_move_while_a_step_plays(open_room: Open) -> None:
-    room = open_room("/lesson/partition?step=2")
+    room = open_room("/lesson/partition?step=2", reduced_motion="no-preference")
     room.speed(0)
     room.press("Next step")
     room.wait_for("model.flights.some(flight => flight.fraction > 0.1)")
@@ -82,13 +83,14 @@ def test_play_reads_on_by_itself_until_a_question(open_room: Open) -> None:
     room.press("Pause")
     expect(room.button("Play")).to_be_visible()
     step = room.model("step")
-    room.page.wait_for_timeout(300)
+    assert not room.model("playing")
+    room.drawn()
     assert room.model("step") == step
 
 
 def test_play_tells_what_it_waits_for(open_room: Open) -> None:
     asking = next(step for step in STEPS if step.predict or step.ask)
-    room = open_room(f"/lesson/partition?step={asking.index}", reduced_motion="reduce")
+    room = open_room(f"/lesson/partition?step={asking.index}")
     room.press("Play")
     expect(room.page.get_by_text("Answer, or choose Next step, to go on")).to_be_visible()
     room.press("Next step")
@@ -102,7 +104,7 @@ def test_play_tells_what_it_waits_for(open_room: Open) -> None:
 def test_the_last_lesson_leads_into_a_sandbox(open_room: Open) -> None:
     lesson = lessons.library()[-1]
     last = len(lessons.run(lesson).steps)
-    room = open_room(f"/lesson/{lesson.id}?step={last}", reduced_motion="reduce")
+    room = open_room(f"/lesson/{lesson.id}?step={last}")
     room.expect_step(last)
     room.press("Summary")
     link = room.page.get_by_role("link", name="Open a sandbox", exact=True)
@@ -137,7 +139,7 @@ def test_where_the_paper_differs_both_are_told_and_in_reach(open_room: Open) -> 
 
 
 def test_choices_are_in_sight_in_a_low_window(open_room: Open) -> None:
-    room = open_room("/lesson/partition", reduced_motion="reduce")
+    room = open_room("/lesson/partition")
     room.resize(1024, 768)
     for step in STEPS:
         if step.ask or step.predict:
@@ -146,20 +148,22 @@ def test_choices_are_in_sight_in_a_low_window(open_room: Open) -> None:
             expect(room.page.locator(".choice").last).to_be_in_viewport(ratio=1)
 
 
-def test_the_choices_of_a_long_question_are_in_sight(open_room: Open) -> None:
-    page = None
-    for path, width, height in (
-        ("what-is-consensus?step=5", 1440, 900),
-        ("log-repair?step=11", 1280, 800),
+@pytest.mark.parametrize(
+    ("path", "width", "height"),
+    sweep(
         ("joint-consensus?step=5", 1280, 640),
         ("joint-consensus?step=7", 1280, 640),
+        ("what-is-consensus?step=5", 1440, 900),
+        ("log-repair?step=11", 1280, 800),
         ("figure-8?step=6", 1280, 640),
-    ):
-        size = {"width": width, "height": height}
-        room = open_room(f"/lesson/{path}", page=page, viewport=size)
-        room.expect_step(int(path.partition("=")[2]))
-        page = room.page
-        expect(room.page.locator(".choice").last).to_be_in_viewport(ratio=0.9)
+    ),
+)
+def test_the_choices_of_a_long_question_are_in_sight(
+    open_room: Open, path: str, width: int, height: int
+) -> None:
+    room = open_room(f"/lesson/{path}", viewport={"width": width, "height": height})
+    room.expect_step(int(path.partition("=")[2]))
+    expect(room.page.locator(".choice").last).to_be_in_viewport(ratio=0.9)
 
 
 def test_a_question_is_answered_and_explained(open_room: Open) -> None:
@@ -225,7 +229,7 @@ def test_acting_in_a_lesson_makes_a_branch_and_leaves_the_lesson_whole(open_room
 
 
 def test_the_whole_lesson_by_keyboard(open_room: Open) -> None:
-    room = open_room("/lesson/election", reduced_motion="reduce")
+    room = open_room("/lesson/election")
     steps = lessons.run(lessons.find("election")).steps
     for step in steps[1:]:
         room.page.keyboard.press("Shift+ArrowRight")

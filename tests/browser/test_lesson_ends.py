@@ -13,6 +13,7 @@ from playwright.sync_api import Page, expect
 
 from raftviz import lessons
 from tests.browser.room import Room
+from tests.browser.sweep import sweep
 from tests.server.process import Server
 
 pytestmark = pytest.mark.usefixtures("regulars")
@@ -59,11 +60,11 @@ def narration(room: Room) -> Any:
 
 @pytest.mark.parametrize(
     ("name", "size"),
-    [("partition", PHONE), ("election", {}), ("figure-8", {}), ("prevote", PHONE)],
-    ids=["partition-phone", "election-desk", "figure-8-desk", "prevote-phone"],
+    sweep(("prevote", PHONE), ("partition", PHONE), ("election", {}), ("figure-8", {})),
+    ids=["prevote-phone", "partition-phone", "election-desk", "figure-8-desk"],
 )
 def test_from_the_first_click_to_the_summary(open_room: Open, name: str, size: Any) -> None:
-    room = open_room(f"/lesson/{name}", reduced_motion="reduce", **size)
+    room = open_room(f"/lesson/{name}", **size)
     run = lessons.run(lessons.find(name))
     expect(narration(room).get_by_text(run.lesson.goal)).to_be_visible()
     right = 0
@@ -104,7 +105,7 @@ def test_from_the_first_click_to_the_summary(open_room: Open, name: str, size: A
 def test_the_end_is_clean_and_leads_into_the_sandbox_and_back(open_room: Open) -> None:
     own = lessons.find("election")
     steps = lessons.run(own).steps
-    room = open_room(f"/lesson/election?step={len(steps)}", reduced_motion="reduce")
+    room = open_room(f"/lesson/election?step={len(steps)}")
     room.page.keyboard.press("Shift+ArrowRight")
     expect(narration(room).get_by_role("heading", name=f"That was: {own.title}")).to_be_visible()
     assert complaints(room.page) == []
@@ -174,11 +175,11 @@ def test_a_wrong_prediction_is_answered_on_the_stage(open_room: Open) -> None:
 def test_who_watches_sees_the_summary_and_tries_things_in_a_room_of_their_own(
     open_room: Open,
 ) -> None:
-    owner = open_room("/lesson/election?step=99", reduced_motion="reduce")
+    owner = open_room("/lesson/election?step=99")
     count = len(lessons.find("election").steps)
     said = f"This lesson has {count} steps, so there is no step 99; step {count} is shown."
     expect(owner.page.get_by_text(said).first).to_be_visible()
-    watcher = open_room(f"/room/{owner.model('room')}", reduced_motion="reduce")
+    watcher = open_room(f"/room/{owner.model('room')}")
     watcher.page.keyboard.press("End")
     watcher.press("Summary")
     expect(narration(watcher).get_by_role("heading", name="Try it yourself")).to_be_visible()
@@ -189,28 +190,27 @@ def test_who_watches_sees_the_summary_and_tries_things_in_a_room_of_their_own(
     assert len(owner.model("branches")) == 1
 
 
-def test_what_an_author_expected_in_vain_is_shown(open_room: Open, tmp_path: Path) -> None:
+def test_what_an_author_expected_in_vain_is_shown(
+    open_room: Open, start_server: Callable[..., Server], tmp_path: Path
+) -> None:
     file = tmp_path / "broken.yaml"
     file.write_text(BROKEN, "utf-8")
-    own = Server(port=5190, RAFTVIZ_LESSONS=str(file))
-    try:
-        room = open_room("/lesson/broken", url=own.url)
-        expect(narration(room).get_by_text("1 expectation of this lesson")).to_be_visible()
-        box = narration(room).get_by_role(
-            "region", name="This step does not do what its author expected"
-        )
-        expect(box.get_by_role("listitem")).to_have_text(
-            "broken.yaml:11 node1 state: expected leader, got candidate"
-        )
-        room.press("Next step")
-        expect(box).to_be_hidden()
-        expect(narration(room).get_by_text("1 expectation of this lesson")).to_be_visible()
-    finally:
-        own.stop()
+    own = start_server(port=5190, RAFTVIZ_LESSONS=str(file))
+    room = open_room("/lesson/broken", url=own.url)
+    expect(narration(room).get_by_text("1 expectation of this lesson")).to_be_visible()
+    box = narration(room).get_by_role(
+        "region", name="This step does not do what its author expected"
+    )
+    expect(box.get_by_role("listitem")).to_have_text(
+        "broken.yaml:11 node1 state: expected leader, got candidate"
+    )
+    room.press("Next step")
+    expect(box).to_be_hidden()
+    expect(narration(room).get_by_text("1 expectation of this lesson")).to_be_visible()
 
 
 def test_what_a_step_changes_can_be_predicted_anywhere(open_room: Open) -> None:
-    room = open_room("/lesson/election", reduced_motion="reduce")
+    room = open_room("/lesson/election")
     room.page.keyboard.press("p")
     form = narration(room).get_by_role("region", name="Prediction")
     form.get_by_role("combobox", name="Node").select_option("node1")
@@ -226,7 +226,7 @@ def test_what_a_step_changes_can_be_predicted_anywhere(open_room: Open) -> None:
     expect(form.get_by_text("1 right, 0 partly, 1 wrong")).to_be_visible()
     room.press("Predict")
     expect(form).to_be_hidden()
-    room = open_room("/sandbox?nodes=3&seed=1", reduced_motion="reduce")
+    room = open_room("/sandbox?nodes=3&seed=1")
     room.press("Predict")
     form = narration(room).get_by_role("region", name="Prediction")
     before = room.model("last")
@@ -237,7 +237,7 @@ def test_what_a_step_changes_can_be_predicted_anywhere(open_room: Open) -> None:
 
 def test_a_talk_has_slides_for_the_hall_and_notes_for_whoever_gives_it(open_room: Open) -> None:
     own = lessons.find("prevote")
-    room = open_room("/lesson/prevote", reduced_motion="reduce")
+    room = open_room("/lesson/prevote")
     page = room.page
     page.evaluate("() => { document.documentElement.requestFullscreen = () => Promise.reject(); }")
     header = page.get_by_role("banner")

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import NamedTuple
 
+import pytest
+
 from tests.browser.room import Room
 
 Open = Callable[..., Room]
@@ -64,8 +66,9 @@ def use(room: Room) -> None:
     room.page.evaluate(PLAY, [0.5, 0.6, 20])
 
 
+@pytest.mark.slow
 def test_a_page_holds_no_more_the_longer_it_plays(open_room: Open) -> None:
-    room = open_room("/sandbox?nodes=5&seed=1")
+    room = open_room("/sandbox?nodes=5&seed=1", reduced_motion="no-preference")
     room.page.evaluate("raftviz.dispatch({ type: 'command', command: { advance: 3000 } })")
     room.wait_for("model.last > 500")
     room.rest()

@@ -11,6 +11,7 @@ from playwright.sync_api import BrowserContext, WebSocketRoute, expect
 
 from tests.browser.proxy import Proxy
 from tests.browser.room import Room, elected, follower_of
+from tests.browser.sweep import sweep
 from tests.server.process import Server
 
 pytestmark = pytest.mark.usefixtures("regulars")
@@ -38,7 +39,7 @@ def test_a_sandbox_runs_at_once_and_its_first_pause_brings_the_tour(
 def test_the_tour_points_at_what_is_there_and_can_be_asked_for(
     context: Callable[..., BrowserContext], server: Server
 ) -> None:
-    page = context(reduced_motion="reduce").new_page()
+    page = context().new_page()
     page.goto(server.url + "/lesson/partition")
     Room(page).wait_until_open()
     page.keyboard.press("?")
@@ -78,6 +79,7 @@ def test_the_tour_points_at_what_is_there_and_can_be_asked_for(
     expect(room.button("Keyboard")).to_be_focused()
 
 
+@pytest.mark.slow
 def test_a_room_goes_on_while_the_socket_is_lost_in_mid_play(open_room: Open, proxy: Proxy) -> None:
     room = open_room("/sandbox?nodes=3&seed=1", url=proxy.url)
     room.speed(6)
@@ -121,7 +123,7 @@ def test_the_first_click_after_a_laptop_wakes_is_carried_out(open_room: Open) ->
 
 def test_who_looks_back_is_told_how_far_behind_and_comes_back_at_once(open_room: Open) -> None:
     teacher = elected(open_room)
-    viewer = open_room(f"/room/{teacher.model('room')}")
+    viewer = open_room(f"/room/{teacher.model('room')}", reduced_motion="no-preference")
     teacher.press("Play")
     viewer.wait_for("model.live")
     viewer.seek(0.1)
@@ -163,7 +165,8 @@ def test_a_page_in_the_background_draws_nothing_and_is_back_at_once(open_room: O
     room = open_room("/sandbox?nodes=3&seed=1")
     room.speed(6)
     room.press("Play")
-    room.wait_for("model.live && document.querySelector('#panel-why > *')")  # Late parts are there.
+    room.wait_for("model.live")
+    room.wait_until_loaded()
     hide = (
         "hidden => { Object.defineProperty(document, 'hidden', { configurable: true, get: () => hidden });"
         " document.dispatchEvent(new Event('visibilitychange')); }"
@@ -171,8 +174,9 @@ def test_a_page_in_the_background_draws_nothing_and_is_back_at_once(open_room: O
     room.page.evaluate(hide, arg=True)
     room.page.evaluate(COUNT_CHANGES)
     seq, last = room.model("seq"), room.model("last")
-    room.wait_for(f"model.last > {last + 60}")
-    room.page.wait_for_timeout(900)
+    # At this speed virtual time is real time. After a second away, the page skips what it missed.
+    later = room.model("events.at(-1).time") + 1_200_000
+    room.wait_for(f"model.last > {last + 60} && model.events.at(-1).time > {later}")
     assert room.page.evaluate("window.drawn") == []
     assert room.model("seq") == seq
     room.page.evaluate(hide, arg=False)
@@ -262,7 +266,7 @@ MISPLACED = """() => {
 SMALL = [(844, 390), (667, 375), (360, 640), (375, 667), (390, 844)]
 
 
-@pytest.mark.parametrize("path", ["/lesson/partition?step=8", "/sandbox?nodes=5&seed=1"])
+@pytest.mark.parametrize("path", sweep("/lesson/partition?step=8", "/sandbox?nodes=5&seed=1"))
 def test_a_small_phone_shows_the_cluster_in_its_shape(open_room: Open, path: str) -> None:
     width, height = SMALL[0]
     size = {"width": width, "height": height}

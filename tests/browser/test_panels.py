@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.room import Room
+from tests.browser.sweep import sweep
 
 pytestmark = pytest.mark.usefixtures("regulars")
 
@@ -63,7 +64,7 @@ HIDDEN_CHANGES = """
 
 
 def test_the_logs_show_what_a_step_changed(open_room: Open) -> None:
-    room = open_room("/lesson/log-repair?step=7", reduced_motion="reduce")
+    room = open_room("/lesson/log-repair?step=7")
     hidden = {}
     for size in SIZES:
         room.resize(*size)
@@ -79,7 +80,7 @@ def test_the_logs_show_what_a_step_changed(open_room: Open) -> None:
 
 def test_who_scrolls_the_logs_stays_there_until_the_next_step(open_room: Open) -> None:
     phone = {"width": 390, "height": 844}
-    room = open_room("/lesson/the-client?step=12", viewport=phone, reduced_motion="reduce")
+    room = open_room("/lesson/the-client?step=12", viewport=phone)
     room.page.get_by_role("tab", name="Logs").click()
     place = "document.querySelector('.log-scroller').scrollLeft"
     room.wait_for(f"{place} > 0")
@@ -105,7 +106,7 @@ COVERED = """
 """How many of the leader's entries are covered by the dots of their copies, or do not hold them."""
 
 
-@pytest.mark.parametrize("nodes", [3, 5, 7, 9])
+@pytest.mark.parametrize("nodes", sweep(9, 3, 5, 7))
 def test_the_copies_of_an_entry_cover_nothing(open_room: Open, nodes: int) -> None:
     room = open_room(f"/sandbox?nodes={nodes}&seed=1")
     room.page.get_by_role("tab", name="Logs").click()

@@ -10,6 +10,7 @@ from playwright.sync_api import BrowserContext, expect
 
 from tests.browser.proxy import Proxy
 from tests.browser.room import Room
+from tests.browser.sweep import sweep
 from tests.server.process import Server
 
 IMPATIENT = """
@@ -45,7 +46,7 @@ def test_everything_works_in_a_folder(
     page.locator("#lesson-election .card-picture svg").wait_for(state="attached")
     page.locator("#lesson-election .card-title").click()
     room = Room(page)
-    expect(page.get_by_text("connected", exact=True)).to_be_attached(timeout=20_000)
+    expect(page.get_by_text("connected", exact=True)).to_be_attached()
     room.press("Share")
     for name, beginning in (
         ("live", "/room/"),
@@ -56,14 +57,14 @@ def test_everything_works_in_a_folder(
         expect(link).to_have_value(re.compile(f"^{re.escape(there + beginning)}"))
     live = page.locator("[data-link=live] input").input_value()
     page.goto(live)
-    expect(page.get_by_text("connected", exact=True)).to_be_attached(timeout=20_000)
+    expect(page.get_by_text("connected", exact=True)).to_be_attached()
     page.goto(f"{there}/edit")
     expect(page.locator("#state")).to_have_attribute("data-state", "good")
     expect(page.frame_locator("#preview").locator(".node").first).to_be_attached()
     assert strays == []
 
 
-@pytest.mark.parametrize("websockets", ["refused", "mute", "unheard"])
+@pytest.mark.parametrize("websockets", sweep("refused", "mute", "unheard"))
 def test_a_room_is_there_without_websockets(
     context: Callable[..., BrowserContext], server: Server, websockets: str
 ) -> None:
@@ -71,7 +72,7 @@ def test_a_room_is_there_without_websockets(
     room = Room(context().new_page())
     room.page.add_init_script(IMPATIENT)
     room.page.goto(f"{proxy.url}/sandbox?nodes=3&seed=1")
-    expect(room.page.get_by_text("connected", exact=True)).to_be_attached(timeout=20_000)
+    expect(room.page.get_by_text("connected", exact=True)).to_be_attached()
     room.do_to_node("node1", "Crash")
-    expect(room.node("node1", "crashed")).to_be_visible(timeout=10_000)
+    expect(room.node("node1", "crashed")).to_be_visible()
     proxy.close()

@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, BrowserContext, expect
 
 from raftviz.session import Session, save
 from raftviz.simulation import Simulation
-from tests.browser.conftest import KNOWN
+from tests.browser.conftest import newcomer
 from tests.browser.proxy import Proxy
 from tests.browser.room import Room, elected, follower_of, leader_of
 from tests.server.process import Server
@@ -21,7 +21,7 @@ pytestmark = pytest.mark.usefixtures("regulars")
 
 
 def test_five_nodes_play_and_elect(open_room: Open) -> None:
-    room = open_room("/sandbox?nodes=5&seed=3")
+    room = open_room("/sandbox?nodes=5&seed=3", reduced_motion="no-preference")
     expect(room.nodes("follower")).to_have_count(5)
     room.speed(5)
     room.press("Play")
@@ -196,8 +196,7 @@ def test_others_may_watch_but_not_act(open_room: Open) -> None:
 def test_a_room_that_is_over_is_told_and_what_is_kept_of_it_is_carried_on(
     browser: Browser, server: Server
 ) -> None:
-    page = browser.new_page()
-    page.add_init_script(KNOWN)
+    page = newcomer(browser).new_page()
     page.goto(f"{server.url}/room/nosuchroom")
     expect(page.get_by_text("this session has ended")).to_be_visible()
     expect(page.get_by_role("link", name="Open a sandbox")).to_be_visible()
@@ -213,15 +212,18 @@ def test_a_room_that_is_over_is_told_and_what_is_kept_of_it_is_carried_on(
     page.reload()
     carry.click()
     room = Room(page)
-    expect(page.locator("[data-node-line]").first).to_be_attached(timeout=15_000)
+    expect(page.locator("[data-node-line]").first).to_be_attached()
     assert room.model("seq") == 3
     assert room.model("role") == "presenter"
-    page.close()
+    page.context.close()
 
 
-def test_a_run_survives_the_server_and_a_reload(open_room: Open) -> None:
+@pytest.mark.slow
+def test_a_run_survives_the_server_and_a_reload(
+    open_room: Open, start_server: Callable[..., Server]
+) -> None:
     """One server after the other at the same port, each killed, and none keeps its rooms."""
-    server = Server(port=5240, RAFTVIZ_DATA="none")
+    server = start_server(port=5240, RAFTVIZ_DATA="none")
     room = elected(open_room, url=server.url)
     leader = leader_of(room)
     room.do_to_node(leader, "Crash")
@@ -237,9 +239,9 @@ def test_a_run_survives_the_server_and_a_reload(open_room: Open) -> None:
 
     server.stop(signal.SIGKILL)
     expect(room.page.get_by_text("The connection is lost")).to_be_visible()
-    server = Server(port=server.port, RAFTVIZ_DATA="none")
+    server = start_server(port=server.port, RAFTVIZ_DATA="none")
     veil = room.page.get_by_role("alertdialog", name="This room has closed")
-    expect(veil.get_by_role("button", name="Carry on from here")).to_be_focused(timeout=15_000)
+    expect(veil.get_by_role("button", name="Carry on from here")).to_be_focused()
     with room.page.expect_download() as download:
         veil.get_by_role("button", name="Save the run").click()
     assert json.loads(download.value.path().read_text("utf-8")) == told
@@ -260,9 +262,11 @@ def test_a_run_survives_the_server_and_a_reload(open_room: Open) -> None:
 
     server.stop(signal.SIGKILL)
     expect(room.page.get_by_text("The connection is lost")).to_be_visible()
-    server = Server(port=server.port, RAFTVIZ_DATA="none")
+    server = start_server(port=server.port, RAFTVIZ_DATA="none")
     room.page.reload()
-    expect(veil).to_contain_text("Your browser has kept the whole run", timeout=15_000)
+    expect(veil).to_contain_text(
+        "Your browser has kept the whole run",
+    )
     room.press("Carry on from here")
     room.wait_until_open()
     room.expect_lines(lines)
@@ -277,17 +281,22 @@ def test_a_run_survives_the_server_and_a_reload(open_room: Open) -> None:
     banner = room.page.get_by_role("alert").filter(has_text="kept of your run is damaged")
     expect(banner).to_be_visible()
     room.wait_until_open()
-    server.stop()
+
+
+COUNT_FRAME_REQUESTS = """async (frames) => {
+  const request = window.requestAnimationFrame;
+  let count = 0;
+  window.requestAnimationFrame = (callback) => { count += 1; return request(callback); };
+  for (let i = 0; i < frames; i += 1) await new Promise((done) => request(done));
+  return count;
+}"""
+"""Counts the page's own requests for an animation frame during the given number of frames."""
 
 
 def test_an_idle_page_draws_nothing(open_room: Open) -> None:
-    room = elected(open_room)
-    room.page.evaluate(
-        "() => { const asked = window.requestAnimationFrame; window.frames_asked = 0;"
-        " window.requestAnimationFrame = (f) => { window.frames_asked += 1; return asked(f); }; }"
-    )
-    room.page.wait_for_timeout(500)
-    assert room.page.evaluate("window.frames_asked") == 0
+    room = elected(open_room, reduced_motion="no-preference")
+    room.wait_until_loaded()
+    assert room.page.evaluate(COUNT_FRAME_REQUESTS, 30) == 0
 
 
 def test_leadership_is_handed_over_from_the_menu_and_by_the_form(open_room: Open) -> None:
@@ -317,7 +326,10 @@ def test_a_sandbox_with_prevote_from_the_home_page(
     expect(page.locator(".more-rules .mistakes")).to_be_visible()  # The form comes to rest with it.
     page.get_by_role("radio", name="3").check()
     page.get_by_role("checkbox", name="PreVote").check()
-    page.get_by_role("button", name="Open the sandbox").click()
+    # A new sandbox plays at once, and its own election would race with the one started below.
+    submit = page.get_by_role("button", name="Open the sandbox")
+    submit.evaluate("button => Object.assign(button, { name: 'play', value: 'no' })")
+    submit.click()
     room = Room(page)
     room.wait_until_open()
     room.do_to_node("node1", "Time out")
@@ -326,7 +338,7 @@ def test_a_sandbox_with_prevote_from_the_home_page(
 
 
 def test_a_message_that_is_dropped_dies_where_it_is_and_is_gone(open_room: Open) -> None:
-    room = open_room("/lesson/partition?step=5")
+    room = open_room("/lesson/partition?step=5", reduced_motion="no-preference")
     room.page.evaluate("raftviz.dispatch({type: 'rate', value: 1 / 50})")
     room.page.evaluate(
         "() => { window.dying = []; const look = () => {"

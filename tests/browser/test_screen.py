@@ -123,8 +123,9 @@ def test_a_sandbox_tells_the_last_things_that_happened(open_room: Open) -> None:
         for command in (write, "{advance: 60}"):
             room.page.evaluate(f"raftviz.dispatch({{type: 'command', command: {command}}})")
         room.wait_for(f"model.last > {last} + 10")
+    room.wait_for("model.events.filter(({ data }) => data.command?.advance).length === 5")
     room.rest()
     told = room.page.get_by_role("list", name="Before that").get_by_role("button")
-    assert told.count() == 10
+    expect(told).to_have_count(10)
     told.nth(6).click()
     room.wait_for("model.seq < model.last")

@@ -10,6 +10,7 @@ import pytest
 from playwright.sync_api import FloatRect, Locator, expect
 
 from tests.browser.room import Room
+from tests.browser.sweep import sweep
 
 pytestmark = pytest.mark.usefixtures("regulars")
 
@@ -192,7 +193,7 @@ def test_messages_are_where_time_puts_them_while_the_knob_is_dragged(open_room: 
 
 
 def test_a_message_that_was_lost_is_whole_again_where_time_goes_back(open_room: Open) -> None:
-    room = open_room("/lesson/partition", reduced_motion="reduce")
+    room = open_room("/lesson/partition")
     arrow = room.model("arrows.find(one => one.end === 'dropped')")
     message = room.page.locator(f"[data-message='{arrow['id']}']")
     for p, dead in (
@@ -208,8 +209,9 @@ def test_a_message_that_was_lost_is_whole_again_where_time_goes_back(open_room: 
         expect(message.locator(".message-death")).to_be_visible(visible=dead)
 
 
+@pytest.mark.slow
 def test_who_comes_late_can_see_what_came_before(open_room: Open) -> None:
-    room = open_room("/sandbox?nodes=9&seed=1", reduced_motion="reduce")
+    room = open_room("/sandbox?nodes=9&seed=1")
     while (last := room.model("last")) < 21_000:
         room.page.evaluate("raftviz.dispatch({type: 'command', command: {advance: 9000}})")
         room.wait_for(f"model.last > {last}")
@@ -256,7 +258,7 @@ def box_of(found: Locator) -> FloatRect:
 
 
 def test_the_bar_and_the_diagram_show_the_same_time(open_room: Open) -> None:
-    room = open_room("/sandbox?nodes=5&seed=1", reduced_motion="reduce")
+    room = open_room("/sandbox?nodes=5&seed=1")
     page, keys = room.page, room.page.keyboard
     track = page.get_by_role("slider", name="Time", exact=True)
     diagram = page.get_by_role("application", name=DIAGRAM)
@@ -297,7 +299,7 @@ def test_the_bar_and_the_diagram_show_the_same_time(open_room: Open) -> None:
 
 
 def test_a_drag_to_an_end_of_the_bar_moves_on_into_the_time_beyond(open_room: Open) -> None:
-    room = open_room("/sandbox?nodes=5&seed=1", reduced_motion="reduce")
+    room = open_room("/sandbox?nodes=5&seed=1")
     page = room.page
     room.do("run_until: {leader: true, within: 5000}", "advance: 3000")
     page.evaluate("raftviz.seek(400000)")
@@ -325,7 +327,7 @@ def test_a_drag_to_an_end_of_the_bar_moves_on_into_the_time_beyond(open_room: Op
 
 
 def test_heartbeats_are_small_and_no_message_covers_another(open_room: Open) -> None:
-    room = open_room("/sandbox?nodes=5&seed=1", reduced_motion="reduce")
+    room = open_room("/sandbox?nodes=5&seed=1")
     page = room.page
     room.do("run_until: {leader: true, within: 5000}", "advance: 100")
     room.do("write: {key: 'a', value: 1}", "write: {key: 'b', value: 2}", "advance: 200")
@@ -354,25 +356,29 @@ def test_heartbeats_are_small_and_no_message_covers_another(open_room: Open) -> 
     assert together > 20, "there are messages that share a link"
 
 
-def test_nothing_moves_when_the_overview_comes(open_room: Open) -> None:
-    room = open_room("/sandbox?nodes=5&seed=1", reduced_motion="reduce")
+@pytest.mark.parametrize(
+    ("width", "height", "projector"),
+    sweep((1440, 900, False), (390, 844, False), (1280, 720, True)),
+    ids=["desktop", "phone", "projector"],
+)
+def test_nothing_moves_when_the_overview_comes(
+    open_room: Open, width: int, height: int, projector: bool
+) -> None:
+    room = open_room("/sandbox?nodes=5&seed=1", viewport={"width": width, "height": height})
     page = room.page
     window = page.get_by_role("slider", name="Part that is shown", exact=True)
     parts = [page.locator(each) for each in ("#stage", "#transport", "#scrub", "#tabs")]
-
-    def places() -> dict[str, list[FloatRect]]:
-        """Where the parts of the page are, on several screens."""
-        found = {}
-        for name, width, height in (("desk", 1440, 900), ("phone", 390, 844), ("hall", 1280, 720)):
-            room.resize(width, height)
-            if name == "hall":
-                room.press("Projector")
-                room.drawn()
-            found[name] = [box_of(each) for each in parts]
-            if window.is_visible():
-                assert box_of(window)["y"] >= found[name][1]["y"] + found[name][1]["height"]
+    if projector:
         room.press("Projector")
-        return found
+    room.wait_until_loaded()
+
+    def places() -> list[FloatRect]:
+        """Return the boxes of the page's parts."""
+        room.drawn()
+        boxes = [box_of(each) for each in parts]
+        if window.is_visible():
+            assert box_of(window)["y"] >= boxes[1]["y"] + boxes[1]["height"]
+        return boxes
 
     room.do("run_until: {leader: true, within: 5000}")
     expect(window).to_be_hidden()
@@ -383,7 +389,7 @@ def test_nothing_moves_when_the_overview_comes(open_room: Open) -> None:
 
 
 def test_the_overview_of_a_session_has_a_window(open_room: Open) -> None:
-    room = open_room("/sandbox?nodes=9&seed=1", reduced_motion="reduce")
+    room = open_room("/sandbox?nodes=9&seed=1")
     page, keys = room.page, room.page.keyboard
     window = page.get_by_role("slider", name="Part that is shown", exact=True)
     room.do(

@@ -9,6 +9,7 @@ from playwright.sync_api import BrowserContext, expect
 
 from raftviz import lessons
 from tests.browser.room import Room
+from tests.browser.sweep import sweep
 from tests.server.process import Server
 
 pytestmark = pytest.mark.usefixtures("regulars")
@@ -21,21 +22,21 @@ NO_STEP = "This lesson has 22 steps, so there is no step 999; step 22 is shown."
 
 @pytest.mark.parametrize(
     ("address", "line"),
-    [
+    sweep(
+        ("/embed?lesson=partition&step=999", NO_STEP),
         ("/lesson/partition?step=999", NO_STEP),
         ("/lesson/partition?event=9999", NO_EVENT),
-        ("/embed?lesson=partition&step=999", NO_STEP),
         ("/embed?lesson=partition&event=9999", NO_EVENT),
         (
             "/embed?lesson=partition&event=9999&lang=zh",
             f"本课到事件 {LAST} 为止，没有事件 9999，现在显示的是事件 {LAST}。",
         ),
-    ],
+    ),
 )
 def test_what_a_lesson_does_not_have_is_answered_by_the_nearest_and_a_line(
     context: Contexts, server: Server, address: str, line: str
 ) -> None:
-    page = context(reduced_motion="reduce").new_page()
+    page = context().new_page()
     page.goto(server.url + address)
     expect(page.locator("p", has_text=line)).to_be_visible()
     if "embed" in address:
@@ -51,14 +52,14 @@ def test_what_a_lesson_does_not_have_is_answered_by_the_nearest_and_a_line(
 def test_what_is_there_is_shown_without_a_word(
     context: Contexts, server: Server, address: str
 ) -> None:
-    page = context(reduced_motion="reduce").new_page()
+    page = context().new_page()
     page.goto(server.url + address)
     expect(page.locator("[data-node]").first).to_be_visible()
     expect(page.get_by_text("there is no")).to_have_count(0)
 
 
 def test_an_event_of_a_live_room_may_still_come(context: Contexts, server: Server) -> None:
-    people = context(reduced_motion="reduce")
+    people = context()
     first = Room(people.new_page())
     first.page.goto(f"{server.url}/sandbox?nodes=3&seed=7&play=no")
     first.wait_until_open()

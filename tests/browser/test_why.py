@@ -58,7 +58,7 @@ def test_entries_events_and_values_answer_why_back_to_a_command(open_room: Open)
 
 
 def test_where_nothing_happens_one_learns_why_and_can_end_it(open_room: Open) -> None:
-    room = open_room("/lesson/partition?step=1", reduced_motion="reduce")
+    room = open_room("/lesson/partition?step=1")
     room.page.get_by_role("tab", name="Why?").click()
     room.press("Nothing happens. Why?")
     expect(
@@ -72,7 +72,7 @@ def test_where_nothing_happens_one_learns_why_and_can_end_it(open_room: Open) ->
 
 
 def test_what_waits_is_told_of_the_moment_that_is_shown(open_room: Open) -> None:
-    room = open_room("/sandbox?nodes=3&seed=21", reduced_motion="reduce")
+    room = open_room("/sandbox?nodes=3&seed=21")
     page, down = room.page, re.compile("^node1 is down until somebody restarts it")
     page.evaluate("raftviz.dispatch({type: 'command', command: {crash: 'node1'}})")
     room.wait_for("model.view.nodes.node1?.crashed === true")
