@@ -28,23 +28,23 @@ def _load_warning() -> str | None:
     load, cores = os.getloadavg()[0], os.cpu_count() or 1
     if load < cores / 2:
         return None
-    return f"The machine is busy (load {load:.1f} on {cores} cores): times come out too long."
+    return f"The machine is busy (load {load:.1f} on {cores} cores): timings may be inflated."
 
 
 def main(wanted: list[str]) -> int:
     """Run the named benchmarks (all by default), print the results, and return the exit code."""
     unknown = [name for name in wanted if name not in PARTS]
     if unknown:
-        print(f"there is no benchmark {unknown[0]}; use {' or '.join(PARTS)}", file=sys.stderr)
+        print(f"unknown benchmark {unknown[0]}; choose from {', '.join(PARTS)}", file=sys.stderr)
         return 2
     busy = _load_warning()
     found: list[Measurement | Growth] = []
     for name in wanted or PARTS:
         found += PARTS[name]()
-    grown = [each for each in found if isinstance(each, Growth)]
+    growths = [each for each in found if isinstance(each, Growth)]
     print(table([each.at_largest_size() if isinstance(each, Growth) else each for each in found]))
-    if grown:
-        print(f"\n{growth_table(grown)}")
+    if growths:
+        print(f"\n{growth_table(growths)}")
     if busy:
         print(busy)
     return 0

@@ -33,10 +33,10 @@ ROUNDS = 3
 # Seeks, draws, and forces the layout that the browser would do before painting.
 TIME_SEEK = """
 (share) => {
-  const began = performance.now();
+  const start = performance.now();
   raftviz.seek(raftviz.end * share);
   document.body.getBoundingClientRect();
-  return performance.now() - began;
+  return performance.now() - start;
 }
 """
 
@@ -94,12 +94,12 @@ def _loading(browser: Browser, url: str) -> Iterator[Measurement]:
     others = {host for load in loads for host in load.hosts if host not in (own, "")}
     elapsed = statistics.median(load.milliseconds for load in loads)
     first = statistics.median(load.first_bytes for load in loads)
-    yield Measurement("cold load until the lesson is drawn", elapsed, "ms", 400)
-    yield Measurement("… over the wire by then", first / 1000, "KB", 200)
+    yield Measurement("cold load until the lesson is rendered", elapsed, "ms", 400)
+    yield Measurement("… transferred before the first render", first / 1000, "KB", 200)
     yield Measurement(
-        "… over the wire in all", max(load.all_bytes for load in loads) / 1000, "KB", 400
+        "… transferred in total", max(load.all_bytes for load in loads) / 1000, "KB", 400
     )
-    yield Measurement("… other hosts contacted", len(others), "", 0)
+    yield Measurement("… third-party hosts contacted", len(others), "", 0)
 
 
 def _commands(page: Page) -> Iterator[Measurement]:
@@ -109,7 +109,7 @@ def _commands(page: Page) -> Iterator[Measurement]:
         elapsed.append(page.evaluate(TIME_COMMAND, {"write": {"key": "k", "value": number}}))
         page.wait_for_timeout(70)
     yield Measurement(
-        "command to frame in the browser, median", statistics.median(elapsed), "ms", 20
+        "command-to-frame latency in the browser, median", statistics.median(elapsed), "ms", 20
     )
     yield Measurement("… slowest of 60", max(elapsed), "ms")
 
@@ -127,13 +127,13 @@ def _seeking(page: Page) -> Iterator[Measurement]:
     single = [each for one in rounds for each in one]
     # The median per position filters out seeks that were slow only because the machine was busy.
     by_position = [statistics.median(times) for times in zip(*rounds, strict=True)]
-    yield Measurement("events in the session that is sought in", page.evaluate("raftviz.last"), "")
-    yield Measurement("seek to a random point, median", statistics.median(single), "ms", 50)
+    yield Measurement("events in the seek test session", page.evaluate("raftviz.last"), "")
+    yield Measurement("seek to a random position, median", statistics.median(single), "ms", 50)
     yield Measurement(
-        f"… slowest of {POSITIONS} places, each sought {ROUNDS} times", max(by_position), "ms", 50
+        f"… slowest of {POSITIONS} positions, {ROUNDS} seeks each", max(by_position), "ms", 50
     )
     yield Measurement(
-        "… 99 of 100 single seeks within", statistics.quantiles(single, n=100)[98], "ms", 50
+        "… 99th percentile of single seeks", statistics.quantiles(single, n=100)[98], "ms", 50
     )
     yield Measurement(f"… slowest of {len(single)} single seeks", max(single), "ms", 50)
 
@@ -146,10 +146,8 @@ def _script_bytes(page: str) -> int:
 
 def measure() -> Iterator[Measurement]:
     """Yield the measurements, taken in an installed browser against a temporary server."""
-    yield Measurement(
-        "scripts of a room in all, compressed", _script_bytes("main") / 1000, "KB", 200
-    )
-    yield Measurement("… of the page for writing lessons", _script_bytes("edit") / 1000, "KB")
+    yield Measurement("room page scripts, compressed", _script_bytes("main") / 1000, "KB", 200)
+    yield Measurement("lesson editor scripts, compressed", _script_bytes("edit") / 1000, "KB")
     with running_server() as url, sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=find_browser(), args=list(FLAGS))
         yield from _loading(browser, url)

@@ -13,10 +13,10 @@ SEARCHED = ("multipaxos", "paxos")
 
 
 def _finds(protocol: str, bug: str) -> bool:
-    aim = SearchConfig(
+    config = SearchConfig(
         options={"bugs": [bug]}, properties=properties_violated_by(bug, protocol), protocol=protocol
     )
-    return search(aim, EVENTS).finding is not None
+    return search(config, EVENTS).finding is not None
 
 
 def measure() -> Iterator[Measurement]:
@@ -24,4 +24,4 @@ def measure() -> Iterator[Measurement]:
     for protocol in SEARCHED:
         bugs = PROTOCOLS[protocol].bugs
         found = sum(_finds(protocol, bug) for bug in bugs)
-        yield Measurement(f"mistakes found, {protocol}", found, "", len(bugs), Better.HIGHER)
+        yield Measurement(f"injected bugs found, {protocol}", found, "", len(bugs), Better.HIGHER)

@@ -61,21 +61,21 @@ async def _large_class(server: LocalServer) -> list[Measurement]:
     await asyncio.sleep(1)
     for each in viewers:
         each.received.clear()
-    began = time.monotonic()
+    start_time = time.monotonic()
     full = await _cpu_share(server.process.pid)
-    took = time.monotonic() - began
-    frames = [len(each.received) / took for each in viewers]
-    sizes = [sum(size for _, size, _ in each.received) / took for each in viewers]
+    elapsed = time.monotonic() - start_time
+    frames = [len(each.received) / elapsed for each in viewers]
+    sizes = [sum(size for _, size, _ in each.received) / elapsed for each in viewers]
     await teacher.request("pause", {})
     delays = []
     for number in range(COMMAND_COUNT):
         for each in viewers:
             each.received.clear()
-        acted = time.monotonic()
+        sent_at = time.monotonic()
         await teacher.request("do", {"command": {"write": {"key": "k", "value": number}}})
         while not all(each.received for each in viewers):
             await asyncio.sleep(0.002)
-        delays.append(1000 * (max(each.received[0][0] for each in viewers) - acted))
+        delays.append(1000 * (max(each.received[0][0] for each in viewers) - sent_at))
         await asyncio.sleep(0.1)
     delays.sort()
     rate = statistics.median(frames)
@@ -83,23 +83,27 @@ async def _large_class(server: LocalServer) -> list[Measurement]:
     bare = await _bare(size, rate)
     return [
         Measurement(
-            f"frames a second for each of {VIEWERS} viewers", min(frames), "", 10, Better.HIGHER
+            f"frames per second per viewer, {VIEWERS} viewers", min(frames), "", 10, Better.HIGHER
         ),
-        Measurement("… bytes a second for each", max(sizes), "", 8000),
-        Measurement("… from an act to the last of them, median", statistics.median(delays), "ms"),
-        Measurement("… the same, 99 of 100", delays[int(0.99 * len(delays))], "ms", 1000),
-        Measurement("processor time of the server for all of them", 100 * full, "% of a core"),
-        Measurement("… of which the simulation takes", 100 * alone, "% of a core"),
-        Measurement("… the rest, beside bare Flask-SocketIO", (full - alone) / bare, "times", 1.2),
-        Measurement("… memory for each", memory / 1000, "KB"),
+        Measurement("… bytes per second per viewer", max(sizes), "", 8000),
+        Measurement(
+            "… command latency to the last viewer, median", statistics.median(delays), "ms"
+        ),
+        Measurement("… 99th percentile", delays[int(0.99 * len(delays))], "ms", 1000),
+        Measurement("server CPU time for all viewers", 100 * full, "% of a core"),
+        Measurement("… spent in the simulation", 100 * alone, "% of a core"),
+        Measurement(
+            "… the rest, relative to bare Flask-SocketIO", (full - alone) / bare, "times", 1.2
+        ),
+        Measurement("… memory per viewer", memory / 1000, "KB"),
     ]
 
 
 async def _cpu_share(process: int) -> float:
     """Return the fraction of a core that a process uses over the next `SECONDS` seconds."""
-    began, spent = time.monotonic(), cpu_seconds(process)
+    start_time, spent = time.monotonic(), cpu_seconds(process)
     await asyncio.sleep(SECONDS)
-    return (cpu_seconds(process) - spent) / (time.monotonic() - began)
+    return (cpu_seconds(process) - spent) / (time.monotonic() - start_time)
 
 
 async def _bare(size: int, rate: float) -> float:
@@ -144,29 +148,31 @@ async def _restart(folder: str) -> list[Measurement]:
     async def enter(viewer: Viewer) -> None:
         nonlocal first
         room = next(back)
-        answer = await viewer.request("open", {"protocol": 1, "room": room["room"], "packed": True})
-        assert answer["ok"]
+        response = await viewer.request(
+            "open", {"protocol": 1, "room": room["room"], "packed": True}
+        )
+        assert response["ok"]
         first = first or time.monotonic()
 
     await connect_viewers(server.url, ROOMS, enter)
-    over = time.monotonic()
+    finished = time.monotonic()
     server.stop()
     return [
         Measurement(
-            f"a killed server with {ROOMS} rooms until the first one is shown",
+            f"crash recovery with {ROOMS} rooms, until the first is shown",
             first - killed,
             "s",
             3,
         ),
-        Measurement("… until all are, the longest with 50,000 events", over - killed, "s"),
-        Measurement("… of which Python starts", started - killed, "s"),
-        Measurement("memory of a room of 50,000 events", memory / 1e6, "MB"),
+        Measurement("… until all are shown (largest: 50,000 events)", finished - killed, "s"),
+        Measurement("… spent starting Python", started - killed, "s"),
+        Measurement("memory of a room with 50,000 events", memory / 1e6, "MB"),
     ]
 
 
 async def _kills(folder: str) -> list[Measurement]:
     """Kill a busy server repeatedly at random moments, and count the acknowledged commands lost."""
-    rng, lost, acts = random.Random(1), 0, 0
+    rng, lost, command_count = random.Random(1), 0, 0
     server = LocalServer(folder)
     teacher, room = await _sandbox(server)
     for _ in range(KILLS):
@@ -182,18 +188,20 @@ async def _kills(folder: str) -> list[Measurement]:
         server.process.wait()
         server = LocalServer(folder, server.port)
         (teacher,) = await connect_viewers(server.url, 1, lambda _: asyncio.sleep(0))
-        entering = {"protocol": 1, "room": room["room"], "token": room["token"]}
-        answer = await teacher.request("open", entering)
-        kinds = {event["seq"]: event["kind"] for event in answer["events"]}
-        acts += len(acknowledged)
+        open_request = {"protocol": 1, "room": room["room"], "token": room["token"]}
+        response = await teacher.request("open", open_request)
+        kinds = {event["seq"]: event["kind"] for event in response["events"]}
+        command_count += len(acknowledged)
         lost += sum(
-            branch != answer["branch"]
+            branch != response["branch"]
             or (seq in kinds and kinds[seq] != "command")
             or seq > max(kinds)
             for branch, seq in acknowledged
         )
     server.stop()
-    return [Measurement(f"of {acts} acts lost when a server was killed {KILLS} times", lost, "", 0)]
+    return [
+        Measurement(f"commands lost in {KILLS} server crashes, out of {command_count}", lost, "", 0)
+    ]
 
 
 def measure() -> Iterator[Measurement]:

@@ -31,12 +31,12 @@ def busy_minute() -> Simulation:
 
 def _seconds(repeats: int) -> float:
     """Return the lowest CPU time, in seconds, among `repeats` runs of the one-minute workload."""
-    took = []
+    durations = []
     for _ in range(repeats):
-        began = time.process_time()
+        start_time = time.process_time()
         busy_minute()
-        took.append(time.process_time() - began)
-    return min(took)
+        durations.append(time.process_time() - start_time)
+    return min(durations)
 
 
 def _bytes_per_event() -> float:
@@ -61,13 +61,13 @@ def measure(repeats: int = 5) -> Iterator[Measurement]:
     with patch.object(Monitor, "observe", lambda monitor, event: ()):
         unchecked = _seconds(repeats)
     yield Measurement(
-        "messages delivered a second, journal and checks",
+        "message throughput with the journal and checks",
         delivered / seconds,
         "/s",
         45_000,
         Better.HIGHER,
     )
     yield Measurement("… without the checks", delivered / unchecked, "/s", 60_000, Better.HIGHER)
-    yield Measurement("… share of the checks", 100 * (1 - unchecked / seconds), "%")
+    yield Measurement("… time spent in the checks", 100 * (1 - unchecked / seconds), "%")
     yield Measurement("… events in the run", len(run.events), "")
     yield Measurement("memory per event", _bytes_per_event(), "bytes", 600)

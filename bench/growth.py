@@ -30,12 +30,12 @@ RATE = 0.05  # The page's initial playback rate.
 
 def _milliseconds(work: Callable[[], Any], times: int = 1) -> float:
     """Call `work` `times` times, and return the lowest CPU time in milliseconds."""
-    took = []
+    durations = []
     for _ in range(times):
-        began = time.process_time()
+        start_time = time.process_time()
         work()
-        took.append(time.process_time() - began)
-    return 1000 * min(took)
+        durations.append(time.process_time() - start_time)
+    return 1000 * min(durations)
 
 
 def _resident() -> float:
@@ -65,10 +65,10 @@ def with_events() -> Iterator[Growth]:
         memory.append((_resident() - before) / len(run.events))
         seconds.append(_milliseconds(advance, SECONDS))
     yield Growth(
-        "a fork in the past, at the slowest of 14 places", "events", EVENTS, forks, "ms", 5
+        "fork from a past event, slowest of 14 positions", "events", EVENTS, forks, "ms", 5
     )
-    yield Growth("another second of five nodes", "events", EVENTS, seconds, "ms")
-    yield Growth("memory of a room for each event", "events", EVENTS, memory, "bytes")
+    yield Growth("simulating one more second with five nodes", "events", EVENTS, seconds, "ms")
+    yield Growth("room memory per event", "events", EVENTS, memory, "bytes")
 
 
 def with_nodes() -> Iterator[Growth]:
@@ -79,7 +79,7 @@ def with_nodes() -> Iterator[Growth]:
         run.do({"run_until": {"leader": True, "within": 5_000}})
         return _milliseconds(lambda: run.run_to(run.now_us + SECONDS * 1_000_000), 3) / SECONDS
 
-    yield Growth("a second of heartbeats", "nodes", NODES, [play(nodes) for nodes in NODES], "ms")
+    yield Growth("one second of heartbeats", "nodes", NODES, [play(nodes) for nodes in NODES], "ms")
 
 
 def with_entries() -> Iterator[Growth]:
@@ -87,7 +87,7 @@ def with_entries() -> Iterator[Growth]:
     run = Simulation(nodes=5, seed=1, timers="auto", max_events=10**9)
     branch = Branch("main", "Main", run)
     run.do({"run_until": {"leader": True, "within": 5_000}})
-    took = []
+    durations = []
 
     def write() -> None:
         run.do({"write": {"key": "k", "value": 1, "client": "c1"}})
@@ -99,9 +99,9 @@ def with_entries() -> Iterator[Growth]:
         while written < length:
             write()
             written += 1
-        took.append(_milliseconds(write, 20))
+        durations.append(_milliseconds(write, 20))
         written += 20
-    yield Growth("a write and its replication", "entries in the log", ENTRIES, took, "ms")
+    yield Growth("replicating one write", "log entries", ENTRIES, durations, "ms")
 
 
 def with_rooms() -> Iterator[Growth]:
@@ -132,7 +132,7 @@ def with_rooms() -> Iterator[Growth]:
 
         return min(_milliseconds(partial(second, at)) for at in (1.0, 2.0, 3.0))
 
-    yield Growth("a second of playing rooms", "rooms", ROOMS, [play(n) for n in ROOMS], "ms")
+    yield Growth("one second of playback", "rooms", ROOMS, [play(n) for n in ROOMS], "ms")
 
 
 def measure() -> Iterator[Growth]:

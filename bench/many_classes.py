@@ -18,11 +18,11 @@ CLASSES, STUDENTS = 10_000, 25
 GROUP = 4
 """Number of processes that share one Redis."""
 MINUTE = 60
-BEGIN, DEATH, END = -10 * MINUTE, 10 * MINUTE, 15 * MINUTE
+START, CRASH, END = -10 * MINUTE, 10 * MINUTE, 15 * MINUTE
 """Times in seconds, relative to the hour."""
 ARRIVAL_STDDEV = 2.5 * MINUTE
 """Standard deviation of the students' arrival times."""
-PLAYING, TALKING = 60.0, 120.0
+PLAYING, PAUSED = 60.0, 120.0
 """Mean seconds that a class spends watching its cluster run, and then discussing it."""
 
 # Costs in CPU seconds: per visit, and per second while a class's cluster is playing.
@@ -65,8 +65,8 @@ class Outcome:
     peak: float
     redis: float
     nginx: float
-    wait_at_the_hour: float
-    wait_after_a_death: float
+    startup_delay: float
+    crash_delay: float
 
 
 def simulate(groups: int, size: int, seed: int = 1) -> Outcome:
@@ -78,18 +78,18 @@ def simulate(groups: int, size: int, seed: int = 1) -> Outcome:
     processes = [_Process() for _ in range(groups * size)]
     redises = [_Process() for _ in range(groups)]
     nginxes = [_Process() for _ in range(groups)]
-    all_of_them = processes + redises + nginxes
+    all_processes = processes + redises + nginxes
     load_changes: dict[int, list[tuple[int, float, float]]] = {}
 
-    def at(when: float, process: int, steady: float, once: float) -> None:
-        load_changes.setdefault(int(when), []).append((process, steady, once))
+    def at(when: float, process: int, steady: float, burst: float) -> None:
+        load_changes.setdefault(int(when), []).append((process, steady, burst))
 
     for number in range(CLASSES):
         first = size * rng.randrange(groups)
         owner = first + rng.randrange(size)
         processes[owner].rooms.append(number)
-        people = Counter(first + rng.randrange(size) for _ in range(STUDENTS))
-        for process, count in people.items():
+        students = Counter(first + rng.randrange(size) for _ in range(STUDENTS))
+        for process, count in students.items():
             for _ in range(count):
                 at(rng.gauss(0, ARRIVAL_STDDEV), process, 0, VISIT)
         for when, sign in _plays(rng):
@@ -97,20 +97,20 @@ def simulate(groups: int, size: int, seed: int = 1) -> Outcome:
             group = len(processes) + first // size
             at(when, group, sign * REDIS, 0)
             at(when, group + groups, sign * NGINX, 0)
-            for process, count in people.items():
+            for process, count in students.items():
                 at(when, process, sign * (count * VIEWER + REMOTE_PROCESS), 0)
 
     busiest: list[float] = []
     redis, nginx, wait = 0.0, 0.0, 0.0
-    for now in range(BEGIN, END):
-        if now == DEATH:
+    for now in range(START, END):
+        if now == CRASH:
             wait = max(each.max_backlog for each in processes)
             _kill_first(processes[:size])
-        for process, steady, once in load_changes.get(now, ()):
+        for process, steady, burst in load_changes.get(now, ()):
             # Clients of the dead process move to its peers.
-            there = all_of_them[process or (1 + now % (size - 1) if now >= DEATH else 0)]
-            there.steady += steady
-            there.backlog += once
+            target = all_processes[process or (1 + now % (size - 1) if now >= CRASH else 0)]
+            target.steady += steady
+            target.backlog += burst
         for each in processes:
             each.tick()
         busiest = max(busiest, [each.steady for each in processes], key=sum)
@@ -123,12 +123,12 @@ def simulate(groups: int, size: int, seed: int = 1) -> Outcome:
 
 def _plays(rng: random.Random) -> Iterator[tuple[float, int]]:
     """Yield (time, 1) whenever a class starts playback and (time, -1) whenever it stops."""
-    now = max(0.0, rng.gauss(MINUTE, MINUTE)) + rng.expovariate(1 / TALKING)
+    now = max(0.0, rng.gauss(MINUTE, MINUTE)) + rng.expovariate(1 / PAUSED)
     while now < END:
         yield now, 1
         now += rng.expovariate(1 / PLAYING)
         yield now, -1
-        now += rng.expovariate(1 / TALKING)
+        now += rng.expovariate(1 / PAUSED)
 
 
 def _kill_first(group: list[_Process]) -> None:
@@ -143,12 +143,12 @@ def _kill_first(group: list[_Process]) -> None:
 
 def sums() -> Iterator[str]:
     """Yield Markdown table rows with the total CPU needed for raftviz, Redis and nginx."""
-    playing = CLASSES * PLAYING / (PLAYING + TALKING)
+    playing = CLASSES * PLAYING / (PLAYING + PAUSED)
     servers = ROOM + STUDENTS * VIEWER + (GROUP - 1) * REMOTE_PROCESS
     for name, cost in (("raftviz", servers), ("Redis", REDIS), ("nginx", NGINX)):
         cores = playing * cost
         yield (
-            f"| processor time of {name} | {100 * cost:.2g} % of a core for a class that plays | {cores:.0f} cores "
+            f"| CPU time of {name} | {100 * cost:.2g} % of a core per playing class | {cores:.0f} cores "
             f"| {100 * MAX_UTILIZATION:.0f} % of a core each: {math.ceil(cores / MAX_UTILIZATION)} processes |"
         )
 
@@ -158,7 +158,7 @@ def row(groups: int) -> str:
     found = simulate(groups, GROUP)
     return (
         f"{groups:6}  {found.processes:9}  {found.mean:9.0%}  {found.peak:7.0%}  {found.redis:13.0%}"
-        f"  {found.nginx:13.0%}  {found.wait_at_the_hour:14.0f} s  {found.wait_after_a_death:11.0f} s"
+        f"  {found.nginx:13.0%}  {found.startup_delay:14.0f} s  {found.crash_delay:11.0f} s"
     )
 
 
@@ -166,7 +166,7 @@ def main() -> None:
     """Print the total CPU requirements, and the modeled load for increasing numbers of processes."""
     print(*sums(), "", sep="\n")
     print(
-        "groups  processes  mean load  busiest  busiest Redis  busiest nginx  wait at the hour  after a death"
+        "groups  processes  mean load  maximum  maximum Redis  maximum nginx  delay at startup  after a crash"
     )
     for groups in (50, 75, 100):
         print(row(groups))

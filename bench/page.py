@@ -26,12 +26,12 @@ TIME_COMMAND = """
   const { store } = raftviz;
   const take = store.frame;
   raftviz.seekSeq(raftviz.last);
-  const began = performance.now();
+  const start = performance.now();
   store.frame = (frame) => {
     take(frame);
     if (!frame.events.length) return;
     store.frame = take;
-    resolve(performance.now() - began);
+    resolve(performance.now() - start);
   };
   setTimeout(() => reject(new Error(raftviz.model().error ?? 'no events came')), 30000);
   raftviz.dispatch({ type: 'command', command });
@@ -50,7 +50,7 @@ def wait_until(page: Page, expression: str, within: float = 60.0) -> None:
     end = time.monotonic() + within
     while not page.evaluate(expression):
         if time.monotonic() > end:
-            raise TimeoutError(f"{expression} did not come about in {within:g} s")
+            raise TimeoutError(f"timed out after {within:g} s waiting for {expression}")
         page.wait_for_timeout(5)
 
 

@@ -75,12 +75,12 @@ def _play(page: Page, browser: Browser, within_ms: int) -> PlaybackStats:
     cdp = page.context.new_cdp_session(page)
     cdp.send("Performance.enable", {"timeDomain": "threadTicks"})  # CPU time, not wall time.
     page.evaluate(COUNT)
-    tasks, cpu, began = _task_seconds(cdp), _cpu_seconds(whole), time.perf_counter()
+    tasks, cpu, start_time = _task_seconds(cdp), _cpu_seconds(whole), time.perf_counter()
     messages = []
     for _ in range(SECONDS):
         page.wait_for_timeout(1000)
         messages.append(page.evaluate("raftviz.model().flights.length"))
-    elapsed = time.perf_counter() - began
+    elapsed = time.perf_counter() - start_time
     spent = _cpu_seconds(whole)["renderer"] - cpu["renderer"]
     counted = page.evaluate("counted")
     return PlaybackStats(
@@ -105,10 +105,10 @@ def after_an_hour(browser: Browser, url: str) -> Iterator[Measurement]:
     heap = cdp.send("Runtime.getHeapUsage")["usedSize"]
     page.context.close()
     yield Measurement(
-        "main thread while 5 nodes play, after an hour", played.main, "% of a core", 12
+        "main thread during playback with 5 nodes, after an hour", played.main, "% of a core", 12
     )
-    yield Measurement("… frames a second", played.frames, "", 58, Better.HIGHER)
-    yield Measurement("… memory of the page", heap / 1e6, "MB", 250)
+    yield Measurement("… frames per second", played.frames, "", 58, Better.HIGHER)
+    yield Measurement("… page memory", heap / 1e6, "MB", 250)
 
 
 def measure(browser: Browser, url: str) -> Iterator[Measurement]:
@@ -116,16 +116,16 @@ def measure(browser: Browser, url: str) -> Iterator[Measurement]:
     page = open_page(browser, f"{url}/sandbox?{FIVE}")
     five = _play(page, browser, 5_000)
     page.context.close()
-    yield Measurement("main thread while 5 nodes play", five.main, "% of a core", 12)
-    yield Measurement("… the page's whole process", five.process, "% of a core")
-    yield Measurement("… frames a second", five.frames, "", 58, Better.HIGHER)
+    yield Measurement("main thread during playback with 5 nodes", five.main, "% of a core", 12)
+    yield Measurement("… whole renderer process", five.process, "% of a core")
+    yield Measurement("… frames per second", five.frames, "", 58, Better.HIGHER)
     yield Measurement("… longest task over 50 ms", five.longest, "ms", 50)
     page = open_page(browser, f"{url}/sandbox?{NINE}")
     nine = _play(page, browser, 10_000)
     page.context.close()
     yield Measurement(
-        "messages in the air while 9 nodes play", nine.messages, "", 200, Better.HIGHER
+        "in-flight messages during playback with 9 nodes", nine.messages, "", 200, Better.HIGHER
     )
-    yield Measurement("… frames a second", nine.frames, "", 58, Better.HIGHER)
+    yield Measurement("… frames per second", nine.frames, "", 58, Better.HIGHER)
     yield Measurement("… longest task over 50 ms", nine.longest, "ms", 50)
     yield Measurement("… main thread", nine.main, "% of a core")

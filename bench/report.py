@@ -69,7 +69,7 @@ def growth_table(rows: Sequence[Growth]) -> str:
             f"  {f'{size:,} {row.of}':>32}  {_number(value):>8} {row.unit}\n"
             for size, value in zip(row.sizes, row.values, strict=True)
         )
-        + f"  {'grows with the power':>32}  {row.exponent:>8.2f}"
+        + f"  {'growth exponent':>32}  {row.exponent:>8.2f}"
         for row in rows
     )
 
@@ -82,14 +82,16 @@ def _number(value: float) -> str:
 
 def table(measurements: Sequence[Measurement]) -> str:
     """Format measurements as an aligned table with name, value, target, ratio and verdict."""
-    rows = [("", "measured", "aim", "ratio")]
-    for figure in measurements:
+    rows = [("", "measured", "target", "ratio")]
+    for measurement in measurements:
         target, verdict = "", ""
-        if figure.target is not None and figure.ratio is not None:
-            target = f"{figure.better.value} {_number(figure.target)}"
-            shown = "∞" if figure.ratio == float("inf") else f"{figure.ratio:.2f}"
-            verdict = f"{shown} {'ok' if figure.ratio >= 1 else 'MISSED'}"
-        rows.append((figure.name, f"{_number(figure.value)} {figure.unit}", target, verdict))
+        if measurement.target is not None and measurement.ratio is not None:
+            target = f"{measurement.better.value} {_number(measurement.target)}"
+            shown = "∞" if measurement.ratio == float("inf") else f"{measurement.ratio:.2f}"
+            verdict = f"{shown} {'ok' if measurement.ratio >= 1 else 'MISSED'}"
+        rows.append(
+            (measurement.name, f"{_number(measurement.value)} {measurement.unit}", target, verdict)
+        )
     widths = [max(len(row[column]) for row in rows) for column in range(4)]
     return "\n".join(
         f"{row[0]:<{widths[0]}}  {row[1]:>{widths[1]}}  {row[2]:<{widths[2]}}  {row[3]}".rstrip()

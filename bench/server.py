@@ -49,7 +49,7 @@ class LocalServer:
             if found:
                 self.url, self.port = found.group(), int(found[1])
                 return
-        raise RuntimeError("the server ended before it said where it is")
+        raise RuntimeError("the server exited before printing its URL")
 
     def stop(self) -> None:
         """Terminate the server process and wait for it to exit."""

@@ -48,11 +48,11 @@ async def _delay(teacher: Viewer, viewer: Viewer) -> float:
     for _ in range(COMMAND_COUNT):
         await asyncio.sleep(0.3)
         viewer.received.clear()
-        acted = time.monotonic()
+        sent_at = time.monotonic()
         await teacher.request("do", {"command": {"advance": 1}})
         while not viewer.received:
             await asyncio.sleep(0.0005)
-        delays.append(1000 * (viewer.received[0][0] - acted))
+        delays.append(1000 * (viewer.received[0][0] - sent_at))
     return statistics.median(delays)
 
 
@@ -87,9 +87,9 @@ async def _failover_seconds(redis: LocalRedis, folder: str, minutes: int = 0) ->
     viewer.received.clear()
     while not viewer.received:
         await asyncio.sleep(0.001)
-    took = viewer.received[0][0] - killed
+    failover = viewer.received[0][0] - killed
     second.stop()
-    return took
+    return failover
 
 
 async def _measure(folder: str) -> list[Measurement]:
@@ -106,17 +106,17 @@ async def _measure(folder: str) -> list[Measurement]:
     cost = await _cost(both, room, teacher)
     for each in both:
         each.stop()
-    took = [await _failover_seconds(redis, folder) for _ in range(KILLS)]
+    failover = [await _failover_seconds(redis, folder) for _ in range(KILLS)]
     long = await _failover_seconds(redis, folder, LONG_MINUTES)
     redis.stop()
     return [
-        Measurement("a room whose process was killed plays on at another after", max(took), "s", 5),
-        Measurement(f"… after {LONG_MINUTES} minutes of its clock", long, "s"),
-        Measurement("from an act to a viewer at another process, median", delay, "ms", 100),
-        Measurement("… to a viewer at the only process", delay_alone, "ms"),
-        Measurement("processor time a frame, one process alone", cost_alone, "ms"),
-        Measurement("… with Redis, the viewer at the room's own process", owner, "ms"),
-        Measurement("… with Redis, the viewer at another, both processes", cost, "ms"),
+        Measurement("failover of a playing room to another process", max(failover), "s", 5),
+        Measurement(f"… after {LONG_MINUTES} minutes of virtual time", long, "s"),
+        Measurement("command latency to a viewer on another process, median", delay, "ms", 100),
+        Measurement("… with a single process", delay_alone, "ms"),
+        Measurement("CPU time per frame, single process", cost_alone, "ms"),
+        Measurement("… with Redis, viewer on the room's process", owner, "ms"),
+        Measurement("… with Redis, viewer on another process, both combined", cost, "ms"),
     ]
 
 

@@ -49,9 +49,9 @@ async def _class(
     hosts = viewer_servers or [server]
     viewers = [
         viewer
-        for number, place in enumerate(hosts)
+        for number, host in enumerate(hosts)
         for viewer in await connect_viewers(
-            place.url,
+            host.url,
             len(range(number, students, len(hosts))),
             lambda each: each.request("open", enter),
         )
@@ -62,9 +62,9 @@ async def _class(
 
 async def _cpu_shares(processes: Sequence[int]) -> list[float]:
     """Return the fraction of a core that each process uses over the next `SECONDS` seconds."""
-    began, spent = time.monotonic(), [cpu_seconds(each) for each in processes]
+    start_time, spent = time.monotonic(), [cpu_seconds(each) for each in processes]
     await asyncio.sleep(SECONDS)
-    seconds = time.monotonic() - began
+    seconds = time.monotonic() - start_time
     return [
         (cpu_seconds(each) - before) / seconds
         for each, before in zip(processes, spent, strict=True)
@@ -81,11 +81,11 @@ async def _delay(teacher: Viewer, viewers: list[Viewer]) -> float:
     """Return the milliseconds from a teacher's command until the last viewer receives it."""
     for each in viewers:
         each.received.clear()
-    acted = time.monotonic()
+    sent_at = time.monotonic()
     await teacher.request("do", {"command": {"write": {"key": "k", "value": 1}}})
     while not all(each.received for each in viewers):
         await asyncio.sleep(0.002)
-    return 1000 * (max(each.received[0][0] for each in viewers) - acted)
+    return 1000 * (max(each.received[0][0] for each in viewers) - sent_at)
 
 
 async def _classes(server: LocalServer, students: int) -> tuple[Growth, list[Measurement]]:
@@ -109,21 +109,21 @@ async def _classes(server: LocalServer, students: int) -> tuple[Growth, list[Mea
         )
     memory = (resident_bytes(server.process.pid) - before) / len(classes)
     grown = Growth(
-        f"processor time for classes of {students} that play",
+        f"CPU time for playing classes of {students} students",
         "classes",
         CLASSES,
         shares,
         "% of a core",
     )
-    people = max(1, students * len(classes))
+    viewer_count = max(1, students * len(classes))
     return grown, [
         Measurement(
-            "… from an act to the last of its class, median", statistics.median(delays), "ms"
+            "… command latency to the last student, median", statistics.median(delays), "ms"
         ),
-        Measurement("… the slowest of 20", max(delays), "ms"),
-        Measurement("… frames a second for each", len(sizes) / people / SECONDS, ""),
-        Measurement("… bytes a second for each", sum(sizes) / people / SECONDS, ""),
-        Measurement("… memory for each class", memory / 1e6, "MB"),
+        Measurement("… slowest of 20", max(delays), "ms"),
+        Measurement("… frames per second per viewer", len(sizes) / viewer_count / SECONDS, ""),
+        Measurement("… bytes per second per viewer", sum(sizes) / viewer_count / SECONDS, ""),
+        Measurement("… memory per class", memory / 1e6, "MB"),
     ]
 
 
@@ -139,7 +139,7 @@ async def _shared(folder: str, count: int) -> list[Measurement]:
     ]
     await asyncio.sleep(2)
     busy = await _cpu_shares([*pids, redis.process.pid])
-    *ours, redises = (
+    *server_costs, redises = (
         100 * (after - before) / len(held) for before, after in zip(quiet, busy, strict=True)
     )
     for each in servers:
@@ -147,22 +147,24 @@ async def _shared(folder: str, count: int) -> list[Measurement]:
     redis.stop()
     return [
         Measurement(
-            f"a class that plays, {count} processes with Redis: raftviz", sum(ours), "% of a core"
+            f"one playing class, {count} processes with Redis: raftviz",
+            sum(server_costs),
+            "% of a core",
         ),
         Measurement("… Redis", redises, "% of a core"),
     ]
 
 
-def _visit(address: str) -> None:
+def _visit(url: str) -> None:
     """Fetch a lesson page and all its static assets, like a browser with an empty cache."""
 
     def fetch(path: str) -> bytes:
-        request = Request(urljoin(address, path), headers={"Accept-Encoding": "br"})
-        with urlopen(request, timeout=30) as answer:
-            return bytes(answer.read())
+        request = Request(urljoin(url, path), headers={"Accept-Encoding": "br"})
+        with urlopen(request, timeout=30) as response:
+            return bytes(response.read())
 
-    with urlopen(urljoin(address, "/lesson/partition"), timeout=30) as answer:
-        page = answer.read()
+    with urlopen(urljoin(url, "/lesson/partition"), timeout=30) as response:
+        page = response.read()
     for path in ASSET.findall(page):
         fetch(path.decode())
 
@@ -211,13 +213,17 @@ async def _redis(folder: str) -> list[Measurement]:
         each.stop()
     redis.stop()
     return [
-        Measurement("memory of Redis for a new room", fresh / 1000, "KB"),
-        Measurement(f"… for {COMMAND_COUNT} acts in it", used / 1000, "KB"),
-        Measurement("commands of Redis a second for a room that plays", commands, ""),
-        Measurement("… processor time of Redis", 100 * spent, "% of a core"),
-        Measurement("… of another process with one viewer in it", 100 * visited, "% of a core"),
+        Measurement("Redis memory per new room", fresh / 1000, "KB"),
+        Measurement(f"… for {COMMAND_COUNT} commands in the room", used / 1000, "KB"),
+        Measurement("Redis commands per second per playing room", commands, ""),
+        Measurement("… CPU time of Redis", 100 * spent, "% of a core"),
         Measurement(
-            "… of one that has nobody in it", 100 * max(0.0, bystander) / 10, "% of a core"
+            "… of another process with one viewer in the room", 100 * visited, "% of a core"
+        ),
+        Measurement(
+            "… of another process with no viewers in the room",
+            100 * max(0.0, bystander) / 10,
+            "% of a core",
         ),
     ]
 
@@ -227,15 +233,15 @@ def measure() -> Iterator[Measurement | Growth]:
     with tempfile.TemporaryDirectory() as folder:
         for students in (0, STUDENTS):
             server = LocalServer(folder)
-            grown, figures = asyncio.run(_classes(server, students))
+            grown, measurements = asyncio.run(_classes(server, students))
             yield grown
-            yield from figures if students else figures[-1:]
+            yield from measurements if students else measurements[-1:]
             if students:
                 spent = cpu_seconds(server.process.pid)
                 for _ in range(VISITS):
                     _visit(server.url)
                 spent = cpu_seconds(server.process.pid) - spent
-                yield Measurement("processor time for a first visit", 1000 * spent / VISITS, "ms")
+                yield Measurement("CPU time per first visit", 1000 * spent / VISITS, "ms")
             server.stop()
     with tempfile.TemporaryDirectory() as folder:
         yield from asyncio.run(_redis(folder))

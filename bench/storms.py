@@ -32,4 +32,6 @@ def measure() -> Iterator[Measurement]:
     """Yield the number of randomized fault runs that each protocol passes."""
     for protocol, file in STORMS.items():
         passed, total = _run_storms(file)
-        yield Measurement(f"storms weathered, {protocol}", passed, "", total or RUNS, Better.HIGHER)
+        yield Measurement(
+            f"random runs without a violation, {protocol}", passed, "", total or RUNS, Better.HIGHER
+        )

@@ -113,10 +113,10 @@ def _changes(paths: Sequence[str]) -> Iterator[None]:
     class Lessons(DefaultFilter):
         def __call__(self, change: Any, path: str) -> bool:
             one = Path(path)
-            beside = lessons.is_lesson_file(one.name) and any(
+            is_sibling = lessons.is_lesson_file(one.name) and any(
                 file.is_dir() or one.name.startswith(f"{file.stem}.") for file in watched
             )
-            return (beside or one in watched) and super().__call__(change, path)
+            return (is_sibling or one in watched) and super().__call__(change, path)
 
     started = False
     for changed in watch(

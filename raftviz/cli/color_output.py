@@ -125,8 +125,8 @@ def _event_lines(run: Run, step: StepResult, lang: str) -> list[Text]:
     """Return a styled, timestamped line for each narrated event of a step."""
     narrated = narrated_events(run.simulation, step.start_seq, step.end_seq)
     return [
-        Text.assemble((time, "dim"), (narrate.text(said, lang), STYLES.get(said.tone, "")))
-        for time, said in narrated
+        Text.assemble((time, "dim"), (narrate.text(sentence, lang), STYLES.get(sentence.tone, "")))
+        for time, sentence in narrated
     ]
 
 

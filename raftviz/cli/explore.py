@@ -107,7 +107,7 @@ def run(arguments: argparse.Namespace) -> int:
 
     Raise Error if the arguments are invalid.
     """
-    aim = _aim(arguments)
+    config = _search_config(arguments)
     workers = arguments.workers or os.cpu_count() or 1
     output, stream = arguments.output, files.status_stream(arguments.output)
     folder = Path(output).parent
@@ -121,15 +121,15 @@ def run(arguments: argparse.Namespace) -> int:
         seconds = time.monotonic() - started
         progress.update(lambda: _progress_text(report, arguments.budget, seconds, lang))
 
-    report = explore.search(aim, arguments.budget, workers, on_progress)
+    report = explore.search(config, arguments.budget, workers, on_progress)
     progress.end()
     for line in _summary_lines(report, time.monotonic() - started, lang):
         print(line, file=stream)
     if report.finding is None:
         return NOTHING
     text = explore.lesson_text(report.finding, arguments.seed)
-    sealed = files.add_checksum(text, "explore", "# {}")
-    files.write(output, sealed, arguments.force, own=_is_own_output)
+    checksummed = files.add_checksum(text, "explore", "# {}")
+    files.write(output, checksummed, arguments.force, own=_is_own_output)
     if output != files.STDIO:
         print()
         for key in ("explore.written", "explore.browser"):
@@ -142,7 +142,7 @@ def _is_own_output(text: str) -> bool:
     return files.has_valid_checksum(text, "explore")
 
 
-def _aim(arguments: argparse.Namespace) -> SearchConfig:
+def _search_config(arguments: argparse.Namespace) -> SearchConfig:
     options = _options(arguments.options)
     bugs = [name for name in arguments.bugs.split(",") if name]
     if bugs:
@@ -191,8 +191,8 @@ def _options(text: str) -> dict[str, Any]:
 def _int_in_range(low: int, high: int) -> Callable[[str], int]:
     def parse(text: str) -> int:
         if not text.isascii() or not text.isdigit() or not low <= int(text) <= high:
-            misfit = Error(kind="whole", text=repr(text), least=str(low), most=high)
-            raise argparse.ArgumentTypeError(str(misfit))
+            error = Error(kind="whole", text=repr(text), least=str(low), most=high)
+            raise argparse.ArgumentTypeError(str(error))
         return int(text)
 
     return parse

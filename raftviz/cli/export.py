@@ -73,5 +73,5 @@ def _export(arguments: argparse.Namespace) -> int:
 
 def _is_exported(text: str) -> bool:
     """Return whether `text` was written by `export`, including older, unsealed output."""
-    unsealed = 'data-baked="recording"' in text and text.rstrip().endswith("</html>")
-    return unsealed or files.has_valid_checksum(text, "export")
+    lacks_checksum = 'data-baked="recording"' in text and text.rstrip().endswith("</html>")
+    return lacks_checksum or files.has_valid_checksum(text, "export")

@@ -164,8 +164,8 @@ _NEVER_FIRST = "，。、；：？！）”》"
 
 
 def _columns(text: str) -> int:
-    return sum(1 + _is_wide(letter) for letter in text)
+    return sum(1 + _is_wide(char) for char in text)
 
 
-def _is_wide(letter: str) -> bool:
-    return unicodedata.east_asian_width(letter) in "WF"
+def _is_wide(char: str) -> bool:
+    return unicodedata.east_asian_width(char) in "WF"

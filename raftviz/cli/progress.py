@@ -6,8 +6,8 @@ import sys
 import time
 from collections.abc import Callable
 
-REDRAWN_SECONDS = 0.2
-SILENT_SECONDS = 5.0
+REDRAW_INTERVAL_SECONDS = 0.2
+LOG_INTERVAL_SECONDS = 5.0
 """Interval between progress lines when standard error is not a terminal."""
 
 
@@ -17,7 +17,7 @@ class ProgressLine:
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock
         self._terminal = sys.stderr.isatty()
-        self._interval = REDRAWN_SECONDS if self._terminal else SILENT_SECONDS
+        self._interval = REDRAW_INTERVAL_SECONDS if self._terminal else LOG_INTERVAL_SECONDS
         self._next = clock() + self._interval
         self._width = 0
 

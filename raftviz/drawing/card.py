@@ -132,7 +132,7 @@ class _FrameRenderer:
         top = min(y for _, y in units)
         bottom = max(y for _, y in units)
         start = (_CLIENT_AREA_WIDTH if has_clients else 0) + _EDGE
-        wide = min(WIDTH - _EDGE - start, 216)
+        span = min(WIDTH - _EDGE - start, 216)
         middle = (start + WIDTH - _EDGE) / 2
         high = HEIGHT - 2 * _EDGE
 
@@ -141,7 +141,7 @@ class _FrameRenderer:
 
         self.positions = {
             name: (
-                middle + (across(x, left, right) - 0.5) * wide,
+                middle + (across(x, left, right) - 0.5) * span,
                 _EDGE + across(y, top, bottom) * high,
             )
             for name, (x, y) in zip(self.names, units, strict=True)
@@ -165,16 +165,19 @@ class _FrameRenderer:
     def _links(self) -> Iterator[str]:
         """Yield SVG for the link between each pair of nodes, dashed and crossed if it is cut."""
         for first, second in pairs(self.names):
-            there, back = is_cut(self.view, first, second), is_cut(self.view, second, first)
+            forward_cut, backward_cut = (
+                is_cut(self.view, first, second),
+                is_cut(self.view, second, first),
+            )
             (x1, y1), (x2, y2) = self._lane(first, second)
             x, y = (x1 + x2) / 2, (y1 + y2) / 2
-            if not (there and back):
+            if not (forward_cut and backward_cut):
                 yield self._line("lane", x1, y1, x2, y2)
-            if there:
+            if forward_cut:
                 yield self._line("cut", x1, y1, x, y)
-            if back:
+            if backward_cut:
                 yield self._line("cut", x2, y2, x, y)
-            if there or back:
+            if forward_cut or backward_cut:
                 cross = f"M{x - 4:.1f} {y - 4:.1f}l8 8m0 -8l-8 8"
                 yield f'<path class="picture-cross" d="{cross}" stroke="{self.colors["cut"]}" stroke-width="2.4"/>'
 

@@ -90,10 +90,10 @@ def _arrow(start: tuple[int, int], end: tuple[int, int]) -> str:
     wide.
     """
     dx, dy = (end[0] - start[0]) / 2, end[1] - start[1]
-    turn = (dx > 0) - (dx < 0), (dy > 0) - (dy < 0)
+    direction = (dx > 0) - (dx < 0), (dy > 0) - (dy < 0)
     if abs(dx) > 2 * abs(dy):
-        return _ARROWS[turn[0], 0]
-    return _ARROWS[0, turn[1]] if abs(dy) > 2 * abs(dx) else _SLANTS[turn]
+        return _ARROWS[direction[0], 0]
+    return _ARROWS[0, direction[1]] if abs(dy) > 2 * abs(dx) else _SLANTS[direction]
 
 
 def _merge_spans(line: list[InkedText]) -> Iterator[InkedText]:

@@ -11,7 +11,7 @@ from raftviz.protocols.description import Description
 from raftviz.simulation import PROTOCOLS
 
 OPTIONAL_COMMANDS = tuple(
-    order for protocol in PROTOCOLS.values() for order in protocol.admin_commands
+    command for protocol in PROTOCOLS.values() for command in protocol.admin_commands
 )
 """Commands that only some protocols support."""
 

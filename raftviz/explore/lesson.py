@@ -64,14 +64,14 @@ def _steps(finding: Finding) -> list[dict[str, Any]]:
     for number, command in enumerate(finding.schedule.commands, 1):
         step: dict[str, Any] = {"title": lessons.title_of(command), "do": [command]}
         new_violations = [
-            broken
-            for broken in finding.broken
-            if broken.commands == number and broken.property not in LIVENESS_PROPERTIES
+            violation
+            for violation in finding.broken
+            if violation.commands == number and violation.property not in LIVENESS_PROPERTIES
         ]
         if new_violations:
-            violated += [broken.property for broken in new_violations]
+            violated += [violation.property for violation in new_violations]
             step["say"] = " ".join(
-                f"**{broken.property}**: {broken.message}." for broken in new_violations
+                f"**{violation.property}**: {violation.message}." for violation in new_violations
             )
             step["expect"] = {"violations": list(dict.fromkeys(violated))}
         steps.append(step)

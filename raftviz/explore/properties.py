@@ -21,11 +21,11 @@ _ALSO_VIOLATED: Mapping[str, tuple[Property, ...]] = {
 def properties_violated_by(bug: str, protocol: str = DEFAULT_PROTOCOL) -> tuple[str, ...]:
     """Return the names of the properties that `bug` can violate. Raise KeyError for an unknown bug."""
     breaks, _ = PROTOCOLS[protocol].bugs[bug]
-    also = [promise.name for promise in _ALSO_VIOLATED.get(bug, ())]
+    also = [prop.name for prop in _ALSO_VIOLATED.get(bug, ())]
     return tuple(dict.fromkeys((breaks, *also)))
 
 
 def property_names(protocol: str = DEFAULT_PROTOCOL) -> tuple[str, ...]:
     """Return the names of the safety and liveness properties that the search checks for `protocol`."""
     always = (*CHECK_SUITES[PROTOCOLS[protocol].check_suite].promises, LINEARIZABILITY)
-    return (*(promise.name for promise in always), *liveness_properties(protocol))
+    return (*(prop.name for prop in always), *liveness_properties(protocol))

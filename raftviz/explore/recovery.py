@@ -19,7 +19,7 @@ from raftviz.explore.moves import WrittenCommand
 from raftviz.i18n.narration import Sentence, sentence, text
 from raftviz.simulation import Simulation
 
-LIVENESS_PROPERTIES = tuple(promise.name for promise in (*PROPERTIES, *PROGRESS))
+LIVENESS_PROPERTIES = tuple(prop.name for prop in (*PROPERTIES, *PROGRESS))
 """The names of the properties that are checked after all faults are healed."""
 
 SETTLE: WrittenCommand = {"settle": True}
@@ -104,10 +104,10 @@ def check_liveness(simulation: Simulation) -> tuple[Stall | None, int]:
     for attempt in probes:
         # Run each probe on its own fork, so that a finding does not depend on the other probes.
         fork = Prober(simulation.fork())
-        stuck = attempt(fork, leader)
+        stall = attempt(fork, leader)
         events += len(fork.simulation.events) - len(simulation.events)
-        if stuck is not None:
-            return replace(stuck, commands=healing, attempt=tuple(fork.done)), events
+        if stall is not None:
+            return replace(stall, commands=healing, attempt=tuple(fork.done)), events
     return None, events
 
 
@@ -206,9 +206,9 @@ def _probe_writes(prober: Prober, leader: str) -> Stall | None:
 
 def _probe_writes_and_catch_up(prober: Prober, leader: str) -> Stall | None:
     """Run `_probe_writes`, then check that all nodes caught up and no acknowledged write was lost."""
-    stuck = _probe_writes(prober, leader)
+    stall = _probe_writes(prober, leader)
     simulation = prober.simulation
-    for violation in [] if stuck else eventually(simulation.view(), simulation.events):
+    for violation in [] if stall else eventually(simulation.view(), simulation.events):
         node = violation.node or leader
         return Stall(
             violation.property,
@@ -216,7 +216,7 @@ def _probe_writes_and_catch_up(prober: Prober, leader: str) -> Stall | None:
             _expected_state(simulation, node),
             said=violation.said,
         )
-    return stuck
+    return stall
 
 
 def _probe_stale_rejections(prober: Prober, old: str) -> Stall | None:
@@ -324,7 +324,5 @@ PROBES: Mapping[str, Mapping[Callable[[Prober, str], Stall | None], Sequence[Pro
 def liveness_properties(protocol: str) -> list[str]:
     """Return the names of the liveness properties that are checked for `protocol`."""
     probes = PROBES.get(protocol, {}).values()
-    checked = [ONE_LEADER, *(promise for each in probes for promise in each)] if probes else []
-    return [
-        name for name in LIVENESS_PROPERTIES if any(promise.name == name for promise in checked)
-    ]
+    checked = [ONE_LEADER, *(prop for each in probes for prop in each)] if probes else []
+    return [name for name in LIVENESS_PROPERTIES if any(prop.name == name for prop in checked)]

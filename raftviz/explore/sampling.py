@@ -17,7 +17,7 @@ def one_of(rng: Stream, items: Sequence[T]) -> T:
 
 def some_of(rng: Stream, items: Sequence[T]) -> list[T]:
     """Return a random subsequence that includes each item with probability 0.5."""
-    return [thing for thing in items if rng.chance(0.5)]
+    return [option for option in items if rng.chance(0.5)]
 
 
 def weighted(rng: Stream, items: Sequence[tuple[T, int]]) -> T:

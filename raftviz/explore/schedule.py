@@ -84,48 +84,50 @@ class Trial:
     """Details of the liveness violation, if the cluster stalled."""
 
 
-def explore(number: int, aim: SearchConfig) -> Trial:
-    """Generate and run schedule `number`, deterministically for a given `aim`."""
-    stream = rng.stream(aim.seed, f"schedule {number}")
-    if number % TREE_INTERVAL == 0 and _suits_tree_search(aim):
-        return _run_tree_search(number, aim, stream)
-    config = swarm.draw(stream, number, aim.nodes, aim.options, aim.faults, aim.protocol)
+def explore(number: int, config: SearchConfig) -> Trial:
+    """Generate and run schedule `number`, deterministically for a given `config`."""
+    stream = rng.stream(config.seed, f"schedule {number}")
+    if number % TREE_INTERVAL == 0 and _suits_tree_search(config):
+        return _run_tree_search(number, config, stream)
+    swarm_config = swarm.draw(
+        stream, number, config.nodes, config.options, config.faults, config.protocol
+    )
     state = ObservedState()
 
     def commands() -> Iterator[WrittenCommand]:
-        for _ in range(config.length):
-            yield from config.next(state, stream)
-        if config.check_linearizability:
+        for _ in range(swarm_config.length):
+            yield from swarm_config.next(state, stream)
+        if swarm_config.check_linearizability:
             yield CHECK_LINEARIZABILITY
 
-    with_liveness = _includes_liveness(aim.properties) or (
-        not aim.properties and number % LIVENESS_INTERVAL == 0
+    with_liveness = _includes_liveness(config.properties) or (
+        not config.properties and number % LIVENESS_INTERVAL == 0
     )
-    return _execute(config.cluster, commands(), state, aim.properties, with_liveness)
+    return _execute(swarm_config.cluster, commands(), state, config.properties, with_liveness)
 
 
-def _suits_tree_search(aim: SearchConfig) -> bool:
-    """Return whether `aim` suits a tree search, which has manual timers and no reads or faults."""
+def _suits_tree_search(config: SearchConfig) -> bool:
+    """Return whether `config` suits a tree search, which has manual timers and no reads or faults."""
     return (
-        not aim.faults
-        and aim.options.get("read_mode") != "lease"
-        and aim.properties != (LINEARIZABILITY.name,)
-        and not _includes_liveness(aim.properties)
+        not config.faults
+        and config.options.get("read_mode") != "lease"
+        and config.properties != (LINEARIZABILITY.name,)
+        and not _includes_liveness(config.properties)
     )
 
 
-def _run_tree_search(number: int, aim: SearchConfig, stream: Stream) -> Trial:
+def _run_tree_search(number: int, config: SearchConfig, stream: Stream) -> Trial:
     """Run a tree search, and return its last branch with the event count of the whole tree."""
     cluster: dict[str, Any] = {
-        "nodes": aim.nodes or 3, "seed": number, "timers": "manual", "options": dict(aim.options),
+        "nodes": config.nodes or 3, "seed": number, "timers": "manual", "options": dict(config.options),
     }  # fmt: skip
-    if aim.protocol != DEFAULT_PROTOCOL:
-        cluster["protocol"] = aim.protocol
-    grown = tree.grow(cluster, aim.properties, number // TREE_INTERVAL - 1, stream)
-    schedule = Schedule(cluster, grown.done)
-    if grown.found:
-        return replace(play(schedule, aim.properties), events=grown.events)
-    return Trial(schedule, (), None, grown.events, tuple(grown.reached))
+    if config.protocol != DEFAULT_PROTOCOL:
+        cluster["protocol"] = config.protocol
+    result = tree.grow(cluster, config.properties, number // TREE_INTERVAL - 1, stream)
+    schedule = Schedule(cluster, result.done)
+    if result.found:
+        return replace(play(schedule, config.properties), events=result.events)
+    return Trial(schedule, (), None, result.events, tuple(result.reached))
 
 
 def play(schedule: Schedule, properties: tuple[str, ...] = ()) -> Trial:

@@ -62,7 +62,7 @@ def _given_variants(given: Mapping[str, Mapping[str, Any]]) -> Iterator[dict[str
 
 def without_node(schedule: Schedule, number: int) -> Schedule:
     """Return `schedule` with node `number` removed and the higher-numbered nodes renumbered."""
-    old = [f"node{place}" for place in range(1, 10)]
+    old = [f"node{position}" for position in range(1, 10)]
     new = [*old[: number - 1], "", *old[number - 1 :]]
     names = dict(zip(old, new))
 

@@ -182,8 +182,8 @@ def _available_actions(simulation: Simulation, config: TreeConfig) -> list[Actio
         # If all nodes share an election round, it does not matter which one starts it.
         first = [config.swing] if protocol.shared_rounds else [config.swing, *near[:1]]
         for node in dict.fromkeys(first):
-            asks = {"timeout": node} if protocol.has_leader else _write(node, value)
-            found.append(Action(({"partition": [away, near]}, asks)))
+            trigger = {"timeout": node} if protocol.has_leader else _write(node, value)
+            found.append(Action(({"partition": [away, near]}, trigger)))
     leaders = [node for node in nodes if simulation.state(node)["state"] == LEADER]
     if config.writes and leaders:
         found.append(Action((_write(leaders[-1], value),)))

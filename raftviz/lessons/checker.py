@@ -54,8 +54,8 @@ class Checker:
     def check_field(self, field: str, path: Path) -> None:
         """Raise LessonError unless `field` is a valid field reference.
 
-        The valid forms are `node.check_field`, `node.check_field.part` and `leader`. `leader` may also stand in
-        for the node.
+        The valid forms are `node.field`, `node.field.part` and `leader`. `leader` may also replace
+        the node name.
         """
         if field == LEADER:
             return

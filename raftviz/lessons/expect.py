@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from dataclasses import field as made
+from dataclasses import field as dataclass_field
 from typing import Any
 
 from raftviz import checks
@@ -40,13 +40,15 @@ class StepState:
     nodes: Mapping[str, Mapping[str, Any]]
     messages: Sequence[Mapping[str, Any]]
     events: Sequence[Mapping[str, Any]]
-    broken: Sequence[str]
-    broken_now: Sequence[str]
+    violations: Sequence[str]
+    """The properties that were violated since the start of the run."""
+    new_violations: Sequence[str]
+    """The properties that were violated during this step."""
     linearizable: bool | None = None
     """Whether the client history is linearizable, or None if the step does not check it."""
     verdict: str = ""
     """The message from the linearizability check."""
-    holds: Mapping[str, Holds] = made(default_factory=lambda: node_schema_for().holds)
+    holds: Mapping[str, Holds] = dataclass_field(default_factory=lambda: node_schema_for().holds)
     """The value type of each node field."""
     term: str = "term"
     """The protocol's word for a term, such as "ballot"."""
@@ -80,12 +82,12 @@ def differences(expected: Mapping[str, Any], actual: StepState) -> list[Differen
         elif key == "reply":
             found += _compare_reply(value, actual.events)
         elif key == "violations":
-            found += _compare_violations(value, actual.broken)
+            found += _compare_violations(value, actual.violations)
         elif key == "linearizable":
             found += _compare_linearizable(value, actual)
         else:
             found += _compare_node(key, value, actual)
-    unexpected = [name for name in actual.broken_now if not is_expected(expected, name)]
+    unexpected = [name for name in actual.new_violations if not is_expected(expected, name)]
     if "violations" not in expected and unexpected:
         found.append(Difference((), None, "violations", "none", _format_names(unexpected)))
     return found
@@ -115,7 +117,7 @@ def counts_local_reads(expected: Mapping[str, Any]) -> bool:
 def property_names(protocol: Description = PROTOCOLS[DEFAULT_PROTOCOL]) -> list[str]:
     """Return the names of the safety properties that a lesson for `protocol` may refer to."""
     properties = checks.CHECK_SUITES[protocol.check_suite].promises
-    return list(dict.fromkeys([*(promise.name for promise in properties), LINEARIZABILITY]))
+    return list(dict.fromkeys([*(prop.name for prop in properties), LINEARIZABILITY]))
 
 
 def normalize_property(name: str) -> str:
@@ -257,16 +259,16 @@ def _compare_messages(
     """Pair expected and in-flight messages by augmenting paths, and return the mismatches."""
     owner: dict[int, int] = {}
 
-    def place(i: int, seen: list[int]) -> bool:
+    def augment(i: int, seen: list[int]) -> bool:
         for j, message in enumerate(got):
             if j not in seen and matches_partially(to_wire_names(expected[i]), message):
                 seen.append(j)
-                if j not in owner or place(owner[j], seen):
+                if j not in owner or augment(owner[j], seen):
                     owner[j] = i
                     return True
         return False
 
-    unmatched = [i for i in range(len(expected)) if not place(i, [])]
+    unmatched = [i for i in range(len(expected)) if not augment(i, [])]
     extra = [message for j, message in enumerate(got) if j not in owner]
     in_flight = (
         "; ".join(_message_text(each, term) for each in extra) or "no other message in flight"

@@ -240,9 +240,9 @@ class _Recorder:
         for name, node in nodes.items():
             old = self._before.get(name, {})
             changes = {
-                fact.display_name: node[fact.name]
-                for fact in self._fields
-                if old.get(fact.name) != node[fact.name]
+                node_field.display_name: node[node_field.name]
+                for node_field in self._fields
+                if old.get(node_field.name) != node[node_field.name]
             }
             if old.get("crashed") != node["crashed"]:
                 changes["crashed"] = node["crashed"]
@@ -254,7 +254,7 @@ class _Recorder:
         nodes = self._simulation.view()["nodes"]
         return {
             name: {
-                **{fact.display_name: node[fact.name] for fact in self._fields},
+                **{node_field.display_name: node[node_field.name] for node_field in self._fields},
                 "log": [entry.get("term", GAP) for entry in node["log"]],
                 **({"crashed": True} if node["crashed"] else {}),
             }

@@ -122,14 +122,18 @@ def _run_step(
     yield from _execute_incrementally(lesson, simulation, step.do, (*step.path, "do"))
     view = simulation.view()
     local_reads = expect.counts_local_reads(step.expect)
-    asked = "linearizable" in step.expect
-    verdict = simulation.linearizability(local_reads=local_reads) if asked else None
+    checks_linearizability = "linearizable" in step.expect
+    verdict = (
+        simulation.linearizability(local_reads=local_reads) if checks_linearizability else None
+    )
     actual = expect.StepState(
         nodes=view["nodes"],
         messages=list(view["messages"].values()),
         events=[event.to_json() for event in simulation.events[start:]],
-        broken=[event.data["property"] for event in simulation.violations],
-        broken_now=[event.data["property"] for event in simulation.violations[violations_before:]],
+        violations=[event.data["property"] for event in simulation.violations],
+        new_violations=[
+            event.data["property"] for event in simulation.violations[violations_before:]
+        ],
         linearizable=verdict.ok if verdict is not None else None,
         verdict=verdict.message if verdict is not None else "",
         holds=node_schema_for(simulation.protocol).holds,

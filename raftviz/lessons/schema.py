@@ -88,9 +88,9 @@ PANELS = ("logs", "key-value", "events", "why", "safety", "state", "diagram")
 LABELS = ("term", "votedFor", "commitIndex", "nextIndex", "messages", "signs")
 """The labels that are drawn on nodes, messages and logs."""
 
-_things = [*PANELS, *LABELS, "time", "tools"]
-_shown = {"enum": [*_things, "everything"]}
-_hidden = {"enum": _things}
+_elements = [*PANELS, *LABELS, "time", "tools"]
+_shown = {"enum": [*_elements, "everything"]}
+_hidden = {"enum": _elements}
 _panel = {"enum": list(PANELS)}
 _focus = {"enum": [*PANELS, "cluster"], "description": Part("lesson.focus")}
 _marked = {

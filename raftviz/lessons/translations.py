@@ -253,10 +253,10 @@ class _Reader(Checker):
         wanted = self.wrong_explanations(
             source_item, self._original_choices(source_item), None, path
         )
-        for choice, here, original in zip(
+        for choice, explanation, original in zip(
             choices or self._original_choices(source_item), explanations, wanted, strict=True
         ):
-            if bool(here) != bool(original):
+            if bool(explanation) != bool(original):
                 raise self.error("texts.wrong", (*path, "wrong"), name=repr(choice))
         return explanations
 

@@ -28,8 +28,8 @@ def fork_point(cluster: Mapping[str, Any], parent: Simulation, at: Any) -> Any:
     the parent's last keyframe instead.
     """
     first, *later = parent.keyframes_at
-    misled = "corrected" not in cluster and later and type(at) is int and 1 <= at < first
-    return later[-1] if misled else at
+    misplaced = "corrected" not in cluster and later and type(at) is int and 1 <= at < first
+    return later[-1] if misplaced else at
 
 
 def with_bugs(saved: dict[str, Any], bugs: Sequence[str]) -> dict[str, Any]:

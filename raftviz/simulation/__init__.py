@@ -181,9 +181,9 @@ class Simulation(SimulationQueries):
         def observe(event: Event) -> None:
             if self.on_event is not None:
                 self.on_event(event)
-            broken = monitor.observe(event)
-            if broken:
-                for violation in broken:
+            violations = monitor.observe(event)
+            if violations:
+                for violation in violations:
                     self._report_violation(violation, event.seq)
 
         cluster.observe = observe
@@ -265,7 +265,7 @@ class Simulation(SimulationQueries):
         cluster, journal = self._cluster, self._journal
         self._halt_on_violation = entry.command is None
         withheld, self._events.withheld = self._events.withheld, 0
-        before, occurrences = cluster.last_seq, cluster.steps
+        before, steps = cluster.last_seq, cluster.steps
         cluster.limit_at = before + max_events
         continued = journal.pop_extended(entry)
         try:
@@ -274,7 +274,7 @@ class Simulation(SimulationQueries):
         except BaseException:
             if continued is not None:
                 journal.entries.append(continued)
-            self._roll_back(before, acted=cluster.steps != occurrences)
+            self._roll_back(before, stepped=cluster.steps != steps)
             self._events.withheld = withheld
             raise
         finally:
@@ -282,14 +282,14 @@ class Simulation(SimulationQueries):
         journal.add(done, cluster)
         return self._events[before:]
 
-    def _roll_back(self, seq: int, acted: bool) -> None:
+    def _roll_back(self, seq: int, stepped: bool) -> None:
         """Roll back a failed command, restoring the state after event `seq`.
 
         Actions validate before they modify anything. If no scheduled item ran and only the
         command's own event was recorded, removing that event is enough.
         """
         cluster, journal = self._cluster, self._journal
-        if not acted and cluster.last_seq <= seq + 1:
+        if not stepped and cluster.last_seq <= seq + 1:
             del cluster.events[len(cluster.events) - (cluster.last_seq - seq) :]
             cluster.last_seq = seq
             return
@@ -356,7 +356,9 @@ class Simulation(SimulationQueries):
 
         The first keyframe is the initial state.
         """
-        return [kept.seq for kept in self._journal.keyframes if kept.regular == kept.seq]
+        return [
+            keyframe.seq for keyframe in self._journal.keyframes if keyframe.regular == keyframe.seq
+        ]
 
     def _empty_copy(self) -> Simulation:
         """Return a simulation with the same configuration but no cluster or history."""

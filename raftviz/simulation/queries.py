@@ -126,7 +126,7 @@ class SimulationQueries:
     def log_after(self, count: int, most: int | None = None) -> list[dict[str, Any]]:
         """Return up to `most` command log entries, skipping the first `count`."""
         end = None if most is None else count + most
-        return [order.to_json() for order in self._journal.entries[count:end]]
+        return [entry.to_json() for entry in self._journal.entries[count:end]]
 
     def state(self, node: NodeId) -> dict[str, Any]:
         """Return a node's visible state as a dict. Pass "leader" for the current leader.
@@ -216,10 +216,10 @@ class SimulationQueries:
         Each item is `(seq, answers)`, and applies from event `seq` until the next item.
         """
         self._require_diagnosis()
-        course, found = IncrementalDiagnosis(), list[tuple[int, tuple[WaitAnswer, ...]]]()
+        diagnosis, found = IncrementalDiagnosis(), list[tuple[int, tuple[WaitAnswer, ...]]]()
 
         def visit(seq: int, cluster: Cluster, then: Cluster | None) -> None:
-            now = course.at(cluster, self._monitor.committed(seq), then)
+            now = diagnosis.at(cluster, self._monitor.committed(seq), then)
             if not found or found[-1][1] is not now:
                 found.append((seq, now))
 

@@ -199,21 +199,21 @@ class Rerun:
     ) -> None:
         start = original.events[0].data["command"]["start"]
         config = {name: value for name, value in copy.deepcopy(start).items() if value is not None}
-        was = config["options"]
+        inherited = config["options"]
         if not isinstance(options, Mapping):
             raise OptionError(
                 kind="options.shape", where="options", value=format_user_value(options)
             )
         changes_protocol = protocol not in (None, original.protocol)
         if protocol is not None and changes_protocol:
-            was = _switch_protocol(config, protocol)
-        config["options"] = {**was, **options}
+            inherited = _switch_protocol(config, protocol)
+        config["options"] = {**inherited, **options}
         self.simulation = Simulation(**config)
         self.skipped: list[Skipped] = []
         self.parts: list[Parts] = []
         self._original: Simulation = weakref.proxy(original)
         self._held = frozenset(options) if hold else frozenset()
-        self._same = self.simulation.options == was and not changes_protocol
+        self._same = self.simulation.options == inherited and not changes_protocol
         """Whether the variant is still identical to the original."""
         self._translator = (
             _CommandTranslator(self._original, self.simulation) if changes_protocol else None
@@ -245,43 +245,43 @@ class Rerun:
         ends = [_end_us(entry, original.events) for entry in log]
         yield len(other.events) if self._replayed == 0 else 0
         for entry, end_us in zip(log, ends, strict=True):
-            order = _without_held_options(entry, self._held)
-            self._same = self._same and order == entry
+            replayed = _without_held_options(entry, self._held)
+            self._same = self._same and replayed == entry
             if "command" in entry:
                 before = len(other.events)
-                self._do(entry["command"], order, commands.pop(0), end_us, max_events)
+                self._do(entry["command"], replayed, commands.pop(0), end_us, max_events)
                 yield len(other.events) - before
                 if self._wait_failed:
                     self._wait_failed = False
                     until = original.events[commands[0] - 1].time if commands else now_us
                     yield from _pass_time(other, {"run_to": until}, None, False, max_events)
             else:
-                yield from _pass_time(other, order, end_us, self._same, max_events)
+                yield from _pass_time(other, replayed, end_us, self._same, max_events)
         may_extend = bool(log) and log[-1].keys() == {"run_to"}
         self._replayed += len(log) - may_extend
 
     def _do(
         self,
-        asked: Mapping[str, Any],
-        order: dict[str, Any] | None,
+        command: Mapping[str, Any],
+        replayed: dict[str, Any] | None,
         seq: int,
         end_us: int | None,
         max_events: int,
     ) -> None:
         """Replay the command recorded as event `seq`, or record why it was skipped."""
         other = self.simulation
-        if order is None:
+        if replayed is None:
             chosen = Error(kind="variant.chosen")
-            self.skipped.append(Skipped(seq, asked, chosen, other.now_us))
+            self.skipped.append(Skipped(seq, command, chosen, other.now_us))
             return
         saved_limit = other.max_events
         try:
             other.max_events = _remaining_events(other, max_events)
             if self._translator is None:
-                _do(other, order, end_us, self._same)
+                _do(other, replayed, end_us, self._same)
             else:
                 self._do_translated(
-                    order, self._translator.translate(order["command"], seq), end_us
+                    replayed, self._translator.translate(replayed["command"], seq), end_us
                 )
                 parts = self._translator.parts
                 if parts != (self.parts[-1].nodes if self.parts else {}):
@@ -289,12 +289,12 @@ class Rerun:
         except LimitError:
             raise _limit_error(max_events) from None
         except Error as error:
-            self.skipped.append(Skipped(seq, asked, error, other.now_us))
+            self.skipped.append(Skipped(seq, command, error, other.now_us))
         finally:
             other.max_events = saved_limit
 
     def _do_translated(
-        self, order: dict[str, Any], commands: Sequence[Timed], end_us: int | None
+        self, replayed: dict[str, Any], commands: Sequence[Timed], end_us: int | None
     ) -> None:
         """Run the commands that one original command translates to under a different protocol."""
         other = self.simulation
@@ -305,7 +305,7 @@ class Rerun:
                 if command is not None:
                     seq = len(other.events) + 1
                     try:
-                        _do(other, {**order, "command": command}, end_us, same=False)
+                        _do(other, {**replayed, "command": command}, end_us, same=False)
                     except ScriptError:
                         other.do({"advance": 0})
                         self._wait_failed = True
@@ -321,10 +321,10 @@ class Rerun:
 class _CommandTranslator:
     """Translator of commands from the original run to a variant with a different protocol."""
 
-    def __init__(self, ours: Simulation, theirs: Simulation) -> None:
-        self._messages = SelectorTranslator(ours, theirs)
-        self._nodes = NodeMapping(ours, theirs)
-        self._clients = ClientTranslator(ours, theirs, self._nodes)
+    def __init__(self, original: Simulation, variant: Simulation) -> None:
+        self._messages = SelectorTranslator(original, variant)
+        self._nodes = NodeMapping(original, variant)
+        self._clients = ClientTranslator(original, variant, self._nodes)
 
     @property
     def parts(self) -> Mapping[NodeId, NodeId]:
@@ -334,13 +334,13 @@ class _CommandTranslator:
     def translate(self, command: Mapping[str, Any], seq: int) -> list[Timed]:
         """Translate the command at event `seq` for the variant. Raise Error if it has no equivalent."""
 
-        def like(node: NodeId) -> NodeId:
+        def map_node(node: NodeId) -> NodeId:
             return self._nodes.counterpart(node, seq)
 
         return [
             (
                 wait_us,
-                each and self._messages.translate(self._nodes.translate(each, seq), like),
+                each and self._messages.translate(self._nodes.translate(each, seq), map_node),
             )
             for wait_us, each in self._clients.translate(command, seq)
         ]
@@ -353,10 +353,8 @@ def _switch_protocol(config: dict[str, Any], protocol: str) -> dict[str, Any]:
     """
     require_known_protocol(protocol, "protocol")
     if config.get("given"):
-        ours, theirs = (
-            translatable_name("protocol", name) for name in (config["protocol"], protocol)
-        )
-        raise ClusterError(kind="variant.given", where="protocol", protocol=ours, other=theirs)
+        old, new = (translatable_name("protocol", name) for name in (config["protocol"], protocol))
+        raise ClusterError(kind="variant.given", where="protocol", protocol=old, other=new)
     config["protocol"] = protocol
     both = set(PROTOCOLS[protocol].options) - {BUGS_OPTION}
     return {name: value for name, value in config["options"].items() if name in both}
@@ -377,23 +375,23 @@ def _end_us(entry: Mapping[str, Any], events: Sequence[Event]) -> int | None:
     return None if stop is None else events[stop - 1].time
 
 
-def _do(other: Simulation, order: dict[str, Any] | None, end_us: int | None, same: bool) -> None:
+def _do(other: Simulation, replayed: dict[str, Any] | None, end_us: int | None, same: bool) -> None:
     """Run one logged command in the variant.
 
     Event numbers do not carry over once the runs differ, so a time-advancing command that was
     stopped early runs to the same virtual time instead.
     """
-    assert order is not None
-    command = order["command"]
+    assert replayed is not None
+    command = replayed["command"]
     if same or end_us is None or next(iter(command)) not in ("advance", "step", "run_until"):
-        other.redo(command, order.get("stop") if same else None)
+        other.redo(command, replayed.get("stop") if same else None)
     elif end_us > other.now_us:
         other.do({"advance": (end_us - other.now_us) / 1000})
 
 
 def _pass_time(
     other: Simulation,
-    order: dict[str, Any] | None,
+    replayed: dict[str, Any] | None,
     end_us: int | None,
     same: bool,
     max_events: int,
@@ -403,9 +401,9 @@ def _pass_time(
     If the variant differs from the original, a property violation does not stop it, because the
     next command must run at its original time.
     """
-    assert order is not None
-    stop = order.get("stop") if same else None
-    until = order["run_to"] if same or end_us is None else end_us
+    assert replayed is not None
+    stop = replayed.get("stop") if same else None
+    until = replayed["run_to"] if same or end_us is None else end_us
     slice_us = SLICE_US
     while other.now_us <= until:
         next_us = until

@@ -26,11 +26,11 @@ Timed = tuple[int, Mapping[str, Any] | None]
 class ClientTranslator:
     """Translator of client commands from the original run to the variant."""
 
-    def __init__(self, ours: Simulation, theirs: Simulation, nodes: NodeMapping) -> None:
-        self._original = ours
-        self._variant = theirs
+    def __init__(self, original: Simulation, variant: Simulation, nodes: NodeMapping) -> None:
+        self._original = original
+        self._variant = variant
         self._nodes = nodes
-        self._actors: dict[str, bool] = {}
+        self._autonomous: dict[str, bool] = {}
         """Clients that are autonomous in the variant, mapped to whether they also are in the
         original.
         """
@@ -41,14 +41,14 @@ class ClientTranslator:
         Most commands are unchanged. Raise Error if the command has no equivalent.
         """
         ((name, argument),) = command.items()
-        led = self._variant.description.has_leader
+        has_leader = self._variant.description.has_leader
         if name == "client":
-            self._actors.pop(argument["client"], None)
+            self._autonomous.pop(argument["client"], None)
             if argument.get("patience") != 0:
-                self._actors[argument["client"]] = True
-        if name == "duel" and led and not self._original.description.has_leader:
+                self._autonomous[argument["client"]] = True
+        if name == "duel" and has_leader and not self._original.description.has_leader:
             return self._writes(seq)
-        if name not in CLIENT_COMMANDS or not led:
+        if name not in CLIENT_COMMANDS or not has_leader:
             return [(0, command)]
         request = next(self._caused_events(seq, "client_request"))
         if "to" in argument or self._variant.leader is None:
@@ -73,8 +73,8 @@ class ClientTranslator:
         found: list[Timed] = []
         time = self._original.events[seq - 1].time
         for request in self._caused_events(seq, "client_request"):
-            asked = request.data["request"]
-            key_value = {name: asked[name] for name in ("key", "value")}
+            requested = request.data["request"]
+            key_value = {name: requested[name] for name in ("key", "value")}
             write = {
                 "write": {**key_value, "to": request.data["to"], "client": request.data["client"]}
             }
@@ -94,16 +94,18 @@ class ClientTranslator:
     ) -> list[Mapping[str, Any]]:
         """Return a client command, preceded if necessary by one that turns automatic retries on or off."""
         ((_, argument),) = command.items()
-        client, asked = request.data["client"], request.data["to"]
-        taken = not self._original.description.has_leader or self._nodes.was_leader(asked, seq)
-        needs_retry = taken and argument.get("to", self._variant.leader) != self._variant.leader
-        acts = self._actors.get(client)
-        if acts or needs_retry == (acts is not None):
+        client, requested = request.data["client"], request.data["to"]
+        accepted = not self._original.description.has_leader or self._nodes.was_leader(
+            requested, seq
+        )
+        needs_retry = accepted and argument.get("to", self._variant.leader) != self._variant.leader
+        autonomous = self._autonomous.get(client)
+        if autonomous or needs_retry == (autonomous is not None):
             return [command]
         if needs_retry:
-            self._actors[client] = False
+            self._autonomous[client] = False
             return [{"client": {"client": client, "tries": TRIES}}, command]
-        del self._actors[client]
+        del self._autonomous[client]
         return [{"client": {"client": client, "patience": 0}}, command]
 
     def _caused_events(self, seq: int, kind: str | None = None) -> Iterator[Event]:

@@ -25,9 +25,9 @@ TIMER_COMMANDS = ("timeout", "heartbeat")
 class NodeMapping:
     """Translator of the node names in commands from the original run to the variant."""
 
-    def __init__(self, ours: Simulation, theirs: Simulation) -> None:
-        self._original = ours
-        self._variant = theirs
+    def __init__(self, original: Simulation, variant: Simulation) -> None:
+        self._original = original
+        self._variant = variant
         self._seen = 0
         self._leaders: dict[NodeId, int] = {}
         """The original run's leaders after event `_seen`, with their terms."""
@@ -44,7 +44,7 @@ class NodeMapping:
         parts = {
             node: self._map(node, leads=False) for node in self._original.node_ids
         } | self._named
-        return {here: mapped for here, mapped in parts.items() if here != mapped}
+        return {source: mapped for source, mapped in parts.items() if source != mapped}
 
     def translate(self, command: Mapping[str, Any], seq: int) -> Mapping[str, Any]:
         """Return the command at event `seq` with its node names mapped to the variant."""
@@ -117,13 +117,13 @@ class NodeMapping:
 
     def _free(self, node: NodeId) -> NodeId:
         """Return `node`. If it already replaces an unavailable node, follow the mapping to an unused one."""
-        replaced = {mapped: here for here, mapped in self._unavailable.items()}
+        replaced = {mapped: source for source, mapped in self._unavailable.items()}
         while node in replaced:
             node = replaced[node]
         return node
 
-    def _end_fault(self, node: NodeId, how: str) -> None:
-        self._faults.discard((node, how))
+    def _end_fault(self, node: NodeId, condition: str) -> None:
+        self._faults.discard((node, condition))
         if not any((node, other) in self._faults for other in FAULT_COMMANDS.values()):
             self._unavailable.pop(node, None)
 

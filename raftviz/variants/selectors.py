@@ -21,16 +21,16 @@ COMMON_FIELDS = ("from", "to", "reply")
 class SelectorTranslator:
     """Translator of message selectors from the original run to the variant."""
 
-    def __init__(self, ours: Simulation, theirs: Simulation) -> None:
-        self._original = ours
-        self._variant = theirs
+    def __init__(self, original: Simulation, variant: Simulation) -> None:
+        self._original = original
+        self._variant = variant
         self._sent: dict[int, Mapping[str, Any]] = {}
         """The original run's messages up to event `_seen`, by id."""
         self._seen = 0
-        purposes = {purpose: type_ for type_, purpose in theirs.description.messages.items()}
+        purposes = {purpose: type_ for type_, purpose in variant.description.messages.items()}
         self._types = {
             type_: purposes.get(purpose, type_)
-            for type_, purpose in ours.description.messages.items()
+            for type_, purpose in original.description.messages.items()
         }
 
     def translate(

@@ -11,7 +11,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.cli import main
-from raftviz.cli.progress import REDRAWN_SECONDS, SILENT_SECONDS, ProgressLine
+from raftviz.cli.progress import LOG_INTERVAL_SECONDS, REDRAW_INTERVAL_SECONDS, ProgressLine
 from raftviz.session import Session, save
 
 Capture = pytest.CaptureFixture[str]
@@ -29,7 +29,7 @@ def told(capsys: Capture, times: list[float]) -> str:
 
 
 def test_a_log_gets_a_line_now_and_then(capsys: Capture) -> None:
-    every = SILENT_SECONDS
+    every = LOG_INTERVAL_SECONDS
     assert told(capsys, [0, every / 2]) == ""
     assert told(capsys, [0, every, every + 1, 2 * every]) == "raftviz: at 5\nraftviz: at 10\n"
 
@@ -38,7 +38,7 @@ def test_a_terminal_has_one_line_that_goes_away(
     capsys: Capture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(sys.stderr, "isatty", lambda: True)
-    every = REDRAWN_SECONDS
+    every = REDRAW_INTERVAL_SECONDS
     assert told(capsys, [0, every / 2]) == ""
     assert told(capsys, [1, 1 + every / 2, 10]) == "\rat 1\rat 10\r     \r"
 
@@ -60,7 +60,7 @@ def one_long_command() -> dict[str, object]:
 def test_progress_is_told_within_a_command(
     one_long_command: dict, tmp_path: Path, capsys: Capture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("raftviz.cli.progress.SILENT_SECONDS", 0.0)
+    monkeypatch.setattr("raftviz.cli.progress.LOG_INTERVAL_SECONDS", 0.0)
     file = tmp_path / "long.json"
     file.write_text(json.dumps(one_long_command), "utf-8")
     main(["replay", str(file), "--format", "document"])

@@ -43,8 +43,8 @@ def facts(**given: Any) -> StepState:
         "nodes": {"node1": node(state="leader"), "node2": node(), "node3": node()},
         "messages": [],
         "events": [],
-        "broken": [],
-        "broken_now": [],
+        "violations": [],
+        "new_violations": [],
     }
     return StepState(**{**fresh, **given})
 
@@ -265,7 +265,7 @@ def test_a_client_is_answered() -> None:
 
 
 def test_broken_properties() -> None:
-    broken = facts(broken=["Election Safety"], broken_now=["Election Safety"])
+    broken = facts(violations=["Election Safety"], new_violations=["Election Safety"])
     assert told({"violations": ["ElectionSafety"]}, broken) == []
     assert told({"violations": ["Election Safety"]}, broken) == []
     assert told({"violations": []}, broken) == ["violations: none / Election Safety"]
@@ -273,9 +273,9 @@ def test_broken_properties() -> None:
 
 
 def test_a_property_that_breaks_unexpectedly_is_a_difference() -> None:
-    broken = facts(broken=["Log Matching"], broken_now=["Log Matching"])
+    broken = facts(violations=["Log Matching"], new_violations=["Log Matching"])
     assert told({}, broken) == ["violations: none / Log Matching"]
-    earlier = facts(broken=["Log Matching"])
+    earlier = facts(violations=["Log Matching"])
     assert told({}, earlier) == []
 
 
@@ -300,8 +300,8 @@ def test_what_clients_saw_is_to_be_wrong() -> None:
 
 def test_a_verdict_that_a_step_expects_is_no_surprise() -> None:
     broken = facts(
-        broken=["Linearizability"],
-        broken_now=["Linearizability"],
+        violations=["Linearizability"],
+        new_violations=["Linearizability"],
         linearizable=False,
         verdict="No.",
     )
