@@ -16,7 +16,7 @@ from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.limits import Limits, ServerQuota
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.room import Room
-from raftviz.server.wire.messages import Play
+from raftviz.server.wire.requests import Play
 
 EVENTS = (10_000, 30_000, 100_000, 300_000, 1_000_000)
 NODES = (3, 5, 7, 9)
@@ -119,7 +119,7 @@ def with_rooms() -> Iterator[Growth]:
                 start.branch,
                 limits=limits,
                 stopwatch=time.perf_counter,
-                server_quota=ServerQuota(limits.events_in_all),
+                server_quota=ServerQuota(limits.total_events),
             )
             room.submit(Play(RATE), lambda _: None)
             room.update(0.0)

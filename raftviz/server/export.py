@@ -30,11 +30,12 @@ from raftviz.server.room.diagnosis import precompute_waits
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import RoomStart
 from raftviz.server.routes.api import PHRASES
+from raftviz.server.wire.lessons import LessonInfo, LessonTexts
 from raftviz.server.wire.serialize import Json
 from raftviz.utils.generators import finish
 
 #: Generous limits: the export runs on the user's own machine, and the page gets all events at once.
-_LIMITS = Limits(session_events=2_000_000, events_sent_whole=2_000_000, branches=1_000)
+_LIMITS = Limits(session_events=2_000_000, events_without_snapshot=2_000_000, branches=1_000)
 
 _MEDIA_TYPES = {".js": "text/javascript", ".svg": "image/svg+xml", ".woff2": "font/woff2"}
 
@@ -88,10 +89,10 @@ def _saved_event(value: dict[str, Any], start: RoomStart) -> int | None:
 
 
 def _replay(value: dict[str, Any], served: LessonLibrary) -> RoomStart:
-    return finish(start_saved(value, served, _LIMITS, _LIMITS.events_in_all))
+    return finish(start_saved(value, served, _LIMITS, _LIMITS.total_events))
 
 
-def _outcomes(served: LessonLibrary, lesson: dict[str, Any] | None) -> dict[str, str]:
+def _outcomes(served: LessonLibrary, lesson: LessonInfo | None) -> dict[str, str]:
     """Return the outcome of each prediction step, keyed by the URL that the page would fetch."""
     if lesson is None:
         return {}
@@ -108,7 +109,7 @@ def _render_page(
     start: RoomStart,
     page_data: dict[str, Any],
     language: str,
-    texts: dict[str, Any] | None,
+    texts: LessonTexts | None,
     served: LessonLibrary,
 ) -> str:
     outcomes = _outcomes(served, start.session.get("lesson"))
@@ -137,7 +138,7 @@ def _room_responses(start: RoomStart) -> dict[str, Any]:
         start.branch,
         limits=_LIMITS,
         stopwatch=time.perf_counter,
-        server_quota=ServerQuota(_LIMITS.events_in_all),
+        server_quota=ServerQuota(_LIMITS.total_events),
         others=start.others,
         active=start.active,
     )

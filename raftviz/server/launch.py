@@ -112,7 +112,7 @@ def run(server: Callable[..., object]) -> None:
         shut_down_on_signal, socketio, app.extensions["rooms"], readiness
     )
     socketio.start_background_task(_announce, reachable, port, settings)
-    socketio.start_background_task(readiness.begin)
+    socketio.start_background_task(readiness.mark_started)
     # A full garbage collection would block the server while it scans every event of every room.
     # Freeze the existing objects, and collect the rest only after rooms close (manager/cleanup.py).
     gc.reduce_gc_frequency()

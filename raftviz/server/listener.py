@@ -19,12 +19,13 @@ from dataclasses import dataclass
 from ipaddress import IPv6Address, ip_address
 from pathlib import Path
 from typing import Any
+from wsgiref.types import StartResponse, WSGIApplication, WSGIEnvironment
 
 import ifaddr
 
 from raftviz.errors import Error, format_user_value
 from raftviz.server.core.settings import HOST
-from raftviz.server.patches import tell_when_answered
+from raftviz.server.patches import call_after_response
 
 PORTS_TRIED = 50
 BACKLOG = 128
@@ -87,7 +88,7 @@ cannot reach.
 
 
 def addresses(
-    host: str, adapters: Iterable[Any] | None = None, in_container: bool | None = None
+    host: str, adapters: Iterable[ifaddr.Adapter] | None = None, in_container: bool | None = None
 ) -> list[str]:
     """Return the IP addresses at which a server listening on `host` is reachable, most likely
     first.
@@ -172,7 +173,7 @@ def raise_file_limit() -> int:
 class _Connection:
     """An open connection. `idle_since` is the time it became idle, or None during a request."""
 
-    client: Any
+    client: socket.socket
     idle_since: float | None
 
 
@@ -191,7 +192,7 @@ class BoundedListener:
         busy_text: str,
         clock: Callable[[], float],
         sleep: Callable[[float], None],
-        start: Callable[..., Any],
+        start: Callable[..., object],
     ) -> None:
         self._listener = listener
         self._max_connections = max_connections
@@ -207,7 +208,7 @@ class BoundedListener:
         """Delegate all other attributes to the wrapped socket."""
         return getattr(self._listener, name)
 
-    def accept(self) -> tuple[socket.socket, Any]:
+    def accept(self) -> tuple[socket.socket, tuple[object, ...]]:
         """Return the next connection that fits within the limit, and its peer address."""
         while True:
             try:
@@ -230,19 +231,19 @@ class BoundedListener:
             self._warn_once(f"refused a connection: {self._max_connections} are in use")
             self._reject(client)
 
-    def wrap_app(self, app: Callable[..., Iterable[bytes]]) -> Callable[..., Iterable[bytes]]:
+    def wrap_app(self, app: WSGIApplication) -> WSGIApplication:
         """Wrap a WSGI application so that the listener can track which connections are busy."""
 
-        def watched(environ: dict[str, Any], start_response: Any) -> Iterable[bytes]:
+        def tracked_app(environ: WSGIEnvironment, start_response: StartResponse) -> Iterable[bytes]:
             connection = self._connections.get((environ["REMOTE_ADDR"], environ["REMOTE_PORT"]))
             if connection is not None:
                 connection.idle_since = None
-                tell_when_answered(environ, self._mark_idle, connection)
+                call_after_response(environ, self._mark_idle, connection)
             return app(environ, start_response)
 
-        return watched
+        return tracked_app
 
-    def _mark_idle(self, _environ: dict[str, Any], connection: _Connection) -> None:
+    def _mark_idle(self, _environ: WSGIEnvironment, connection: _Connection) -> None:
         connection.idle_since = self._clock()
 
     def _wait_for_slot(self) -> bool:
@@ -277,14 +278,14 @@ class BoundedListener:
                 self._connections.pop(key).client.shutdown(socket.SHUT_RDWR)
         return bool(idle)
 
-    def _reject(self, client: Any) -> None:
+    def _reject(self, client: socket.socket) -> None:
         if self._rejecting >= MAX_CONCURRENT_REJECTIONS:
             client.close()
             return
         self._rejecting += 1
         self._start(self._send_busy, client)
 
-    def _send_busy(self, client: Any) -> None:
+    def _send_busy(self, client: socket.socket) -> None:
         """Send a 503 response and close the connection. Read the request first, or the browser
         ignores the response.
         """

@@ -10,12 +10,11 @@ import sys
 import time
 from contextlib import suppress
 from types import FrameType
-from typing import Any
 
 from raftviz.errors import Error
-from raftviz.server.core.errors import serialize_error
 from raftviz.server.manager.readiness import Readiness
 from raftviz.server.manager.registry import RoomRegistry
+from raftviz.server.wire.broadcasts import SocketServer, notice
 
 DRAIN_SECONDS = 5.0
 NOTICE_SECONDS = 0.1
@@ -24,7 +23,7 @@ NOTICE_SECONDS = 0.1
 _log = logging.getLogger("raftviz.rooms")
 
 
-def shut_down_on_signal(socketio: Any, rooms: RoomRegistry, readiness: Readiness) -> None:
+def shut_down_on_signal(socketio: SocketServer, rooms: RoomRegistry, readiness: Readiness) -> None:
     """Wait for SIGINT or SIGTERM, then shut down gracefully. A second signal exits immediately."""
     wake_reader, wake_writer = socket.socketpair()
     signals: list[int] = []
@@ -41,15 +40,13 @@ def shut_down_on_signal(socketio: Any, rooms: RoomRegistry, readiness: Readiness
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, on_signal)
     wake_reader.recv(1)
-    readiness.end()
+    readiness.mark_stopping()
     deadline = time.monotonic() + DRAIN_SECONDS
     while rooms.busy and time.monotonic() < deadline:
         socketio.sleep(0.01)
     if len(rooms):
         kind = "ending.kept" if rooms.disk else "ending"
-        socketio.emit(
-            "notice", {"level": "info", **serialize_error(Error(kind=kind))}, ignore_queue=True
-        )
+        socketio.emit("notice", notice("info", Error(kind=kind)), ignore_queue=True)
         socketio.sleep(NOTICE_SECONDS)
     if rooms.disk:
         if len(rooms):

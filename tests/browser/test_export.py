@@ -16,7 +16,7 @@ import pytest
 from playwright.sync_api import BrowserContext, Locator, Page, expect
 
 from raftviz import lessons
-from raftviz.server.wire.messages import Do
+from raftviz.server.wire.requests import Do
 from tests.browser.room import Room
 from tests.server.process import Server
 from tests.server.room_helpers import sandbox

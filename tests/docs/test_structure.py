@@ -118,7 +118,7 @@ def test_the_limits_of_a_server_are_those_of_this_version() -> None:
         f"| {limits.address_drafts_per_second:.0f}, and {limits.address_drafts_burst:.0f} at once "
         f"| {limits.concurrent_drafts} run at a time",
         f"| clients connected | | | {limits.clients:,} |",
-        f"| events kept | | | {limits.events_in_all:,} |",
+        f"| events kept | | | {limits.total_events:,} |",
         f"| people | {limits.viewers} |",
         f"| branches | {limits.branches} |",
         f"| events of a saved session that is opened | {limits.session_events:,} |",

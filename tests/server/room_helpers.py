@@ -15,7 +15,7 @@ from raftviz.server.room.branches import Branch
 from raftviz.server.room.outbox import RoomMessage
 from raftviz.server.room.room import RequestResult, Room
 from raftviz.server.room.start import describe_session
-from raftviz.server.wire.messages import ControlRequest, Do, HistoryPoint
+from raftviz.server.wire.requests import ControlRequest, Do, HistoryPoint
 from raftviz.server.wire.serialize import wire_event
 from raftviz.simulation import Simulation
 

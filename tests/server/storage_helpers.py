@@ -14,7 +14,7 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.room import Room
 from raftviz.server.storage import Database, RoomStore
-from raftviz.server.wire.messages import (
+from raftviz.server.wire.requests import (
     Allow,
     Ask,
     Close,

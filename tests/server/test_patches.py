@@ -41,7 +41,7 @@ READ: dict[str, dict[str, str]] = {
         "engineio.server:Server.handle_request": "f2ee31fb35a8",
         "engineio.base_server:BaseServer._get_socket": "17b86295c850",
     },
-    "connections.tell_when_answered": {
+    "connections.call_after_response": {
         "eventlet.wsgi:HttpProtocol.handle_one_response": "bf7d79c2e412",
     },
     "shared_frames.SharedFrames": {
@@ -62,7 +62,7 @@ READ: dict[str, dict[str, str]] = {
         "eventlet.websocket:FailedConnectionError": "669f14405658",
         "eventlet.websocket:RFC6455WebSocket.close": "c84e45fdd121",
     },
-    "websockets._first_soon": {
+    "websockets._wait_with_timeout": {
         "engineio.socket:Socket._websocket_handler": "613e11f78212",
         "eventlet.websocket:RFC6455WebSocket.wait": "5eaee24dc6e0",
     },

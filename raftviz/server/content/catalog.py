@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
 
 from raftviz.lessons import Lesson
 from raftviz.lessons.loader import CHAPTERS
@@ -13,7 +12,7 @@ from raftviz.server.http.locale import translate, ui_catalogs
 CUSTOM_CHAPTER = "own"
 
 
-def build_catalog(lessons: Sequence[Lesson], language: str) -> list[dict[str, Any]]:
+def build_catalog(lessons: Sequence[Lesson], language: str) -> list[dict[str, object]]:
     """Return the non-empty chapters with their lesson cards, translated into `language` where
     possible.
 
@@ -23,7 +22,7 @@ def build_catalog(lessons: Sequence[Lesson], language: str) -> list[dict[str, An
     shipped = {name for names in CHAPTERS.values() for name in names}
     names = {**CHAPTERS, CUSTOM_CHAPTER: tuple(name for name in known if name not in shipped)}
     order = [name for chapter in names.values() for name in chapter if name in known]
-    chapters = [
+    chapters: list[dict[str, object]] = [
         {
             "name": chapter,
             "lessons": [
@@ -37,7 +36,7 @@ def build_catalog(lessons: Sequence[Lesson], language: str) -> list[dict[str, An
     return [chapter for chapter in chapters if chapter["lessons"]]
 
 
-def _card(lesson: Lesson, index: int, order: Sequence[Lesson], language: str) -> dict[str, Any]:
+def _card(lesson: Lesson, index: int, order: Sequence[Lesson], language: str) -> dict[str, object]:
     """Return the catalog card for one lesson.
 
     Its prerequisites are the lessons it names or, by default, the earlier lessons that link to it.

@@ -8,25 +8,68 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable, Generator
-from typing import Any
+from typing import Literal, TypedDict
 
 from raftviz import lessons
 from raftviz.errors import Error, LessonError
 from raftviz.lessons import Lesson, Run
 from raftviz.server.content.library import LessonLibrary
-from raftviz.server.core.errors import ErrorCode, RequestError, error_response, serialize_error
+from raftviz.server.core.errors import (
+    ErrorCode,
+    ErrorDetails,
+    RequestError,
+    SerializedError,
+    error_response,
+    serialize_error,
+)
 from raftviz.server.core.limits import Limits, check_command_size, check_command_span
 from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.http.visitors import Rate, Visitor, VisitorRateLimiter
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.start import RoomStart
-from raftviz.server.wire.serialize import Encoded, wire_failure
+from raftviz.server.wire.lessons import WireFailure, wire_failure
+from raftviz.server.wire.responses import Ok, SessionInfo
+from raftviz.server.wire.serialize import Encoded
 
 DRAFT_FILENAME = "lesson.yaml"
 """File name that error messages use for a draft."""
 
 POLL_SECONDS = 0.05
 """Interval at which a queued draft polls for a free slot."""
+
+
+class DraftFailure(WireFailure):
+    """A failed expectation in a step (1-based) of a draft."""
+
+    step: int
+    message: str
+
+
+class DraftWarning(SerializedError):
+    """A warning about a line of a draft."""
+
+    line: int | None
+
+
+class DraftError(ErrorDetails, DraftWarning):
+    """An error in a draft, with its line number."""
+
+
+class DraftErrorResponse(TypedDict):
+    """The response for a draft that cannot be run."""
+
+    ok: Literal[False]
+    error: DraftError
+
+
+class DraftResponse(Ok):
+    """The result of running a draft. `lines` has each step's line number."""
+
+    session: SessionInfo
+    events: Encoded
+    lines: list[int]
+    failures: list[DraftFailure]
+    warnings: list[DraftWarning]
 
 
 def run_draft(text: str, limits: Limits) -> Generator[None, None, Run]:
@@ -103,19 +146,15 @@ class DraftRunner:
         """Run the draft in `text` and return the initial room state. Raises Error."""
         return draft_room_start(self._run(text))
 
-    def attempt(self, text: str, visitor: Visitor) -> dict[str, Any]:
-        """Run a draft for the editor and return the response.
-
-        On success the response has the session, its events, each step's line number, failed
-        expectations and warnings. On failure it has the error and its line number.
-        """
+    def attempt(self, text: str, visitor: Visitor) -> DraftResponse | DraftErrorResponse:
+        """Run a draft for the editor, and return the result or the error with its line number."""
         try:
             self._check_rate_limit(visitor)
             run = self._run(text)
         except Error as error:
             line = error.line if isinstance(error, LessonError) else None
-            response = error_response(error, with_location=False)
-            return {**response, "error": {**response["error"], "line": line}}
+            details = error_response(error, with_location=False)["error"]
+            return {"ok": False, "error": {**details, "line": line}}
         start = draft_room_start(run)
         return {
             "ok": True,

@@ -36,7 +36,7 @@ def find_exercise(exercise_id: str) -> Lesson:
     return known[exercise_id]
 
 
-def exercise_cards(language: str) -> list[dict[str, Any]]:
+def exercise_cards(language: str) -> list[dict[str, object]]:
     """Return a card for each exercise, in order. A card's `lessons` are the ids of the related
     lessons.
     """

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import cached_property
-from typing import Any
 
 from raftviz import lessons
 from raftviz.errors import format_user_value
@@ -15,7 +14,18 @@ from raftviz.server.content.sandbox import sandbox_title
 from raftviz.server.core.errors import ErrorCode, RequestError, UnknownLessonError
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.start import RoomStart, describe_session
-from raftviz.server.wire.serialize import closing_texts, notes, outcome, wire_step
+from raftviz.server.wire.lessons import (
+    LessonCard,
+    LessonTexts,
+    Outcome,
+    StepNotes,
+    closing_texts,
+    notes,
+    outcome,
+    step_texts,
+    wire_step,
+)
+from raftviz.server.wire.responses import SessionInfo
 from raftviz.session import cluster, digest
 from raftviz.simulation import CORRECTED, Simulation
 
@@ -35,7 +45,7 @@ class LessonLibrary:
         self._library = library
         self._runs = {run.lesson.id: run for run in runs}
         self._starts: dict[str, RoomStart] = {}
-        self._outcomes: dict[tuple[str, int], dict[str, Any]] = {}
+        self._outcomes: dict[tuple[str, int], Outcome] = {}
         self._files = files
         self._custom = {each.id: each for each in files.lessons.values()} if files else {}
         self._editions = {name: edition(lesson) for name, lesson in self._custom.items()}
@@ -76,7 +86,7 @@ class LessonLibrary:
         """Return the content hash of a watched lesson, or None for a lesson that never changes."""
         return self._editions.get(lesson_id)
 
-    def cards(self, language: str = "en") -> list[dict[str, Any]]:
+    def cards(self, language: str = "en") -> list[LessonCard]:
         """Return a summary card for each lesson, in order, translated into `language` where
         possible.
         """
@@ -93,7 +103,7 @@ class LessonLibrary:
             raise UnknownLessonError(lesson_id, self._lessons)
         return lesson
 
-    def texts(self, lesson_id: str, language: str) -> dict[str, Any]:
+    def texts(self, lesson_id: str, language: str) -> LessonTexts:
         """Return the translation of a lesson and its steps, which the browser overlays on the
         room's session.
 
@@ -110,21 +120,25 @@ class LessonLibrary:
                 known=list(lesson.texts),
             )
         translated = lessons.translate_run(self._run(lesson), language)
-        card = {**self._card(lesson, language), **closing_texts(translated.lesson)}
+        card = self._card(lesson, language)
         return {
-            **{name: card[name] for name in _TEXTS},
-            "steps": [
-                {name: wire_step(step)[name] for name in _STEP_TEXTS} for step in translated.steps
-            ],
+            "title": card["title"],
+            "summary": card["summary"],
+            "goal": card["goal"],
+            **closing_texts(translated.lesson),
+            "nextTitle": card["nextTitle"],
+            "leads": card["leads"],
+            "builds": card["builds"],
+            "steps": [step_texts(step) for step in translated.steps],
         }
 
-    def notes(self, lesson_id: str, language: str) -> list[dict[str, Any]]:
+    def notes(self, lesson_id: str, language: str) -> list[StepNotes]:
         """Return the presenter notes for each step, translated where possible. Raises RequestError
         or LessonError.
         """
         return notes(lessons.translate_run(self._run(self.find(lesson_id)), language))
 
-    def outcome(self, lesson_id: str, step: int) -> dict[str, Any]:
+    def outcome(self, lesson_id: str, step: int) -> Outcome:
         """Return the events that resolve the prediction in a lesson step (1-based).
 
         Raises RequestError if the step has no prediction, or LessonError.
@@ -146,11 +160,11 @@ class LessonLibrary:
             self._outcomes[key] = found
         return self._outcomes[key]
 
-    def title(self, session: dict[str, Any], language: str) -> str:
+    def title(self, session: SessionInfo, language: str) -> str:
         """Return the title of a session in `language`."""
         lesson = session.get("lesson")
         if session.get("draft"):
-            return str(session["title"])
+            return session["title"]
         if lesson:
             return lesson_title(self.find(lesson["id"]), language)
         return sandbox_title(len(session["nodes"]), session["cluster"]["protocol"], language)
@@ -203,7 +217,7 @@ class LessonLibrary:
         }
         return RoomStart(session, branch)
 
-    def _card(self, lesson: Lesson, language: str = "en") -> dict[str, Any]:
+    def _card(self, lesson: Lesson, language: str = "en") -> LessonCard:
         ids = list(self._lessons)
         number = ids.index(lesson.id) + 1
         translation = _texts(lesson, language)
@@ -218,13 +232,13 @@ class LessonLibrary:
             "sources": list(localize_sources(lesson.sources, language)),
             "number": number,
             "of": len(ids),
-            "next": after and after.id,
+            "next": after.id if after else None,
             "builds": [
                 {"id": each, "title": lesson_title(self._lessons[each], language)}
                 for each in lesson.needs or ()
                 if each in self._lessons
             ],
-            "nextTitle": after and lesson_title(after, language),
+            "nextTitle": lesson_title(after, language) if after else None,
             "leads": [
                 {"id": each.id, "title": lesson_title(each, language)}
                 for each in self._next_lessons(lesson, after)
@@ -237,11 +251,6 @@ class LessonLibrary:
         """
         named = [self._lessons[each] for each in lesson.follow if each in self._lessons]
         return named or ([after] if after else [])
-
-
-#: The translated fields of a lesson and of a step.
-_TEXTS = ("title", "summary", "goal", "recap", "try", "nextTitle", "leads", "builds")
-_STEP_TEXTS = ("title", "html", "sources", "differs", "ask", "predict")
 
 
 def lesson_title(lesson: Lesson, language: str) -> str:

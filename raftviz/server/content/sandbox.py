@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import secrets
-from typing import Any
+from collections.abc import Mapping
+from typing import Any, TypedDict, cast
 
 from raftviz.errors import Part
 from raftviz.server.core.errors import ErrorCode, RequestError
@@ -18,6 +19,17 @@ from raftviz.validation import any_fields, fields, integer, of_type
 MIN_NODES, MAX_NODES = 3, 9
 DEFAULT_NODES = 5
 NODE_BOUNDS: dict[str, Any] = {"fewest": MIN_NODES, "most": MAX_NODES}
+
+
+class SandboxConfig(TypedDict, total=False):
+    """The configuration of a sandbox. Timing values are milliseconds or ranges of them."""
+
+    nodes: int
+    seed: int
+    protocol: str
+    options: dict[str, object]
+    timing: dict[str, object]
+
 
 _SANDBOX = fields(
     {},
@@ -41,13 +53,13 @@ def sandbox_title(nodes: int, protocol: str, language: str) -> str:
     return translate("sandbox.title.protocol", language, protocol=name, count=nodes)
 
 
-def start_sandbox(config: dict[str, Any], limits: Limits) -> RoomStart:
+def start_sandbox(value: Mapping[str, object], limits: Limits) -> RoomStart:
     """Validate a sandbox configuration and return the initial room state.
 
     `nodes`, `seed`, `protocol`, `options` and `timing` are all optional. Raises RequestError for a
     node count that the page cannot display, and raftviz.Error for unknown options or timing.
     """
-    config = validate_fields("sandbox", config, _SANDBOX)
+    config = cast("SandboxConfig", validate_fields("sandbox", value, _SANDBOX))
     nodes = config.get("nodes", DEFAULT_NODES)
     if not MIN_NODES <= nodes <= MAX_NODES:
         raise RequestError(

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Generator, Mapping
-from typing import Any
 
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import sandbox_title
@@ -15,7 +14,7 @@ from raftviz.session import SavedBranch, Session, replay
 
 
 def start_saved(
-    value: dict[str, Any], lesson_library: LessonLibrary, limits: Limits, free_events: int
+    value: Mapping[str, object], lesson_library: LessonLibrary, limits: Limits, free_events: int
 ) -> Generator[None, None, RoomStart]:
     """Replay a saved session, yielding regularly, and return the initial room state.
 
@@ -23,7 +22,7 @@ def start_saved(
     session exceeds the room limits, and raftviz.Error if it cannot be replayed.
     """
 
-    def check(command: dict[str, Any], where: str) -> None:
+    def check(command: Mapping[str, object], where: str) -> None:
         try:
             check_command_size(command, limits)
         except RequestError as error:
@@ -85,7 +84,7 @@ def _room_start(
     ids = {line.id: f"b{number}" if number else "main" for number, line in enumerate(session.lines)}
     lesson = _lesson_start(session, lesson_library)
     if lesson is not None:
-        description, branch = dict(lesson.session), lesson.branch
+        description, branch = lesson.session.copy(), lesson.branch
     else:
         count = len(first.simulation.node_ids)
         title = session.title or sandbox_title(count, first.simulation.protocol, "en")

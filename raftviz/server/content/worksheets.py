@@ -6,7 +6,7 @@ that moment and a table of the nodes and their logs.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -37,7 +37,7 @@ class Cell:
     kind: str = ""
     text: str = ""
     term: str = ""
-    colour: int = 0
+    color: int = 0
     span: int = 1
 
 
@@ -49,7 +49,7 @@ class Row:
 
     name: str
     role: str
-    facts: tuple[str, ...]
+    values: tuple[str, ...]
     cells: tuple[Cell, ...]
 
 
@@ -57,14 +57,14 @@ class Row:
 class Scene:
     """The printable state of a cluster at one moment.
 
-    `picture` is SVG. `rules` lists the enabled options and injected bugs, `sent` the in-flight
+    `rules` lists the enabled options and injected bugs, `sent` the in-flight
     messages, and `members` the membership-change entries by index.
     """
 
-    picture: str
+    svg: str
     rules: tuple[str, ...]
     sent: tuple[str, ...]
-    facts: tuple[str, ...]
+    headings: tuple[str, ...]
     indexes: tuple[int, ...]
     rows: tuple[Row, ...]
     members: tuple[tuple[int, str], ...]
@@ -101,7 +101,7 @@ def _last_index(node: Mapping[str, Any]) -> int:
     return _snapshot_index(node) + len(node["log"])
 
 
-def _columns(nodes: Any) -> tuple[int, ...]:
+def _columns(nodes: Collection[Mapping[str, Any]]) -> tuple[int, ...]:
     """Return the log indexes to show: all if they fit, otherwise the end of each log and the latest
     indexes.
     """
@@ -185,10 +185,10 @@ def _members(
 
 def _members_text(configuration: Mapping[str, Any], language: str) -> str:
     separator = translate("comma.list", language)
-    now, old = (separator.join(configuration[key]) for key in ("members", "old"))
+    new, old = (separator.join(configuration[key]) for key in ("members", "old"))
     if old:
-        return translate("log.joint", language, members=now, old=old)
-    return translate("log.members", language, members=now)
+        return translate("log.joint", language, members=new, old=old)
+    return translate("log.members", language, members=new)
 
 
 def _rules(options: Mapping[str, Any], language: str) -> Iterator[str]:
@@ -231,14 +231,14 @@ class Choice:
 class Item:
     """One worksheet question.
 
-    `step` is 1-based, and `said` is the step's text as HTML. `scene` is None if the previous
+    `step` is 1-based, and `html` is the step's text as HTML. `scene` is None if the previous
     question already shows the same state. For a side-by-side step, `other` is the same moment under
     the protocol `beside`.
     """
 
     step: int
     title: str
-    said: str
+    html: str
     question: str
     choices: tuple[Choice, ...]
     scene: Scene | None
@@ -249,7 +249,7 @@ class Item:
 @dataclass(frozen=True, slots=True)
 class Worksheet:
     """The content of a worksheet. `latency` is the typical message latency in ms; `recap` and
-    `tries` are HTML.
+    `suggestions` are HTML.
     """
 
     lesson: Lesson
@@ -257,7 +257,7 @@ class Worksheet:
     latency: str
     items: tuple[Item, ...]
     recap: str
-    tries: str
+    suggestions: str
 
 
 def build_worksheet(run: Run, language: str) -> Worksheet:
@@ -269,13 +269,15 @@ def build_worksheet(run: Run, language: str) -> Worksheet:
     items: list[Item] = []
     drawn = -1
     for step in translated.steps:
-        asked = step.ask or step.predict
-        if asked is None:
+        question = step.ask or step.predict
+        if question is None:
             continue
-        reasons = asked.wrong or ("",) * len(asked.choices)
+        reasons = question.wrong or ("",) * len(question.choices)
         choices = (
-            Choice(text, text == asked.answer, asked.why if text == asked.answer else reason)
-            for text, reason in zip(asked.choices, reasons, strict=True)
+            Choice(
+                text, text == question.answer, question.why if text == question.answer else reason
+            )
+            for text, reason in zip(question.choices, reasons, strict=True)
         )
         simulation = run.simulation
         beside = step.screen.beside
@@ -293,7 +295,7 @@ def build_worksheet(run: Run, language: str) -> Worksheet:
                 step.index + 1,
                 step.title,
                 step.say_html,
-                asked.question,
+                question.question,
                 ordered,
                 shown,
                 beside,

@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping
 from difflib import get_close_matches
 from enum import StrEnum
-from typing import Any
+from typing import Any, Literal, NotRequired, TypedDict
 
 from raftviz.errors import (
     Error,
@@ -96,7 +96,36 @@ MAX_PARAM_DEPTH = 8
 """Size limits for the error parameters sent to a client."""
 
 
-def error_response(error: Error, with_location: bool = True) -> dict[str, Any]:
+class ErrorPart(TypedDict):
+    """A serialized error or phrase. `kind` is its catalog key and `facts` are its parameters."""
+
+    message: str
+    where: NotRequired[str | None]
+    remedy: NotRequired[str | None]
+    kind: NotRequired[str]
+    facts: NotRequired[dict[str, object]]
+
+
+class SerializedError(ErrorPart):
+    """An error as clients receive it. `said` is its full text in each language."""
+
+    said: dict[str, str]
+
+
+class ErrorDetails(SerializedError):
+    """The error in a response, with its `ErrorCode`."""
+
+    code: str
+
+
+class ErrorResponse(TypedDict):
+    """The response to a rejected request."""
+
+    ok: Literal[False]
+    error: ErrorDetails
+
+
+def error_response(error: Error, with_location: bool = True) -> ErrorResponse:
     """Return the `{"ok": False, ...}` response for an error."""
     return {
         "ok": False,
@@ -106,7 +135,7 @@ def error_response(error: Error, with_location: bool = True) -> dict[str, Any]:
 
 def serialize_error(
     error: Error, with_location: bool = True, with_hint: bool = True
-) -> dict[str, Any]:
+) -> SerializedError:
     """Serialize an error for a client: its message, location, hint, kind and parameters.
 
     The result also has the full text in every language, because clients in one room may use
@@ -148,8 +177,8 @@ def _location(error: Error) -> str | None:
     return "".join(where.split(".")[1:][-1:]) if named else None
 
 
-def _serialize_part(part: Error | Part, depth: int) -> dict[str, Any]:
-    result: dict[str, Any] = {"message": str(part)}
+def _serialize_part(part: Error | Part, depth: int) -> ErrorPart:
+    result: ErrorPart = {"message": str(part)}
     if isinstance(part, Error):
         result = {"message": part.message, "where": part.where, "remedy": part.hint}
     if part.kind:
@@ -160,7 +189,7 @@ def _serialize_part(part: Error | Part, depth: int) -> dict[str, Any]:
     return result
 
 
-def _serialize_param(value: object, depth: int) -> Any:
+def _serialize_param(value: object, depth: int) -> object:
     """Convert an error parameter to a JSON value of bounded length and depth."""
     if depth > 0 and isinstance(value, list | tuple):
         return [_serialize_param(each, depth - 1) for each in value[:MAX_PARAM_ITEMS]]

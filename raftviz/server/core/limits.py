@@ -4,8 +4,8 @@ commands.
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any
 
 from raftviz.errors import Part
 from raftviz.server.core.errors import ErrorCode, RequestError
@@ -38,7 +38,7 @@ class Limits:
     branches: int = 24
     session_events: int = 10_000_000  # in a saved session: six hours at real-time speed
     session_bytes: int = 8_000_000  # saved session, after inflating
-    events_sent_whole: int = 20_000
+    events_without_snapshot: int = 20_000
     events_after_snapshot: int = 10_000
     events_when_slow: int = 500
     events_per_page: int = 50_000  # per request for earlier history
@@ -76,14 +76,14 @@ class Limits:
     rooms: int = 1_000
     rooms_per_browser: int = 50
     rooms_per_address: int = 800  # a lecture hall may share one IP address
-    events_in_all: int = 12_000_000
+    total_events: int = 12_000_000
     clients: int = 1_000
     cached_variant_events: int = 400_000  # total events in cached variants
     concurrent_variants: int = 4
     retention_days: float = 30.0  # how long a room is stored after its last visit
-    left_alone_seconds: float = 30 * 60.0
-    spared_seconds: float = 60.0
-    silent_seconds: float = 6 * 3600.0
+    vacant_seconds: float = 30 * 60.0  # before an empty room is closed
+    eviction_grace_seconds: float = 60.0  # before an empty room may be evicted
+    inactive_seconds: float = 6 * 3600.0  # before a room without requests is closed
 
 
 class ServerQuota:
@@ -101,14 +101,14 @@ class ServerQuota:
         return self.limit - self.used
 
 
-def check_command_size(command: Any, limits: Limits) -> None:
+def check_command_size(command: object, limits: Limits) -> None:
     """Raise RequestError if a command has overlong strings, huge numbers, too much nesting or too
     many parts.
 
     This only bounds what is stored and broadcast. The simulation validates the command's meaning.
     """
     parts = 0
-    stack: list[tuple[Any, str, int]] = [(command, "command", 0)]
+    stack: list[tuple[object, str, int]] = [(command, "command", 0)]
     while stack:
         value, where, depth = stack.pop()
         parts += 1
@@ -148,7 +148,7 @@ def check_command_size(command: Any, limits: Limits) -> None:
             stack.extend((part, f"{where}[{i}]", depth + 1) for i, part in enumerate(value))
 
 
-def check_command_span(command: dict[str, Any], limits: Limits) -> None:
+def check_command_span(command: Mapping[str, object], limits: Limits) -> None:
     """Raise RequestError if a command would advance the simulation by too much virtual time or too
     many steps.
     """
@@ -156,7 +156,7 @@ def check_command_span(command: dict[str, Any], limits: Limits) -> None:
     if name == "advance":
         _check_maximum(argument, limits.virtual_ms_per_command, "advance", _MILLISECONDS)
     elif name == "step":
-        _check_maximum(argument, limits.steps_per_command, "step", _OCCURRENCES)
+        _check_maximum(argument, limits.steps_per_command, "step", _STEPS)
     elif name == "run_until" and isinstance(argument, dict):
         _check_maximum(
             argument.get("within"),
@@ -167,10 +167,10 @@ def check_command_span(command: dict[str, Any], limits: Limits) -> None:
 
 
 _MILLISECONDS = Part("unit.virtual")
-_OCCURRENCES = Part("unit.occurrences")
+_STEPS = Part("unit.occurrences")
 
 
-def _check_maximum(value: Any, maximum: int, where: str, unit: Part) -> None:
+def _check_maximum(value: object, maximum: int, where: str, unit: Part) -> None:
     if isinstance(value, int | float) and not isinstance(value, bool) and value > maximum:
         raise RequestError(
             ErrorCode.LIMIT,

@@ -12,6 +12,7 @@ import logging
 import re
 import sys
 import traceback
+from collections.abc import Callable
 from datetime import UTC, datetime
 from types import TracebackType
 from typing import Any
@@ -44,7 +45,7 @@ def redact(text: object) -> str:
     return one_line(_REQUEST_DATA.sub("…", str(text)))
 
 
-def room_extra(room_id: str | None) -> dict[str, Any]:
+def room_extra(room_id: str | None) -> dict[str, object]:
     """Return the logging `extra` that attaches a room id to a record: `_log.info("…",
     extra=about(room.id))`.
     """
@@ -125,7 +126,7 @@ def _format_traceback(error: BaseException | None) -> str:
 class NullLogger:
     """Null logger for library output that is irrelevant or contains IP addresses."""
 
-    def __getattr__(self, _name: str) -> Any:
+    def __getattr__(self, _name: str) -> Callable[..., None]:
         return lambda *_args, **_more: None
 
 

@@ -11,11 +11,10 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address, ip_network
-from typing import Any
+from wsgiref.types import WSGIEnvironment
 
 from raftviz.errors import Error, format_user_value
 
-Environ = dict[str, Any]
 IpNetwork = IPv4Network | IPv6Network
 
 _PREFIX = re.compile(r"(?:/(?!\.{1,2}(?:/|$))[A-Za-z0-9._~-]+)+")
@@ -38,7 +37,7 @@ class Deployment:
     proxies: tuple[IpNetwork, ...] = ()
     shared: str = ""
 
-    def apply(self, environ: Environ) -> None:
+    def apply(self, environ: WSGIEnvironment) -> None:
         """Set the URL prefix and the real client address in a request's WSGI environment."""
         forwarded_prefix = environ.get("HTTP_X_FORWARDED_PREFIX", "")
         prefix = normalize_prefix(forwarded_prefix) if forwarded_prefix else self.prefix
@@ -71,7 +70,7 @@ class Deployment:
         return is_within(text, self.proxies)
 
 
-def is_same_origin(origin: str | None, environ: Environ) -> bool:
+def is_same_origin(origin: str | None, environ: WSGIEnvironment) -> bool:
     """Return whether `origin` matches the request's host and may therefore open a socket.
 
     Many proxies forward neither scheme nor port, so the scheme is ignored, as is the port if the

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Generator
-from typing import Any, TypeVar
+from typing import TypeVar
 
 from raftviz.errors import Error
 
@@ -14,7 +14,7 @@ Result = TypeVar("Result")
 
 
 def run_sliced(
-    work: Generator[Any, None, Result],
+    work: Generator[object, None, Result],
     seconds: float,
     clock: Callable[[], float],
     sleep: Callable[[float], None],

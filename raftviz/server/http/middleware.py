@@ -9,9 +9,10 @@ import logging
 import re
 from collections.abc import Callable, Iterable
 from typing import Any
+from wsgiref.types import StartResponse, WSGIEnvironment
 
 from raftviz.server.core.errors import ErrorCode, RequestError, internal_error
-from raftviz.server.core.proxy import Deployment, Environ
+from raftviz.server.core.proxy import Deployment
 
 _HOST = re.compile(r"[A-Za-z0-9.-]{1,253}(:\d{1,5})?|\[[0-9A-Fa-f:.]{2,45}\](:\d{1,5})?")
 
@@ -64,11 +65,13 @@ class SecurityMiddleware:
         self._deployment = deployment
         self._body_bytes = body_bytes
 
-    def __call__(self, environ: Environ, start_response: Callable[..., Any]) -> Iterable[bytes]:
+    def __call__(self, environ: WSGIEnvironment, start_response: StartResponse) -> Iterable[bytes]:
         """Handle one request, enforcing the body size limit and adding security headers."""
         self._deployment.apply(environ)
 
-        def start(status: str, headers: list[tuple[str, str]], *more: Any) -> Any:
+        def start(
+            status: str, headers: list[tuple[str, str]], *more: Any
+        ) -> Callable[[bytes], object]:
             present = {name.lower(): value for name, value in headers}
             embedded = environ.get("PATH_INFO") == EMBED
             ours = [*COMMON_HEADERS, ("Cross-Origin-Resource-Policy", _resource_policy(embedded))]
@@ -103,7 +106,7 @@ def _resource_policy(embedded: bool) -> str:
     return "cross-origin" if embedded else "same-origin"
 
 
-def _document_headers(environ: Environ, embedded: bool) -> list[tuple[str, str]]:
+def _document_headers(environ: WSGIEnvironment, embedded: bool) -> list[tuple[str, str]]:
     """Return the security headers for a response that a browser can display directly, such as HTML,
     SVG or JSON.
     """

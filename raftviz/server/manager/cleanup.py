@@ -6,13 +6,13 @@ from __future__ import annotations
 
 import gc
 from collections.abc import Callable
-from typing import Any
 
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.reload import changed_notice
 from raftviz.server.core import errors
 from raftviz.server.core.errors import RequestError
 from raftviz.server.manager.registry import RoomRegistry, room_gone_error
+from raftviz.server.wire.broadcasts import SocketServer, notice
 
 SWEEP_SECONDS = 30.0
 PURGE_SECONDS = 3600.0
@@ -29,7 +29,7 @@ class Cleanup:
 
     def __init__(
         self,
-        socketio: Any,
+        socketio: SocketServer,
         rooms: RoomRegistry,
         lesson_library: LessonLibrary,
         clock: Callable[[], float],
@@ -57,8 +57,7 @@ class Cleanup:
         """Reload changed lesson files and notify the rooms that show those lessons."""
         for lesson_id in self._lesson_library.refresh():
             for room in self._rooms.with_lesson(lesson_id):
-                notice = {"level": "info", **errors.serialize_error(changed_notice())}
-                self._io.emit("notice", notice, to=room.id)
+                self._io.emit("notice", notice("info", changed_notice()), to=room.id)
 
     def _watch_lessons(self) -> None:
         while len(self._rooms):

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
+import threading
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any
 
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import ErrorCode, RequestError
@@ -21,7 +21,7 @@ EVENTS_PER_SECOND = 80_000
 class _PendingLoad:
     """A room load in progress. Concurrent callers wait on `done` and share the result."""
 
-    done: Any
+    done: threading.Event
     failure: Exception | None = None
 
 
@@ -37,7 +37,7 @@ class RoomLoader:
         limits: Limits,
         clock: Callable[[], float],
         sleep: Callable[[float], None],
-        make_event: Callable[[], Any],
+        make_event: Callable[[], threading.Event],
     ) -> None:
         self._rooms = rooms
         self._lesson_library = lesson_library

@@ -18,11 +18,11 @@ class Readiness:
         self._reason: str | None = "ready.starting"
         self.requires_storage = False
 
-    def begin(self) -> None:
+    def mark_started(self) -> None:
         """Mark the server as started."""
         self._reason = None
 
-    def end(self) -> None:
+    def mark_stopping(self) -> None:
         """Mark the server as shutting down."""
         self._reason = "ready.ending"
 

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any
 
 from raftviz.server.core.auth import ClientRole, new_room_id, new_token, role_by_hash, role_of
 from raftviz.server.core.errors import ErrorCode, RequestError
@@ -17,6 +16,7 @@ from raftviz.server.room.classroom import new_code
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import RoomStart
 from raftviz.server.storage import RoomStore, StoredRoom
+from raftviz.server.wire.responses import SessionInfo
 
 
 @dataclass(slots=True, eq=False)
@@ -43,7 +43,7 @@ class RoomRegistry:
         self._limits = limits
         self._stopwatch = stopwatch
         self.disk = disk
-        self.server_quota = ServerQuota(limits.events_in_all)
+        self.server_quota = ServerQuota(limits.total_events)
         self._entries: dict[str, _Entry] = {}
         self._memberships: dict[str, tuple[str, ClientRole]] = {}
 
@@ -148,7 +148,7 @@ class RoomRegistry:
             raise room_gone_error()
         return entry.room
 
-    def session(self, room_id: str) -> dict[str, Any] | None:
+    def session(self, room_id: str) -> SessionInfo | None:
         """Return the session description of a room, loaded or not, or None if the room does not
         exist.
         """
@@ -179,7 +179,8 @@ class RoomRegistry:
             room
             for room in rooms
             if not room.session.get("draft")
-            and (room.session.get("lesson") or {}).get("id") == lesson_id
+            and "lesson" in room.session
+            and room.session["lesson"]["id"] == lesson_id
         ]
 
     def new_code(self) -> str:
@@ -274,9 +275,9 @@ class RoomRegistry:
             for entry in self._entries.values()
             if (
                 entry.vacant_since is not None
-                and now - entry.vacant_since > self._limits.left_alone_seconds
+                and now - entry.vacant_since > self._limits.vacant_seconds
             )
-            or now - entry.last_active > self._limits.silent_seconds
+            or now - entry.last_active > self._limits.inactive_seconds
         ]
         for entry in expired:
             self._close(entry)
@@ -307,7 +308,7 @@ class RoomRegistry:
         """Evict the longest-vacant room among `entries`. Raises RequestError if none has been
         vacant long enough.
         """
-        grace_seconds = self._limits.spared_seconds
+        grace_seconds = self._limits.eviction_grace_seconds
         vacant = [
             (e.vacant_since, e)
             for e in entries

@@ -10,11 +10,11 @@ imports.
 """
 
 from raftviz.server.patches.connections import (
+    call_after_response,
     connection_of,
     end_connection,
     guard_closed_sessions,
     send_bytes,
-    tell_when_answered,
     unread_packets,
 )
 from raftviz.server.patches.packets import WirePacket, guard_packets
@@ -25,12 +25,12 @@ __all__ = [
     "OVERSIZE",
     "SharedFrames",
     "WirePacket",
+    "call_after_response",
     "connection_of",
     "end_connection",
     "guard_closed_sessions",
     "guard_packets",
     "guard_websockets",
     "send_bytes",
-    "tell_when_answered",
     "unread_packets",
 ]

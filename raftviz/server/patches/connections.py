@@ -3,18 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from typing import Any
 from urllib.parse import parse_qs
+from wsgiref.types import StartResponse, WSGIEnvironment
 
 from engineio.packet import MESSAGE, Packet
+from socketio import Server
 
 
-def connection_of(server: Any, client: str) -> str:
+def connection_of(server: Server, client: str) -> str:
     """Return the Engine.IO connection id of a Socket.IO client."""
     return str(server.manager.eio_sid_from_sid(client, "/"))
 
 
-def unread_packets(server: Any, connections: Mapping[str, str]) -> dict[str, int]:
+def unread_packets(server: Server, connections: Mapping[str, str]) -> dict[str, int]:
     """Return the number of queued outgoing packets for each client that is still connected.
 
     `connections` maps client ids to Engine.IO connection ids. Engine.IO's queues are unbounded, so
@@ -28,7 +29,7 @@ def unread_packets(server: Any, connections: Mapping[str, str]) -> dict[str, int
     }
 
 
-def send_bytes(server: Any, connections: Iterable[str], data: bytes) -> None:
+def send_bytes(server: Server, connections: Iterable[str], data: bytes) -> None:
     """Send the same bytes to many connections, as one WebSocket message each.
 
     Socket.IO would precede them with a separate header message, doubling the work for a class of
@@ -41,7 +42,7 @@ def send_bytes(server: Any, connections: Iterable[str], data: bytes) -> None:
             server.eio.send_packet(connection, Packet(MESSAGE, data))
 
 
-def guard_closed_sessions(server: Any) -> None:
+def guard_closed_sessions(server: Server) -> None:
     """Respond with 400 to a request for a closed session, as for an unknown one.
 
     Engine.IO removes closed sessions lazily and raises `KeyError` on a POST to one it still holds.
@@ -49,7 +50,7 @@ def guard_closed_sessions(server: Any) -> None:
     engine = server.eio
     handle = engine.handle_request
 
-    def handle_request(environ: dict[str, Any], start_response: Callable[..., Any]) -> Any:
+    def handle_request(environ: WSGIEnvironment, start_response: StartResponse) -> object:
         for sid in parse_qs(environ.get("QUERY_STRING", "")).get("sid", ()):
             if sid in engine.sockets and engine.sockets[sid].closed:
                 del engine.sockets[sid]
@@ -58,7 +59,7 @@ def guard_closed_sessions(server: Any) -> None:
     engine.handle_request = handle_request
 
 
-def end_connection(server: Any, connection: str) -> None:
+def end_connection(server: Server, connection: str) -> None:
     """Close a client's connection immediately. Socket.IO's `disconnect` would wait for the queue to
     drain.
     """
@@ -67,8 +68,8 @@ def end_connection(server: Any, connection: str) -> None:
         sock.close(wait=False, abort=True, reason=server.eio.reason.SERVER_DISCONNECT)
 
 
-def tell_when_answered(
-    environ: dict[str, Any], callback: Callable[..., object], argument: object
+def call_after_response(
+    environ: WSGIEnvironment, callback: Callable[..., object], argument: object
 ) -> None:
     """Register `callback` to be called with `environ` and `argument` once the response has been fully
     sent.

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable
-from typing import Any
 
+from socketio import Server
 from socketio.packet import BINARY_ACK, BINARY_EVENT, EVENT, Packet
 
 from raftviz.errors import Error
-from raftviz.server.core.errors import serialize_error
 from raftviz.server.core.logs import describe_error, one_line
+from raftviz.server.wire.broadcasts import notice
 from raftviz.server.wire.serialize import Json
 
 _log = logging.getLogger("raftviz.wire")
@@ -38,7 +38,7 @@ class WirePacket(Packet):  # type: ignore[misc]
         return count
 
 
-def guard_packets(server: Any) -> None:
+def guard_packets(server: Server) -> None:
     """Patch the server to answer a malformed packet with an error notice and close the connection.
 
     By default, Socket.IO logs a stack trace and sends the client nothing.
@@ -46,16 +46,18 @@ def guard_packets(server: Any) -> None:
     server.eio.handlers["message"] = _guarded(server, server.eio.handlers["message"])
 
 
-def _guarded(server: Any, handle: Callable[[str, Any], Any]) -> Callable[[str, Any], Any]:
-    def guarded(connection: str, data: Any) -> Any:
+def _guarded(
+    server: Server, handle: Callable[[str, object], object]
+) -> Callable[[str, object], object]:
+    def guarded(connection: str, data: object) -> object:
         try:
             return handle(connection, data)
         except Exception as error:
             _log.warning("a malformed packet closed its connection: %s", describe_error(error))
             client = server.manager.sid_from_eio_sid(connection, "/")
             if client is not None:
-                notice = Error(kind="packet", why=one_line(error, 100))
-                server.emit("notice", {"level": "error", **serialize_error(notice)}, to=client)
+                malformed = Error(kind="packet", why=one_line(error, 100))
+                server.emit("notice", notice("error", malformed), to=client)
             sock = server.eio.sockets.get(connection)
             if sock is not None:
                 sock.close(wait=False, reason=server.eio.reason.SERVER_DISCONNECT)

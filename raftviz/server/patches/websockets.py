@@ -6,8 +6,10 @@ import logging
 import re
 import socket
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
+
+from socketio import Server
 
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import NullLogger, describe_error
@@ -27,7 +29,7 @@ _EVENT = re.compile(rb"42(\d{0,15})\[")
 _log = logging.getLogger("raftviz.wire")
 
 
-def guard_websockets(server: Any, limits: Limits) -> None:
+def guard_websockets(server: Server, limits: Limits) -> None:
     """Install the hardened WebSocket class on a Socket.IO server. Do nothing if the server does not
     use eventlet.
     """
@@ -37,7 +39,7 @@ def guard_websockets(server: Any, limits: Limits) -> None:
         engine._async = {**engine._async, "websocket": guarded_websocket(transport, limits)}
 
 
-def guarded_websocket(base: Any, limits: Limits) -> Any:
+def guarded_websocket(base: Any, limits: Limits) -> type:
     """Return a subclass of Engine.IO's WebSocket class that limits incoming data."""
     failed = sys.modules[base.__mro__[1].__module__].FailedConnectionError
 
@@ -58,7 +60,7 @@ def guarded_websocket(base: Any, limits: Limits) -> Any:
                 if hasattr(socket, "TCP_NOTSENT_LOWAT"):
                     ws.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NOTSENT_LOWAT, UNSENT_BYTES)
                 if connection.connected:
-                    ws.wait = _first_soon(ws)
+                    ws.wait = _wait_with_timeout(ws)
                 try:
                     handler(ws)
                 except Exception as error:
@@ -71,7 +73,7 @@ def guarded_websocket(base: Any, limits: Limits) -> Any:
 
             super().__init__(guarded, server)
 
-        def _negotiate_permessage_deflate(self, extensions: Any) -> None:
+        def _negotiate_permessage_deflate(self, extensions: object) -> None:
             """Decline compression. Compressing per client costs more than it saves, and permits
             decompression bombs.
             """
@@ -80,14 +82,14 @@ def guarded_websocket(base: Any, limits: Limits) -> Any:
     return Guarded
 
 
-def _first_soon(ws: Any) -> Callable[[], Any]:
+def _wait_with_timeout(ws: Any) -> Callable[[], object]:
     """Return a one-time replacement for `ws.wait` that returns None if no message arrives in time.
 
     Engine.IO sends a client nothing during the upgrade from polling. If a proxy opens the WebSocket
     but forwards no data, the timeout aborts an upgrade that would otherwise hang forever.
     """
 
-    def wait() -> Any:
+    def wait() -> object:
         del ws.wait
         previous_timeout = ws.socket.gettimeout()
         ws.socket.settimeout(PROBE_SECONDS)
@@ -101,7 +103,7 @@ def _first_soon(ws: Any) -> Callable[[], Any]:
     return wait
 
 
-def bounded(base: Any, limits: Limits, failed: Any) -> Any:
+def bounded(base: Any, limits: Limits, failed: type[Exception]) -> type:
     """Return a subclass of eventlet's incoming message class that limits the total message size.
 
     eventlet limits each frame, but not a message made of many frames. An oversized message is read
@@ -110,7 +112,7 @@ def bounded(base: Any, limits: Limits, failed: Any) -> Any:
     """
 
     class Bounded(base):  # type: ignore[misc]
-        def __init__(self, *args: Any, **options: Any) -> None:
+        def __init__(self, *args: object, **options: object) -> None:
             super().__init__(*args, **options)
             self.size = 0
             self.head = b""
@@ -127,7 +129,7 @@ def bounded(base: Any, limits: Limits, failed: Any) -> Any:
                 _log.warning("a message of over %d bytes closed its connection", self.size)
                 raise failed(1009, f"a message holds at most {limits.message_bytes} bytes")
 
-        def getvalue(self) -> Any:
+        def getvalue(self) -> object:
             if self.size <= limits.message_bytes:
                 try:
                     return super().getvalue()
@@ -143,7 +145,7 @@ def bounded(base: Any, limits: Limits, failed: Any) -> Any:
     return Bounded
 
 
-def unmask(data: bytes, mask: Any, length: int | None = None, offset: int = 0) -> bytes:
+def unmask(data: bytes, mask: Sequence[int], length: int | None = None, offset: int = 0) -> bytes:
     """Apply or remove a WebSocket mask with a single big-integer XOR.
 
     eventlet's version works byte by byte, which would block all rooms while a long message arrives.

@@ -18,7 +18,9 @@ from raftviz.engine.core.events import Event
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.event_store import IN_MEMORY, EventStore
-from raftviz.server.wire.serialize import Encoded, encode_event
+from raftviz.server.wire.broadcasts import BranchInfo, LogEntry, LogUpdate
+from raftviz.server.wire.responses import CatchUp, EventPage, SessionInfo, Snapshot
+from raftviz.server.wire.serialize import Encoded, Say, WireEvent, encode_event
 from raftviz.session import Moment, SavedBranch, Session, save
 from raftviz.simulation import Simulation
 
@@ -65,8 +67,8 @@ class Branch:
     encoded: EventStore = field(default_factory=EventStore)
     sent: int = 0
     inherited: Sequence[Mapping[str, Any]] = ()
-    log: list[dict[str, Any]] = field(default_factory=list)
-    first_command: Any = None
+    log: list[LogEntry] = field(default_factory=list)
+    first_command: Say | None = None
     first_command_seq: int = 0
     """Sequence number of the first command's event."""
     counted: int = 0
@@ -144,10 +146,11 @@ class Branch:
         for event in events:
             if event.kind == "command" and event.seq > (self.at or 1):
                 (text,) = _encode_range(self.simulation, event.seq - 1, event.seq)
-                self.first_command, self.first_command_seq = json.loads(text).get("say"), event.seq
+                command: WireEvent = json.loads(text)
+                self.first_command, self.first_command_seq = command.get("say"), event.seq
                 return
 
-    def take_log_update(self) -> dict[str, Any]:
+    def take_log_update(self) -> LogUpdate:
         """Append the new commands to `log`, and return the update to include in a frame.
 
         The previous last entry is sent again, because an entry that advances time may have grown.
@@ -157,14 +160,14 @@ class Branch:
         self.log[at:] = done
         return {"at": at, "done": done}
 
-    def commands_after(self, at: int) -> list[dict[str, Any]]:
+    def commands_after(self, at: int) -> list[LogEntry]:
         """Return the branch's own command log, skipping the first `at` entries."""
         start = len(self.inherited)
         if start and self.simulation.log_after(start - 1, 1)[0] != self.inherited[-1]:
             start -= 1
-        return self.simulation.log_after(start + at)
+        return list(self.simulation.log_after(start + at))
 
-    def since(self, have: int, limits: Limits, slow: bool = False) -> dict[str, Any]:
+    def since(self, have: int, limits: Limits, slow: bool = False) -> CatchUp:
         """Return the catch-up data for a client that has the events up to `have`.
 
         This is all later events that have been broadcast or, if there are too many, a recent
@@ -172,7 +175,7 @@ class Branch:
         """
         have = have if have <= self.sent else 0
         recent = limits.events_when_slow if slow else limits.events_after_snapshot
-        if self.sent - have <= (recent if slow else limits.events_sent_whole):
+        if self.sent - have <= (recent if slow else limits.events_without_snapshot):
             return {"from": have + 1, "events": Encoded(self.encoded[have : self.sent])}
         seq = self.sent - recent
         return {
@@ -186,13 +189,13 @@ class Branch:
         last = min(seq - 1, self.sent)
         return max(0, last - limits.events_per_page), last
 
-    def before(self, seq: int, limits: Limits) -> dict[str, Any]:
+    def before(self, seq: int, limits: Limits) -> EventPage:
         """Return one page of the events before event `seq`, with a snapshot of the state before
         them.
         """
         first, last = self.range_before(seq, limits)
-        view = {"view": self.simulation.view_at(first), "seq": first} if first else None
-        return {"snapshot": view, "events": Encoded(self.encoded[first:last])}
+        snapshot = Snapshot(view=self.simulation.view_at(first), seq=first) if first else None
+        return {"snapshot": snapshot, "events": Encoded(self.encoded[first:last])}
 
     def line(self) -> SavedBranch:
         """Return the branch as a line of a saved session."""
@@ -200,12 +203,8 @@ class Branch:
             self.id, self.name, self.simulation, self.parent, self.at, self.inherited
         )
 
-    def to_json(self) -> dict[str, Any]:
-        """Describe the branch for the browser.
-
-        `last` is the last event broadcast, and `forked` is the virtual time of event `at` in µs.
-        `log` is the command log up to `last`, or None if it is too long.
-        """
+    def to_json(self) -> BranchInfo:
+        """Describe the branch for the browser."""
         return {
             "id": self.id,
             "name": self.name,
@@ -317,13 +316,13 @@ class Branches:
             return None
         return self._all.pop(previous.id)
 
-    def to_saved_session(self, description: dict[str, Any], moment: Moment) -> dict[str, Any]:
+    def to_saved_session(self, description: SessionInfo, moment: Moment) -> Mapping[str, object]:
         """Return all branches in the saved-session file format. `description` is the room's session
         description.
         """
         lesson = description.get("lesson")
         lines = tuple(branch.line() for branch in self)
-        return save(Session(lines, description["title"], lesson and lesson["id"], moment))
+        return save(Session(lines, description["title"], lesson["id"] if lesson else None, moment))
 
     def rename(self, branch_id: str, name: str) -> Branch:
         """Rename a branch, sanitizing the name. Raises RequestError if the branch is unknown or the

@@ -7,25 +7,28 @@ helper keys and polls. Like the room, it does no I/O and reads no clock.
 from __future__ import annotations
 
 import secrets
-from collections.abc import Mapping
-from typing import Any
+from typing import TypedDict
 
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.rate_limit import TokenBucket
 from raftviz.server.room.outbox import Outbox, RoomMessage
 from raftviz.server.room.polls import Question, Questions
-from raftviz.server.wire.messages import (
+from raftviz.server.wire.broadcasts import ClassState
+from raftviz.server.wire.requests import (
     Allow,
     Ask,
     ClassRequest,
     Close,
     Dismiss,
     Invite,
+    PollDefinition,
+    Position,
     Reply,
     Show,
     Teach,
 )
+from raftviz.server.wire.responses import ClassResponse
 from raftviz.server.wire.serialize import json_size
 
 CODE_DIGITS = 7
@@ -43,6 +46,15 @@ def new_code() -> str:
     return "".join(secrets.choice("0123456789") for _ in range(CODE_DIGITS))
 
 
+class SavedClassroom(TypedDict, total=False):
+    """The persisted classroom state, apart from the questions."""
+
+    code: str | None
+    acts: list[str]
+    helpers: list[str]
+    place: Position | None
+
+
 class Classroom:
     """The classroom state of one room. `version` increases with every change to persist, except
     changes to `position`.
@@ -51,7 +63,7 @@ class Classroom:
     def __init__(
         self,
         limits: Limits,
-        saved: Mapping[str, Any] | None = None,
+        saved: SavedClassroom | None = None,
         questions: Questions | None = None,
     ) -> None:
         saved = saved or {}
@@ -59,7 +71,7 @@ class Classroom:
         self.allowed_commands: tuple[str, ...] = tuple(saved.get("acts", ()))
         self.helpers: list[str] = list(saved.get("helpers", ()))
         """Hashes of the helper keys."""
-        self.position: dict[str, Any] | None = saved.get("place")
+        self.position: Position | None = saved.get("place")
         """The teacher's current position, as reported by the browser."""
         self.questions = questions or Questions()
         self.away = False
@@ -73,7 +85,7 @@ class Classroom:
         }
         self._next_update = 0.0
 
-    def saved_state(self) -> dict[str, Any]:
+    def saved_state(self) -> SavedClassroom:
         """Return the state to persist, apart from the questions."""
         return {
             "code": self.code,
@@ -106,14 +118,14 @@ class Classroom:
         self.helpers.clear()
         self.version += 1
 
-    def ask(self, asked: dict[str, Any]) -> Question:
+    def ask(self, definition: PollDefinition) -> Question:
         """Open a new poll question. Raises RequestError if there are too many."""
         if sum(1 for _ in self.questions) >= self._limits.questions:
             raise RequestError(
                 ErrorCode.LIMIT, kind="questions.many", most=str(self._limits.questions)
             )
         self.version += 1
-        return self.questions.ask(asked)
+        return self.questions.ask(definition)
 
     def vote(self, question: int, voter: str, choice: int) -> None:
         """Record a student's vote. Raises RequestError if the question is closed or the choice is
@@ -146,16 +158,16 @@ class Classroom:
 
     # Updates for clients
 
-    def to_json(self, can_control: bool, viewers: int) -> dict[str, Any]:
+    def to_json(self, can_control: bool, viewers: int) -> ClassState:
         """Serialize the classroom state for a presenter or helper if `can_control` is true, and
         otherwise for a viewer.
         """
         question = self.questions.latest
-        state: dict[str, Any] = {
+        state: ClassState = {
             "taught": self.code is not None,
             "away": self.away,
             "acts": list(self.allowed_commands),
-            "question": question and question.to_json(results=can_control or not question.open),
+            "question": question.to_json(can_control or not question.open) if question else None,
         }
         if can_control:
             state |= {"code": self.code, "people": viewers, "helpers": len(self.helpers)}
@@ -188,18 +200,18 @@ class Classroom:
             times.append(self._next_update - now)
         return max(0.0, min(times)) if times else None
 
-    def _update_for(self, can_control: bool, viewers: int) -> dict[str, Any] | None:
+    def _update_for(self, can_control: bool, viewers: int) -> ClassState | None:
         state = self.to_json(can_control, viewers)
         return None if state == self._last_sent.get(can_control) else state
 
 
 def apply_class_request(
     request: ClassRequest, classroom: Classroom, messages: Outbox, limits: Limits, active: str
-) -> dict[str, Any]:
+) -> ClassResponse:
     """Apply a classroom request and return its response. `active` is the active branch's id. Raises
     RequestError.
     """
-    response: dict[str, Any] = {"ok": True}
+    response: ClassResponse = {"ok": True}
     if isinstance(request, Teach):
         classroom.set_code(request.code)
         response["code"] = request.code
@@ -213,14 +225,14 @@ def apply_class_request(
     elif isinstance(request, Allow):
         classroom.allow(request.commands)
     elif isinstance(request, Ask):
-        right = request.asked.get("right", 0)
-        if right >= len(request.asked["choices"]):
+        right = request.question.get("right", 0)
+        if right >= len(request.question["choices"]):
             raise RequestError(
                 ErrorCode.BAD_REQUEST, kind="question.right", where="ask.question.right"
             )
-        response["question"] = classroom.ask(request.asked).id
+        response["question"] = classroom.ask(request.question).id
     elif isinstance(request, Reply):
-        classroom.vote(request.question, request.who, request.choice)
+        classroom.vote(request.question, request.voter, request.choice)
     elif isinstance(request, Close):
         response["question"] = classroom.close(request.question).to_json(results=True)
     elif isinstance(request, Invite):

@@ -7,14 +7,15 @@ import math
 import weakref
 from collections import OrderedDict
 from collections.abc import Callable, Generator
-from typing import Any
+from typing import TypedDict
 
 from raftviz.engine.diagnosis import WaitAnswer
 from raftviz.narrate import say_wait, say_way_out, wait_sources, wire
 from raftviz.server.core.errors import internal_error
 from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.room.branches import Branch
-from raftviz.server.wire.serialize import Encoded
+from raftviz.server.wire.responses import Wait, WhyResponse
+from raftviz.server.wire.serialize import Encoded, Say
 from raftviz.simulation import Simulation
 
 MAX_PRECOMPUTED_EVENTS = 5_000
@@ -25,31 +26,31 @@ seconds.
 CACHE_SIZE = 200
 """Number of cached results. A whole class tends to ask about the same moment."""
 
-SerializedWaits = list[dict[str, Any]]
 
-
-def serialize_wait(answer: WaitAnswer) -> dict[str, Any]:
+def serialize_wait(answer: WaitAnswer) -> Wait:
     """Serialize one explanation of a wait, with its narration keys. Empty and false fields are
     omitted.
     """
     reason = answer.reason
-    ends = say_way_out(answer.passes, answer.helps)
-    full = {
-        "about": list(answer.about),
-        "say": wire(say_wait(reason.said)),
-        "sources": wait_sources(reason.said),
-        "ends": ends and wire(ends),
-        "helps": [dict(command) for command in answer.helps],
-        "counts": [
+    wait: Wait = {"about": list(answer.about), "say": wire(say_wait(reason.said))}
+    if sources := wait_sources(reason.said):
+        wait["sources"] = sources
+    if ends := say_way_out(answer.passes, answer.helps):
+        wait["ends"] = wire(ends)
+    if answer.helps:
+        wait["helps"] = [dict(command) for command in answer.helps]
+    if reason.counts:
+        wait["counts"] = [
             {"needed": count.needed, "members": dict(count.members)} for count in reason.counts
-        ],
-        "terms": list(reason.terms or ()),
-        "main": answer.main,
-    }
-    return {name: value for name, value in full.items() if value}
+        ]
+    if reason.terms:
+        wait["terms"] = list(reason.terms)
+    if answer.main:
+        wait["main"] = True
+    return wait
 
 
-def explain_idle(simulation: Simulation) -> list[Any]:
+def explain_idle(simulation: Simulation) -> Say:
     """Return the serialized sentence that explains why the cluster is idle."""
     (cluster,) = (each for each in simulation.waiting() if each.about == ("cluster",))
     return wire(say_wait(cluster.reason.said))
@@ -63,9 +64,11 @@ class DiagnosisCache:
     def __init__(self, clock: Callable[[], float], sleep: Callable[[float], None]) -> None:
         self._clock = clock
         self._sleep = sleep
-        self._cache: OrderedDict[tuple[Any, int, int], SerializedWaits] = OrderedDict()
+        self._cache: OrderedDict[tuple[weakref.ref[Simulation], int, int], list[Wait]] = (
+            OrderedDict()
+        )
 
-    def explain(self, branch: Branch, seq: int) -> dict[str, Any]:
+    def explain(self, branch: Branch, seq: int) -> WhyResponse:
         """Return a response that explains everything waiting on `branch` after event `seq`.
 
         Raises Error if there is no such event.
@@ -84,22 +87,30 @@ class DiagnosisCache:
         return {"ok": True, "branch": branch.id, "seq": seq, "waits": found}
 
 
-def precompute_waits(branch: Branch) -> dict[str, Any]:
-    """Precompute a branch's wait explanations for an offline page.
+class PrecomputedWaits(TypedDict):
+    """A branch's wait explanations.
 
     `waits` holds each distinct explanation once. `changes` lists which of them apply from which
     event on, up to event `last`.
     """
+
+    last: int
+    waits: Encoded
+    changes: list[tuple[int, list[int]]]
+
+
+def precompute_waits(branch: Branch) -> PrecomputedWaits:
+    """Precompute a branch's wait explanations for an offline page."""
     last = min(len(branch.simulation.events), MAX_PRECOMPUTED_EVENTS)
     indexes: dict[str, int] = {}
     changes = []
     for seq, answers in branch.simulation.waiting_throughout(last):
         texts = [json.dumps(serialize_wait(each), separators=(",", ":")) for each in answers]
-        changes.append([seq, [indexes.setdefault(text, len(indexes)) for text in texts]])
+        changes.append((seq, [indexes.setdefault(text, len(indexes)) for text in texts]))
     return {"last": last, "waits": Encoded(list(indexes)), "changes": changes}
 
 
-def _diagnose(branch: Branch, seq: int) -> Generator[None, None, SerializedWaits]:
+def _diagnose(branch: Branch, seq: int) -> Generator[None, None, list[Wait]]:
     found = []
     for answer in branch.simulation.iter_waiting(seq):
         found.append(serialize_wait(answer))

@@ -3,14 +3,22 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import Any
 
 from raftviz.errors import Error
-from raftviz.server.core.errors import serialize_error
 from raftviz.server.core.rate_limit import TokenBucket
 from raftviz.server.room.branches import Branch, Branches
 from raftviz.server.room.playback import Playback
-from raftviz.server.wire.serialize import Encoded
+from raftviz.server.wire.broadcasts import (
+    BranchUpdate,
+    Broadcast,
+    BroadcastName,
+    Frame,
+    NoticeLevel,
+    StopReason,
+    notice,
+)
+from raftviz.server.wire.requests import Position
+from raftviz.server.wire.serialize import Encoded, Say
 
 FRAMES_PER_SECOND = 12.0
 """Maximum frame rate. Browsers interpolate between frames, so a higher rate would only use more
@@ -22,12 +30,18 @@ bandwidth.
 class RoomMessage:
     """A message to broadcast to a room's clients."""
 
-    name: str
-    payload: dict[str, Any]
+    name: BroadcastName
+    payload: Broadcast
     for_controllers: bool | None = None
     """The audience: True for presenters and helpers, False for viewers, None for everyone."""
+
+
+@dataclass(frozen=True, slots=True)
+class FrameMessage(RoomMessage):
+    """A frame to broadcast. `since` is the time of its first event."""
+
+    payload: Frame
     since: float | None = None
-    """For a frame, the time of its first event."""
 
 
 class Outbox:
@@ -51,7 +65,9 @@ class Outbox:
             self._add_frame()
         self._unsent_since = since if self._has_updates else None
         out, self._pending = self._pending, []
-        return [replace(each, since=since) if each.name == "frame" else each for each in out]
+        return [
+            replace(each, since=since) if isinstance(each, FrameMessage) else each for each in out
+        ]
 
     def wait(self, now: float) -> float | None:
         """Return the seconds until the next frame may be sent, or None if there are no updates."""
@@ -64,27 +80,32 @@ class Outbox:
         if self._has_updates:
             self._add_frame()
 
-    def queue_playback(self, **reason: Any) -> None:
-        """Queue the playback state, with an optional reason for stopping."""
-        self._pending.append(RoomMessage("playing", {**self._playback.to_json(), **reason}))
+    def queue_playback(self, why: StopReason | None = None, say: Say | None = None) -> None:
+        """Queue the playback state, with an optional reason for stopping and its narration."""
+        payload = self._playback.to_json()
+        if why is not None:
+            payload["why"] = why
+        if say is not None:
+            payload["say"] = say
+        self._pending.append(RoomMessage("playing", payload))
 
     def queue_branch(self, branch: Branch, removed: Branch | None = None) -> None:
         """Queue a branch update, with the id of the active branch and, optionally, of a removed
         one.
         """
-        payload: dict[str, Any] = {"branch": branch.to_json(), "active": self._branches.active.id}
+        payload: BranchUpdate = {"branch": branch.to_json(), "active": self._branches.active.id}
         if removed is not None:
             payload["gone"] = removed.id
         self._pending.append(RoomMessage("branch", payload))
 
-    def queue_position(self, position: dict[str, Any]) -> None:
+    def queue_position(self, position: Position) -> None:
         """Queue the teacher's position, replacing any unsent one."""
         self._pending = [each for each in self._pending if each.name != "place"]
         self._pending.append(RoomMessage("place", position))
 
-    def queue_notice(self, level: str, error: Error) -> None:
+    def queue_notice(self, level: NoticeLevel, error: Error) -> None:
         """Queue a notice to display to everyone in the room."""
-        self._pending.append(RoomMessage("notice", {"level": level, **serialize_error(error)}))
+        self._pending.append(RoomMessage("notice", notice(level, error)))
 
     @property
     def _has_updates(self) -> bool:
@@ -94,7 +115,7 @@ class Outbox:
     def _add_frame(self) -> None:
         """Queue a frame with all events on the active branch since the last frame."""
         branch = self._branches.active
-        payload = {
+        payload: Frame = {
             "branch": branch.id,
             "first": branch.sent + 1,
             "last": branch.last,
@@ -105,4 +126,4 @@ class Outbox:
         }
         branch.sent = branch.last
         self.time_passed = False
-        self._pending.append(RoomMessage("frame", payload))
+        self._pending.append(FrameMessage("frame", payload))

@@ -6,7 +6,7 @@ whole microseconds.
 
 from __future__ import annotations
 
-from typing import Any
+from raftviz.server.wire.broadcasts import PlaybackState
 
 TICK = 1 / 25
 """Seconds between two advances of a playing room's virtual time."""
@@ -73,7 +73,7 @@ class Playback:
         self.next_tick = max(self.next_tick + TICK, now + TICK / 2)
 
     def measure_rate(self, now: float, virtual_us: int) -> None:
-        """Measure the actual playback rate and update `reached`."""
+        """Measure the actual playback rate and update `actual_rate`."""
         since, before = self._last_sample
         if virtual_us < before:  # The active branch has changed.
             self._last_sample = now, virtual_us
@@ -83,11 +83,9 @@ class Playback:
         self.actual_rate = round(reached, 2) if reached < SLOW_THRESHOLD * self.rate else None
         self._last_sample = now, virtual_us
 
-    def to_json(self) -> dict[str, Any]:
+    def to_json(self) -> PlaybackState:
         """Serialize the playback state for the browser."""
-        state: dict[str, Any] = {"on": self.on, "rate": self.rate}
-        return (
-            state
-            if self.actual_rate is None or not self.on
-            else {**state, "reached": self.actual_rate}
-        )
+        state: PlaybackState = {"on": self.on, "rate": self.rate}
+        if self.on and self.actual_rate is not None:
+            state["reached"] = self.actual_rate
+        return state

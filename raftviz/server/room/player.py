@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Collection
-from typing import Any
 
 from raftviz.errors import Error, Part
 from raftviz.server.core.errors import internal_error
@@ -14,6 +13,8 @@ from raftviz.server.room.diagnosis import explain_idle
 from raftviz.server.room.outbox import Outbox
 from raftviz.server.room.playback import Playback
 from raftviz.server.room.quota import RoomQuota
+from raftviz.server.wire.broadcasts import StopReason
+from raftviz.server.wire.responses import PlaybackResponse
 
 SLICE_US = 5_000
 EVENTS_PER_SLICE = 20_000
@@ -51,7 +52,7 @@ class RoomPlayer:
         self._beside = False
         """Whether the run shown side by side with this one still has pending work."""
 
-    def start(self, rate: float | None, now: float, beside: bool = False) -> dict[str, Any]:
+    def start(self, rate: float | None, now: float, beside: bool = False) -> PlaybackResponse:
         """Start playback and return the response.
 
         Playback stops at once if nothing is pending, unless `beside` says that a side-by-side run
@@ -73,7 +74,7 @@ class RoomPlayer:
             self._outbox.queue_playback()
         return {"ok": True, "playing": self._playback.to_json()}
 
-    def pause(self) -> dict[str, Any]:
+    def pause(self) -> PlaybackResponse:
         """Pause playback and return the response."""
         self._stop(None)
         return {"ok": True, "playing": self._playback.to_json()}
@@ -113,14 +114,12 @@ class RoomPlayer:
             self._stop(None)
             self._outbox.queue_notice("error", internal_error())
 
-    def _stop(self, why: str | None) -> None:
+    def _stop(self, why: StopReason | None) -> None:
         """Stop playback, then queue a final frame and the reason for stopping."""
         self._playback.stop()
         self._outbox.flush()
-        reason: dict[str, Any] = {} if why is None else {"why": why}
-        if why == "quiet":
-            reason["say"] = explain_idle(self._branches.active.simulation)
-        self._outbox.queue_playback(**reason)
+        say = explain_idle(self._branches.active.simulation) if why == "quiet" else None
+        self._outbox.queue_playback(why, say)
         if why == "limit":
             self._outbox.queue_notice("warn", Error(kind="stopped.full", why=Part("full.server")))
 
@@ -134,7 +133,7 @@ class RoomPlayer:
         target = self._playback.target(now)
         self._outbox.time_passed = True
         start_seq = branch.last
-        why: str | None = None
+        why: StopReason | None = None
         while why is None and simulation.now_us < target:
             if self._quota.remaining <= 0:
                 why = "limit"

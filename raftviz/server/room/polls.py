@@ -6,9 +6,10 @@ import csv
 import io
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from typing import Any
 
 from raftviz.server.core.errors import ErrorCode, RequestError
+from raftviz.server.wire.broadcasts import Poll, PollResults
+from raftviz.server.wire.requests import PollDefinition
 
 _FORMULA = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠")
 """Leading characters that make a spreadsheet treat a cell as a formula."""
@@ -16,14 +17,10 @@ _FORMULA = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠")
 
 @dataclass(slots=True)
 class Question:
-    """A poll question.
-
-    `asked` holds what the page displays: `text`, `choices` and the question's origin. `votes` maps
-    anonymous, room-specific voter ids to choices.
-    """
+    """A poll question. `votes` maps anonymous, room-specific voter ids to choices."""
 
     id: int
-    asked: dict[str, Any]
+    definition: PollDefinition
     open: bool = True
     votes: dict[str, int] = field(default_factory=dict)
     changes: int = 0
@@ -34,27 +31,27 @@ class Question:
     @property
     def counts(self) -> list[int]:
         """The number of votes for each choice."""
-        counts = [0] * len(self.asked["choices"])
+        counts = [0] * len(self.definition["choices"])
         for choice in self.votes.values():
             counts[choice] += 1
         return counts
 
-    def to_json(self, results: bool) -> dict[str, Any]:
+    def to_json(self, results: bool) -> Poll:
         """Serialize the question for the browser. Include vote counts and the correct choice only
         if `results` is true.
         """
-        payload = {"id": self.id, "open": self.open, **self.asked}
+        payload: Poll = {"id": self.id, "open": self.open, **self.definition}
         if not results:
             payload.pop("right", None)
             return payload
-        return {**payload, "counts": self.counts}
+        return PollResults({**payload, "counts": self.counts})
 
 
 class Questions:
     """All poll questions of a room, oldest first. At most one is open."""
 
-    def __init__(self, asked: list[Question] | None = None) -> None:
-        self._questions = asked or []
+    def __init__(self, questions: list[Question] | None = None) -> None:
+        self._questions = questions or []
 
     def __iter__(self) -> Iterator[Question]:
         return iter(self._questions)
@@ -64,11 +61,11 @@ class Questions:
         """The most recent question, which is the one displayed."""
         return self._questions[-1] if self._questions else None
 
-    def ask(self, asked: dict[str, Any]) -> Question:
+    def ask(self, definition: PollDefinition) -> Question:
         """Open a new question, closing the previous one."""
         if self.latest:
             self.latest.open = False
-        question = Question(self.latest.id + 1 if self.latest else 1, asked)
+        question = Question(self.latest.id + 1 if self.latest else 1, definition)
         self._questions.append(question)
         return question
 
@@ -80,12 +77,12 @@ class Questions:
         question = self.latest
         if question is None or question.id != number or not question.open:
             raise RequestError(ErrorCode.COMMAND, kind="question.closed", where="reply.question")
-        if choice >= len(question.asked["choices"]):
+        if choice >= len(question.definition["choices"]):
             raise RequestError(
                 ErrorCode.BAD_REQUEST,
                 kind="question.choice",
                 where="reply.choice",
-                most=str(len(question.asked["choices"]) - 1),
+                most=str(len(question.definition["choices"]) - 1),
             )
         question.votes[voter] = choice
         question.changes += 1
@@ -111,13 +108,19 @@ class Questions:
         writer = csv.writer(out, lineterminator="\r\n")
         writer.writerow(headings)
         for question in self._questions:
-            asked = question.asked
+            definition = question.definition
             for index, (choice, count) in enumerate(
-                zip(asked["choices"], question.counts, strict=True)
+                zip(definition["choices"], question.counts, strict=True)
             ):
-                right = "x" if asked.get("right") == index else ""
+                right = "x" if definition.get("right") == index else ""
                 writer.writerow(
-                    [question.id, _escape_cell(asked["text"]), _escape_cell(choice), count, right]
+                    [
+                        question.id,
+                        _escape_cell(definition["text"]),
+                        _escape_cell(choice),
+                        count,
+                        right,
+                    ]
                 )
         return "\ufeff" + out.getvalue()  # The BOM makes spreadsheets detect UTF-8.
 

@@ -10,7 +10,6 @@ from __future__ import annotations
 import logging
 from collections import deque
 from collections.abc import Callable, Sequence
-from typing import Any
 
 from raftviz.engine.core.commands import validate
 from raftviz.errors import Error
@@ -24,7 +23,7 @@ from raftviz.server.room.outbox import Outbox, RoomMessage
 from raftviz.server.room.playback import Playback
 from raftviz.server.room.player import SECONDS_PER_SLICE, RoomPlayer
 from raftviz.server.room.quota import RoomQuota
-from raftviz.server.wire.messages import (
+from raftviz.server.wire.requests import (
     ClassRequest,
     ControlRequest,
     Do,
@@ -37,11 +36,20 @@ from raftviz.server.wire.messages import (
     Reply,
     SwitchBranch,
 )
+from raftviz.server.wire.responses import (
+    BranchResponse,
+    Identity,
+    Response,
+    ResyncResponse,
+    SaveResponse,
+    SessionInfo,
+    Welcome,
+)
 from raftviz.session import Moment
 
 _log = logging.getLogger("raftviz.room")
 
-RequestResult = dict[str, Any] | Error
+RequestResult = Response | Error
 """The outcome of a request: its response, or the error that rejected it."""
 
 
@@ -60,7 +68,7 @@ class Room:
         self,
         room_id: str,
         token: str | None,
-        session: dict[str, Any],
+        session: SessionInfo,
         first: Branch,
         *,
         limits: Limits,
@@ -113,12 +121,14 @@ class Room:
         """The branch that plays and receives commands."""
         return self.branches.active
 
-    def welcome(self, role: ClientRole, have: HistoryPoint | None) -> dict[str, Any]:
+    def welcome(self, role: ClientRole, have: HistoryPoint | None) -> Welcome:
         """Return the response for a client that joins, or that reconnects with the events up to
         `have`.
         """
         known = have.seq if have is not None and have.branch == self.active.id else 0
-        response = {
+        owns = role is ClientRole.PRESENTER
+        identity = Identity(token=self.token) if owns and self.token else Identity()
+        return {
             "ok": True,
             "room": self.id,
             "role": (ClientRole.PRESENTER if role.can_control else role).value,
@@ -131,12 +141,10 @@ class Room:
             "now": self.active.simulation.now_us,
             "playing": self.playback.to_json(),
             **self.active.since(known, self._limits),
+            **identity,
         }
-        if role is ClientRole.PRESENTER and self.token:
-            response["token"] = self.token
-        return response
 
-    def resync(self, branch_id: str, have: int, slow: bool = False) -> dict[str, Any]:
+    def resync(self, branch_id: str, have: int, slow: bool = False) -> ResyncResponse:
         """Return the events of a branch that a client is missing after event `have`.
 
         A `slow` client gets a snapshot and only a few recent events. Raises RequestError for an
@@ -153,7 +161,7 @@ class Room:
             **branch.since(have, self._limits, slow),
         }
 
-    def save(self, at: HistoryPoint | None) -> dict[str, Any]:
+    def save(self, at: HistoryPoint | None) -> SaveResponse:
         """Return a response with the whole session in the saved-file format. Raises RequestError if
         `at` is invalid.
         """
@@ -267,7 +275,7 @@ class Room:
                 break
         return results
 
-    def _execute(self, request: ControlRequest, now: float) -> dict[str, Any]:
+    def _execute(self, request: ControlRequest, now: float) -> Response:
         if isinstance(request, Do):
             return self._evict_branches(self._do(request, now))
         if isinstance(request, Play):
@@ -282,7 +290,7 @@ class Room:
         if isinstance(request, Rename):
             branch = self.branches.rename(request.branch, request.name)
             self._outbox.queue_branch(branch)
-            return {"ok": True, "branch": branch.id, "name": branch.name}
+            return BranchResponse(ok=True, branch=branch.id, name=branch.name)
         if isinstance(request, Drop):
             return self._drop(request.branch, now)
         if isinstance(request, ClassRequest):
@@ -291,7 +299,7 @@ class Room:
             )
         raise TypeError(request)
 
-    def _drop(self, branch_id: str, now: float) -> dict[str, Any]:
+    def _drop(self, branch_id: str, now: float) -> BranchResponse:
         """Remove a branch, first switching to its parent if it is active."""
         branch = self.branches.get(branch_id)
         if branch.parent is None:
@@ -310,13 +318,13 @@ class Room:
         self.quota.release_branch(branch)
         branch.release()
 
-    def _evict_branches(self, response: dict[str, Any]) -> dict[str, Any]:
+    def _evict_branches(self, response: BranchResponse) -> BranchResponse:
         """Evict unnamed branches while there are too many, and return `response` unchanged."""
         while (branch := self.branches.eviction_candidate()) is not None:
             self._remove_branch(branch)
         return response
 
-    def _do(self, request: Do, now: float) -> dict[str, Any]:
+    def _do(self, request: Do, now: float) -> BranchResponse:
         check_command_size(request.command, self._limits)
         validate(request.command)
         check_command_span(request.command, self._limits)
@@ -340,7 +348,7 @@ class Room:
         )
         return {"ok": True, "branch": branch.id, "first": events[0].seq, "last": events[-1].seq}
 
-    def _fork(self, at: HistoryPoint, now: float) -> dict[str, Any]:
+    def _fork(self, at: HistoryPoint, now: float) -> BranchResponse:
         """Create and activate a branch that forks from the point `at`."""
         branch = self.branches.fork(*self.resolve_point(at))
         self.branches.add(branch)

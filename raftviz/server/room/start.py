@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any
+from typing import Literal
 
 from raftviz.checks import CHECK_SUITES
 from raftviz.engine.core.clock import from_ms
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.branches import Branch
+from raftviz.server.wire.responses import SessionInfo
 from raftviz.session import cluster
 from raftviz.simulation import Simulation
 
@@ -20,13 +21,13 @@ class RoomStart:
     A restored session also has its other branches and the id of the active one.
     """
 
-    session: dict[str, Any]
+    session: SessionInfo
     branch: Branch
     others: tuple[Branch, ...] = ()
     active: str | None = None
 
 
-def copy_of(session: dict[str, Any], branch: Branch, seq: int, limits: Limits) -> RoomStart:
+def copy_of(session: SessionInfo, branch: Branch, seq: int, limits: Limits) -> RoomStart:
     """Return the initial state for a new room that continues from event `seq` of another room's
     branch.
     """
@@ -36,10 +37,10 @@ def copy_of(session: dict[str, Any], branch: Branch, seq: int, limits: Limits) -
     return RoomStart(describe_session("sandbox", session["title"], simulation), own)
 
 
-def describe_session(kind: str, title: str, simulation: Simulation) -> dict[str, Any]:
-    """Return the session description for the browser: everything but the events. Times are in
-    microseconds.
-    """
+def describe_session(
+    kind: Literal["lesson", "sandbox"], title: str, simulation: Simulation
+) -> SessionInfo:
+    """Return the session description for the browser."""
     properties = CHECK_SUITES[simulation.description.check_suite].promises
     return {
         "kind": kind,
@@ -56,7 +57,7 @@ def describe_session(kind: str, title: str, simulation: Simulation) -> dict[str,
     }
 
 
-def _microseconds(milliseconds: Any) -> int | list[int]:
+def _microseconds(milliseconds: float | list[float]) -> int | list[int]:
     """Convert a time, or a range of times, from milliseconds to microseconds."""
     if isinstance(milliseconds, list):
         return [from_ms(value) for value in milliseconds]

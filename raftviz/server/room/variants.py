@@ -7,12 +7,13 @@ share its variants.
 
 from __future__ import annotations
 
+import threading
 import weakref
 from bisect import bisect_right
 from collections import OrderedDict
 from collections.abc import Callable, Generator, Iterable, Mapping
 from dataclasses import fields
-from typing import Any
+from typing import NotRequired, TypedDict
 
 from raftviz.engine.core.events import Event
 from raftviz.engine.stats import Counter, Counts
@@ -23,7 +24,8 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.core.time_slicing import run_sliced
 from raftviz.server.room.branches import RETAINED_EVENTS, Branch
 from raftviz.server.room.event_store import EventStore
-from raftviz.server.wire.messages import Compare
+from raftviz.server.wire.requests import Compare
+from raftviz.server.wire.responses import SkippedCommand, StatsChanges, VariantResponse
 from raftviz.server.wire.serialize import Encoded, encode_event
 from raftviz.simulation import Simulation
 from raftviz.variants import Rerun, rule_set
@@ -37,8 +39,10 @@ PROTOCOL_PREFIX = "protocol:"
 
 _Key = tuple["weakref.ref[Simulation]", str]
 
-Steps = Mapping[str, list[tuple[int, float | str | None]]]
-"""For each statistic in `Counts`, its changes as (event number, new value) pairs."""
+
+class _RerunOptions(TypedDict):
+    options: Mapping[str, object]
+    protocol: NotRequired[str]
 
 
 class _StatsHistory:
@@ -64,7 +68,7 @@ class _StatsHistory:
             if event.seq % EVENTS_PER_YIELD == 0:
                 yield
 
-    def after(self, seq: int) -> Steps:
+    def after(self, seq: int) -> StatsChanges:
         """Return the changes to each statistic after event `seq`."""
         return {
             name: steps[bisect_right(steps, seq, key=lambda step: step[0]) :]
@@ -77,14 +81,14 @@ class _CachedVariant:
     last update.
     """
 
-    def __init__(self, original: Simulation, rerun_options: Mapping[str, Any]) -> None:
+    def __init__(self, original: Simulation, rerun_options: _RerunOptions) -> None:
         self._rerun = Rerun(original, **rerun_options, hold=True)
         self.reached = (0, 0)
         self.events = EventStore()
         self.now_us = 0
         self.quiet = False
         """Whether the variant has nothing pending."""
-        self.skipped: list[dict[str, Any]] = []
+        self.skipped: list[SkippedCommand] = []
         self.added: list[int] = []
         """Extra commands that accompany the preceding command."""
         self.node_mappings: list[tuple[int, Mapping[str, str]]] = []
@@ -142,16 +146,16 @@ class VariantCache:
         limits: Limits,
         clock: Callable[[], float],
         sleep: Callable[[float], None],
-        make_event: Callable[[], Any],
+        make_event: Callable[[], threading.Event],
     ) -> None:
         self._limits = limits
         self._clock = clock
         self._sleep = sleep
         self._make_event = make_event
         self._cache: OrderedDict[_Key, _CachedVariant] = OrderedDict()
-        self._in_progress: dict[_Key, Any] = {}
+        self._in_progress: dict[_Key, threading.Event] = {}
 
-    def compare(self, branch: Branch, request: Compare) -> dict[str, Any]:
+    def compare(self, branch: Branch, request: Compare) -> VariantResponse:
         """Return a response with the branch's run under the requested rule set or "protocol:NAME".
 
         Events and statistics that the client already has are omitted. Raises Error.
@@ -191,7 +195,7 @@ class VariantCache:
         key: _Key,
         variant: _CachedVariant | None,
         simulation: Simulation,
-        rerun_options: dict[str, Any],
+        rerun_options: _RerunOptions,
     ) -> _CachedVariant:
         """Compute or extend a variant, while other requests for the same variant wait. Raises
         Error.
@@ -245,7 +249,7 @@ class VariantCache:
         )
 
 
-def _rerun_options(rules: str) -> dict[str, Any]:
+def _rerun_options(rules: str) -> _RerunOptions:
     """Translate a variant name into keyword arguments for `Rerun`. Raises OptionError for an
     unknown rule set.
     """

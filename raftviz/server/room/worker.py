@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+import threading
 from collections.abc import Callable
-from typing import Any
 
 from raftviz.server.room.outbox import RoomMessage
 from raftviz.server.room.room import Room
@@ -21,8 +21,8 @@ class RoomTasks:
 
     def __init__(
         self,
-        background: Callable[..., Any],
-        event: Callable[[], Any],
+        background: Callable[..., object],
+        event: Callable[[], threading.Event],
         sleep: Callable[[float], None],
         broadcast: Callable[[Room, RoomMessage], None],
         clock: Callable[[], float],
@@ -34,7 +34,7 @@ class RoomTasks:
         self._broadcast = broadcast
         self._clock = clock
         self._on_save_error = on_save_error
-        self._running: dict[Room, Any] = {}
+        self._running: dict[Room, threading.Event] = {}
 
     def wake(self, room: Room) -> None:
         """Wake the room's task, starting one if needed."""

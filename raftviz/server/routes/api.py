@@ -5,6 +5,7 @@ lesson files.
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
@@ -54,7 +55,7 @@ def blueprint(
         response.make_conditional(flask.request.environ)
         return response
 
-    def json_response(payload: dict[str, Any]) -> flask.Response:
+    def json_response(payload: Mapping[str, object]) -> flask.Response:
         text = Json.dumps(payload, separators=(",", ":"))
         return flask.Response(text, mimetype="application/json")
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import logging
 import re
-from typing import Any
 from urllib.parse import urlencode
 
 import flask
+from flask.typing import ResponseReturnValue
 from werkzeug.exceptions import HTTPException
 
 from raftviz.errors import Error, Part
@@ -46,14 +46,14 @@ def install(app: flask.Flask, metrics: Metrics) -> None:
     """Register handlers that turn every exception into an error page or a JSON error."""
 
     @app.errorhandler(Error)
-    def handle_request_error(error: Error) -> Any:
+    def handle_request_error(error: Error) -> ResponseReturnValue:
         status = _STATUS.get(code_of(error), 400)
         metrics.count_rejection(error)
         _log.warning("refused %s: %s", _route_pattern(), describe_error(error))
         return _render_error(error, status)
 
     @app.errorhandler(HTTPException)
-    def handle_http_error(error: HTTPException) -> Any:
+    def handle_http_error(error: HTTPException) -> ResponseReturnValue:
         status = error.code or 500
         if status < 400:
             return error
@@ -63,7 +63,7 @@ def install(app: flask.Flask, metrics: Metrics) -> None:
         return response, status
 
     @app.errorhandler(Exception)
-    def handle_unexpected_error(_error: Exception) -> Any:
+    def handle_unexpected_error(_error: Exception) -> ResponseReturnValue:
         metrics.count_rejection(internal_error())
         _log.exception("%s failed", _route_pattern())
         return _render_error(internal_error(), 500)
@@ -131,7 +131,7 @@ def _sentence(text: str | None, lang: str) -> str:
     """
     if not text:
         return ""
-    quoted = _QUOTED.sub(r"“\1”", _NEXT.sub(lambda begins: begins[0].upper(), text))
+    quoted = _QUOTED.sub(r"“\1”", _NEXT.sub(lambda match: match[0].upper(), text))
     return format_error("sentence", {"text": _capitalize(quoted)}, lang)
 
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 import io
 import time
 import unicodedata
-from typing import Any
 
 import flask
 import segno
+from flask.typing import ResponseReturnValue
 
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import ErrorCode, RequestError
@@ -36,7 +36,7 @@ def blueprint(
     )
 
     @pages.get("/join")
-    def join() -> Any:
+    def join() -> ResponseReturnValue:
         typed = flask.request.args.get("code", "")[:40]
         code = digits(typed)
         if failed_attempts.wait(visitor(), time.monotonic()):
@@ -50,7 +50,7 @@ def blueprint(
         return flask.redirect(flask.url_for("pages.watch", room_id=room_id), 303)
 
     @pages.get("/room/<room_id>/qr.svg")
-    def picture(room_id: str) -> flask.Response:
+    def qr_code(room_id: str) -> flask.Response:
         if rooms.session(room_id) is None:  # Generate QR codes only for existing rooms.
             raise room_gone_error()
         request = flask.request
@@ -69,7 +69,7 @@ def blueprint(
         return response
 
     @pages.get("/api/rooms/<room_id>.json")
-    def room(room_id: str) -> dict[str, Any]:
+    def room(room_id: str) -> dict[str, str | int]:
         session = rooms.session(room_id)
         if session is None:
             raise room_gone_error()

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import json
 import re
-from typing import Any
+from collections.abc import Mapping
 
 import flask
 
@@ -15,7 +15,7 @@ from raftviz.lessons import Lesson
 from raftviz.server.content.catalog import build_catalog
 from raftviz.server.content.lectures import exercise_cards, find_exercise, translated_plans
 from raftviz.server.content.library import LessonLibrary, lesson_title
-from raftviz.server.content.sandbox import NODE_BOUNDS, start_sandbox
+from raftviz.server.content.sandbox import NODE_BOUNDS, SandboxConfig, start_sandbox
 from raftviz.server.content.worksheets import build_worksheet
 from raftviz.server.core.errors import invalid_parameter
 from raftviz.server.core.limits import Limits
@@ -42,7 +42,7 @@ def blueprint(
     """Return the blueprint with the HTML pages."""
     pages = flask.Blueprint("pages", __name__)
 
-    def room(kind: str, title: str, **more: Any) -> str:
+    def room(kind: str, title: str, **more: object) -> str:
         defaults = {"lesson": None, "step": None, "room": None, "config": None, "texts": ""}
         context = {**defaults, "edition": None, **more}
         asked = flask.request.args.get("event")
@@ -171,7 +171,7 @@ def blueprint(
     return pages
 
 
-def parse_sandbox_query(query: Any) -> dict[str, Any]:
+def parse_sandbox_query(query: Mapping[str, str]) -> SandboxConfig:
     """Parse a sandbox configuration from a query string such as
     ?nodes=5&seed=7&latency=10-20&pre_vote=1.
 
@@ -181,14 +181,16 @@ def parse_sandbox_query(query: Any) -> dict[str, Any]:
 
     Raises RequestError for a malformed value. Protocol and option names are not checked here.
     """
-    sandbox_config: dict[str, Any] = {}
+    sandbox_config: SandboxConfig = {}
     for name, value in query.items():
         if name in (locale.COOKIE, "compare", "play"):
             continue
-        if name in ("nodes", "seed"):
-            sandbox_config[name] = _parse_int(name, value)
+        if name == "nodes":
+            sandbox_config["nodes"] = _parse_int(name, value)
+        elif name == "seed":
+            sandbox_config["seed"] = _parse_int(name, value)
         elif name == "protocol":
-            sandbox_config[name] = value
+            sandbox_config["protocol"] = value
         elif name in DEFAULT_TIMING:
             sandbox_config.setdefault("timing", {})[name] = _parse_range(name, value)
         else:
@@ -219,7 +221,7 @@ def _parse_range(name: str, value: str) -> int | list[int]:
     return [int(both[1]), int(both[2])] if both else _parse_int(name, value)
 
 
-def _parse_option(value: str) -> Any:
+def _parse_option(value: str) -> bool | int | str:
     if value.lower() in _BOOLEANS:
         return _BOOLEANS[value.lower()]
     return int(value) if value.isascii() and value.isdigit() and len(value) < 10 else value

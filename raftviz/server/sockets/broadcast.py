@@ -7,15 +7,15 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable, Mapping
 from functools import cache
-from typing import Any
 
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import room_extra
 from raftviz.server.manager.metrics import Metrics
 from raftviz.server.patches import end_connection, send_bytes, unread_packets
-from raftviz.server.room.outbox import RoomMessage
+from raftviz.server.room.outbox import FrameMessage, RoomMessage
 from raftviz.server.room.room import Room
 from raftviz.server.sockets.client import ConnectedClient
+from raftviz.server.wire.broadcasts import Frame, SocketServer
 from raftviz.server.wire.frames import FramePacker
 from raftviz.server.wire.serialize import Encoded, json_size
 
@@ -62,7 +62,7 @@ class Broadcaster:
 
     def __init__(
         self,
-        socketio: Any,
+        socketio: SocketServer,
         clients: Mapping[str, ConnectedClient],
         limits: Limits,
         clock: Callable[[], float],
@@ -83,7 +83,7 @@ class Broadcaster:
 
         Slow clients skip frames. They notice the gap when they read again, and request a resync.
         """
-        if message.name == "frame":
+        if isinstance(message, FrameMessage):
             self._broadcast_frame(room, message.payload)
             if message.since is not None:
                 self._metrics.observe_delay(self._clock() - message.since)
@@ -101,7 +101,7 @@ class Broadcaster:
         """Stop tracking a client that has disconnected."""
         self._slow_clients.forget(sid)
 
-    def _broadcast_frame(self, room: Room, frame: dict[str, Any]) -> None:
+    def _broadcast_frame(self, room: Room, frame: Frame) -> None:
         recipients = {sid: self._clients[sid] for sid in room.members if sid in self._clients}
         packed = cache(lambda: self._frame_packer.pack(frame))
         self.send_frame(room.id, recipients, packed, lambda: frame)
@@ -113,7 +113,7 @@ class Broadcaster:
         room_id: str,
         recipients: Mapping[str, ConnectedClient],
         packed_frame: Callable[[], bytes],
-        frame: Callable[[], dict[str, Any]],
+        frame: Callable[[], Frame],
     ) -> None:
         """Send a room's frame to the clients in `recipients`, compressed for those that support it,
         skipping slow clients.

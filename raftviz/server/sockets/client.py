@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import hashlib
 from dataclasses import dataclass
-from typing import Any, Protocol
+from typing import Protocol
+
+from socketio import Server
 
 from raftviz.server.core.auth import new_token, token_hash
 from raftviz.server.core.rate_limit import TokenBucket
 from raftviz.server.http.visitors import Visitor
+from raftviz.server.wire.responses import Response
 
 
 @dataclass(slots=True, eq=False)
@@ -38,7 +41,7 @@ class ConnectedClient:
     new_token_hash: str = ""
     """Hash of a new token that the client's own process generated, for requests that issue one."""
 
-    def join(self, server: Any, room_id: str) -> None:
+    def join(self, server: Server, room_id: str) -> None:
         """Subscribe the client to a room's Socket.IO broadcasts, and unsubscribe it from any other
         room's.
         """
@@ -68,9 +71,7 @@ class ConnectedClient:
 class Peers(Protocol):
     """Interface to the other processes of a multi-process server."""
 
-    def handle(
-        self, client: ConnectedClient, name: str, arguments: tuple[Any, ...]
-    ) -> dict[str, Any]:
+    def handle(self, client: ConnectedClient, name: str, arguments: tuple[object, ...]) -> Response:
         """Handle a local client's request in the process that owns its room. Raises RequestError."""
 
     def leave(self, sid: str) -> None:

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Iterable
-from typing import Any
 
 import flask
 import flask_socketio
@@ -18,7 +17,7 @@ from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core import errors
 from raftviz.server.core.auth import ClientRole
-from raftviz.server.core.errors import ErrorCode, RemoteRoomError, RequestError
+from raftviz.server.core.errors import ErrorCode, ErrorResponse, RemoteRoomError, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import describe_error, room_extra
 from raftviz.server.core.rate_limit import TokenBucket
@@ -35,9 +34,10 @@ from raftviz.server.sockets.client import ConnectedClient, Peers
 from raftviz.server.sockets.handlers import Handlers
 from raftviz.server.sockets.permissions import authorize_student_command
 from raftviz.server.wire import messages
+from raftviz.server.wire.broadcasts import SocketServer, notice
 from raftviz.server.wire.frames import FramePacker
-from raftviz.server.wire.messages import Open
-from raftviz.server.wire.serialize import pack
+from raftviz.server.wire.requests import Open
+from raftviz.server.wire.responses import Response, pack
 
 MAX_PENALTY_SECONDS = 1.0
 LOG_QUIET_SECONDS = 10.0
@@ -50,7 +50,7 @@ class Dispatcher:
 
     def __init__(
         self,
-        socketio: Any,
+        socketio: SocketServer,
         rooms: RoomRegistry,
         lesson_library: LessonLibrary,
         limits: Limits,
@@ -116,13 +116,13 @@ class Dispatcher:
 
     # Connections
 
-    def _connect(self, _auth: Any = None) -> None:
+    def _connect(self, _auth: object = None) -> None:
         if len(self._clients) >= self._limits.clients:
             _log.warning("refused a connection: %d clients are here", len(self._clients))
             full = RequestError(ErrorCode.BUSY, kind="full")
             self._metrics.count_rejection(full)
             raise flask_socketio.ConnectionRefusedError(str(full), errors.serialize_error(full))
-        sid = flask.request.sid  # type: ignore[attr-defined]
+        sid = _current_sid()
         self._clients[sid] = ConnectedClient(
             sid=sid,
             connection=connection_of(self._io.server, sid),
@@ -136,8 +136,8 @@ class Dispatcher:
             ),
         )
 
-    def _disconnect(self, _reason: Any = None) -> None:
-        sid = flask.request.sid  # type: ignore[attr-defined]
+    def _disconnect(self, _reason: object = None) -> None:
+        sid = _current_sid()
         self._clients.pop(sid, None)
         self._broadcaster.forget(sid)
         if self._peers:
@@ -164,19 +164,17 @@ class Dispatcher:
             return
         except Error as error:
             self._io.emit("gone", errors.serialize_error(error), to=room.id)
-        self._io.emit("playing", {**room.playback.to_json()}, to=room.id)
-        self._io.emit(
-            "notice", {"level": "error", **errors.serialize_error(save_error)}, to=room.id
-        )
+        self._io.emit("playing", room.playback.to_json(), to=room.id)
+        self._io.emit("notice", notice("error", save_error), to=room.id)
 
     # Messages
 
-    def _handler(self, name: str) -> Callable[..., dict[str, Any]]:
+    def _handler(self, name: str) -> Callable[..., Response]:
         return lambda *arguments: self._handle(name, arguments)
 
-    def _handle(self, name: str, arguments: tuple[Any, ...]) -> dict[str, Any]:
+    def _handle(self, name: str, arguments: tuple[object, ...]) -> Response:
         """Rate limit and handle one message from the current client, and return the response."""
-        sid = flask.request.sid  # type: ignore[attr-defined]
+        sid = _current_sid()
         client = self._clients.get(sid)
         if client is None:
             return self._reject(room_gone_error())
@@ -187,14 +185,13 @@ class Dispatcher:
             handler = self._peers.handle if self._peers else self._handle_locally
             response = handler(client, name, arguments)
             return pack(response) if client.packed_responses and response["ok"] else response
-        except (
-            RequestError
-        ) as error:  # The room belongs to another process, or its owner is unknown.
+        except RequestError as error:
+            # The room belongs to another process, or its owner is unknown.
             return errors.error_response(error)
 
     def _handle_locally(
-        self, client: ConnectedClient, name: str, arguments: tuple[Any, ...]
-    ) -> dict[str, Any]:
+        self, client: ConnectedClient, name: str, arguments: tuple[object, ...]
+    ) -> Response:
         """Handle a message in this process, turning errors into responses.
 
         Raises `RemoteRoomError` if another process owns the room.
@@ -215,12 +212,12 @@ class Dispatcher:
             _log.exception("%s failed", _loggable_name(name), extra=self._log_extra(client.sid))
             return self._reject(errors.internal_error())
 
-    def _reject(self, error: Error) -> dict[str, Any]:
+    def _reject(self, error: Error) -> ErrorResponse:
         """Count a rejected request and return its error response."""
         self._metrics.count_rejection(error)
         return errors.error_response(error)
 
-    def _log_extra(self, sid: str) -> dict[str, Any]:
+    def _log_extra(self, sid: str) -> dict[str, object]:
         """Return the logging `extra` that identifies the client's room."""
         return room_extra(self._rooms.room_id_of(sid))
 
@@ -230,8 +227,8 @@ class Dispatcher:
         return unread_packets(self._io.server, connections).values()
 
     def _dispatch(
-        self, client: ConnectedClient, name: str, arguments: tuple[Any, ...]
-    ) -> dict[str, Any]:
+        self, client: ConnectedClient, name: str, arguments: tuple[object, ...]
+    ) -> Response:
         """Parse, authorize and handle a message. Raises Error if it is malformed, forbidden or
         fails.
         """
@@ -251,7 +248,7 @@ class Dispatcher:
             request = authorize_student_command(request, name, room, client, self._clock())
         return self._handlers.handle(room, client, request)
 
-    def _oversize(self, size: Any = 0, *_more: Any) -> dict[str, Any]:
+    def _oversize(self, size: object = 0, *_more: object) -> ErrorResponse:
         """Return the error response for a message of `size` bytes that was discarded as too large."""
         size = size if isinstance(size, int) else 0
         error = RequestError(
@@ -280,6 +277,11 @@ class Dispatcher:
             _log.warning("refused messages: they come too fast", extra=self._log_extra(client.sid))
         client.log_quiet_until = now + LOG_QUIET_SECONDS
         return error
+
+
+def _current_sid() -> str:
+    """Return the Socket.IO session id of the client whose message is being handled."""
+    return str(flask.request.sid)  # type: ignore[attr-defined]
 
 
 def _loggable_name(name: str) -> str:

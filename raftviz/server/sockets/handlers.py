@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import replace
-from typing import Any
 
 from raftviz import lessons, narrate
 from raftviz.errors import Error
@@ -26,7 +25,8 @@ from raftviz.server.room.start import RoomStart, copy_of
 from raftviz.server.room.variants import VariantCache
 from raftviz.server.room.worker import RoomTasks
 from raftviz.server.sockets.client import ConnectedClient
-from raftviz.server.wire.messages import (
+from raftviz.server.wire.broadcasts import RoleUpdate, SocketServer, notice
+from raftviz.server.wire.requests import (
     Compare,
     ControlRequest,
     Copy,
@@ -46,6 +46,16 @@ from raftviz.server.wire.messages import (
     Teach,
     Why,
 )
+from raftviz.server.wire.responses import (
+    ClassResponse,
+    CopyResponse,
+    EarlierResponse,
+    NotesResponse,
+    Ok,
+    RecordResponse,
+    Response,
+    Welcome,
+)
 from raftviz.server.wire.serialize import inflate_json
 
 RESPONSE_TIMEOUT_SECONDS = 30.0
@@ -59,7 +69,7 @@ class Handlers:
 
     def __init__(
         self,
-        socketio: Any,
+        socketio: SocketServer,
         rooms: RoomRegistry,
         lesson_library: LessonLibrary,
         limits: Limits,
@@ -81,7 +91,7 @@ class Handlers:
         self._variants = VariantCache(limits, clock, socketio.sleep, self._make_event)
         self._waits = DiagnosisCache(clock, socketio.sleep)
 
-    def open(self, client: ConnectedClient, request: Open) -> dict[str, Any]:
+    def open(self, client: ConnectedClient, request: Open) -> Welcome:
         """Add a client to the room that it names, or to a newly created one, and return the welcome
         response.
         """
@@ -90,8 +100,8 @@ class Handlers:
         if request.room is not None:
             seconds = self._loader.estimate_seconds(request.room)
             if seconds >= LOAD_NOTICE_SECONDS:
-                notice = errors.serialize_error(Error(kind="room.waking", seconds=str(seconds)))
-                self._io.emit("notice", {"level": "info", **notice}, to=sid)
+                loading = Error(kind="room.waking", seconds=str(seconds))
+                self._io.emit("notice", notice("info", loading), to=sid)
             room, token = self._loader.find(request.room), request.token
         else:
             room = self._create_room(self._start(request), client)
@@ -106,7 +116,7 @@ class Handlers:
         visitor = client.visitor
         return self._rooms.create(start, visitor.address, self._clock(), visitor.browser, key)
 
-    def handle(self, room: Room, client: ConnectedClient, request: Request) -> dict[str, Any]:
+    def handle(self, room: Room, client: ConnectedClient, request: Request) -> Response:
         """Handle a request from a client in `room`, and return the response."""
         if isinstance(request, Resync):
             slow = self._clock() - client.last_skipped < self._limits.slow_seconds
@@ -115,7 +125,7 @@ class Handlers:
             branch = room.branches.get(request.branch)
             for _ in branch.encoded.fill(*branch.range_before(request.before, self._limits)):
                 self._io.sleep(0)
-            return {"ok": True, **branch.before(request.before, self._limits)}
+            return EarlierResponse({"ok": True, **branch.before(request.before, self._limits)})
         if isinstance(request, Save):
             return room.save(request.moment)
         if isinstance(request, Record):
@@ -127,14 +137,15 @@ class Handlers:
         if isinstance(request, Notes):
             lesson = room.session.get("lesson")
             steps = self._lesson_library.notes(lesson["id"], request.language) if lesson else []
-            return {"ok": True, "steps": steps}
+            return NotesResponse(ok=True, steps=steps)
         if isinstance(request, Copy):
             branch, seq = room.resolve_point(request.at)
             copy = copy_of(room.session, branch, seq, self._limits)
             own = self._create_room(copy, client, client.new_token_hash)
-            return {"ok": True, "room": own.id, "token": own.token}
+            return CopyResponse(ok=True, room=own.id, token=own.token)
         if isinstance(request, Results):
-            return {"ok": True, "table": room.classroom.questions.to_csv(list(request.headings))}
+            table = room.classroom.questions.to_csv(list(request.headings))
+            return ClassResponse(ok=True, table=table)
         if isinstance(request, Delete):
             self._rooms.delete(room)
             ended = errors.serialize_error(
@@ -142,11 +153,11 @@ class Handlers:
             )
             self._io.emit("gone", ended, to=room.id, skip_sid=client.sid)
             self._io.close_room(room.id)
-            return {"ok": True}
+            return Ok(ok=True)
         if isinstance(request, Show):
             request = replace(request, place={**request.place, "by": client.name})
         elif isinstance(request, Reply):
-            request = replace(request, who=client.voter_id(room.id))
+            request = replace(request, voter=client.voter_id(room.id))
         elif isinstance(request, Invite):
             request = Invite(*client.new_key())
         elif isinstance(request, Teach):
@@ -162,7 +173,7 @@ class Handlers:
     def _demote_helpers(self, room: Room) -> None:
         """Demote the room's helpers to viewers and notify them."""
         for sid in self._rooms.demote_helpers(room):
-            self._io.emit("role", {"role": "viewer"}, to=sid)
+            self._io.emit("role", RoleUpdate(role="viewer"), to=sid)
         self._room_tasks.wake(room)
 
     def _start(self, request: Open) -> RoomStart:
@@ -179,7 +190,7 @@ class Handlers:
             return self._drafts.start(request.draft)
         return start_sandbox(request.sandbox or {}, self._limits)
 
-    def start_saved(self, session: dict[str, Any]) -> RoomStart:
+    def start_saved(self, session: Mapping[str, object]) -> RoomStart:
         """Replay a saved session in time slices, and return the initial room state."""
         seconds = self._limits.replay_seconds
         return run_sliced(
@@ -194,10 +205,10 @@ class Handlers:
             ),
         )
 
-    def _record(self, room: Room, request: Record) -> dict[str, Any]:
+    def _record(self, room: Room, request: Record) -> RecordResponse:
         """Convert a branch to lesson source text in time slices, and return it in a response."""
         branch = room.branches.get(request.branch)
-        title = sanitize_name(request.title, self._limits) or str(room.session["title"])
+        title = sanitize_name(request.title, self._limits) or room.session["title"]
         name = lessons.id_of(title)
         lang = narrate.require_language(request.lang)
         seconds = self._limits.replay_seconds
@@ -229,7 +240,7 @@ class Handlers:
         except RequestError:
             raise NoResponseError from None
 
-    def _submit(self, room: Room, request: ControlRequest) -> dict[str, Any]:
+    def _submit(self, room: Room, request: ControlRequest) -> Response:
         """Queue a request in the room, wait for it to run, and return its response or raise its
         error.
         """

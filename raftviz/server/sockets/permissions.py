@@ -5,7 +5,7 @@ from __future__ import annotations
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.room.room import Room
 from raftviz.server.sockets.client import ConnectedClient
-from raftviz.server.wire.messages import Do, HistoryPoint, Request
+from raftviz.server.wire.requests import Do, HistoryPoint, Request
 
 
 def authorize_student_command(

@@ -11,8 +11,10 @@ import logging
 import time
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from dataclasses import asdict, dataclass
-from typing import Any
+from dataclasses import dataclass
+from typing import cast
+
+from socketio import Server
 
 from raftviz.errors import Error
 from raftviz.server.core import errors
@@ -23,12 +25,23 @@ from raftviz.server.core.logs import room_extra
 from raftviz.server.core.rate_limit import TokenBucket
 from raftviz.server.http.visitors import Visitor
 from raftviz.server.manager.registry import RoomRegistry
+from raftviz.server.patches import SharedFrames
 from raftviz.server.sockets.broadcast import Broadcaster
 from raftviz.server.sockets.client import ConnectedClient
 from raftviz.server.sockets.rpc import RpcEndpoint
 from raftviz.server.storage.redis_rooms import RedisRoomStore
+from raftviz.server.wire.broadcasts import OutageNotice, SocketServer
 from raftviz.server.wire.frames import FramePacker, unpack
-from raftviz.server.wire.serialize import pack
+from raftviz.server.wire.messages import OpenFields
+from raftviz.server.wire.peers import (
+    ClientInfo,
+    Forwarded,
+    PeerRequest,
+    PeerResponse,
+    Secrets,
+    Unhandled,
+)
+from raftviz.server.wire.responses import Response, pack
 
 CHECKS_PER_LEASE = 4
 CHECK_SECONDS = 0.75
@@ -41,7 +54,7 @@ SILENT_SECONDS = 0.5
 lease must expire.
 """
 
-Handler = Callable[[ConnectedClient, str, tuple[Any, ...]], dict[str, Any]]
+Handler = Callable[[ConnectedClient, str, tuple[object, ...]], Response]
 
 _log = logging.getLogger("raftviz.shared")
 
@@ -55,7 +68,7 @@ class _RemoteClient(ConnectedClient):
     """The client's public id."""
     voter: str
 
-    def join(self, _server: Any, _room_id: str) -> None:
+    def join(self, _server: Server, _room_id: str) -> None:
         """Do nothing, because the client's own process manages its subscriptions."""
 
     @property
@@ -88,7 +101,7 @@ class Relay:
 
     def __init__(
         self,
-        socketio: Any,
+        socketio: SocketServer,
         rooms: RoomRegistry,
         clients: Mapping[str, ConnectedClient],
         limits: Limits,
@@ -99,7 +112,7 @@ class Relay:
     ) -> None:
         assert isinstance(rooms.disk, RedisRoomStore)
         self._io = socketio
-        self._frames = socketio.server.manager
+        self._frames: SharedFrames = socketio.server.manager
         self._rooms = rooms
         self._disk = rooms.disk
         self._store = rooms.disk.store
@@ -128,9 +141,7 @@ class Relay:
 
     # Local clients in remote rooms
 
-    def handle(
-        self, client: ConnectedClient, name: str, arguments: tuple[Any, ...]
-    ) -> dict[str, Any]:
+    def handle(self, client: ConnectedClient, name: str, arguments: tuple[object, ...]) -> Response:
         """Handle a local client's request in the process that owns its room. Raises RequestError."""
         membership = self._memberships.get(client.sid)
         try:
@@ -144,8 +155,8 @@ class Relay:
             raise
 
     def _try_locally(
-        self, client: ConnectedClient, name: str, arguments: tuple[Any, ...]
-    ) -> dict[str, Any]:
+        self, client: ConnectedClient, name: str, arguments: tuple[object, ...]
+    ) -> Response:
         try:
             return self._handle_locally(client, name, arguments)
         except RemoteRoomError as error:
@@ -153,7 +164,7 @@ class Relay:
                 self._io.start_background_task(self.release_room, error.room)
             raise
 
-    def _enter(self, client: ConnectedClient, arguments: tuple[Any, ...]) -> dict[str, Any]:
+    def _enter(self, client: ConnectedClient, arguments: tuple[object, ...]) -> Response:
         """Join a client to a local or remote room. If the owner has died, retry until some process
         takes the room over.
         """
@@ -168,13 +179,12 @@ class Relay:
                 self._requested.add(found.process)
             if not self._missed:  # Otherwise the client would be disconnected again.
                 with suppress(RemoteRoomError, NoResponseError):
-                    return self._enter_remote(client, found.process, arguments[0])
+                    request = cast("OpenFields", arguments[0])  # validated by `_try_locally`
+                    return self._enter_remote(client, found.process, request)
             self._io.sleep(RETRY_SECONDS)
         raise found
 
-    def _enter_remote(
-        self, client: ConnectedClient, process: str, request: dict[str, Any]
-    ) -> dict[str, Any]:
+    def _enter_remote(self, client: ConnectedClient, process: str, request: OpenFields) -> Response:
         self._on_leave(client.sid)
         self.leave(client.sid)
         token = request.get("token")
@@ -201,30 +211,35 @@ class Relay:
         client: ConnectedClient,
         membership: _RemoteMembership,
         name: str,
-        arguments: tuple[Any, ...],
-    ) -> dict[str, Any]:
+        arguments: tuple[object, ...],
+    ) -> Response:
         """Forward a request to the owner of the client's room and return the response. Only token
         hashes are sent.
         """
         token = new_token()
         visitor = client.visitor
-        guest = {
+        client_info: ClientInfo = {
             "sid": client.sid,
             "called": client.name,
             "voter": client.voter_id(membership.room),
-            "visitor": asdict(Visitor(visitor.address, visitor.browser and client.voter_id(""))),
+            "visitor": {
+                "address": visitor.address,
+                "browser": visitor.browser and client.voter_id(""),
+            },
             "packs": client.packed_responses,
             "shown": membership.hashed_token,
             "fresh": token_hash(token),
             "process": self._store.process,
         }
-        request = {"guest": guest, "name": name, "arguments": arguments}
+        request: Forwarded = {"guest": client_info, "name": name, "arguments": arguments}
         response = self._rpc.call(membership.process, request)
-        if "moved" in response:
+        if "ok" not in response:  # The room has moved.
             raise RemoteRoomError
-        for given in ("token", "key"):
-            if given in response and response[given] is None:
-                response[given] = token
+        secrets = cast("Secrets", response)
+        if "token" in secrets and secrets["token"] is None:
+            secrets["token"] = token
+        if "key" in secrets and secrets["key"] is None:
+            secrets["key"] = token
         return response
 
     def leave(self, sid: str) -> None:
@@ -249,32 +264,32 @@ class Relay:
 
     # Remote clients in local rooms
 
-    def _handle_remote(self, request: dict[str, Any]) -> dict[str, Any]:
+    def _handle_remote(self, request: PeerRequest) -> PeerResponse:
         if "left" in request:
             for sid in request["left"]:
                 self._remove_remote_client(sid)
-            return {}
+            return Unhandled()
         client_info = request["guest"]
-        guest = self._remote_clients.get(client_info["sid"])
-        if guest is None:
+        remote = self._remote_clients.get(client_info["sid"])
+        if remote is None:
             if request["name"] != "open":
-                return {"moved": True}
-            guest = self._remote_clients[client_info["sid"]] = self._new_remote_client(client_info)
-        guest.hashed_token, guest.new_token_hash, guest.voter = (
+                return Unhandled(moved=True)
+            remote = self._remote_clients[client_info["sid"]] = self._new_remote_client(client_info)
+        remote.hashed_token, remote.new_token_hash, remote.voter = (
             client_info["shown"],
             client_info["fresh"],
             client_info["voter"],
         )
         try:
-            response = self._handle_locally(guest, request["name"], tuple(request["arguments"]))
+            response = self._handle_locally(remote, request["name"], tuple(request["arguments"]))
         except RemoteRoomError:
-            self._remote_clients.pop(guest.sid, None)
-            return {"moved": True}
+            self._remote_clients.pop(remote.sid, None)
+            return Unhandled(moved=True)
         if request["name"] == "open":
-            response.pop("token", None)  # The client already has the token.
+            cast("Secrets", response).pop("token", None)  # The client already has it.
         return pack(response) if client_info["packs"] else response
 
-    def _new_remote_client(self, client_info: dict[str, Any]) -> _RemoteClient:
+    def _new_remote_client(self, client_info: ClientInfo) -> _RemoteClient:
         limits = self._limits
         return _RemoteClient(
             sid=client_info["sid"],
@@ -328,7 +343,7 @@ class Relay:
         until it ends.
         """
         error = self._store.outage_error() if stalled else Error(kind="rooms.again")
-        notice = {
+        notice: OutageNotice = {
             "level": "warn" if stalled else "info",
             "lasts": stalled,
             **errors.serialize_error(error),
@@ -353,7 +368,7 @@ class Relay:
             membership.process for membership in self._memberships.values()
         } | self._rpc.pending_processes()
         dead = self._find_dead(
-            others | self._requested | {guest.process for guest in self._remote_clients.values()}
+            others | self._requested | {remote.process for remote in self._remote_clients.values()}
         )
         left = dead
         if self._missed and self._frames.receiving and self._rpc.receiving:
@@ -367,7 +382,7 @@ class Relay:
             sid for sid, membership in self._memberships.items() if membership.process in left
         ]:
             self._io.server.disconnect(sid)
-        for sid in [sid for sid, guest in self._remote_clients.items() if guest.process in dead]:
+        for sid in [sid for sid, remote in self._remote_clients.items() if remote.process in dead]:
             self._remove_remote_client(sid)
         self._report_departures(dead)
 
@@ -377,7 +392,7 @@ class Relay:
         self._silent = {each: self._silent.get(each, now) for each in silent}
         for process, since in self._silent.items():
             if now - since >= SILENT_SECONDS:
-                self._store.end(process)
+                self._store.revoke_lease(process)
         dead = self._store.dead(processes)
         self._requested &= silent - dead
         return dead

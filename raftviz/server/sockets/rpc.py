@@ -16,6 +16,7 @@ import redis
 
 from raftviz.server.core.errors import NoResponseError, RemoteRoomError, RequestError
 from raftviz.server.storage.redis import RETRY_SECONDS, RedisClient, subscriber_options
+from raftviz.server.wire.peers import PeerRequest, PeerResponse, RpcCall, RpcEcho, RpcResult
 from raftviz.server.wire.serialize import Json
 
 _log = logging.getLogger("raftviz.shared")
@@ -32,9 +33,9 @@ class _PendingCall:
 
     process: str
     done: threading.Event = field(default_factory=threading.Event)
-    response: dict[str, Any] | None = None
+    response: PeerResponse | None = None
 
-    def resolve(self, response: dict[str, Any] | None) -> None:
+    def resolve(self, response: PeerResponse | None) -> None:
         """Store the response and wake the caller. None means that no response will arrive."""
         self.response = response
         self.done.set()
@@ -50,8 +51,8 @@ class RpcEndpoint:
     def __init__(
         self,
         store: RedisClient,
-        start: Callable[..., Any],
-        handler: Callable[[dict[str, Any]], dict[str, Any]],
+        start: Callable[..., object],
+        handler: Callable[[PeerRequest], PeerResponse],
         on_subscribe: Callable[[], object],
     ) -> None:
         self._store = store
@@ -85,11 +86,11 @@ class RpcEndpoint:
             if message["type"] != "message":
                 self._subscribed()
                 continue
-            payload = json.loads(message["data"])
-            if "echo" in payload:
-                self.receiving = True
-            elif "question" in payload:
+            payload: RpcCall | RpcResult | RpcEcho = json.loads(message["data"])
+            if "question" in payload:
                 self._start(self._reply, payload)
+            elif "echo" in payload:
+                self.receiving = True
             elif payload["number"] in self._pending:
                 self._pending.pop(payload["number"]).resolve(payload["answer"])
 
@@ -105,11 +106,11 @@ class RpcEndpoint:
         """Publish an echo to this process, to confirm that the subscription works after an outage."""
         self._send(self._store.process, {"echo": True})
 
-    def notify(self, process: str, request: dict[str, Any]) -> None:
+    def notify(self, process: str, request: PeerRequest) -> None:
         """Send a request to another process without waiting for a response."""
         self._send(process, {"number": 0, "from": self._store.process, "question": request})
 
-    def call(self, process: str, request: dict[str, Any]) -> dict[str, Any]:
+    def call(self, process: str, request: PeerRequest) -> PeerResponse:
         """Send a request to another process and return its response.
 
         Raises `RemoteRoomError` if the process is not listening, and `NoResponseError` if the
@@ -117,7 +118,7 @@ class RpcEndpoint:
         """
         number = next(self._numbers)
         pending = self._pending[number] = _PendingCall(process)
-        payload = {"number": number, "from": self._store.process, "question": request}
+        payload: RpcCall = {"number": number, "from": self._store.process, "question": request}
         try:
             if not self._send(process, payload):
                 raise RemoteRoomError
@@ -149,13 +150,13 @@ class RpcEndpoint:
             if pending.process in processes:
                 pending.resolve(None)
 
-    def _send(self, process: str, payload: dict[str, Any]) -> bool:
+    def _send(self, process: str, payload: RpcCall | RpcResult | RpcEcho) -> bool:
         """Publish a message to a process, and return whether the process was subscribed."""
         text = Json.dumps(payload, separators=(",", ":"))
         return bool(self._store.execute("PUBLISH", CHANNEL + process, text))
 
-    def _reply(self, payload: dict[str, Any]) -> None:
-        response = {"number": payload["number"], "answer": self._handler(payload["question"])}
+    def _reply(self, payload: RpcCall) -> None:
+        response = RpcResult(number=payload["number"], answer=self._handler(payload["question"]))
         while True:
             with suppress(RequestError):
                 self._send(payload["from"], response)

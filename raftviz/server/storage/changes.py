@@ -3,25 +3,51 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Literal, TypedDict
 
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.polls import Question
 from raftviz.server.room.room import Room
+from raftviz.server.wire.broadcasts import LogEntry
+from raftviz.server.wire.requests import PollDefinition, Position
 
-Row = tuple[Any, ...]
+Row = (
+    tuple[Literal["begins"], str, bytes, bytes | None]
+    | tuple[Literal["new"], str, str, str, str, float]
+    | tuple[Literal["room"], str | None, str, int, str, str, str]
+    | tuple[Literal["branch"], str, str, int, str, str | None, int | None, int]
+    | tuple[Literal["branch.gone"], str, str]
+    | tuple[Literal["done"], str, str, int, str]
+    | tuple[Literal["done.until"], str, str, int]
+    | tuple[Literal["question"], str, int, str]
+    | tuple[Literal["answer"], str, int, str, int]
+)
 """The name of a statement in `sqlite.ROWS`, followed by its parameters."""
+
+
+class SavedPlayback(TypedDict, total=False):
+    """The JSON in a room's `playing` column."""
+
+    on: bool
+    rate: float
+
+
+class SavedQuestion(TypedDict):
+    """The JSON in a question's `asked` column."""
+
+    asked: PollDefinition
+    open: bool
 
 
 @dataclass(slots=True)
 class SavedState:
     """Summary of a room's last saved state, used to write only the changes."""
 
-    room: tuple[Any, ...] = ()
-    position: dict[str, Any] | None = None
-    branches: dict[str, tuple[Any, ...]] = field(default_factory=dict)
+    room: tuple[object, ...] = ()
+    position: Position | None = None
+    branches: Mapping[str, tuple[object, ...]] = field(default_factory=dict)
     entries: dict[str, int] = field(default_factory=dict)
     """Length of each branch's saved command log."""
     questions: dict[int, tuple[bool, int]] = field(default_factory=dict)
@@ -63,7 +89,7 @@ class Changes:
         )
         self.user_initiated = bool(self._removed) or saved.room != self._room_state
         self._entries: dict[str, int] = {}
-        self._logs: list[tuple[str, int, list[dict[str, Any]]]] = []
+        self._logs: list[tuple[str, int, list[LogEntry]]] = []
         for branch in self._changed:
             self._diff_log(branch)
 
@@ -99,7 +125,7 @@ class Changes:
             active, fork_count, on, rate, _ = self._room_state
             class_state = classroom.saved_state()
             code = class_state.pop("code")
-            playing = json.dumps({"on": on, "rate": rate})
+            playing = json.dumps(SavedPlayback(on=on, rate=rate))
             yield "room", code, active, fork_count, playing, json.dumps(class_state), room.id
         for question in classroom.questions:
             yield from self._question(question)
@@ -109,8 +135,8 @@ class Changes:
         if known == (question.open, question.changes):
             return
         if known is None or known[0] != question.open:
-            asked = json.dumps({"asked": question.asked, "open": question.open})
-            yield "question", self._room.id, question.id, asked
+            saved = json.dumps(SavedQuestion(asked=question.definition, open=question.open))
+            yield "question", self._room.id, question.id, saved
         for voter in question.unsaved_voters:
             yield "answer", self._room.id, question.id, voter, question.votes[voter]
 

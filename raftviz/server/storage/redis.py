@@ -8,7 +8,7 @@ import logging
 import re
 import secrets
 import time
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from typing import Any
 from urllib.parse import urlsplit
@@ -85,15 +85,15 @@ class RedisClient:
             if name.isupper() and "redis." in text
         }
 
-    def run(self, script: str, keys: Sequence[str], *values: Any) -> Any:
+    def run(self, script: str, keys: Sequence[str], *values: object) -> Any:
         """Run a Lua script from `redis_scripts` and return its result. Raises RequestError."""
         return self._call(self._scripts[script], keys, values)
 
-    def execute(self, *command: Any) -> Any:
+    def execute(self, *command: object) -> Any:
         """Execute a Redis command and return its result. Raises RequestError."""
         return self._call(self._redis.execute_command, *command)
 
-    def _call(self, function: Any, *arguments: Any) -> Any:
+    def _call(self, function: Callable[..., object], *arguments: object) -> Any:
         try:
             result = function(*arguments)
         except redis.RedisError as error:
@@ -149,7 +149,7 @@ class RedisClient:
         """Return the number of subscribers to each channel. Raises RequestError."""
         return [number for _, number in self._call(self._redis.pubsub_numsub, *channels)]
 
-    def end(self, process: str) -> None:
+    def revoke_lease(self, process: str) -> None:
         """Revoke the lease of a dead or stopping process, so that peers need not wait for it to
         expire.
         """

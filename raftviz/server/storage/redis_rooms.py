@@ -12,7 +12,6 @@ import time
 from collections.abc import Generator
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import Any
 
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import RemoteRoomError, RequestError
@@ -20,7 +19,7 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import room_extra
 from raftviz.server.room.room import Room
 from raftviz.server.storage import Database, RoomStore, StoredRoom, redis_scripts
-from raftviz.server.storage.changes import Changes, SavedState
+from raftviz.server.storage.changes import Changes, Row, SavedState
 from raftviz.server.storage.redis import RETRY_SECONDS, TIMEOUT_SECONDS, RedisClient
 from raftviz.server.storage.redis_scripts import CODE, INITIAL_STATE, LOG, ROOM
 from raftviz.server.storage.sqlite_rooms import (
@@ -30,6 +29,7 @@ from raftviz.server.storage.sqlite_rooms import (
     decompress_json,
     write_rows,
 )
+from raftviz.server.wire.responses import SessionInfo
 
 DAY = 86_400
 SCRATCH_BYTES = 2_000_000_000
@@ -79,11 +79,11 @@ class RedisRoomStore(RoomStore):
         first = next(iter(room.branches))
         digest = self._digest(room.session, first)
         session, log = compress_initial_state(room.session, first)
-        new = json.dumps(["new", room.id, digest, room.key, room.active.id, self.date()])
+        new: Row = ("new", room.id, digest, room.key, room.active.id, self.date())
         self.store.run(
             redis_scripts.CREATE,
             [ROOM + room.id, INITIAL_STATE + digest],
-            *(self.store.process, digest, new, self._seconds, session, log or b""),
+            *(self.store.process, digest, json.dumps(new), self._seconds, session, log or b""),
         )
         self._saved[room.id] = SavedState()
         self._owned[room.id] = _Owned("1")
@@ -245,14 +245,14 @@ class RedisRoomStore(RoomStore):
     def close(self) -> None:
         """End this process's lease, so that other processes can take over its rooms."""
         with suppress(RequestError):
-            self.store.end(self.store.process)
+            self.store.revoke_lease(self.store.process)
 
     # Reading
 
     def __contains__(self, room_id: object) -> bool:
         return bool(self.store.execute("EXISTS", f"{ROOM}{room_id}"))
 
-    def session(self, room_id: str) -> dict[str, Any] | None:
+    def session(self, room_id: str) -> SessionInfo | None:
         """Return a room's session description, or None if the room does not exist."""
         digest = self.store.execute("HGET", ROOM + room_id, "begins")
         packed = digest and self.store.execute("HGET", INITIAL_STATE + digest.decode(), "session")
@@ -308,6 +308,6 @@ class RedisRoomStore(RoomStore):
         entries = self.store.execute("XRANGE", LOG + room_id, "-", "+")
         rows = [row for _, entry in entries for row in json.loads(entry[b"rows"])]
         with self.database.write() as connection:
-            begins = ("begins", digest.decode(), session, log or None)
-            write_rows(connection, [begins, json.loads(new), *rows])
+            initial: Row = ("begins", digest.decode(), session, log or None)
+            write_rows(connection, [initial, json.loads(new), *rows])
         return len(entries)

@@ -171,13 +171,13 @@ class Database:
     def _quarantine(self, error: Exception) -> None:
         """Rename a corrupt database file for later recovery, and open a new one."""
         number = 1
-        while os.path.exists(aside := f"{self.path}.damaged-{number}"):
+        while os.path.exists(backup := f"{self.path}.damaged-{number}"):
             number += 1
-        _log.error("%s is damaged (%s) and is now %s", self.path, one_line(error), aside)
-        os.replace(self.path, aside)
-        for ending in ("-wal", "-shm"):
-            if os.path.exists(self.path + ending):
-                os.replace(self.path + ending, aside + ending)
+        _log.error("%s is damaged (%s) and is now %s", self.path, one_line(error), backup)
+        os.replace(self.path, backup)
+        for suffix in ("-wal", "-shm"):
+            if os.path.exists(self.path + suffix):
+                os.replace(self.path + suffix, backup + suffix)
         self._connection = self._open()
 
     def _migrate(self, migrations: Mapping[int, str], newest: int) -> None:
@@ -222,7 +222,7 @@ class Database:
         with self.write(durable=False) as connection:
             connection.execute(f"PRAGMA user_version = {known}")
 
-    def read(self, query: str, *values: Any) -> list[tuple[Any, ...]]:
+    def read(self, query: str, *values: object) -> list[tuple[Any, ...]]:
         """Run a query and return all rows."""
         return self._connection.execute(query, values).fetchall()
 

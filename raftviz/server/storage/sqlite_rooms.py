@@ -10,7 +10,7 @@ import logging
 import sqlite3
 import time
 import zlib
-from collections.abc import Callable, Generator, Iterable, Sequence
+from collections.abc import Callable, Generator, Iterable
 from dataclasses import dataclass
 from typing import Any
 
@@ -20,12 +20,14 @@ from raftviz.server.core.errors import RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import room_extra
 from raftviz.server.room.branches import Branch
-from raftviz.server.room.classroom import Classroom
+from raftviz.server.room.classroom import Classroom, SavedClassroom
 from raftviz.server.room.polls import Question, Questions
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import RoomStart
-from raftviz.server.storage.changes import Changes, SavedState
+from raftviz.server.storage.changes import Changes, Row, SavedPlayback, SavedQuestion, SavedState
 from raftviz.server.storage.sqlite import ROWS, Database
+from raftviz.server.wire.broadcasts import LogEntry
+from raftviz.server.wire.responses import SessionInfo
 from raftviz.session import SavedBranch, redo
 
 DIGEST_CACHE_SIZE = 200
@@ -49,7 +51,7 @@ class StoredRoom:
     classroom: Classroom
     fork_count: int
     """Number of forks ever created in the room."""
-    playing: dict[str, Any]
+    playing: SavedPlayback
 
 
 class RoomStore:
@@ -65,7 +67,7 @@ class RoomStore:
         self.database = database
         self._limits = limits
         self._saved: dict[str, SavedState] = {}
-        self._digests: dict[int, tuple[Any, str]] = {}
+        self._digests: dict[int, tuple[SessionInfo, str]] = {}
 
     # Writing
 
@@ -76,8 +78,8 @@ class RoomStore:
         self._saved[room.id] = SavedState()
         try:
             with self.database.write(durable=False) as connection:
-                begins = self._save_initial_state(connection, room)
-                new = ("new", room.id, begins, room.key, room.active.id, self.date())
+                digest = self._save_initial_state(connection, room)
+                new: Row = ("new", room.id, digest, room.key, room.active.id, self.date())
                 write_rows(connection, [new])
             self.save(room)
         except RequestError:
@@ -93,7 +95,7 @@ class RoomStore:
             write_rows(connection, [("begins", digest, *compress_initial_state(session, first))])
         return digest
 
-    def _digest(self, session: dict[str, Any], first: Branch) -> str:
+    def _digest(self, session: SessionInfo, first: Branch) -> str:
         """Return the digest that identifies a room's initial state. Digests of lessons are cached."""
         known = self._digests.get(id(session))
         if known is not None:
@@ -176,7 +178,7 @@ class RoomStore:
     def __contains__(self, room_id: object) -> bool:
         return bool(self.database.read("SELECT 1 FROM rooms WHERE id = ?", room_id))
 
-    def session(self, room_id: str) -> dict[str, Any] | None:
+    def session(self, room_id: str) -> SessionInfo | None:
         """Return a room's session description, or None if the room does not exist."""
         rows = self.database.read(
             "SELECT session FROM rooms JOIN beginnings ON digest = beginning WHERE id = ?", room_id
@@ -208,7 +210,7 @@ class RoomStore:
         packed, log = self.database.read(
             "SELECT session, log FROM beginnings WHERE digest = ?", initial_digest
         )[0]
-        session = decompress_json(packed)
+        session: SessionInfo = decompress_json(packed)
         saved = [
             {
                 "id": name,
@@ -234,7 +236,7 @@ class RoomStore:
             else:
                 saved[0]["log"] = decompress_json(log)
         lazy_counts = {
-            each["id"]: each["events"] - self._limits.events_sent_whole for each in saved
+            each["id"]: each["events"] - self._limits.events_without_snapshot for each in saved
         }
         follow = branch_collector(branches, self._limits, lazy_counts)
         work = redo(
@@ -259,9 +261,8 @@ class RoomStore:
         first, *others = branches.values()
         first.lesson = log is not None
         start = RoomStart(session, first, tuple(others), active if active in branches else None)
-        classroom = Classroom(
-            self._limits, {**json.loads(class_json), "code": code}, self._questions(room_id)
-        )
+        class_state: SavedClassroom = json.loads(class_json)
+        classroom = Classroom(self._limits, {**class_state, "code": code}, self._questions(room_id))
         return StoredRoom(room_id, key, start, classroom, fork_count, json.loads(playing))
 
     def mark_loaded(self, room: Room) -> None:
@@ -273,7 +274,7 @@ class RoomStore:
         changes.mark_saved()
 
     def _shared_lesson_start(
-        self, session: dict[str, Any], initial_digest: str, lesson_library: LessonLibrary
+        self, session: SessionInfo, initial_digest: str, lesson_library: LessonLibrary
     ) -> RoomStart | None:
         """Return the library lesson's shared initial state if it is identical to the room's, and
         None otherwise.
@@ -284,7 +285,7 @@ class RoomStore:
         start = lesson_library.start(lesson["id"])
         return start if self._digest(start.session, start.branch) == initial_digest else None
 
-    def _log_of(self, room_id: str, branch: str) -> list[dict[str, Any]]:
+    def _log_of(self, room_id: str, branch: str) -> list[LogEntry]:
         rows = self.database.read(
             "SELECT done FROM log WHERE room = ? AND branch = ? ORDER BY place", room_id, branch
         )
@@ -298,12 +299,12 @@ class RoomStore:
             votes = self.database.read(
                 "SELECT who, choice FROM answers WHERE room = ? AND question = ?", room_id, number
             )
-            stored = json.loads(asked)
+            stored: SavedQuestion = json.loads(asked)
             found.append(Question(number, stored["asked"], stored["open"], dict(votes)))
         return Questions(found)
 
 
-def _serialize_initial_state(session: dict[str, Any], first: Branch) -> tuple[bytes, bytes | None]:
+def _serialize_initial_state(session: SessionInfo, first: Branch) -> tuple[bytes, bytes | None]:
     """Serialize a room's initial state as JSON: the session description and, for a lesson, its
     command log.
     """
@@ -312,7 +313,7 @@ def _serialize_initial_state(session: dict[str, Any], first: Branch) -> tuple[by
     return session_json, log
 
 
-def compress_initial_state(session: dict[str, Any], first: Branch) -> tuple[bytes, bytes | None]:
+def compress_initial_state(session: SessionInfo, first: Branch) -> tuple[bytes, bytes | None]:
     """Return a room's session description and lesson command log as compressed JSON, ready to
     store.
     """
@@ -320,7 +321,7 @@ def compress_initial_state(session: dict[str, Any], first: Branch) -> tuple[byte
     return zlib.compress(session_json, 6), log and zlib.compress(log, 6)
 
 
-def write_rows(connection: sqlite3.Connection, rows: Iterable[Sequence[Any]]) -> None:
+def write_rows(connection: sqlite3.Connection, rows: Iterable[Row]) -> None:
     """Execute the SQL statement for each row, within the caller's transaction."""
     for name, *values in rows:
         connection.execute(ROWS[name], values)

@@ -1,1 +1,1 @@
-"""Socket message parsing, and serialization of events and lessons for the browser."""
+"""The types, parsing and serialization of all messages that the server receives or sends."""

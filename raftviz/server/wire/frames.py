@@ -14,7 +14,8 @@ from collections.abc import Iterable
 from functools import cached_property
 from typing import Any
 
-from raftviz.server.wire.serialize import Encoded, Json, encode_event
+from raftviz.server.wire.broadcasts import Frame
+from raftviz.server.wire.serialize import Encoded, Json, WireEvent, encode_event
 from raftviz.simulation import Simulation
 
 WINDOW = 32 * 1024
@@ -48,7 +49,7 @@ class FramePacker:
         """A short hash that identifies the dictionary's version."""
         return hashlib.sha256(self.dictionary).hexdigest()[: 2 * ID_BYTES]
 
-    def pack(self, frame: dict[str, Any]) -> bytes:
+    def pack(self, frame: Frame) -> bytes:
         """Compress a frame and prefix it with the dictionary id."""
         events = frame["events"]
         payload = {
@@ -59,7 +60,7 @@ class FramePacker:
         return bytes.fromhex(self.id) + packer.compress(_json(payload)) + packer.flush()
 
 
-def delta_encode(events: Iterable[dict[str, Any]]) -> list[list[Any]]:
+def delta_encode(events: Iterable[WireEvent]) -> list[list[object]]:
     """Delta-encode events as positional lists, which compress well.
 
     Each list is [µs since the previous event, kind, node, events since the cause, data, changes,
@@ -69,7 +70,7 @@ def delta_encode(events: Iterable[dict[str, Any]]) -> list[list[Any]]:
     time = 0
     for event in events:
         cause = event["cause"]
-        parts = [
+        parts: list[object] = [
             event["time"] - time,
             event["kind"],
             event["node"],
@@ -82,25 +83,26 @@ def delta_encode(events: Iterable[dict[str, Any]]) -> list[list[Any]]:
     return encoded
 
 
-def delta_decode(events: Iterable[list[Any]], first: int) -> list[dict[str, Any]]:
+def delta_decode(events: Iterable[list[Any]], first: int) -> list[WireEvent]:
     """Expand delta-encoded events back into dicts, numbering them from `first`."""
-    decoded = []
+    decoded: list[WireEvent] = []
     time = 0
     for seq, (since, kind, node, back, data, changes, *say) in enumerate(events, first):
         time += since
         cause = None if back is None else seq - back
-        event = {"seq": seq, "time": time, "kind": kind, "node": node, "cause": cause}
-        decoded.append(
-            {**event, "data": data, "changes": changes, **({"say": say[0]} if say else {})}
+        event = WireEvent(
+            seq=seq, time=time, kind=kind, node=node, cause=cause, data=data, changes=changes
         )
+        decoded.append({**event, "say": say[0]} if say else event)
     return decoded
 
 
-def unpack(packed: bytes, dictionary: bytes) -> dict[str, Any]:
+def unpack(packed: bytes, dictionary: bytes) -> Frame:
     """Decompress a frame produced by `FramePacker.pack`."""
     text = zlib.decompressobj(-zlib.MAX_WBITS, zdict=dictionary).decompress(packed[ID_BYTES:])
-    frame = dict(json.loads(text))
-    return {**frame, "events": delta_decode(frame["events"], frame["first"])}
+    payload = json.loads(text)
+    frame: Frame = payload
+    return {**frame, "events": delta_decode(payload["events"], frame["first"])}
 
 
 def _json(value: object) -> bytes:

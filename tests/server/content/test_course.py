@@ -11,7 +11,8 @@ import requests
 from raftviz import lessons
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import RequestError
-from raftviz.server.wire.messages import Notes, parse
+from raftviz.server.wire.messages import parse
+from raftviz.server.wire.requests import Notes
 from raftviz.server.wire.serialize import wire_event
 from tests.server.process import DEADLINE, Client, Server
 

@@ -21,7 +21,8 @@ from raftviz.server.core.time_slicing import SLICE_SECONDS
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.room import Room
 from raftviz.server.sockets.handlers import Handlers
-from raftviz.server.wire.messages import Fork, HistoryPoint, Pause, Play, Save, parse
+from raftviz.server.wire.messages import parse
+from raftviz.server.wire.requests import Fork, HistoryPoint, Pause, Play, Save
 from raftviz.server.wire.serialize import wire_event
 from raftviz.simulation import PROTOCOLS, Simulation
 from tests.server.process import DEADLINE, Client, Server

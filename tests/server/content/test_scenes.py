@@ -61,7 +61,7 @@ def test_a_change_of_members_says_who_they_are(language: str, said: str, role: s
         simulation.do(command)
     found = shown(simulation, language)
     assert found.members == ((2, said),)
-    assert (found.rows[0].role, found.rows[0].facts) == (role, ("node1", "1"))
+    assert (found.rows[0].role, found.rows[0].values) == (role, ("node1", "1"))
     assert found.sent == ("AppendEntries: node1 → node2",)
 
 

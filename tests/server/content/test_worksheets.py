@@ -45,10 +45,10 @@ def test_a_question_has_the_text_of_its_step_which_keeps_the_answer_before_it(
     run = translate_run(lessons.run(lessons.find(lesson)), language)
     before = None
     for item, step in zip(build_worksheet(run, language).items, run.steps, strict=True):
-        assert item.said == step.say_html
+        assert item.html == step.say_html
         (answer,) = (choice.text for choice in item.choices if choice.right)
         if before and not before.isdecimal():  # A number may stand there for something else.
-            words = re.findall(r"[\w=]+", f"{item.title} {item.said}", re.ASCII)
+            words = re.findall(r"[\w=]+", f"{item.title} {item.html}", re.ASCII)
             assert before not in words, item.title
         before = answer
 

@@ -32,7 +32,7 @@ from raftviz.server.room import player
 from raftviz.server.room.variants import VariantCache
 from raftviz.server.sockets.dispatch import Dispatcher
 from raftviz.server.wire.frames import FramePacker
-from raftviz.server.wire.messages import (
+from raftviz.server.wire.requests import (
     Compare,
     Do,
     HistoryPoint,

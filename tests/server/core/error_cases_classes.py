@@ -10,7 +10,7 @@ from raftviz.errors import Error
 from raftviz.server.core.limits import Limits
 from raftviz.server.core.rate_limit import TokenBucket
 from raftviz.server.sockets.permissions import authorize_student_command
-from raftviz.server.wire.messages import (
+from raftviz.server.wire.requests import (
     Allow,
     Ask,
     Close,

@@ -16,7 +16,7 @@ from raftviz.server.content.sandbox import start_sandbox
 from raftviz.server.core.errors import RemoteRoomError
 from raftviz.server.core.limits import Limits
 from raftviz.server.manager.loader import RoomLoader
-from raftviz.server.wire.messages import Do
+from raftviz.server.wire.requests import Do
 from tests.server.storage_helpers import WRITE, KeptRooms, story
 
 PEOPLE = 5

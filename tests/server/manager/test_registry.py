@@ -13,7 +13,7 @@ from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.room import Room
-from raftviz.server.wire.messages import Do, HistoryPoint
+from raftviz.server.wire.requests import Do, HistoryPoint
 
 
 def rooms_within(**limits: float) -> RoomRegistry:
@@ -32,7 +32,7 @@ def code_of_making(server_rooms: RoomRegistry, address: str, now: float) -> Erro
 
 
 def test_a_room_is_found_until_it_is_over() -> None:
-    server_rooms = rooms_within(left_alone_seconds=60.0)
+    server_rooms = rooms_within(vacant_seconds=60.0)
     room = make(server_rooms)
     assert server_rooms.find(room.id) is room
     assert server_rooms.sweep(60.0) == []
@@ -43,7 +43,7 @@ def test_a_room_is_found_until_it_is_over() -> None:
 
 
 def test_a_room_with_somebody_in_it_stays() -> None:
-    server_rooms = rooms_within(left_alone_seconds=60.0, silent_seconds=1000.0)
+    server_rooms = rooms_within(vacant_seconds=60.0, inactive_seconds=1000.0)
     room = make(server_rooms)
     server_rooms.enter("c", room, None, 10.0)
     assert server_rooms.sweep(500.0) == []
@@ -53,7 +53,7 @@ def test_a_room_with_somebody_in_it_stays() -> None:
 
 
 def test_a_room_in_which_nothing_is_said_for_hours_is_over() -> None:
-    server_rooms = rooms_within(silent_seconds=1000.0)
+    server_rooms = rooms_within(inactive_seconds=1000.0)
     room = make(server_rooms)
     server_rooms.enter("c", room, room.token, 10.0)
     server_rooms.room_of("c", 900.0)
@@ -104,7 +104,9 @@ def test_rooms_of_one_address_are_bounded() -> None:
 
 
 def test_rooms_of_a_browser_are_bounded_and_leave_the_others_of_its_address_theirs() -> None:
-    server_rooms = rooms_within(rooms_per_browser=2, rooms_per_address=3, spared_seconds=30.0)
+    server_rooms = rooms_within(
+        rooms_per_browser=2, rooms_per_address=3, eviction_grace_seconds=30.0
+    )
     start = start_sandbox({"nodes": 3}, Limits())
     of_ann = [server_rooms.create(start, "school", now, "ann") for now in (0.0, 1.0)]
     of_ben = server_rooms.create(start, "school", 0.5, "ben")
@@ -125,7 +127,7 @@ def test_rooms_of_the_server_are_bounded() -> None:
 
 
 def test_the_room_left_alone_longest_makes_place() -> None:
-    server_rooms = rooms_within(rooms=2, spared_seconds=30.0)
+    server_rooms = rooms_within(rooms=2, eviction_grace_seconds=30.0)
     older, newer = make(server_rooms, "a", 0.0), make(server_rooms, "b", 20.0)
     assert code_of_making(server_rooms, "c", 25.0) is ErrorCode.LIMIT
     room = make(server_rooms, "c", 40.0)
@@ -136,7 +138,7 @@ def test_the_room_left_alone_longest_makes_place() -> None:
 
 
 def test_events_of_all_rooms_count_until_they_close() -> None:
-    server_rooms = rooms_within(events_in_all=100, left_alone_seconds=60.0)
+    server_rooms = rooms_within(total_events=100, vacant_seconds=60.0)
     one, other = make(server_rooms), make(server_rooms)
     begun = one.quota.events
     assert server_rooms.server_quota.remaining == 100 - 2 * begun
@@ -151,7 +153,7 @@ def test_events_of_all_rooms_count_until_they_close() -> None:
 
 
 def test_a_closed_room_leaves_the_memory_at_once() -> None:
-    server_rooms = rooms_within(left_alone_seconds=60.0)
+    server_rooms = rooms_within(vacant_seconds=60.0)
     gc.collect()
     before = clusters()
     room = make(server_rooms)

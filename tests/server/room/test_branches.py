@@ -11,7 +11,7 @@ from raftviz.errors import Error
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
-from raftviz.server.wire.messages import Do, Drop, Fork, HistoryPoint, Rename, SwitchBranch
+from raftviz.server.wire.requests import Do, Drop, Fork, HistoryPoint, Rename, SwitchBranch
 from tests.server.room_helpers import lesson, manual, room_do, screen_of, wire
 
 

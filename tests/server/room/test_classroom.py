@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.room.classroom import AWAY_SECONDS
-from raftviz.server.wire.messages import Do, Play, Teach
+from raftviz.server.wire.requests import Do, Play, Teach
 from tests.server.room_helpers import SteeredRoom, sandbox
 
 

@@ -14,7 +14,7 @@ import pytest
 
 from raftviz.server.core.limits import Limits
 from raftviz.server.room import branches, event_store
-from raftviz.server.wire.messages import Fork, HistoryPoint, Rename
+from raftviz.server.wire.requests import Fork, HistoryPoint, Rename
 from raftviz.server.wire.serialize import encode_event
 from tests.conventions.files import ROOT
 from tests.server.process import Client

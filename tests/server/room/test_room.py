@@ -15,7 +15,7 @@ from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.room import player
 from raftviz.server.room.room import Room
-from raftviz.server.wire.messages import HistoryPoint, Pause, Play
+from raftviz.server.wire.requests import HistoryPoint, Pause, Play
 from raftviz.simulation import Simulation
 from tests.server.room_helpers import Screen, manual, room_do, sandbox, screen_of, wire
 from tests.server.room_helpers import steered as around
@@ -348,7 +348,7 @@ def test_coming_back_brings_only_what_is_missing() -> None:
 
 
 def test_too_much_to_send_comes_as_a_snapshot() -> None:
-    steered = sandbox(Limits(events_sent_whole=200, events_after_snapshot=50))
+    steered = sandbox(Limits(events_without_snapshot=200, events_after_snapshot=50))
     steered.ask(Play(10))
     steered.play_until(lambda: steered.room.active.last > 400)
     steered.ask(Pause())
@@ -390,7 +390,7 @@ def test_options_of_a_sandbox_are_told() -> None:
 
 
 def test_what_came_before_is_sent_in_parts() -> None:
-    limits = Limits(events_sent_whole=200, events_after_snapshot=50, events_per_page=150)
+    limits = Limits(events_without_snapshot=200, events_after_snapshot=50, events_per_page=150)
     steered = sandbox(limits)
     steered.ask(Play(10))
     steered.play_until(lambda: steered.room.active.last > 400)

@@ -18,7 +18,7 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.core.time_slicing import SLICE_SECONDS
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.variants import VariantCache
-from raftviz.server.wire.messages import Compare
+from raftviz.server.wire.requests import Compare
 from raftviz.server.wire.serialize import wire_event
 from raftviz.simulation import Simulation
 from raftviz.variants import rule_set, under

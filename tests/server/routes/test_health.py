@@ -45,10 +45,10 @@ def broken(disk: RoomStore) -> None:
     ("happens", "disk", "why"),
     [
         (lambda _ready, _disk: None, True, "ready.starting"),
-        (lambda ready, _disk: ready.begin(), True, None),
-        (lambda ready, _disk: ready.begin(), False, "ready.memory"),
-        (lambda ready, _disk: (ready.begin(), ready.end()), True, "ready.ending"),
-        (lambda ready, disk: (ready.begin(), broken(disk)), True, "rooms.full"),
+        (lambda ready, _disk: ready.mark_started(), True, None),
+        (lambda ready, _disk: ready.mark_started(), False, "ready.memory"),
+        (lambda ready, _disk: (ready.mark_started(), ready.mark_stopping()), True, "ready.ending"),
+        (lambda ready, disk: (ready.mark_started(), broken(disk)), True, "rooms.full"),
     ],
 )
 def test_a_server_is_ready_while_it_can_take_people(

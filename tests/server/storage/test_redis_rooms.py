@@ -16,7 +16,7 @@ from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.storage import redis_rooms
 from raftviz.server.storage.redis import RedisClient
 from raftviz.server.storage.redis_rooms import RedisRoomStore
-from raftviz.server.wire.messages import Ask, Do, Play, Reply
+from raftviz.server.wire.requests import Ask, Do, Play, Reply
 from tests.server.redis_helpers import RedisServer
 from tests.server.storage_helpers import KeptRooms, a_request, story
 
@@ -124,7 +124,7 @@ def test_where_redis_is_nearly_full_the_rooms_go_that_were_visited_longest_ago(
     ]
     for days, room in enumerate(rooms):
         redis.expire(f"raftviz:room:{room}", 1000 * (days + 1))
-    left.disk.store.end(left.disk.store.process)
+    left.disk.store.revoke_lease(left.disk.store.process)
     ours = here.rooms.create(start_sandbox({"nodes": 3}, Limits()), "a", 0.0).id
     redis.expire(f"raftviz:room:{ours}", 1)
     assert here.disk.rooms_to_delete(0, set()) == [], "there is no limit"

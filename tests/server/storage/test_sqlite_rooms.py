@@ -20,7 +20,7 @@ from raftviz.server.room import branches, event_store
 from raftviz.server.room.room import Room
 from raftviz.server.storage import Database
 from raftviz.server.storage.sqlite import SCHEMA_VERSION
-from raftviz.server.wire.messages import Do, Fork, HistoryPoint
+from raftviz.server.wire.requests import Do, Fork, HistoryPoint
 from raftviz.server.wire.serialize import encode_event
 from tests.conventions.files import ROOT
 from tests.server.storage_helpers import MEGABYTES, WRITE, KeptRooms, a_request, story
@@ -86,7 +86,7 @@ def test_old_events_of_a_long_run_are_written_when_somebody_asks_for_them(
         return encode_event(event, lookup)
 
     monkeypatch.setattr(branches, "encode_event", encode)
-    again = kept.killed(tmp_path / "next", events_sent_whole=30).take_up(room.id)
+    again = kept.killed(tmp_path / "next", events_without_snapshot=30).take_up(room.id)
     main = room.branches.get("main")
     assert main.last > 150
     assert len(written) < main.last / 2

@@ -14,16 +14,8 @@ from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits, check_command_size
 from raftviz.server.core.rate_limit import TokenBucket
 from raftviz.server.sockets.broadcast import SlowClients
-from raftviz.server.wire.messages import (
-    Do,
-    Earlier,
-    HistoryPoint,
-    Open,
-    Play,
-    Resync,
-    SwitchBranch,
-    parse,
-)
+from raftviz.server.wire.messages import parse
+from raftviz.server.wire.requests import Do, Earlier, HistoryPoint, Open, Play, Resync, SwitchBranch
 
 
 @pytest.mark.parametrize(

@@ -14,14 +14,8 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.core.logs import one_line
 from raftviz.server.patches import WirePacket
 from raftviz.server.patches.websockets import bounded, unmask
-from raftviz.server.wire.serialize import (
-    MIN_PACK_CHARACTERS,
-    Encoded,
-    Json,
-    encode_event,
-    pack,
-    wire_event,
-)
+from raftviz.server.wire.responses import MIN_PACK_CHARACTERS, pack
+from raftviz.server.wire.serialize import Encoded, Json, encode_event, wire_event
 from raftviz.simulation import Simulation
 
 

@@ -1,0 +1,171 @@
+"""The messages that the server sends unprompted, and its interface to Socket.IO.
+
+Virtual times are in microseconds. The browser's counterparts are in static/js/types.js.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from typing import Literal, NotRequired, Protocol, TypedDict
+
+from socketio import Server
+
+from raftviz.errors import Error
+from raftviz.server.core.errors import SerializedError, serialize_error
+from raftviz.server.wire.requests import PollDefinition, Position
+from raftviz.server.wire.serialize import Encoded, Say, WireEvent
+
+LogEntry = Mapping[str, object]
+StopReason = Literal["quiet", "violation", "limit"]
+NoticeLevel = Literal["info", "warn", "error"]
+
+
+class PlaybackState(TypedDict):
+    """A room's playback state. `reached` is the actual rate if it is well below `rate`."""
+
+    on: bool
+    rate: float
+    reached: NotRequired[float]
+    why: NotRequired[StopReason]
+    say: NotRequired[Say]
+    """Why the cluster is idle, if that stopped playback."""
+
+
+class LogUpdate(TypedDict):
+    """A branch's command log from index `at` on."""
+
+    at: int
+    done: list[LogEntry]
+
+
+class Frame(TypedDict):
+    """The events of a branch from `first` to `last`. There are none if only time has passed."""
+
+    branch: str
+    first: int
+    last: int
+    events: Encoded | list[WireEvent]
+    now: int
+    playing: PlaybackState
+    log: LogUpdate
+
+
+class BranchInfo(TypedDict):
+    """A branch that forked from `parent` after event `at`, at the virtual time `forked`."""
+
+    id: str
+    name: str
+    parent: str | None
+    at: int | None
+    last: int
+    """The last event that has been broadcast."""
+    now: int
+    lesson: bool
+    forked: int | None
+    did: Say | None
+    """Narration of the first command after the fork."""
+    log: list[LogEntry] | None
+    """The command log up to `last`, or None if it is too long."""
+
+
+class BranchUpdate(TypedDict):
+    """A new or changed branch, with the ids of the active branch and of a removed one."""
+
+    branch: BranchInfo
+    active: str
+    gone: NotRequired[str]
+
+
+class Poll(PollDefinition):
+    """A poll question."""
+
+    id: int
+    open: bool
+
+
+class PollResults(Poll):
+    """A poll question with the number of votes for each choice."""
+
+    counts: list[int]
+
+
+class ClassState(TypedDict):
+    """A room's classroom state. Only presenters and helpers receive the optional fields."""
+
+    taught: bool
+    away: bool
+    acts: list[str]
+    question: Poll | PollResults | None
+    code: NotRequired[str | None]
+    people: NotRequired[int]
+    helpers: NotRequired[int]
+
+
+class Notice(SerializedError):
+    """A message to display."""
+
+    level: NoticeLevel
+
+
+class OutageNotice(Notice):
+    """A notice about a Redis outage. `lasts` is true when it starts and false when it ends."""
+
+    lasts: bool
+
+
+class RoleUpdate(TypedDict):
+    """The demotion of a helper."""
+
+    role: Literal["viewer"]
+
+
+BroadcastName = Literal["frame", "playing", "branch", "class", "place", "notice", "gone", "role"]
+Broadcast = (
+    Frame
+    | PlaybackState
+    | BranchUpdate
+    | ClassState
+    | Position
+    | Notice
+    | SerializedError
+    | RoleUpdate
+)
+"""The payload for each `BroadcastName`, in the same order."""
+
+
+def notice(level: NoticeLevel, error: Error) -> Notice:
+    """Return a notice that displays an error's text."""
+    return {"level": level, **serialize_error(error)}
+
+
+class SocketServer(Protocol):
+    """The parts of Flask-SocketIO's `SocketIO` that we use. The library has no type annotations."""
+
+    server: Server
+
+    def emit(
+        self,
+        event: BroadcastName,
+        payload: Broadcast,
+        /,
+        *,
+        to: str = ...,
+        skip_sid: str | list[str] = ...,
+        ignore_queue: bool = ...,
+    ) -> None:
+        """Send a message to a client or room, by default to all clients."""
+
+    def on(self, message: str) -> Callable[[Callable[..., object]], object]:
+        """Return a decorator that registers a handler for a message."""
+
+    def on_event(self, message: str, handler: Callable[..., object]) -> None:
+        """Register a handler for a message."""
+
+    def close_room(self, room: str) -> None:
+        """Unsubscribe all clients from a room."""
+
+    def start_background_task(self, target: Callable[..., object], *args: object) -> object:
+        """Call `target` in a new task."""
+
+    def sleep(self, seconds: float) -> None:
+        """Yield to other tasks."""

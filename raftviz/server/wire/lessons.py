@@ -1,0 +1,252 @@
+"""Lessons as the browser receives them: the JSON types and the functions that build them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from pathlib import Path
+from typing import NotRequired, TypedDict
+
+from raftviz.engine.core.events import Event
+from raftviz.lessons import Failure, Lesson, Run, StepResult, template
+from raftviz.lessons.model import Screen
+from raftviz.server.wire.serialize import Encoded, encode_event
+
+
+class LessonLink(TypedDict):
+    """A reference to another lesson."""
+
+    id: str
+    title: str
+
+
+class _CardTexts(TypedDict):
+    title: str
+    summary: str
+    goal: str
+    nextTitle: str | None
+    leads: list[LessonLink]
+    builds: list[LessonLink]
+
+
+class LessonCard(_CardTexts):
+    """The summary of a lesson, which is lesson `number` out of `of`."""
+
+    id: str
+    level: str
+    minutes: int | None
+    sources: list[str]
+    number: int
+    of: int
+    next: str | None
+
+
+ClosingTexts = TypedDict("ClosingTexts", {"recap": str, "try": str})
+
+
+class Difference(TypedDict):
+    """A point on which the lessons' source document differs from the paper, as HTML."""
+
+    document: str
+    paper: str
+
+
+class StepQuestion(TypedDict):
+    """A multiple-choice question. `why` explains the answer, and `wrong` each other choice."""
+
+    question: str
+    choices: list[str]
+    answer: str
+    why: str
+    wrong: NotRequired[list[str]]
+
+
+class StepPrediction(StepQuestion):
+    """A question about the value of `field` once the commands in `after` have run."""
+
+    field: str
+    after: list[Mapping[str, object]]
+
+
+class WireFailure(TypedDict):
+    """A lesson expectation that does not hold."""
+
+    file: str
+    line: int
+    node: str | None
+    field: str
+    expected: str
+    got: str
+
+
+class StepTexts(TypedDict):
+    """The translatable fields of a step."""
+
+    title: str
+    html: str
+    sources: list[str]
+    differs: Difference | None
+    ask: StepQuestion | None
+    predict: StepPrediction | None
+
+
+class _ScreenSettings(TypedDict, total=False):
+    shows: list[str]
+    hides: list[str]
+    focus: str
+    panel: str
+    mark: list[str]
+    beside: str
+
+
+class WireStep(StepTexts, _ScreenSettings):
+    """A lesson step, which produced the events from `start` to `end`."""
+
+    index: int
+    start: int
+    end: int
+    lines: list[str]
+    failures: list[WireFailure]
+
+
+class LessonInfo(LessonCard, ClosingTexts):
+    """A lesson with its steps."""
+
+    steps: list[WireStep]
+
+
+class LessonTexts(_CardTexts, ClosingTexts):
+    """The translation of a lesson, which the browser overlays on its `LessonInfo`."""
+
+    steps: list[StepTexts]
+
+
+class StepNotes(TypedDict):
+    """A step's presenter notes and planned duration."""
+
+    html: str
+    seconds: int | None
+
+
+class Outcome(TypedDict):
+    """The events that resolve a prediction, and the virtual time after them."""
+
+    events: Encoded
+    now: int
+
+
+def closing_texts(lesson: Lesson) -> ClosingTexts:
+    """Return a lesson's closing texts as HTML: the recap and the suggestions to try."""
+    return {
+        "recap": template.html(lesson.recap),
+        "try": template.html(lesson.try_it),
+    }
+
+
+def notes(run: Run) -> list[StepNotes]:
+    """Return each step's presenter notes as HTML, with the step's planned duration."""
+    return [
+        {"html": template.html(step.notes), "seconds": step.seconds} for step in run.lesson.steps
+    ]
+
+
+def wire_step(step: StepResult) -> WireStep:
+    """Serialize one step of a lesson run for the browser. `start` is the step's first event."""
+    texts = step_texts(step)
+    return {
+        "index": step.index,
+        "title": texts["title"],
+        "html": texts["html"],
+        "sources": texts["sources"],
+        "differs": texts["differs"],
+        "start": step.start_seq + 1,
+        "end": step.end_seq,
+        "lines": list(step.lines),
+        "failures": [wire_failure(each) for each in step.failures],
+        "ask": texts["ask"],
+        "predict": texts["predict"],
+        **_screen(step.screen),
+    }
+
+
+def step_texts(step: StepResult) -> StepTexts:
+    """Serialize the translatable fields of a step."""
+    texts: StepTexts = {
+        "title": step.title,
+        "html": step.say_html,
+        "sources": list(step.sources),
+        "differs": None,
+        "ask": None,
+        "predict": None,
+    }
+    if differs := step.differs_html:
+        texts["differs"] = {"document": differs.document, "paper": differs.paper}
+    if ask := step.ask:
+        question = texts["ask"] = StepQuestion(
+            question=ask.question, choices=list(ask.choices), answer=ask.answer, why=ask.why
+        )
+        if ask.wrong:
+            question["wrong"] = list(ask.wrong)
+    if predict := step.predict:
+        prediction = texts["predict"] = StepPrediction(
+            question=predict.question,
+            field=predict.field,
+            answer=predict.answer,
+            choices=list(predict.choices),
+            after=list(predict.after),
+            why=predict.why,
+        )
+        if predict.wrong:
+            prediction["wrong"] = list(predict.wrong)
+    return texts
+
+
+def wire_failure(failure: Failure) -> WireFailure:
+    """Serialize a failed lesson expectation for the browser."""
+    return {
+        "file": Path(failure.file).name,
+        "line": failure.line,
+        "node": failure.node,
+        "field": failure.field,
+        "expected": failure.expected,
+        "got": failure.got,
+    }
+
+
+def _screen(screen: Screen) -> _ScreenSettings:
+    """Serialize a step's display settings, omitting those that are unset."""
+    settings: _ScreenSettings = {}
+    if screen.shows is not None:
+        settings["shows"] = list(screen.shows)
+    if screen.hides:
+        settings["hides"] = list(screen.hides)
+    if screen.focus is not None:
+        settings["focus"] = screen.focus
+    if screen.panel is not None:
+        settings["panel"] = screen.panel
+    if screen.mark:
+        settings["mark"] = list(screen.mark)
+    if screen.beside is not None:
+        settings["beside"] = screen.beside
+    return settings
+
+
+def outcome(run: Run, step: int) -> Outcome | None:
+    """Return the events that resolve the prediction in a step (0-based), or None if the step has no
+    prediction.
+
+    The prediction's commands run on a fork, so `run` is unchanged.
+    """
+    predict = run.steps[step].predict
+    if predict is None:
+        return None
+    start = run.steps[step].end_seq
+    fork = run.simulation.fork(at=start)
+    for command in predict.after:
+        fork.do(command)
+    events = fork.events
+
+    def lookup(seq: int) -> Event:
+        return events[seq - 1]
+
+    encoded = [encode_event(event, lookup) for event in events[start:]]
+    return {"events": Encoded(encoded), "now": fork.now_us}

@@ -1,0 +1,84 @@
+"""The messages that server processes exchange over Redis."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Literal, TypedDict, final
+
+from raftviz.server.wire.responses import Response
+
+
+class VisitorInfo(TypedDict):
+    """A client's IP address and hashed browser id."""
+
+    address: str
+    browser: str | None
+
+
+class ClientInfo(TypedDict):
+    """A client of `process`, as the owner of its room needs to know it."""
+
+    sid: str
+    called: str
+    """The client's public id."""
+    voter: str
+    visitor: VisitorInfo
+    packs: bool
+    """Whether the client accepts compressed responses."""
+    shown: str | None
+    """Hash of the client's token."""
+    fresh: str
+    """Hash of a new token, for a request that issues one."""
+    process: str
+
+
+@final
+class Forwarded(TypedDict):
+    """A client's message, forwarded to the owner of its room."""
+
+    guest: ClientInfo
+    name: str
+    arguments: Sequence[object]
+
+
+@final
+class Departures(TypedDict):
+    """The session ids of clients that have left the recipient's rooms."""
+
+    left: list[str]
+
+
+@final
+class Unhandled(TypedDict, total=False):
+    """The result if the recipient does not own the client's room. It is empty for `Departures`."""
+
+    moved: Literal[True]
+
+
+class Secrets(TypedDict, total=False):
+    """The secrets that a response may hold. Only their hashes pass between processes."""
+
+    token: str | None
+    key: str | None
+
+
+PeerRequest = Forwarded | Departures
+PeerResponse = Response | Unhandled
+
+RpcCall = TypedDict("RpcCall", {"number": int, "from": str, "question": PeerRequest})
+"""A request from the process `from`. `number` is 0 if the sender does not wait for the result."""
+
+
+@final
+class RpcResult(TypedDict):
+    """The response to the call with this `number`."""
+
+    number: int
+    answer: PeerResponse
+
+
+@final
+class RpcEcho(TypedDict):
+    """A message that a process sends to itself to test its subscription."""
+
+    echo: Literal[True]

@@ -1,0 +1,283 @@
+"""The requests that a browser may send, as the handlers receive them after validation."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Literal, NotRequired, TypedDict
+
+
+class Position(TypedDict, total=False):
+    """The teacher's position. The server relays it unvalidated, with any other fields it has."""
+
+    branch: object
+    seq: object
+    by: str
+    """Public id of the client that sent it."""
+
+
+class PollDefinition(TypedDict):
+    """A poll question as the teacher sends it. `right` is the index of the correct choice."""
+
+    text: str
+    choices: list[str]
+    right: NotRequired[int]
+    step: NotRequired[int]
+    kind: NotRequired[Literal["ask", "predict", "nodes"]]
+
+
+@dataclass(frozen=True, slots=True)
+class HistoryPoint:
+    """A position in a room's history: event `seq` of `branch`, where 0 precedes the first event."""
+
+    branch: str
+    seq: int
+
+
+@dataclass(frozen=True, slots=True)
+class Open:
+    """Request to join a room, or to create one from a lesson, sandbox, saved session or draft."""
+
+    room: str | None
+    token: str | None
+    lesson: str | None
+    sandbox: dict[str, object] | None
+    have: HistoryPoint | None
+    packed: bool = False
+    frames: bool = False
+    session: dict[str, object] | None = None
+    deflated: str | None = None
+    """A long saved session, as base64-encoded, zlib-compressed JSON."""
+    draft: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Do:
+    """Request to run a command, at the end of the active branch or at an earlier point."""
+
+    command: dict[str, object]
+    at: HistoryPoint | None
+
+
+@dataclass(frozen=True, slots=True)
+class Play:
+    """Request to play at `rate`, or at the previous rate if it is None.
+
+    `beside` means that a side-by-side run still has pending work, so time advances even if this run
+    is idle.
+    """
+
+    rate: float | None
+    beside: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Pause:
+    """Request to pause playback."""
+
+
+@dataclass(frozen=True, slots=True)
+class Fork:
+    """Request to fork a new branch from a point in history and activate it."""
+
+    at: HistoryPoint
+
+
+@dataclass(frozen=True, slots=True)
+class SwitchBranch:
+    """Request to activate another branch. `have` is the last event of that branch that the client
+    has.
+    """
+
+    id: str
+    have: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Resync:
+    """Request for a branch's events after event `have`."""
+
+    branch: str
+    have: int
+
+
+@dataclass(frozen=True, slots=True)
+class Earlier:
+    """Request for one page of a branch's events before event `before`."""
+
+    branch: str
+    before: int
+
+
+@dataclass(frozen=True, slots=True)
+class Save:
+    """Request for the whole session in the saved-file format. `moment` is the position at which it
+    will open.
+    """
+
+    moment: HistoryPoint | None
+
+
+@dataclass(frozen=True, slots=True)
+class Record:
+    """Request to export a branch as a lesson in the given language."""
+
+    branch: str
+    title: str = ""
+    lang: str = "en"
+
+
+@dataclass(frozen=True, slots=True)
+class Rename:
+    """Request to rename a branch."""
+
+    branch: str
+    name: str
+
+
+@dataclass(frozen=True, slots=True)
+class Compare:
+    """Request for a branch's run under another rule set or protocol.
+
+    The client already has the variant's first `have` events, which cover the branch's first `upto`
+    events.
+    """
+
+    branch: str
+    rules: str
+    have: int = 0
+    upto: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Why:
+    """Request to explain everything that is waiting on a branch after event `seq`."""
+
+    branch: str
+    seq: int
+
+
+@dataclass(frozen=True, slots=True)
+class Notes:
+    """Request for the presenter notes of the room's lesson, translated where possible."""
+
+    language: str
+
+
+@dataclass(frozen=True, slots=True)
+class Drop:
+    """Request to remove a branch."""
+
+    branch: str
+
+
+@dataclass(frozen=True, slots=True)
+class Copy:
+    """Request to create a new room for the client, continuing from a point in this room's history."""
+
+    at: HistoryPoint
+
+
+@dataclass(frozen=True, slots=True)
+class Teach:
+    """Request to enable or disable the room's join code. The server fills in `code`."""
+
+    on: bool
+    code: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Show:
+    """Request to broadcast the teacher's position."""
+
+    place: Position
+
+
+@dataclass(frozen=True, slots=True)
+class Allow:
+    """Request to set the commands that students may run. An empty tuple revokes them all."""
+
+    commands: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Ask:
+    """Request to open a poll question."""
+
+    question: PollDefinition
+
+
+@dataclass(frozen=True, slots=True)
+class Reply:
+    """A vote in a poll. The server fills in `voter`, so that each voter has one vote."""
+
+    question: int
+    choice: int
+    voter: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Close:
+    """Request to close a poll question and reveal its results."""
+
+    question: int
+
+
+@dataclass(frozen=True, slots=True)
+class Results:
+    """Request for all poll results as CSV. `headings` are the column headings."""
+
+    headings: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Invite:
+    """Request for a helper key, which lets another device control the room. The server fills in the
+    key and its hash.
+    """
+
+    key: str | None = None
+    hashed: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Dismiss:
+    """Request to revoke all helper keys."""
+
+
+@dataclass(frozen=True, slots=True)
+class Delete:
+    """Request to close the room and delete it from storage."""
+
+
+Request = (
+    Open
+    | Do
+    | Play
+    | Pause
+    | Fork
+    | SwitchBranch
+    | Resync
+    | Earlier
+    | Save
+    | Record
+    | Rename
+    | Compare
+    | Why
+    | Notes
+    | Drop
+    | Copy
+    | Teach
+    | Show
+    | Allow
+    | Ask
+    | Reply
+    | Close
+    | Results
+    | Invite
+    | Dismiss
+    | Delete
+)
+ClassRequest = Teach | Show | Allow | Ask | Reply | Close | Invite | Dismiss
+"""Requests that change a room's classroom state."""
+ControlRequest = Do | Play | Pause | Fork | SwitchBranch | Rename | Drop | ClassRequest
+"""Requests that change a room and therefore go through its queue."""

@@ -1,0 +1,261 @@
+"""The responses to a browser's requests. Virtual times are in microseconds."""
+
+from __future__ import annotations
+
+import base64
+import zlib
+from collections.abc import Mapping
+from typing import Any, Literal, NotRequired, TypedDict
+
+from raftviz.server.core.errors import ErrorResponse, SerializedError
+from raftviz.server.wire.broadcasts import (
+    BranchInfo,
+    ClassState,
+    LogUpdate,
+    PlaybackState,
+    Poll,
+    PollResults,
+)
+from raftviz.server.wire.lessons import LessonInfo, StepNotes
+from raftviz.server.wire.requests import Position
+from raftviz.server.wire.serialize import Encoded, Json, Say
+
+MIN_PACK_CHARACTERS = 8 * 1024
+"""Responses are compressed if their events have at least this many characters."""
+
+_FAST_PACK_CHARACTERS = 1024 * 1024
+"""Above this many characters, compression favors speed over size."""
+
+
+class SafetyProperty(TypedDict):
+    """A checked property, with its statement and its source in the literature."""
+
+    name: str
+    text: str
+    source: str
+
+
+class Replayed(TypedDict):
+    """The ids of the branches whose replay differs from the saved session."""
+
+    differs: list[str]
+
+
+class SessionInfo(TypedDict):
+    """The description of a room's session: everything but the events."""
+
+    kind: Literal["lesson", "sandbox"]
+    title: str
+    nodes: list[str]
+    seed: int
+    timers: str
+    timing: dict[str, int | list[int]]
+    options: Mapping[str, object]
+    cluster: dict[str, Any]
+    """The initial configuration, in the saved-session format."""
+    properties: list[SafetyProperty]
+    lesson: NotRequired[LessonInfo]
+    draft: NotRequired[bool]
+    replayed: NotRequired[Replayed]
+
+
+class Snapshot(TypedDict):
+    """The state of the cluster after event `seq`."""
+
+    view: Mapping[str, object]
+    seq: int
+
+
+CatchUp = TypedDict("CatchUp", {"from": int, "snapshot": NotRequired[Snapshot], "events": Encoded})
+"""Events that start at number `from`, with the state before them if some were skipped."""
+
+_WithClass = TypedDict("_WithClass", {"class": ClassState})
+
+
+class Ok(TypedDict):
+    """The response to a successful request. Subclasses add its result."""
+
+    ok: Literal[True]
+
+
+Response = Ok | ErrorResponse
+
+
+class Identity(TypedDict, total=False):
+    """A client's identity: the room's `token` if the client owns it, and its public id."""
+
+    token: str
+    self: str
+
+
+class Welcome(Ok, _WithClass, CatchUp, Identity):
+    """The response to `open`."""
+
+    room: str
+    role: str
+    helper: bool
+    place: Position | None
+    session: SessionInfo
+    branches: list[BranchInfo]
+    branch: str
+    now: int
+    playing: PlaybackState
+
+
+class ResyncResponse(Ok, CatchUp):
+    """The response to `resync` and `branch`."""
+
+    branch: str
+    now: int
+    playing: PlaybackState
+    log: LogUpdate
+    slow: bool
+
+
+class EventPage(TypedDict):
+    """A page of events, with the state before them unless they start at event 1."""
+
+    snapshot: Snapshot | None
+    events: Encoded
+
+
+class EarlierResponse(Ok, EventPage):
+    """The response to `earlier`."""
+
+
+class BranchResponse(Ok):
+    """The response to `do` (with `first` and `last`), `fork` (`last`), `rename` (`name`) and `drop`."""
+
+    branch: str
+    first: NotRequired[int]
+    last: NotRequired[int]
+    name: NotRequired[str]
+
+
+class PlaybackResponse(Ok):
+    """The response to `play` and `pause`."""
+
+    playing: PlaybackState
+
+
+class SaveResponse(Ok):
+    """The response to `save`: the session in the saved-file format."""
+
+    session: Mapping[str, object]
+
+
+class RecordResponse(Ok):
+    """The response to `record`: a lesson's id and source text."""
+
+    id: str
+    lesson: str
+
+
+class NotesResponse(Ok):
+    """The response to `notes`."""
+
+    steps: list[StepNotes]
+
+
+class CopyResponse(Ok):
+    """The response to `copy`. A relaying process fills in a `token` that is None."""
+
+    room: str
+    token: str | None
+
+
+class ClassResponse(Ok, total=False):
+    """The response to a classroom request.
+
+    It has `code` for `teach`, `key` for `invite`, the question's id for `ask`, the question for
+    `close`, and the CSV `table` for `results`. A relaying process fills in a `key` that is None.
+    """
+
+    code: str | None
+    key: str | None
+    question: int | Poll | PollResults
+    table: str
+
+
+StatsChanges = Mapping[str, list[tuple[int, float | str | None]]]
+"""For each statistic of a run, its changes as (event number, new value) pairs."""
+
+
+class VariantStats(TypedDict):
+    """The statistics of the original run (`here`) and of the variant (`there`)."""
+
+    here: StatsChanges
+    there: StatsChanges
+
+
+class SkippedCommand(TypedDict):
+    """The command at event `seq` of the original run, which the variant could not execute."""
+
+    seq: int
+    command: Mapping[str, object]
+    reason: str
+    error: SerializedError
+    now: int
+
+
+class VariantResponse(Ok):
+    """The response to `variant`. It covers the original run up to event `upto` and time `until`."""
+
+    branch: str
+    rules: str
+    upto: int
+    until: int
+    now: int
+    quiet: bool
+    skipped: list[SkippedCommand]
+    added: list[int]
+    parts: list[tuple[int, Mapping[str, str]]]
+    counts: VariantStats
+    events: Encoded
+
+
+class QuorumCount(TypedDict):
+    """The size of a quorum, and the status of each node that counts toward it."""
+
+    needed: int
+    members: Mapping[str, object]
+
+
+class Wait(TypedDict, total=False):
+    """An explanation of why `about` is waiting. `helps` lists commands that end the wait."""
+
+    about: list[str | int]
+    say: Say
+    sources: list[str]
+    ends: Say
+    helps: list[Mapping[str, object]]
+    counts: list[QuorumCount]
+    terms: list[int]
+    main: bool
+
+
+class WhyResponse(Ok):
+    """The response to `why`."""
+
+    branch: str
+    seq: int
+    waits: list[Wait]
+
+
+class PackedResponse(Ok):
+    """Another response as base64-encoded, zlib-compressed JSON."""
+
+    packed: str
+
+
+def pack(response: Response) -> Response:
+    """Compress a response that has many events, and return any other unchanged.
+
+    WebSocket compression is disabled because it would let clients send decompression bombs.
+    """
+    events = response.get("events")
+    if not isinstance(events, Encoded) or sum(map(len, events.items)) < MIN_PACK_CHARACTERS:
+        return response
+    text = Json.dumps(response, separators=(",", ":")).encode()
+    packed = zlib.compress(text, 1 if len(text) > _FAST_PACK_CHARACTERS else 6)
+    return PackedResponse(ok=True, packed=base64.b64encode(packed).decode("ascii"))
