@@ -1,0 +1,137 @@
+"""Tests for the parts of the wire types that mypy cannot check.
+
+These are the link between a schema and its request, the type that belongs to each message name, and
+values that come from untyped code.
+"""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import Callable, Mapping
+from types import UnionType
+from typing import (
+    Any,
+    Literal,
+    NotRequired,
+    Union,
+    get_args,
+    get_origin,
+    get_type_hints,
+    is_typeddict,
+)
+
+import pytest
+
+from raftviz.server.core.errors import ErrorResponse, SerializedError
+from raftviz.server.wire import broadcasts, responses
+from raftviz.server.wire.messages import MESSAGE_KINDS, OpenFields
+from raftviz.server.wire.requests import Position
+from raftviz.server.wire.serialize import Encoded, WireEvent
+from tests.server.process import Client
+
+BROADCASTS = {
+    "frame": broadcasts.Frame,
+    "playing": broadcasts.PlaybackState,
+    "branch": broadcasts.BranchUpdate,
+    "class": broadcasts.ClassState,
+    "place": Position,
+    "gone": SerializedError,
+}
+
+POINT = {"branch": "main", "seq": 2}
+CONVERSATION = [
+    ("open", {"protocol": 1, "lesson": "election"}, responses.Welcome),
+    ("notes", {"language": "en"}, responses.NotesResponse),
+    ("why", POINT, responses.WhyResponse),
+    ("variant", {"branch": "main", "rules": "protocol:paxos"}, responses.VariantResponse),
+    ("earlier", {"branch": "main", "before": 5}, responses.EarlierResponse),
+    ("copy", {"at": POINT}, responses.CopyResponse),
+    ("do", {"command": {"timeout": "node1"}, "at": POINT}, responses.BranchResponse),
+    ("do", {"command": {"crash": "node99"}}, ErrorResponse),
+    ("play", {"rate": 1}, responses.PlaybackResponse),
+    ("pause", {}, responses.PlaybackResponse),
+    ("record", {"branch": "b1"}, responses.RecordResponse),
+    ("resync", {"branch": "b1", "have": 0}, responses.ResyncResponse),
+    ("branch", {"id": "main"}, responses.ResyncResponse),
+    ("save", {}, responses.SaveResponse),
+    ("teach", {"on": True}, responses.ClassResponse),
+    ("show", {"place": POINT}, responses.Ok),
+    ("ask", {"question": {"text": "Who?", "choices": ["a", "b"]}}, responses.ClassResponse),
+    ("close", {"question": 1}, responses.ClassResponse),
+]
+
+
+def check(value: Any, expected: Any, path: str) -> None:
+    """Assert that decoded JSON has the type `expected`, with no missing or undeclared field."""
+    expected = list[WireEvent] if expected is Encoded else expected
+    origin, args = get_origin(expected), get_args(expected)
+    if is_typeddict(expected):
+        hints = get_type_hints(expected, include_extras=True)
+        # `__required_keys__` misses `NotRequired` in postponed annotations.
+        required = {
+            k for k in expected.__required_keys__ if get_origin(hints[k]) is not NotRequired
+        }
+        assert isinstance(value, dict), path
+        assert required <= value.keys() <= hints.keys(), path
+        for key, item in value.items():
+            check(item, hints[key], f"{path}.{key}")
+    elif origin is NotRequired:
+        check(value, args[0], path)
+    elif origin in (Union, UnionType):
+        problems = []
+        for option in args:
+            try:
+                check(value, option, path)
+            except AssertionError as problem:
+                problems.append(str(problem))
+        assert len(problems) < len(args), problems
+    elif origin is Literal:
+        assert value in args, path
+    elif origin in (list, tuple):
+        assert isinstance(value, list), path
+        for item, arg in zip(value, args * len(value) if origin is list else args, strict=True):
+            check(item, arg, f"{path}[]")
+    elif origin in (dict, Mapping):
+        assert isinstance(value, dict), path
+        for key, item in value.items():
+            check(item, args[1], f"{path}.{key}")
+    elif expected is not Any:
+        assert isinstance(value, int | float if expected is float else expected), path
+
+
+@pytest.mark.parametrize("name", sorted(MESSAGE_KINDS.keys() - {"open"}))
+def test_request_constructor_accepts_the_fields_of_its_schema(name: str) -> None:
+    kind = MESSAGE_KINDS[name]
+    signature = inspect.signature(kind.request)
+    signature.bind(**dict.fromkeys(kind.schema["properties"]))
+    signature.bind(**dict.fromkeys(kind.schema.get("required", ())))
+
+
+def test_open_fields_match_their_schema() -> None:
+    assert get_type_hints(OpenFields).keys() == MESSAGE_KINDS["open"].schema["properties"].keys()
+
+
+def test_responses_and_broadcasts_have_their_declared_types(join: Callable[..., Client]) -> None:
+    teacher, student = join(), join()
+    for name, fields, expected in CONVERSATION:
+        response = teacher.ask(name, fields)
+        check(response, expected, name)
+        if name == "open":
+            check(student.must("open", {"protocol": 1, "room": response["room"]}), expected, name)
+
+    def received() -> set[str]:
+        return {name for name, _ in student.messages}
+
+    student.wait_for(lambda: received() >= BROADCASTS.keys() - {"gone"}, "the broadcasts")
+    teacher.must("delete")
+    student.wait_for(lambda: "gone" in received(), "the end of the room")
+    for name, payload in [*teacher.messages, *student.messages]:
+        check(payload, BROADCASTS[name], name)
+
+
+@pytest.mark.parametrize(
+    "value", [{"on": True}, {"on": True, "rate": 1, "reachd": 1}, {"on": True, "rate": "1"}]
+)
+def test_check_rejects_missing_undeclared_and_mistyped_fields(value: dict[str, object]) -> None:
+    with pytest.raises(AssertionError):
+        check(value, broadcasts.PlaybackState, "playing")
