@@ -8,6 +8,7 @@ check on the client history.
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import Any
 
 from raftviz.checks.common.base import Expectation, Property, Violation
 from raftviz.checks.common.suite import CheckSuite
@@ -21,7 +22,7 @@ from raftviz.checks.raft.goals import GOALS
 from raftviz.checks.raft.suite import PROPERTIES, RAFT
 from raftviz.checks.zab.suite import ZAB
 
-CHECK_SUITES: Mapping[str, CheckSuite] = {"raft": RAFT, "paxos": PAXOS, "zab": ZAB}
+CHECK_SUITES: Mapping[str, CheckSuite[Any]] = {"raft": RAFT, "paxos": PAXOS, "zab": ZAB}
 """Check suites, keyed by the `judged_by` name in a protocol's description."""
 
 # Backward-compatible aliases.

@@ -10,16 +10,35 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, TypedDict
 
 from raftviz.checks.common.base import Expectation, Property, Violation
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, chained, sentence
+from raftviz.protocols import event_data as ev
 
 View = Mapping[str, Any]
 """The visible state of a cluster."""
 
-Nodes = Mapping[str, Mapping[str, Any]]
+
+class NodeView(TypedDict):
+    """The fields of a node's visible state that the liveness checks read."""
+
+    crashed: bool
+    paused: bool
+    state: str
+    term: int
+    log: list[ev.Entry]
+    snapshot: ev.Position | None
+    members: list[str]
+    oldMembers: list[str]
+    commitIndex: int
+    lastApplied: int
+    stateMachine: dict[str, ev.Value]
+
+
+Nodes = Mapping[str, NodeView]
+
 
 ONE_LEADER = Property(
     "One leader in the end",
@@ -51,7 +70,7 @@ class Write:
     client: str
     serial: int
     index: int
-    entry: Mapping[str, Any]
+    entry: ev.Entry
 
 
 def eventually(view: View, events: Sequence[Event]) -> list[Violation]:
@@ -91,22 +110,20 @@ def answered_writes(events: Sequence[Event]) -> list[Write]:
     A reply is normally caused by applying the write's entry. A reply from the session cache is
     matched to the entry that was originally applied.
     """
-    in_session: dict[tuple[str, int], Mapping[str, Any]] = {}
+    in_session: dict[tuple[str, int], ev.Applied] = {}
     found = []
     for event in events:
-        if event.kind == "applied":
-            data = event.data
+        if data := event.data_if(ev.APPLIED):
             if "client" in data["entry"] and not data.get("duplicate"):
                 in_session[data["entry"]["client"], data["entry"]["serial"]] = data
-        elif event.kind == "client_reply":
-            data = event.data
-            if data["outcome"] != "ok" or data.get("index") is not None or event.cause is None:
+        elif reply := event.data_if(ev.CLIENT_REPLY):
+            if reply["outcome"] != "ok" or reply["index"] is not None or event.cause is None:
                 continue
-            client, serial = data["client"], data["serial"]
-            cause = events[event.cause - 1]
+            client, serial = reply["client"], reply["serial"]
+            cause = events[event.cause - 1].data_if(ev.APPLIED)
             done = in_session.get((client, serial))
-            if cause.kind == "applied" and not cause.data.get("duplicate"):
-                done = cause.data
+            if cause and not cause.get("duplicate"):
+                done = cause
             if done is not None:
                 found.append(Write(event.seq, client, serial, done["index"], done["entry"]))
     return found
@@ -115,7 +132,7 @@ def answered_writes(events: Sequence[Event]) -> list[Write]:
 def _configuration(nodes: Nodes) -> Sequence[Sequence[str]]:
     """Return the member sets of the most up-to-date log: two during joint consensus, else one."""
 
-    def last_entry(node: Mapping[str, Any]) -> tuple[int, int]:
+    def last_entry(node: NodeView) -> tuple[int, int]:
         end = node["log"][-1] if node["log"] else node["snapshot"]
         return (end["term"], end["index"]) if end else (0, 0)
 
@@ -140,7 +157,7 @@ def _no_single_leader(
     return Violation.of(ONE_LEADER, phrase, node, (_latest(events, "role_changed"), len(events)))
 
 
-def _is_committed(write: Write, leader: Mapping[str, Any]) -> bool:
+def _is_committed(write: Write, leader: NodeView) -> bool:
     if write.index > leader["commitIndex"]:
         return False
     snapshot = leader["snapshot"]
@@ -154,9 +171,7 @@ def _lost(write: Write, leader: str) -> Sentence:
     )
 
 
-def _behind(
-    name: str, node: Mapping[str, Any], leader: str, leader_state: Mapping[str, Any]
-) -> Sentence | None:
+def _behind(name: str, node: NodeView, leader: str, leader_state: NodeView) -> Sentence | None:
     applied, committed = node["lastApplied"], leader_state["commitIndex"]
     if applied < committed:
         return sentence("broken.behind", node=name, index=applied, other=leader, last=committed)
@@ -173,6 +188,6 @@ def _latest(events: Sequence[Event], subject: str, node: str | None = None) -> i
             continue
         if event.kind == subject:
             return event.seq
-        if event.kind == "index_changed" and event.data["what"] == subject:
+        if (change := event.data_if(ev.INDEX_CHANGED)) and change["what"] == subject:
             return event.seq
     return 1

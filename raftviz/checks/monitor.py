@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from raftviz.checks.common.base import Violation
-from raftviz.checks.common.rule import Data
+from raftviz.checks.common.past import RunHistory, Snapshot
 from raftviz.checks.common.suite import CheckSuite, PendingGoals
 from raftviz.checks.raft.suite import RAFT
 from raftviz.engine.core.events import Event
@@ -17,7 +17,7 @@ class CommittedEntries:
 
     __slots__ = ("_history", "_upto", "last")
 
-    def __init__(self, history: Any, upto: int) -> None:
+    def __init__(self, history: RunHistory, upto: int) -> None:
         self._history = history
         self._upto = upto
         self.last = history.last_committed
@@ -41,10 +41,10 @@ class Monitor:
 
     __slots__ = ("_history", "_pending_goals", "_sent", "_steps", "_suite", "reached")
 
-    def __init__(self, node_ids: Iterable[str], book: CheckSuite = RAFT) -> None:
+    def __init__(self, node_ids: Iterable[str], book: CheckSuite[Any] = RAFT) -> None:
         self._suite = book
         self._sent, self._steps = book.sent, book.steps  # Cached for the hot path.
-        self._history: Any = book.history(node_ids)
+        self._history: RunHistory = book.history(node_ids)
         self._pending_goals: dict[str, PendingGoals[Any]] = dict(book.pursued)
         self.reached: dict[str, int] = {}
 
@@ -54,7 +54,7 @@ class Monitor:
         Raise ValueError for an impossible event, such as an append that leaves a gap in the log.
         """
         kind = event.kind
-        data: Any = event.payload
+        data: Any = event.payload  # Each table ties a subject to its data type.
         if kind == "message_sent":
             found = self._sent(self._history, event, data)
             if found is None:
@@ -85,7 +85,7 @@ class Monitor:
             if violation.node is not None:
                 self._history.node(violation.node).reported[violation.property] = None
 
-    def _check_goals(self, subject: str, event: Event, data: Data) -> None:
+    def _check_goals(self, subject: str, event: Event, data: Mapping[str, object]) -> None:
         """Record the coverage goals that an event reaches, and stop checking for them."""
         history = self._history
         left = []
@@ -118,8 +118,8 @@ class Monitor:
 class MonitorSnapshot(NamedTuple):
     """A snapshot of a monitor's state."""
 
-    book: CheckSuite
-    history: Any
+    book: CheckSuite[Any]
+    history: Snapshot
     pursued: Mapping[str, PendingGoals[Any]]
     reached: Mapping[str, int]
 

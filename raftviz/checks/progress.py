@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from raftviz.checks.common.base import Expectation, Property, Violation
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import sentence
+from raftviz.protocols import event_data as ev
 
 WRITES_GO_THROUGH = Property(
     "Writes go through",
@@ -62,9 +63,9 @@ def uncounted_majority(events: Iterable[Event], members: int) -> Violation | Non
                 due = None
         elif event.kind in ("crashed", "paused") and event.node is not None:
             candidates.pop(event.node, None)
-        elif event.kind == "term_changed" and event.data["why"] == "election":
+        elif (change := event.data_if(ev.TERM_CHANGED)) and change["why"] == "election":
             assert event.node is not None
-            candidates[event.node] = _Candidate(event.data["to"], {event.node: None})
+            candidates[event.node] = _Candidate(change["to"], {event.node: None})
         elif event.kind in ("message_delivered", "timer_fired", "command"):
             if due is not None:
                 return _uncounted(*due, event.seq)
@@ -76,9 +77,9 @@ def _received(
     event: Event, candidates: dict[str, _Candidate], members: int
 ) -> tuple[str, int, int] | None:
     """Record a delivered vote. Return (candidate, term, event) if it gives a majority, else None."""
-    if event.kind != "message_delivered":
+    data = event.data_if(ev.MESSAGE_DELIVERED)
+    if data is None:
         return None
-    data = event.data
     if data["type"] != "RequestVote" or not data["reply"] or not data["voteGranted"]:
         return None
     candidate = candidates.get(data["to"])

@@ -8,9 +8,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import NotRequired
 
 from raftviz.engine.core.events import Event
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.description import Description, Purpose, RoleKind
 
@@ -19,9 +20,14 @@ WRITES = ("log_appended", "log_truncated", "accepted", "learned")
 TAKEN_OVER = ("reported", "gap")
 """Reasons for a leader to propose something other than a new command."""
 
-Entry = Mapping[str, Any]
 Cost = tuple[int, float]
 """The cost of a request: (messages, round trips)."""
+
+
+class _Slot(ev.Entry):
+    """A position in a node's visible log, which in Paxos can be a gap."""
+
+    gap: NotRequired[bool]
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,7 +66,7 @@ class _Request:
     """A client's latest request: its event, its operation and the message count when it was sent."""
 
     seq: int
-    operation: Mapping[str, Any]
+    operation: ev.Operation
     messages: int
     before: Cost | None = None
     """The cost of the previous request, if it had the same operation."""
@@ -123,20 +129,20 @@ class Counter:
             self.looking.pop(event.node, None)
         if sent:
             self.messages += 1
-            self._observe_message(event.data)
+            self._observe_message(event.data_as(ev.MESSAGE_SENT))
         elif kind == "client_request":
             self._observe_request(event)
         elif kind in ("client_reply", "client_gave_up"):
             self._observe_completion(event)
             self._observe_reply(event)
         elif kind == "role_changed" and event.node is not None:
-            self._observe_role(event.node, event.data)
+            self._observe_role(event.node, event.data_as(ev.ROLE_CHANGED))
         elif kind == "vote_changed":
             self._observe_vote(event)
         elif not kind.startswith(("message_", "timer_")):
             self._observe_logs(event)
 
-    def _observe_message(self, message: Mapping[str, Any]) -> None:
+    def _observe_message(self, message: ev.Message) -> None:
         """Count an election when the first request for votes in a term is sent."""
         asks = self.protocol.messages[message["type"]] is Purpose.CAMPAIGN and not message["reply"]
         if asks and not self.protocol.shared_rounds:
@@ -145,15 +151,17 @@ class Counter:
     def _observe_vote(self, event: Event) -> None:
         """Count an election when a node votes for itself in a round that no other node is in."""
         assert event.node is not None
-        round_ = event.data["round"]
+        vote = event.data_as(ev.VOTE_CHANGED)
+        round_ = vote["round"]
         self.looking.pop(event.node, None)
-        if event.data["why"] == "own" and round_ not in self.looking.values():
+        if vote["why"] == "own" and round_ not in self.looking.values():
             self.elections.add(event.seq)
         self.looking[event.node] = round_
 
     def _observe_request(self, event: Event) -> None:
         """Record a client request. A retry before any reply is measured from the first attempt."""
-        client, operation = event.data["client"], event.data["request"]
+        data = event.data_as(ev.CLIENT_REQUEST)
+        client, operation = data["client"], data["request"]
         earlier = self.requests.get(client)
         before = earlier.answer if earlier and earlier.operation == operation else None
         if earlier is None or earlier.operation != operation or before:
@@ -170,10 +178,11 @@ class Counter:
                     self.failure = client["outcome"]
 
     def _observe_reply(self, event: Event) -> None:
-        request = self.requests.get(event.data["client"])
-        if request is None or not (
-            event.data["outcome"] == "ok" or event.data.get("why") == "cas_mismatch"
-        ):
+        reply = event.data_if(ev.CLIENT_REPLY)
+        if reply is None or not (reply["outcome"] == "ok" or reply["why"] == "cas_mismatch"):
+            return
+        request = self.requests.get(reply["client"])
+        if request is None:
             return
         hops, seq = 0, event.cause
         while seq is not None and seq > request.seq:
@@ -186,7 +195,7 @@ class Counter:
         self.answer = request.answer
         self.failure = None
 
-    def _observe_role(self, node: NodeId, change: Mapping[str, Any]) -> None:
+    def _observe_role(self, node: NodeId, change: ev.RoleChanged) -> None:
         kind = self.protocol.role(change["to"]).kind
         gathered = self.gathered.pop(node, {})
         if kind is RoleKind.CAMPAIGNING:
@@ -206,22 +215,24 @@ class Counter:
         node = event.node
         if node is None:
             return
-        if event.kind == "snapshot_installed":
-            covered = event.data["index"]
+        if snapshot := event.data_if(ev.SNAPSHOT_INSTALLED):
+            covered = snapshot["index"]
             self._repair(node, range(self.last.get(node, 0) + 1, covered + 1))
-            self.last[node] = covered + event.data["kept"]
+            self.last[node] = covered + snapshot["kept"]
         elif event.kind in WRITES:
-            if event.data.get("why") in TAKEN_OVER:
-                self.old_until = max(self.old_until, event.data["index"])
+            if (accepted := event.data_if(ev.ACCEPTED)) and accepted["why"] in TAKEN_OVER:
+                self.old_until = max(self.old_until, accepted["index"])
             for path, old, new in event.changes:
                 if path[2:3] == ("log",):
                     self._observe_entry(node, old, new)
-        elif event.data.get("wiped"):
+        elif (crash := event.data_if(ev.CRASHED)) and crash.get("wiped"):
             self.last[node] = 0
 
-    def _observe_entry(self, node: NodeId, old: Entry | None, new: Entry | None) -> None:
+    def _observe_entry(self, node: NodeId, old: _Slot | None, new: _Slot | None) -> None:
         """Track a change to one log index, and record whether it is a repair. Gaps count as empty."""
-        index = (new or old or {})["index"]
+        slot = new or old
+        assert slot is not None
+        index = slot["index"]
         self.last[node] = index if new else index - 1
         if new and "gap" in new:
             return
@@ -237,6 +248,6 @@ class Counter:
         gathered.update((index, replaced or gathered.get(index, False)) for index in indices)
 
 
-def _command(entry: Entry) -> Entry:
+def _command(entry: Mapping[str, object]) -> dict[str, object]:
     """Return an entry without its term, which can change while the command stays the same."""
     return {name: value for name, value in entry.items() if name != "term"}

@@ -5,26 +5,24 @@ These events list the node's bugs, and often what the correct rule would have re
 
 from __future__ import annotations
 
-from typing import Any
-
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Value
-from raftviz.narrate.context import Lookup, preceding_events, triggering_input
+from raftviz.narrate.context import Lookup, is_wipe, preceding_events, triggering_input
 from raftviz.narrate.formatting import clip, format_entry
+from raftviz.protocols import event_data as ev
 
-Data = dict[str, Any]
 Params = dict[str, Value]
 
 MAJORITY_MINUS_ONE = "majority-minus-one"
 """The bug that accepts one node fewer than a majority as a quorum."""
 
 
-def has_bug(data: Data, *names: str) -> bool:
+def has_bug(data: ev.NodeEvent, *names: str) -> bool:
     """Return whether the event data lists any of the injected bugs in `names`."""
     return any(name in data.get("bugs", ()) for name in names)
 
 
-def short_quorum_suffix(data: Data) -> str:
+def short_quorum_suffix(data: ev.NodeEvent) -> str:
     """Return the key suffix ".short" if the node has the majority-minus-one bug, or else ""."""
     return ".short" if has_bug(data, MAJORITY_MINUS_ONE) else ""
 
@@ -42,30 +40,30 @@ def crash_loss_suffix(event: Event, lookup: Lookup) -> str:
     """
     for earlier in preceding_events(event, lookup):
         if earlier.node == event.node and earlier.kind in ("persisted", "restarted"):
-            return f".{key_name(earlier.data['leftOut'])}" if "leftOut" in earlier.data else ""
+            disk = earlier.data_if(ev.PERSISTED)
+            return f".{key_name(disk['leftOut'])}" if disk and "leftOut" in disk else ""
     return ""
 
 
 # Paxos.
 
 
-def role_suffix(data: Data) -> str:
+def role_suffix(data: ev.RoleChanged) -> str:
     """Return the key suffix for a proposer's role change that was caused by an injected bug, or ""."""
     if data["why"] != "promises":
         return ""
     return ".closed" if "promised" in data else short_quorum_suffix(data)
 
 
-def chosen_key(data: Data) -> str:
+def chosen_key(data: ev.Chosen) -> str:
     """Return the catalog key for a value that a bug may have wrongly marked chosen, or ""."""
     if has_bug(data, MAJORITY_MINUS_ONE):
         return "chosen.short"
     return "chosen.forgotten" if has_bug(data, "forget-acceptance") else ""
 
 
-def acceptance_key(event: Event, lookup: Lookup) -> tuple[str, Params]:
+def acceptance_key(event: Event, data: ev.Accepted, lookup: Lookup) -> tuple[str, Params]:
     """Return the catalog key and parameters for an acceptance that breaks the rules, or ("", {})."""
-    data = event.data
     if "promised" in data and has_bug(data, "accept-below-promise", "use-closed-ballot"):
         return "accepted.broken", {"promised": data["promised"]}
     if "owner" in data:
@@ -79,26 +77,25 @@ def acceptance_key(event: Event, lookup: Lookup) -> tuple[str, Params]:
         return "accepted.copies" if by_copies else "accepted.own", {
             "reported": format_entry(data["reported"])
         }
-    return _lost_state_key(event, lookup) if "bugs" in data else ("", {})
+    return _lost_state_key(event, data, lookup) if "bugs" in data else ("", {})
 
 
-def _lost_state_key(event: Event, lookup: Lookup) -> tuple[str, Params]:
+def _lost_state_key(event: Event, data: ev.Accepted, lookup: Lookup) -> tuple[str, Params]:
     """Return the catalog key and parameters for an acceptance explained by lost state, or ("", {})."""
-    data = event.data
     if has_bug(data, "forget-promise") and "promised" not in data:
         promised = _forgotten_promise(event, lookup)
         if promised > data["term"]:
             return "accepted.forgotten", {"promised": promised}
     if data["why"] == "asked":
         return "", {}
-    if has_bug(data, "drop-gap") and _is_vacated(event, lookup):
+    if has_bug(data, "drop-gap") and _is_vacated(event, data, lookup):
         return "accepted.vacated", {}
     forgets = has_bug(data, "forget-acceptance") and data["why"] != "reported"
-    lost = _forgotten_value(event, lookup) if forgets else None
+    lost = _forgotten_value(event, data, lookup) if forgets else None
     if lost is not None:
         return "accepted.lost", {
             "other": clip(lost.node),
-            "reported": format_entry(lost.data["entry"]),
+            "reported": format_entry(lost.data_as(ev.ACCEPTED)["entry"]),
         }
     return ("accepted.short", {}) if has_bug(data, MAJORITY_MINUS_ONE) else ("", {})
 
@@ -109,36 +106,38 @@ def _forgotten_promise(event: Event, lookup: Lookup) -> int:
     for earlier in preceding_events(event, lookup):
         if earlier.node == event.node:
             crashed = crashed or earlier.kind == "crashed"
-            if crashed and earlier.kind == "promised":
-                highest = max(highest, earlier.data["to"])
+            if crashed and (promise := earlier.data_if(ev.PROMISED)):
+                highest = max(highest, promise["to"])
     return highest
 
 
-def _is_vacated(event: Event, lookup: Lookup) -> bool:
+def _is_vacated(event: Event, data: ev.Accepted, lookup: Lookup) -> bool:
     """Return whether the current leader has moved the value of the event's slot to another slot."""
     for earlier in preceding_events(event, lookup):
         if earlier.node == event.node and earlier.kind == "role_changed":
             break
-        if earlier.node == event.node and earlier.data.get("movedFrom") == event.data["index"]:
+        moved = earlier.data_if(ev.ACCEPTED) if earlier.node == event.node else None
+        if moved and moved.get("movedFrom") == data["index"]:
             return True
     return False
 
 
-def _forgotten_value(event: Event, lookup: Lookup) -> Event | None:
+def _forgotten_value(event: Event, data: ev.Accepted, lookup: Lookup) -> Event | None:
     """Return the node's unpersisted `accepted` event for this slot that a crash erased.
 
     Return None if there is none, or if the slot has been filled again since.
     """
-    index, crashed = event.data["index"], False
+    index, crashed = data["index"], False
     held: int | None = None
     for earlier in preceding_events(event, lookup):
         if earlier.node != event.node:
             continue
+        stored = earlier.data_if(ev.ACCEPTED) or earlier.data_if(ev.LEARNED)
         if earlier.kind == "crashed":
             crashed, held = True, None
-        elif crashed and held is None and earlier.kind == "persisted":
-            held = earlier.data["lastIndex"]
-        elif earlier.kind in ("accepted", "learned") and earlier.data["index"] == index:
+        elif crashed and held is None and (disk := earlier.data_if(ev.PERSISTED)):
+            held = disk["lastIndex"]
+        elif stored and stored["index"] == index:
             if not crashed or (held is not None and index <= held):
                 return None
             if held is not None and earlier.kind == "accepted":
@@ -146,18 +145,18 @@ def _forgotten_value(event: Event, lookup: Lookup) -> Event | None:
     return None
 
 
-def is_reapplied(event: Event, lookup: Lookup) -> bool:
+def is_reapplied(event: Event, data: ev.Applied, lookup: Lookup) -> bool:
     """Return whether the retry-twice bug is applying a client command again since a restart."""
-    done = event.data["entry"]
-    if not has_bug(event.data, "retry-twice") or "client" not in done:
+    done = data["entry"]
+    if not has_bug(data, "retry-twice") or "client" not in done:
         return False
     for earlier in preceding_events(event, lookup):
         if earlier.node != event.node:
             continue
         if earlier.kind == "restarted":
             break
-        if earlier.kind == "applied":
-            before = earlier.data["entry"]
+        if applied := earlier.data_if(ev.APPLIED):
+            before = applied["entry"]
             if (before.get("client"), before.get("serial")) == (done["client"], done["serial"]):
                 return True
     return False
@@ -166,40 +165,42 @@ def is_reapplied(event: Event, lookup: Lookup) -> bool:
 # ZAB.
 
 
-def other_epoch_leader(event: Event, lookup: Lookup) -> str | None:
+def other_epoch_leader(event: Event, data: ev.RoleChanged, lookup: Lookup) -> str | None:
     """Return another node already elected for this epoch under the share-epoch bug, or None."""
-    if not has_bug(event.data, "share-epoch"):
+    if not has_bug(data, "share-epoch"):
         return None
     for earlier in preceding_events(event, lookup):
-        elected = earlier.kind == "role_changed" and earlier.data["why"] == "elected"
-        if elected and earlier.data["term"] == event.data["term"] and earlier.node != event.node:
+        change = earlier.data_if(ev.ROLE_CHANGED) if earlier.node != event.node else None
+        if change and change["why"] == "elected" and change["term"] == data["term"]:
             return earlier.node
     return None
 
 
-def accepted_from(event: Event, lookup: Lookup) -> str | None:
+def accepted_from(event: Event, data: ev.AnswerCounted, lookup: Lookup) -> str | None:
     """Return the other leader that gave the replying node this epoch (share-epoch bug), or None."""
-    if not has_bug(event.data, "share-epoch"):
+    if not has_bug(data, "share-epoch"):
         return None
-    epoch = triggering_input(event, lookup).data["term"]
+    epoch = triggering_input(event, lookup).data_as(ev.MESSAGE_DELIVERED)["term"]
     for earlier in preceding_events(event, lookup):
-        accepted = earlier.kind == "epoch_accepted" and earlier.node == event.data["from"]
-        if accepted and earlier.data["to"] == epoch:
-            by = str(earlier.data["by"])
+        accepted = earlier.data_if(ev.EPOCH_ACCEPTED) if earlier.node == data["from"] else None
+        if accepted and accepted["to"] == epoch:
+            by = accepted["by"]
             return None if by in (event.node, earlier.node) else by
     return None
 
 
-def truncates_again(event: Event, lookup: Lookup) -> bool:
+def truncates_again(event: Event, data: ev.LogTruncated, lookup: Lookup) -> bool:
     """Return whether the cut-again bug is truncating entries stored after synchronization."""
-    if not has_bug(event.data, "cut-again") or event.cause is None:
+    if not has_bug(data, "cut-again") or event.cause is None:
         return False
-    epoch = lookup(event.cause).data.get("term")
+    epoch = lookup(event.cause).data_as(ev.MESSAGE_DELIVERED).get("term")
     for earlier in preceding_events(event, lookup):
         if earlier.node != event.node:
             continue
-        if earlier.kind == "crashed" and earlier.data.get("wiped"):
+        if is_wipe(earlier):
             return False
-        if earlier.kind in ("term_changed", "disk_restored"):
-            return bool(earlier.data["to" if earlier.kind == "term_changed" else "term"] == epoch)
+        if change := earlier.data_if(ev.TERM_CHANGED):
+            return change["to"] == epoch
+        if disk := earlier.data_if(ev.DISK_RESTORED):
+            return disk["term"] == epoch
     return False

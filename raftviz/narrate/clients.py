@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, first_known_key, sentence
 from raftviz.narrate import context
 from raftviz.narrate.context import Lookup
 from raftviz.narrate.formatting import clip, format_stored_value, format_value
+from raftviz.protocols import event_data as ev
 
 
-def request(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def request(event: Event, data: ev.ClientRequest, lookup: Lookup) -> Sentence:
     """Narrate a client's request or retry."""
     asked = data["request"]
     again = data.get("attempt", 1) > 1
@@ -28,17 +27,17 @@ def request(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     )
 
 
-def reply(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def reply(event: Event, data: ev.ClientReply, lookup: Lookup) -> Sentence:
     """Narrate a node's reply to a client."""
-    outcome, why, value = data["outcome"], data.get("why"), data.get("value")
-    hint = data.get("hint")
+    outcome, why, value = data["outcome"], data["why"], data["value"]
+    hint = data["hint"]
     if outcome == "ok":
         key = _success_key(event, why, value, lookup)
     else:
         key = first_known_key(
             f"client_reply.{outcome}", f"{why}.hint" if hint else f"{why}", f"{why}"
         )
-        key += ".read" if why == "crashed" and _requested_op(event, lookup) == "read" else ""
+        key += ".read" if why == "crashed" and _requested_op(event, data, lookup) == "read" else ""
     return sentence(
         key,
         node=clip(event.node),
@@ -49,15 +48,15 @@ def reply(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     )
 
 
-def _requested_op(event: Event, lookup: Lookup) -> str | None:
+def _requested_op(event: Event, data: ev.ClientReply, lookup: Lookup) -> str | None:
     """Return the operation that a client reply answers, or None if the request is too far back."""
     for earlier in context.preceding_events(event, lookup):
-        if earlier.kind == "client_request" and earlier.data["client"] == event.data["client"]:
-            return str(earlier.data["request"]["op"])
+        if (sent := earlier.data_if(ev.CLIENT_REQUEST)) and sent["client"] == data["client"]:
+            return sent["request"]["op"]
     return None
 
 
-def _success_key(event: Event, why: str | None, value: Any, lookup: Lookup) -> str:
+def _success_key(event: Event, why: str | None, value: ev.Value | None, lookup: Lookup) -> str:
     """Return the catalog key for a successful client reply.
 
     An immediate reply involved no replication or confirmation. It is either a read from the node's
@@ -77,14 +76,16 @@ def _success_key(event: Event, why: str | None, value: Any, lookup: Lookup) -> s
     return "client_reply.ok" if value is None else "client_reply.ok.value"
 
 
-def timed_out(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def timed_out(event: Event, data: ev.ClientTimedOut, lookup: Lookup) -> Sentence:
     """Narrate a client's request timing out."""
-    asked = lookup(event.cause).data.get("request", {}) if event.cause else {}
-    key = "client_timed_out.read" if asked.get("op") == "read" else "client_timed_out"
+    sent = lookup(event.cause).data_if(ev.CLIENT_REQUEST) if event.cause else None
+    key = (
+        "client_timed_out.read" if sent and sent["request"]["op"] == "read" else "client_timed_out"
+    )
     return sentence(key, client=clip(data["client"]), node=clip(event.node))
 
 
-def gave_up(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def gave_up(event: Event, data: ev.ClientGaveUp, lookup: Lookup) -> Sentence:
     """Narrate a client giving up on its request."""
     return sentence(
         f"client_gave_up.{data['outcome']}",

@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from raftviz.i18n.narration import Sentence, Value, catalog, chained, sentence
+from raftviz.narrate.context import Start
 from raftviz.narrate.formatting import (
     clip,
     format_names,
@@ -18,6 +19,7 @@ from raftviz.narrate.formatting import (
     role,
     settings,
 )
+from raftviz.protocols import command_types as ct
 
 
 def say_command(command: Mapping[str, Any]) -> Sentence:
@@ -30,11 +32,11 @@ def say_command(command: Mapping[str, Any]) -> Sentence:
         return sentence("command.other", name=clip(f"{name} {format_value(argument)}"))
     params = argument if isinstance(argument, Mapping) else {"node": argument}
     return sentence(
-        f"command.{name}", **{place: format_value(fact) for place, fact in params.items()}
+        f"command.{name}", **{key: format_value(value) for key, value in params.items()}
     )
 
 
-def describe_selector(selector: Any) -> Sentence:
+def describe_selector(selector: ct.Selector) -> Sentence:
     """Describe a message selector, such as "all messages in flight" or "RequestVote from node1"."""
     if not isinstance(selector, Mapping):
         return sentence("selected.all")
@@ -53,18 +55,18 @@ def describe_selector(selector: Any) -> Sentence:
     return sentence("selected.some", kind=kind, which=chained("selected.more", which))
 
 
-def _start(argument: Mapping[str, Any]) -> Sentence:
+def _start(argument: Start) -> Sentence:
     nodes = argument.get("nodes", [])
     names = [f"node{n + 1}" for n in range(nodes)] if isinstance(nodes, int) else list(nodes)
     return sentence("command.start", count=len(names), nodes=format_names(names))
 
 
-def _settings(argument: Mapping[str, Any]) -> Value:
+def _settings(argument: Mapping[str, object]) -> Value:
     named = {k: v for k, v in argument.items() if k not in ("from", "to", "node")}
     return settings({k: _link_setting(k, v) for k, v in named.items()})
 
 
-def _link_setting(name: str, value: Any) -> Value:
+def _link_setting(name: str, value: object) -> Value:
     """Format a link setting, with latencies in milliseconds and probabilities as percentages."""
     if name == "latency" and isinstance(value, list | tuple):
         return latency(*value)
@@ -75,17 +77,17 @@ def _link_setting(name: str, value: Any) -> Value:
     return format_option(value)
 
 
-def _groups(argument: Any) -> Sentence:
+def _groups(argument: list[list[str]]) -> Sentence:
     return sentence("command.partition", groups=[format_names(group) for group in argument])
 
 
-def _cut(argument: Any) -> Sentence:
+def _cut(argument: list[str] | ct.OneWay) -> Sentence:
     if isinstance(argument, Mapping):
         return sentence("command.cut.one_way", **_ends(argument))
     return sentence("command.cut", a=clip(argument[0]), b=clip(argument[1]))
 
 
-def _heal(argument: Any) -> Sentence:
+def _heal(argument: ct.Links) -> Sentence:
     if argument is True:
         return sentence("command.heal")
     if isinstance(argument, str):
@@ -95,41 +97,38 @@ def _heal(argument: Any) -> Sentence:
     return sentence("command.heal.link", a=clip(argument[0]), b=clip(argument[1]))
 
 
-def _ends(argument: Mapping[str, Any]) -> dict[str, Value]:
+def _ends(argument: ct.OneWay) -> dict[str, Value]:
     return {"from": clip(argument["from"]), "to": clip(argument["to"])}
 
 
-def _goal(argument: Mapping[str, Any]) -> Sentence:
+def _goal(argument: ct.RunUntilArgs) -> Sentence:
     goals: list[Value] = []
-    for key, value in argument.items():
+    for key in argument:
         if key == "leader":
-            named = value is not True
-            goals.append(
-                sentence("goal.leader.named" if named else "goal.leader", node=clip(value))
-            )
-        elif key == "elected":
-            goals.append(sentence("goal.elected"))
+            leader = argument["leader"]
+            goal_key = "goal.leader" if leader is True else "goal.leader.named"
+            goals.append(sentence(goal_key, node=clip(leader)))
         elif key == "committed":
-            goals.append(sentence("goal.committed", index=value))
+            goals.append(sentence("goal.committed", index=argument["committed"]))
         elif key == "state":
             goals += [
                 sentence("goal.state", node=clip(node), role=role(state))
-                for node, state in value.items()
+                for node, state in argument["state"].items()
             ]
-        elif key == "quiet":
-            goals.append(sentence("goal.quiet"))
+        elif key in ("elected", "quiet"):
+            goals.append(sentence(f"goal.{key}"))
     goal = chained("goal.more", goals) if goals else sentence("goal.none")
     return sentence("command.run_until", goal=goal)
 
 
-def _write(argument: Mapping[str, Any]) -> Sentence:
+def _write(argument: ct.WriteArgs) -> Sentence:
     key, value = clip(argument["key"]), format_value(argument["value"])
     if "to" in argument:
         return sentence("command.write.to", node=clip(argument["to"]), key=key, value=value)
     return sentence("command.write", key=key, value=value)
 
 
-def _cas(argument: Mapping[str, Any]) -> Sentence:
+def _cas(argument: ct.CasArgs) -> Sentence:
     return sentence(
         "command.cas",
         key=clip(argument["key"]),
@@ -138,7 +137,7 @@ def _cas(argument: Mapping[str, Any]) -> Sentence:
     )
 
 
-def _inject(argument: Mapping[str, Any]) -> Sentence:
+def _inject(argument: ct.MessageFilter) -> Sentence:
     return sentence(
         "command.inject",
         **{
@@ -150,7 +149,7 @@ def _inject(argument: Mapping[str, Any]) -> Sentence:
     )
 
 
-def _option(argument: Mapping[str, Any]) -> Sentence:
+def _option(argument: Mapping[str, object]) -> Sentence:
     if "node" in argument:
         return sentence(
             "command.option.node", node=clip(argument["node"]), settings=_settings(argument)
@@ -158,7 +157,7 @@ def _option(argument: Mapping[str, Any]) -> Sentence:
     return sentence("command.option", settings=_settings(argument))
 
 
-def _delay(argument: Mapping[str, Any]) -> Sentence:
+def _delay(argument: ct.DelayArgs) -> Sentence:
     return sentence(
         "command.delay",
         messages=describe_selector(argument["messages"]),
@@ -166,10 +165,10 @@ def _delay(argument: Mapping[str, Any]) -> Sentence:
     )
 
 
-def _pause(name: str) -> Callable[[Any], Sentence]:
+def _pause(name: str) -> Callable[[str | ct.DiskArgs], Sentence]:
     """Return a narrator for the `pause` or `resume` command, which targets a node or only its disk."""
 
-    def narrator(argument: Any) -> Sentence:
+    def narrator(argument: str | ct.DiskArgs) -> Sentence:
         if isinstance(argument, Mapping):
             return sentence(f"command.{name}.disk", node=clip(argument["disk"]))
         return sentence(f"command.{name}", node=clip(argument))
@@ -177,13 +176,13 @@ def _pause(name: str) -> Callable[[Any], Sentence]:
     return narrator
 
 
-def _read(argument: Mapping[str, Any]) -> Sentence:
+def _read(argument: ct.ReadArgs) -> Sentence:
     mode = argument.get("mode")
     asked = mode in ("lease", "local")
     return sentence(f"command.read.{mode}" if asked else "command.read", key=clip(argument["key"]))
 
 
-def _client(argument: Mapping[str, Any]) -> Sentence:
+def _client(argument: ct.ClientArgs) -> Sentence:
     client, patience = clip(argument["client"]), argument.get("patience")
     if patience is None:
         return sentence("command.client", client=client)
@@ -191,8 +190,20 @@ def _client(argument: Mapping[str, Any]) -> Sentence:
     return sentence(key, client=client, ms=milliseconds(patience))
 
 
-def _clock(argument: Mapping[str, Any]) -> Sentence:
+def _clock(argument: ct.ClockArgs) -> Sentence:
     return sentence("command.clock", node=clip(argument["node"]), rate=f"{argument['rate']:g}")
+
+
+def _delete(argument: ct.KeyArgs) -> Sentence:
+    return sentence("command.delete", key=clip(argument["key"]))
+
+
+def _retry(argument: ct.RequestArgs) -> Sentence:
+    return sentence("command.retry", client=clip(argument.get("client", "client")))
+
+
+def _transfer(argument: ct.TransferArgs) -> Sentence:
+    return sentence("command.transfer", node=clip(argument["to"]))
 
 
 #: Narrators for commands that need more than their arguments substituted into a template.
@@ -214,7 +225,7 @@ _NARRATORS: dict[str, Callable[[Any], Sentence]] = {
     "duel": lambda a: sentence("command.duel", one=clip(a[0]), other=clip(a[1])),
     "network": lambda a: sentence("command.network", settings=_settings(a)),
     "write": _write,
-    "delete": lambda a: sentence("command.delete", key=clip(a["key"])),
+    "delete": _delete,
     "cas": _cas,
     "read": _read,
     "client": _client,
@@ -222,7 +233,7 @@ _NARRATORS: dict[str, Callable[[Any], Sentence]] = {
     "resume": _pause("resume"),
     "clock": _clock,
     "reconfigure": lambda a: sentence("command.reconfigure", members=format_names(a)),
-    "retry": lambda a: sentence("command.retry", client=clip(a.get("client", "client"))),
-    "transfer": lambda a: sentence("command.transfer", node=clip(a["to"])),
+    "retry": _retry,
+    "transfer": _transfer,
     "option": _option,
 }

@@ -7,15 +7,26 @@ costs about the same anywhere in a run.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
-from typing import Any
+from collections.abc import Callable, Iterator, Mapping
+from typing import Any, TypedDict
 
 from raftviz.engine.core.events import Event
+from raftviz.i18n.narration import Sentence
+from raftviz.protocols import event_data as ev
 
 Lookup = Callable[[int], Event]
 
+Narrator = Callable[[Event, ev.D, Lookup], Sentence | None]
+Narrators = Mapping[str, Narrator[Any]]
+"""The narrator for each event kind. Build the items with `narrator_for`."""
+
 #: Maximum number of events that one backward scan visits.
 MAX_LOOKBACK = 3000
+
+
+def narrator_for(kind: ev.Kind[ev.D], narrator: Narrator[ev.D]) -> tuple[str, Narrator[Any]]:
+    """Return an item for `Narrators`. mypy checks that `narrator` accepts the kind's data."""
+    return kind, narrator
 
 
 def preceding_events(event: Event, lookup: Lookup) -> Iterator[Event]:
@@ -35,18 +46,29 @@ def triggering_input(event: Event, lookup: Lookup) -> Event:
 _INPUTS = ("message_delivered", "client_request", "timer_fired", "command")
 
 
+def causing_message(event: Event, lookup: Lookup) -> ev.Message | None:
+    """Return the message whose delivery directly caused `event`, or None."""
+    return lookup(event.cause).data_if(ev.MESSAGE_DELIVERED) if event.cause else None
+
+
+def is_wipe(event: Event) -> bool:
+    """Return whether `event` is a crash that also erased the node's disk."""
+    crash = event.data_if(ev.CRASHED)
+    return crash is not None and crash.get("wiped", False)
+
+
 def send_event_of(event: Event, lookup: Lookup) -> Event | None:
     """Return the `message_sent` event for the message that `event` delivers, or None if not found."""
-    number = event.data["message"]
+    number = event.data_as(ev.MESSAGE_DELIVERED)["message"]
     cause = lookup(event.cause) if event.cause else None
     while cause is not None:
-        if cause.kind == "message_sent" and cause.data["message"] == number:
+        if (sent := cause.data_if(ev.MESSAGE_SENT)) and sent["message"] == number:
             return cause
-        if cause.kind == "message_duplicated" and cause.data["copy"] == number:
-            number = cause.data["message"]
+        if (original := cause.data_if(ev.MESSAGE_DUPLICATED)) and original["copy"] == number:
+            number = original["message"]
         cause = lookup(cause.cause) if cause.cause else None
     for earlier in preceding_events(event, lookup):
-        if earlier.kind == "message_sent" and earlier.data["message"] == number:
+        if (sent := earlier.data_if(ev.MESSAGE_SENT)) and sent["message"] == number:
             return earlier
     return None
 
@@ -79,19 +101,20 @@ def receiver_term_and_role(event: Event, lookup: Lookup) -> tuple[int, str]:
         if earlier.node != event.node:
             continue
         if earlier.kind == "term_changed" and term is None:
-            term = int(earlier.data["to"])
+            term = earlier.data_as(ev.TERM_CHANGED)["to"]
         elif earlier.kind == "role_changed" and role is None:
-            role = str(earlier.data["to"])
+            role = earlier.data_as(ev.ROLE_CHANGED)["to"]
         elif earlier.kind == "crashed" and role is None:
             role = "follower"
         if term is None and (held := _replaced_disk_state(earlier)) is not None:
-            term = int(held["term"])
+            term = held["term"]
         if term is not None and role is not None:
             break
     if request is None:
         return (0 if term is None else term), role or "follower"
-    asked_as, ahead = _REQUEST_SENDERS.get(str(request.data["type"]), ("leader", 0))
-    return (int(request.data["term"]) - ahead if term is None else term), role or asked_as
+    sent = request.data_as(ev.MESSAGE_SENT)
+    asked_as, ahead = _REQUEST_SENDERS.get(sent["type"], ("leader", 0))
+    return (sent["term"] - ahead if term is None else term), role or asked_as
 
 
 #: For each request type, the sender's role and how far the request's term is ahead of its own.
@@ -126,14 +149,13 @@ def stickiness_reason(event: Event, lookup: Lookup) -> tuple[str, str | None, st
         if earlier.node != event.node:
             continue
         if earlier.kind == "role_changed" and role is None:
-            role = str(earlier.data["to"])
+            role = earlier.data_as(ev.ROLE_CHANGED)["to"]
             if role == "leader":
                 return "leader", event.node, min_timeout
         if _is_contact(earlier):
             passed = f"{max(float(min_timeout), (event.time - earlier.time) // 1000 + 1):g}"
-            heard = triggering_input(earlier, lookup)
-            if heard.kind == "message_delivered":
-                return "follower", str(heard.data["from"]), passed
+            if heard := triggering_input(earlier, lookup).data_if(ev.MESSAGE_DELIVERED):
+                return "follower", heard["from"], passed
             return "restarted", None, passed
     scanned_enough = (
         event.seq <= MAX_LOOKBACK
@@ -144,7 +166,8 @@ def stickiness_reason(event: Event, lookup: Lookup) -> tuple[str, str | None, st
 
 def _is_contact(event: Event) -> bool:
     """Return whether `event` sets the leader-contact timer, after a leader's message or a restart."""
-    return event.kind == "timer_set" and event.data["name"] == "leader_contact"
+    timer = event.data_if(ev.TIMER_SET)
+    return timer is not None and timer["name"] == "leader_contact"
 
 
 def has_heard_leader(event: Event, lookup: Lookup) -> bool:
@@ -155,24 +178,22 @@ def has_heard_leader(event: Event, lookup: Lookup) -> bool:
     return True
 
 
-def disk_state(event: Event, lookup: Lookup) -> dict[str, Any] | None:
+def disk_state(event: Event, lookup: Lookup) -> ev.Disk | None:
     """Return the disk state of `event.node` at the time of `event`, or None if it is too far back."""
     for earlier in preceding_events(event, lookup):
         if earlier.node == event.node:
-            held = earlier.data if earlier.kind == "persisted" else _replaced_disk_state(earlier)
+            held = earlier.data_if(ev.PERSISTED) or _replaced_disk_state(earlier)
             if held is not None:
                 return held
     return _EMPTY_DISK if event.seq <= MAX_LOOKBACK else None
 
 
-def _replaced_disk_state(event: Event) -> dict[str, Any] | None:
+def _replaced_disk_state(event: Event) -> ev.Disk | None:
     """Return the new disk state if `event` wiped or restored a disk, or else None."""
-    if event.kind == "disk_restored":
-        return event.data
-    return _EMPTY_DISK if event.kind == "crashed" and event.data.get("wiped") else None
+    return _EMPTY_DISK if is_wipe(event) else event.data_if(ev.DISK_RESTORED)
 
 
-_EMPTY_DISK: dict[str, Any] = {
+_EMPTY_DISK: ev.Disk = {
     "term": 0, "votedFor": None, "lastIndex": 0, "lastTerm": 0, "snapshotIndex": 0,
 }  # fmt: skip
 
@@ -189,15 +210,15 @@ def log_end(event: Event, lookup: Lookup) -> tuple[int, int] | None:
     for earlier in preceding_events(event, lookup):
         if earlier.node != event.node:
             continue
-        if earlier.kind == "log_appended" and not crashed:
-            return earlier.data["term"], earlier.data["index"]
+        if not crashed and (appended := earlier.data_if(ev.LOG_APPENDED)):
+            return appended["term"], appended["index"]
         if written is not None and earlier.kind in (
             "log_truncated",
             "snapshot_installed",
             "crashed",
         ):
             return written
-        held = earlier.data if earlier.kind == "persisted" else _replaced_disk_state(earlier)
+        held = earlier.data_if(ev.PERSISTED) or _replaced_disk_state(earlier)
         if held is not None and written is None:
             written = held["lastTerm"], held["lastIndex"]
             # With an injected bug, the disk may lack the last entry, which was appended earlier.
@@ -207,14 +228,12 @@ def log_end(event: Event, lookup: Lookup) -> tuple[int, int] | None:
     return written or ((0, 0) if event.seq <= MAX_LOOKBACK else None)
 
 
-def earlier_vote(event: Event, lookup: Lookup) -> str | None:
+def earlier_vote(event: Event, data: ev.Voted, lookup: Lookup) -> str | None:
     """Return another candidate that the voting node already voted for in the same term, or None."""
-    data = event.data
     for earlier in preceding_events(event, lookup):
-        if earlier.node == event.node and earlier.kind == "voted":
-            then = earlier.data
-            if then["granted"] and then["term"] == data["term"] and then["for"] != data["for"]:
-                return str(then["for"])
+        then = earlier.data_if(ev.VOTED) if earlier.node == event.node else None
+        if then and then["granted"] and then["term"] == data["term"] and then["for"] != data["for"]:
+            return then["for"]
     return None
 
 
@@ -224,8 +243,8 @@ def lacks_votes(event: Event, lookup: Lookup) -> bool:
     A legitimate win directly follows a sufficient vote count, unless the node has no peers.
     """
     before = lookup(event.seq - 1) if event.seq > 1 else event
-    if before.kind == "vote_counted":
-        return bool(before.data["votes"] < before.data["needed"])
+    if count := before.data_if(ev.VOTE_COUNTED):
+        return count["votes"] < count["needed"]
     return before.kind in ("message_sent", "message_duplicated")
 
 
@@ -236,10 +255,10 @@ def electorate(event: Event, lookup: Lookup) -> str:
     not count, and "" otherwise.
     """
     for earlier in _surviving_events(event, lookup):
-        if earlier.kind == "configuration_changed":
-            if earlier.data["old"]:
+        if configuration := earlier.data_if(ev.CONFIGURATION_CHANGED):
+            if configuration["old"]:
                 return "joint"
-            return "" if event.node in earlier.data["members"] else "outside"
+            return "" if event.node in configuration["members"] else "outside"
     return ""
 
 
@@ -257,7 +276,7 @@ def _surviving_events(event: Event, lookup: Lookup) -> Iterator[Event]:
         elif earlier.kind == "disk_restored":
             lost = restored = True
         elif earlier.kind == "crashed":
-            if earlier.data.get("wiped"):
+            if is_wipe(earlier):
                 return
             lost = True
         elif earlier.kind == "persisted":
@@ -269,9 +288,9 @@ def _surviving_events(event: Event, lookup: Lookup) -> Iterator[Event]:
 def is_alone(event: Event, lookup: Lookup) -> bool:
     """Return whether `event.node` is the only member of its current configuration."""
     for earlier in _surviving_events(event, lookup):
-        if earlier.kind == "configuration_changed":
-            return earlier.data["members"] == [event.node] and not earlier.data["old"]
-    return bool(_start(lookup).get("nodes") == [event.node])
+        if configuration := earlier.data_if(ev.CONFIGURATION_CHANGED):
+            return configuration["members"] == [event.node] and not configuration["old"]
+    return _start(lookup).get("nodes") == [event.node]
 
 
 def commit_suffix(event: Event, lookup: Lookup) -> str:
@@ -281,28 +300,27 @@ def commit_suffix(event: Event, lookup: Lookup) -> str:
     entry from an earlier term, and ".short" for one replica fewer than a majority. The scan stops
     where the leader appended the entry, because all acknowledgments come later.
     """
-    index, kinds = event.data["to"], ("index_changed", "log_appended", "message_sent")
+    index = event.data_as(ev.INDEX_CHANGED)["to"]
     holders, nodes = {event.node: True}, {event.node: True}
     for earlier in preceding_events(event, lookup):
-        if earlier.node != event.node or earlier.kind not in kinds:
+        if earlier.node != event.node:
             continue
-        data = earlier.data
-        if earlier.kind == "message_sent":
-            nodes[data["to"]] = True
-        elif earlier.kind == "index_changed":
-            if data["what"] == "matchIndex" and data["to"] >= index:
-                holders[data["peer"]] = True
-        elif data["index"] == index:
+        if sent := earlier.data_if(ev.MESSAGE_SENT):
+            nodes[sent["to"]] = True
+        elif change := earlier.data_if(ev.INDEX_CHANGED):
+            if change["what"] == "matchIndex" and change["to"] >= index:
+                holders[change["peer"]] = True
+        elif (appended := earlier.data_if(ev.LOG_APPENDED)) and appended["index"] == index:
             few = len(holders) <= len(nodes) // 2
-            return _classify_commit(event, data, few, lookup)
+            return _classify_commit(event, appended["term"], few, lookup)
     return ""
 
 
-def _classify_commit(event: Event, entry: dict[str, Any], few: bool, lookup: Lookup) -> str:
+def _classify_commit(event: Event, term: int, few: bool, lookup: Lookup) -> str:
     # Scan further back for the bug only if there appear to be too few replicas.
     if few and "majority-minus-one" in injected_bugs(event, lookup):
         return ".short"
-    if event.cause and entry["term"] < lookup(event.cause).data.get("requestTerm", 0):
+    if (reply := causing_message(event, lookup)) and term < reply.get("requestTerm", 0):
         return ".old"
     return ".joint" if _commits_jointly(event, lookup) else ""
 
@@ -313,12 +331,13 @@ def _commits_jointly(event: Event, lookup: Lookup) -> bool:
     The joint configuration is not committed yet in that case, so the scan can stop at the first
     newly committed entry.
     """
+    first = event.data_as(ev.INDEX_CHANGED)["from"] + 1
     for earlier in preceding_events(event, lookup):
         if earlier.node != event.node:
             continue
-        if earlier.kind == "configuration_changed":
-            return bool(earlier.data["old"])
-        if earlier.kind == "log_appended" and earlier.data["index"] <= event.data["from"] + 1:
+        if configuration := earlier.data_if(ev.CONFIGURATION_CHANGED):
+            return bool(configuration["old"])
+        if (appended := earlier.data_if(ev.LOG_APPENDED)) and appended["index"] <= first:
             break
     return False
 
@@ -326,18 +345,29 @@ def _commits_jointly(event: Event, lookup: Lookup) -> bool:
 def injected_bugs(event: Event, lookup: Lookup) -> list[str]:
     """Return the names of the bugs injected into `event.node` at the time of `event`."""
     for earlier in preceding_events(event, lookup):
-        applies = earlier.kind == "option_changed" and earlier.node in (None, event.node)
-        if applies and earlier.data["name"] == "bugs":
-            return list(earlier.data["value"])
+        option = earlier.data_if(ev.OPTION_CHANGED)
+        if option and option["name"] == "bugs" and earlier.node in (None, event.node):
+            assert isinstance(option["value"], list)
+            return option["value"]
     return list(_start(lookup).get("options", {}).get("bugs", ()))
 
 
 def protocol(lookup: Lookup) -> str:
     """Return the name of the run's protocol."""
-    return str(_start(lookup).get("protocol", "raft"))
+    return _start(lookup).get("protocol", "raft")
 
 
-def _start(lookup: Lookup) -> dict[str, Any]:
+class Start(TypedDict, total=False):
+    """The arguments of the `start` command that narration reads."""
+
+    nodes: int | list[str]
+    protocol: str
+    timing: dict[str, list[float]]
+    options: dict[str, list[str]]
+
+
+def _start(lookup: Lookup) -> Start:
     """Return the arguments of the run's `start` command."""
-    start: dict[str, Any] = lookup(1).data.get("command", {}).get("start", {})
+    first = lookup(1).data_if(ev.COMMAND)
+    start: Start = first["command"].get("start", {}) if first else {}
     return start

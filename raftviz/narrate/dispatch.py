@@ -5,17 +5,15 @@ There is one narrator per event kind, mostly in the sibling modules. All text li
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from typing import Any
+from collections.abc import Mapping
 
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, catalog, first_known_key, sentence
 from raftviz.narrate import clients, context, logs, messages, paxos, verdicts, votes, zab
 from raftviz.narrate.commands import say_command
-from raftviz.narrate.context import Lookup
+from raftviz.narrate.context import Lookup, Narrators, narrator_for
 from raftviz.narrate.formatting import clip, format_option, latency, percent, settings
-
-Narrator = Callable[[Event, dict[str, Any], Lookup], Sentence | None]
+from raftviz.protocols import event_data as ev
 
 
 def say(event: Event, lookup: Lookup) -> Sentence | None:
@@ -36,11 +34,11 @@ def say(event: Event, lookup: Lookup) -> Sentence | None:
     return phrase if key == phrase.key else sentence(key, **phrase.params)
 
 
-def _command(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def _command(event: Event, data: ev.Command, lookup: Lookup) -> Sentence:
     return say_command(data["command"])
 
 
-def _timer_fired(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def _timer_fired(event: Event, data: ev.Timer, lookup: Lookup) -> Sentence:
     key = first_known_key("timer_fired", data["name"], data["name"].partition("_")[0])
     if data["name"] == "leader_contact" and not context.has_heard_leader(event, lookup):
         key += ".restarted"
@@ -50,11 +48,11 @@ def _timer_fired(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence
 # Faults.
 
 
-def _crashed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def _crashed(event: Event, data: ev.Crashed, lookup: Lookup) -> Sentence:
     return sentence("crashed.wiped" if data.get("wiped") else "crashed", node=clip(event.node))
 
 
-def _restarted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def _restarted(event: Event, data: ev.NoData, lookup: Lookup) -> Sentence:
     disk = context.disk_state(event, lookup)
     if disk is None:
         return sentence("restarted.other", node=clip(event.node))
@@ -63,33 +61,34 @@ def _restarted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     return sentence(key, node=clip(event.node), index=index)
 
 
-def _disk(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def _disk(event: Event, data: ev.Disk, lookup: Lookup) -> Sentence:
     """Narrate a disk being backed up or restored."""
     index = data["lastIndex"]
     held = sentence("held" if index else "held.empty", term=data["term"], index=index)
     return sentence(event.kind, node=clip(event.node), held=held)
 
 
-def _paused(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def _paused(event: Event, data: ev.Paused, lookup: Lookup) -> Sentence:
     """Narrate a node or its disk being paused or resumed."""
     return sentence(f"{event.kind}.disk" if data.get("disk") else event.kind, node=clip(event.node))
 
 
-def _clock_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def _clock_changed(event: Event, data: ev.ClockChanged, lookup: Lookup) -> Sentence:
     rate = data["rate"]
     key = "right" if rate == 1 else "fast" if rate > 1 else "slow"
     return sentence(f"clock_changed.{key}", node=clip(event.node), rate=f"{rate:g}")
 
 
-def _node_added(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def _node_added(event: Event, data: ev.NoData, lookup: Lookup) -> Sentence:
     return sentence("node_added", node=clip(event.node))
 
 
-def _link_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def _link_changed(event: Event, data: ev.LinkChanged, lookup: Lookup) -> Sentence:
     found: dict[str, Value] = {}
-    if data.get("latency"):
+    if data["latency"]:
         found["latency"] = latency(*(us / 1000 for us in data["latency"]))
-    found |= {name: percent(data[name]) for name in ("loss", "duplicate") if data.get(name)}
+    rates = {"loss": data.get("loss"), "duplicate": data.get("duplicate")}
+    found |= {name: percent(rate) for name, rate in rates.items() if rate}
     key = "cut" if data["cut"] else "other" if found else "mended"
     return sentence(
         f"link_changed.{key}",
@@ -97,75 +96,77 @@ def _link_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentenc
     )
 
 
-def _option_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def _option_changed(event: Event, data: ev.OptionChanged, lookup: Lookup) -> Sentence:
     key = "option_changed.node" if event.node else "option_changed"
     return sentence(
         key, node=clip(event.node), name=clip(data["name"]), value=format_option(data["value"])
     )
 
 
-def _no_narration(event: Event, data: dict[str, Any], lookup: Lookup) -> None:
+def _no_narration(event: Event, data: object, lookup: Lookup) -> None:
     return None
 
 
-NARRATORS: dict[str, Narrator] = {
-    "command": _command,
-    "timer_set": _no_narration,
-    "timer_cancelled": _no_narration,
-    "timer_fired": _timer_fired,
-    "message_sent": messages.sent,
-    "message_delivered": messages.delivered,
-    "message_dropped": messages.dropped,
-    "message_duplicated": messages.duplicated,
-    "message_delayed": messages.delayed,
-    "role_changed": votes.role_changed,
-    "term_changed": votes.term_changed,
-    "voted": votes.voted,
-    "pre_voted": votes.voted,
-    "vote_counted": votes.vote_counted,
-    "leader_known": votes.leader_known,
-    "transfer_changed": votes.transfer_changed,
-    "lease_changed": votes.lease_changed,
-    "log_appended": logs.log_appended,
-    "log_truncated": logs.log_truncated,
-    "index_changed": logs.index_changed,
-    "applied": logs.applied,
-    "persisted": logs.persisted,
-    "snapshot_taken": logs.snapshot_taken,
-    "snapshot_installed": logs.snapshot_installed,
-    "vote_changed": zab.vote_changed,
-    "vote_seen": zab.vote_seen,
-    "phase_changed": zab.phase_changed,
-    "epoch_accepted": zab.epoch_accepted,
-    "answer_counted": zab.answer_counted,
-    "promised": paxos.promised,
-    "promise_counted": paxos.promise_counted,
-    "acceptance_counted": paxos.acceptance_counted,
-    "accepted": paxos.accepted,
-    "chosen": paxos.chosen,
-    "learned": paxos.learned,
-    "configuration_changed": logs.configuration_changed,
-    "learner_changed": logs.learner_changed,
-    "cluster_forced": logs.cluster_forced,
-    "client_request": clients.request,
-    "client_reply": clients.reply,
-    "client_timed_out": clients.timed_out,
-    "client_gave_up": clients.gave_up,
-    "checked": verdicts.checked,
-    "crashed": _crashed,
-    "restarted": _restarted,
-    "disk_copied": _disk,
-    "disk_restored": _disk,
-    "paused": _paused,
-    "resumed": _paused,
-    "clock_changed": _clock_changed,
-    "node_added": _node_added,
-    "link_changed": _link_changed,
-    "option_changed": _option_changed,
-    "invariant_violated": verdicts.violated,
-}
+NARRATORS: Narrators = dict(
+    [
+        narrator_for(ev.COMMAND, _command),
+        narrator_for(ev.TIMER_SET, _no_narration),
+        narrator_for(ev.TIMER_CANCELLED, _no_narration),
+        narrator_for(ev.TIMER_FIRED, _timer_fired),
+        narrator_for(ev.MESSAGE_SENT, messages.sent),
+        narrator_for(ev.MESSAGE_DELIVERED, messages.delivered),
+        narrator_for(ev.MESSAGE_DROPPED, messages.dropped),
+        narrator_for(ev.MESSAGE_DUPLICATED, messages.duplicated),
+        narrator_for(ev.MESSAGE_DELAYED, messages.delayed),
+        narrator_for(ev.ROLE_CHANGED, votes.role_changed),
+        narrator_for(ev.TERM_CHANGED, votes.term_changed),
+        narrator_for(ev.VOTED, votes.voted),
+        narrator_for(ev.PRE_VOTED, votes.voted),
+        narrator_for(ev.VOTE_COUNTED, votes.vote_counted),
+        narrator_for(ev.LEADER_KNOWN, votes.leader_known),
+        narrator_for(ev.TRANSFER_CHANGED, votes.transfer_changed),
+        narrator_for(ev.LEASE_CHANGED, votes.lease_changed),
+        narrator_for(ev.LOG_APPENDED, logs.log_appended),
+        narrator_for(ev.LOG_TRUNCATED, logs.log_truncated),
+        narrator_for(ev.INDEX_CHANGED, logs.index_changed),
+        narrator_for(ev.APPLIED, logs.applied),
+        narrator_for(ev.PERSISTED, logs.persisted),
+        narrator_for(ev.SNAPSHOT_TAKEN, logs.snapshot_taken),
+        narrator_for(ev.SNAPSHOT_INSTALLED, logs.snapshot_installed),
+        narrator_for(ev.VOTE_CHANGED, zab.vote_changed),
+        narrator_for(ev.VOTE_SEEN, zab.vote_seen),
+        narrator_for(ev.PHASE_CHANGED, zab.phase_changed),
+        narrator_for(ev.EPOCH_ACCEPTED, zab.epoch_accepted),
+        narrator_for(ev.ANSWER_COUNTED, zab.answer_counted),
+        narrator_for(ev.PROMISED, paxos.promised),
+        narrator_for(ev.PROMISE_COUNTED, paxos.promise_counted),
+        narrator_for(ev.ACCEPTANCE_COUNTED, paxos.acceptance_counted),
+        narrator_for(ev.ACCEPTED, paxos.accepted),
+        narrator_for(ev.CHOSEN, paxos.chosen),
+        narrator_for(ev.LEARNED, paxos.learned),
+        narrator_for(ev.CONFIGURATION_CHANGED, logs.configuration_changed),
+        narrator_for(ev.LEARNER_CHANGED, logs.learner_changed),
+        narrator_for(ev.CLUSTER_FORCED, logs.cluster_forced),
+        narrator_for(ev.CLIENT_REQUEST, clients.request),
+        narrator_for(ev.CLIENT_REPLY, clients.reply),
+        narrator_for(ev.CLIENT_TIMED_OUT, clients.timed_out),
+        narrator_for(ev.CLIENT_GAVE_UP, clients.gave_up),
+        narrator_for(ev.CHECKED, verdicts.checked),
+        narrator_for(ev.CRASHED, _crashed),
+        narrator_for(ev.RESTARTED, _restarted),
+        narrator_for(ev.DISK_COPIED, _disk),
+        narrator_for(ev.DISK_RESTORED, _disk),
+        narrator_for(ev.PAUSED, _paused),
+        narrator_for(ev.RESUMED, _paused),
+        narrator_for(ev.CLOCK_CHANGED, _clock_changed),
+        narrator_for(ev.NODE_ADDED, _node_added),
+        narrator_for(ev.LINK_CHANGED, _link_changed),
+        narrator_for(ev.OPTION_CHANGED, _option_changed),
+        narrator_for(ev.INVARIANT_VIOLATED, verdicts.violated),
+    ]
+)
 
-PROTOCOL_OVERRIDES: Mapping[str, tuple[str, Mapping[str, Narrator]]] = {
+PROTOCOL_OVERRIDES: Mapping[str, tuple[str, Narrators]] = {
     "paxos": ("paxos.", paxos.NARRATORS),
     "multipaxos": ("paxos.", paxos.NARRATORS),
     "zab": ("zab.", zab.NARRATORS),

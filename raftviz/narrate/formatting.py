@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import Any
 
 from raftviz.i18n.narration import Sentence, Value, catalog, chained, first_known_key, sentence
+from raftviz.protocols import event_data as ev
 
 MAX_LENGTH = 60
 
 
-def clip(value: Any, max_length: int = MAX_LENGTH) -> str:
+def clip(value: object, max_length: int = MAX_LENGTH) -> str:
     """Convert `value` to one truncated line, replacing unprintable characters with spaces."""
     text = str(value)
     if not text.isprintable():
@@ -30,7 +30,7 @@ def clip_nested(value: Value) -> Value:
     return value if isinstance(value, int) else [clip_nested(each) for each in value]
 
 
-def format_value(value: Any) -> str:
+def format_value(value: object) -> str:
     """Format a value in state notation, quoting blank strings so that they remain visible."""
     if isinstance(value, Mapping):
         return clip(
@@ -46,19 +46,19 @@ def format_value(value: Any) -> str:
     return text if text.strip() else f'"{text}"'
 
 
-def format_option(value: Any) -> Value:
+def format_option(value: object) -> Value:
     """Format an option's value as a sentence parameter, with a phrase for an empty list."""
     if not isinstance(value, list | tuple):
         return format_value(value)
     return [clip(each) for each in value] or sentence("setting.none")
 
 
-def format_stored_value(value: Any) -> Value:
+def format_stored_value(value: object) -> Value:
     """Format a key's value as a sentence parameter, with a phrase for a missing value."""
     return sentence("value.none") if value is None else format_value(value)
 
 
-def format_entry(value: Mapping[str, Any]) -> str:
+def format_entry(value: ev.EntryCommand) -> str:
     """Format a log entry in state notation, such as (set, key=value)."""
     if "set" in value:
         ((key, new),) = value["set"].items()
@@ -77,24 +77,24 @@ def format_entry(value: Mapping[str, Any]) -> str:
     return "(no-op)"
 
 
-def format_names(names: Sequence[Any]) -> list[str]:
+def format_names(names: Sequence[object]) -> list[str]:
     """Return the names as a list of short strings, which the renderer joins as "a, b and c"."""
     return [clip(name) for name in names]
 
 
-def role(name: Any) -> Value:
+def role(name: str) -> Value:
     """Return the translatable name of a role, or the raw name if the catalog lacks it."""
     return _translatable_name("role", name)
 
 
-def property_name(name: Any) -> Value:
+def property_name(name: object) -> Value:
     """Return the translatable name of a property such as "Election Safety", or the raw name."""
     return _translatable_name(
         "promise", str(name).lower().replace(" ", "_").replace("-", "_"), name
     )
 
 
-def _translatable_name(stem: str, suffix: str, name: Any = None) -> Value:
+def _translatable_name(stem: str, suffix: str, name: object = None) -> Value:
     key = f"{stem}.{suffix}"
     return sentence(key) if key in catalog() else clip(suffix if name is None else name)
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, catalog, first_known_key, sentence
 from raftviz.narrate import context
@@ -15,14 +13,15 @@ from raftviz.narrate.formatting import (
     format_stored_value,
     format_value,
 )
+from raftviz.protocols import event_data as ev
 
 Params = dict[str, Value]
 
 
-def log_appended(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def log_appended(event: Event, data: ev.LogAppended, lookup: Lookup) -> Sentence:
     """Narrate a node appending an entry to its log."""
     return sentence(
-        first_known_key("log_appended", data.get("why") or "other"),
+        first_known_key("log_appended", data["why"]),
         node=clip(event.node),
         entry=format_entry(data["entry"]),
         index=data["index"],
@@ -30,43 +29,42 @@ def log_appended(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence
     )
 
 
-def log_truncated(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def log_truncated(event: Event, data: ev.LogTruncated, lookup: Lookup) -> Sentence:
     """Narrate a node truncating its log."""
-    stem = "log_truncated.always" if data.get("why") == "always" else "log_truncated"
+    stem = "log_truncated.always" if data["why"] == "always" else "log_truncated"
     key = f"{stem}.one" if data["from"] == data["to"] else f"{stem}.many"
-    return sentence(key, **{"node": clip(event.node), "from": data["from"], "to": data["to"]})
+    params: Params = {"node": clip(event.node), "from": data["from"], "to": data["to"]}
+    return sentence(key, **params)
 
 
-def index_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def index_changed(event: Event, data: ev.IndexChanged, lookup: Lookup) -> Sentence:
     """Narrate a change of commitIndex, nextIndex or matchIndex."""
-    key = f"index_changed.{data['what']}.{data.get('why')}"
+    key = f"index_changed.{data['what']}.{data['why']}"
     if key == "index_changed.commitIndex.majority":
         key += context.commit_suffix(event, lookup)
     elif key == "index_changed.commitIndex.leader_commit":
         key += _past_new_entries(event, data["to"], lookup)
     elif key not in catalog():
-        key = "index_changed.other.peer" if data.get("peer") else "index_changed.other"
-    return sentence(
-        key,
-        **{
-            "node": clip(event.node),
-            "what": clip(data["what"]),
-            "peer": clip(data.get("peer")),
-            "from": data["from"],
-            "to": data["to"],
-        },
-    )
+        key = "index_changed.other.peer" if data["peer"] else "index_changed.other"
+    params: Params = {
+        "node": clip(event.node),
+        "what": clip(data["what"]),
+        "peer": clip(data["peer"]),
+        "from": data["from"],
+        "to": data["to"],
+    }
+    return sentence(key, **params)
 
 
 def _past_new_entries(event: Event, index: int, lookup: Lookup) -> str:
     """Return the key suffix ".past" if a follower commits beyond the request's entries, or ""."""
-    request = lookup(event.cause).data if event.cause else {}
-    if "prevLogIndex" not in request:
+    request = context.causing_message(event, lookup)
+    if request is None or "prevLogIndex" not in request:
         return ""
     return ".past" if index > request["prevLogIndex"] + len(request["entries"]) else ""
 
 
-def applied(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def applied(event: Event, data: ev.Applied, lookup: Lookup) -> Sentence:
     """Narrate a node applying an entry to its state machine."""
     done = data["entry"]
     params: Params = {"node": clip(event.node), "index": data["index"]}
@@ -87,9 +85,9 @@ def applied(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
             "applied.cas",
             **params,
             key=clip(cas["key"]),
-            expected=format_stored_value(cas.get("expected")),
+            expected=format_stored_value(cas["expected"]),
             value=format_value(cas["value"]),
-            result=format_stored_value(data.get("result")),
+            result=format_stored_value(data["result"]),
         )
     return sentence(
         "applied.configuration" if "configuration" in done else "applied.noop", **params
@@ -99,7 +97,7 @@ def applied(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
 # Disks and snapshots.
 
 
-def persisted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def persisted(event: Event, data: ev.Disk, lookup: Lookup) -> Sentence:
     """Narrate a node writing its persistent state to disk."""
     params: Params = {
         "node": clip(event.node),
@@ -108,39 +106,37 @@ def persisted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
         "lastIndex": data["lastIndex"],
         "snapshotIndex": data["snapshotIndex"],
     }
-    before = event.changes[0][1] if event.changes else data
+    before: ev.Disk = event.changes[0][1] if event.changes else data
     if data["snapshotIndex"] != before["snapshotIndex"]:
         return sentence("persisted.snapshot", **params)
     key = "persisted.no_vote" if data["votedFor"] is None else "persisted"
     return sentence(key if data["lastIndex"] else f"{key}.empty", **params)
 
 
-def snapshot_taken(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def snapshot_taken(event: Event, data: ev.SnapshotTaken, lookup: Lookup) -> Sentence:
     """Narrate a node compacting its log into a snapshot."""
-    key = first_known_key("snapshot_taken", data.get("why") or "other")
+    key = first_known_key("snapshot_taken", data["why"])
     return sentence(key, node=clip(event.node), index=data["index"], term=data["term"])
 
 
-def snapshot_installed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def snapshot_installed(event: Event, data: ev.SnapshotInstalled, lookup: Lookup) -> Sentence:
     """Narrate a follower installing the leader's snapshot."""
-    return sentence(
-        "snapshot_installed.kept" if data["kept"] else "snapshot_installed",
-        **{
-            "node": clip(event.node),
-            "from": clip(data["from"]),
-            "index": data["index"],
-            "stateMachine": format_value(data["stateMachine"]),
-        },
-    )
+    params: Params = {
+        "node": clip(event.node),
+        "from": clip(data["from"]),
+        "index": data["index"],
+        "stateMachine": format_value(data["stateMachine"]),
+    }
+    return sentence("snapshot_installed.kept" if data["kept"] else "snapshot_installed", **params)
 
 
 # Membership.
 
 
-def configuration_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def configuration_changed(event: Event, data: ev.ConfigurationChanged, lookup: Lookup) -> Sentence:
     """Narrate a node adopting a new cluster configuration."""
     members, old = data["members"], data["old"]
-    key = first_known_key("configuration_changed", data.get("why") or "other")
+    key = first_known_key("configuration_changed", data["why"])
     if not members:
         key = "configuration_changed.none"
     elif old and f"{key}.joint" in catalog():
@@ -150,7 +146,7 @@ def configuration_changed(event: Event, data: dict[str, Any], lookup: Lookup) ->
     )
 
 
-def learner_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def learner_changed(event: Event, data: ev.LearnerChanged, lookup: Lookup) -> Sentence:
     """Narrate a leader's progress in catching up a new, non-voting node."""
     why = data["why"]
     return sentence(
@@ -163,7 +159,7 @@ def learner_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sente
     )
 
 
-def cluster_forced(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def cluster_forced(event: Event, data: ev.ClusterForced, lookup: Lookup) -> Sentence:
     """Narrate a node being forced into a single-node cluster, and the data that this puts at risk."""
     first, last = data["from"] + 1, data["to"]
     unsure = (

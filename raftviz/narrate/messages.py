@@ -3,18 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any
 
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, catalog, first_known_key, sentence
 from raftviz.narrate import context
 from raftviz.narrate.context import Lookup
 from raftviz.narrate.formatting import clip, format_entry, milliseconds
+from raftviz.protocols import event_data as ev
 
 Params = dict[str, Value]
 
 
-def _message_params(event: Event, data: dict[str, Any]) -> Params:
+def _message_params(event: Event, data: ev.Message) -> Params:
     """Return the sentence parameters shared by all message events."""
     params: Params = {
         "node": clip(event.node),
@@ -27,11 +27,11 @@ def _message_params(event: Event, data: dict[str, Any]) -> Params:
         "lastLogIndex", "lastLogTerm", "prevLogIndex", "prevLogTerm", "leaderCommit",
         "matchIndex", "requestTerm", "lastIncludedIndex", "lastIncludedTerm",
     ):  # fmt: skip
-        if isinstance(data.get(name), int):
+        if name in data:
             params[name] = data[name]
     entries = data.get("entries")
     if entries:
-        first = int(data.get("prevLogIndex", 0)) + 1
+        first = data.get("prevLogIndex", 0) + 1
         params |= {
             "entry": format_entry(entries[0]),
             "count": len(entries),
@@ -41,21 +41,21 @@ def _message_params(event: Event, data: dict[str, Any]) -> Params:
     return params
 
 
-def _entries(data: dict[str, Any]) -> str:
+def _entries(data: ev.Message) -> str:
     """Classify an AppendEntries request by its entry count: "heartbeat", "one" or "many"."""
     count = len(data.get("entries") or ())
     return "heartbeat" if count == 0 else "one" if count == 1 else "many"
 
 
-def sent(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def sent(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
     """Narrate a message being sent, giving no reason if the user injected it."""
-    cause = lookup(event.cause) if event.cause else None
-    injected = cause is not None and cause.kind == "command" and "inject" in cause.data["command"]
+    cause = lookup(event.cause).data_if(ev.COMMAND) if event.cause else None
+    injected = cause is not None and "inject" in cause["command"]
     key = "message_sent.injected" if injected else _sent_key(data)
     return sentence(key, **_message_params(event, data))
 
 
-def _sent_key(data: dict[str, Any]) -> str:
+def _sent_key(data: ev.Message) -> str:
     kind, reply = data["type"], data["reply"]
     if kind in ("RequestVote", "PreVote"):
         if reply:
@@ -80,11 +80,11 @@ def _sent_key(data: dict[str, Any]) -> str:
     return "message_sent.other.reply" if reply else "message_sent.other"
 
 
-def _reason(data: dict[str, Any]) -> str:
-    return str(data.get("reason") or "refused")
+def _reason(data: ev.Message) -> str:
+    return data.get("reason") or "refused"
 
 
-def delivered(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def delivered(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
     """Narrate a message being delivered, noting if it is a reply that came too late to matter."""
     params = _message_params(event, data)
     key, current_term = _delivered_key(event, data, lookup)
@@ -93,7 +93,7 @@ def delivered(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     return sentence(key, **params)
 
 
-def _delivered_key(event: Event, data: dict[str, Any], lookup: Lookup) -> tuple[str, int | None]:
+def _delivered_key(event: Event, data: ev.Message, lookup: Lookup) -> tuple[str, int | None]:
     """Return the catalog key for a delivered message, and the receiver's term if it is needed."""
     kind, reply = data["type"], data["reply"]
     stem = f"message_delivered.{kind}"
@@ -106,7 +106,7 @@ def _delivered_key(event: Event, data: dict[str, Any], lookup: Lookup) -> tuple[
     return f"{stem}Reply.{_REPLY_SUFFIXES[kind](data, current_term, role)}", current_term
 
 
-def _vote_reply_suffix(data: dict[str, Any], current_term: int, role: str) -> str:
+def _vote_reply_suffix(data: ev.Message, current_term: int, role: str) -> str:
     """Return the key suffix for a RequestVote reply, given the receiver's current term and role."""
     if data["term"] < current_term:
         return "stale"
@@ -115,7 +115,7 @@ def _vote_reply_suffix(data: dict[str, Any], current_term: int, role: str) -> st
     return "granted" if data["voteGranted"] else "refused"
 
 
-def _pre_vote_reply_suffix(data: dict[str, Any], current_term: int, role: str) -> str:
+def _pre_vote_reply_suffix(data: ev.Message, current_term: int, role: str) -> str:
     """Return the key suffix for a PreVote reply, given the receiver's current term and role.
 
     A grant carries the proposed term, which is the receiver's plus one. A denial carries the
@@ -131,7 +131,7 @@ def _pre_vote_reply_suffix(data: dict[str, Any], current_term: int, role: str) -
     return "refused" if data["term"] == current_term else "behind"
 
 
-def _append_reply_suffix(data: dict[str, Any], current_term: int, role: str) -> str:
+def _append_reply_suffix(data: ev.Message, current_term: int, role: str) -> str:
     """Return the key suffix for an AppendEntries reply, given the receiver's current term and role."""
     if data["term"] > current_term:
         return "deposed"
@@ -144,12 +144,12 @@ def _append_reply_suffix(data: dict[str, Any], current_term: int, role: str) -> 
     return "leads" if data.get("reason") == "is_leader" else "refused"
 
 
-def _install_reply_suffix(data: dict[str, Any], current_term: int, role: str) -> str:
+def _install_reply_suffix(data: ev.Message, current_term: int, role: str) -> str:
     """Return the key suffix for an InstallSnapshot reply, given the receiver's term and role."""
     return _append_reply_suffix({**data, "success": True}, current_term, role)
 
 
-_REPLY_SUFFIXES: dict[str, Callable[[dict[str, Any], int, str], str]] = {
+_REPLY_SUFFIXES: dict[str, Callable[[ev.Message, int, str], str]] = {
     "RequestVote": _vote_reply_suffix,
     "AppendEntries": _append_reply_suffix,
     "PreVote": _pre_vote_reply_suffix,
@@ -157,20 +157,20 @@ _REPLY_SUFFIXES: dict[str, Callable[[dict[str, Any], int, str], str]] = {
 }
 
 
-def dropped(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def dropped(event: Event, data: ev.MessageDropped, lookup: Lookup) -> Sentence:
     """Narrate a message being dropped, with the reason."""
     key = first_known_key("message_dropped", data["why"])
     params = _message_params(event, data) | {"why": clip(data["why"])}
     return sentence(f"{key}.reply" if data["reply"] else key, **params)
 
 
-def duplicated(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def duplicated(event: Event, data: ev.MessageDuplicated, lookup: Lookup) -> Sentence:
     """Narrate a message being duplicated."""
     key = "message_duplicated.reply" if data["reply"] else "message_duplicated"
     return sentence(key, **_message_params(event, data))
 
 
-def delayed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def delayed(event: Event, data: ev.MessageDelayed, lookup: Lookup) -> Sentence:
     """Narrate a message being delayed."""
     key = "message_delayed.reply" if data["reply"] else "message_delayed"
     return sentence(key, **_message_params(event, data), ms=milliseconds(data["by"] / 1000))

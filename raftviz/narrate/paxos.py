@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Any
-
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, sentence
 from raftviz.narrate import bugs, clients
-from raftviz.narrate.context import Lookup, disk_state, preceding_events, protocol
+from raftviz.narrate.context import (
+    Lookup,
+    Narrators,
+    disk_state,
+    narrator_for,
+    preceding_events,
+    protocol,
+)
 from raftviz.narrate.formatting import (
     clip,
     format_entry,
@@ -17,12 +21,12 @@ from raftviz.narrate.formatting import (
     format_value,
     milliseconds,
 )
+from raftviz.protocols import event_data as ev
 
-Data = dict[str, Any]
 Params = dict[str, Value]
 
 
-def _message_params(event: Event, data: Data) -> Params:
+def _message_params(event: Event, data: ev.Message) -> Params:
     entries = data.get("entries") or ()
     snapshot = data.get("snapshot")
     params: Params = {
@@ -41,11 +45,11 @@ def _message_params(event: Event, data: Data) -> Params:
     return params if snapshot is None else {**params, "snapshot": snapshot["index"]}
 
 
-def _sent(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _sent(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
     return sentence(f"paxos.sent.{_sent_key(data)}", **_message_params(event, data))
 
 
-def _sent_key(data: Data) -> str:
+def _sent_key(data: ev.Message) -> str:
     """Return the catalog key suffix for a sent Paxos message, based on its type and contents."""
     kind, reply = data["type"], data["reply"]
     count = len(data.get("entries") or ())
@@ -66,26 +70,26 @@ def _sent_key(data: Data) -> str:
     return "accepted" + (".lacks" if "lacks" in data else "" if data["slots"] else ".nothing")
 
 
-def _delivered(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _delivered(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
     key = "paxos.delivered.answer" if data["reply"] else "paxos.delivered"
     return sentence(key, **_message_params(event, data))
 
 
-def _dropped(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _dropped(event: Event, data: ev.MessageDropped, lookup: Lookup) -> Sentence:
     return sentence(f"paxos.dropped.{data['why']}", **_message_params(event, data))
 
 
-def _duplicated(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _duplicated(event: Event, data: ev.MessageDuplicated, lookup: Lookup) -> Sentence:
     return sentence("paxos.duplicated", **_message_params(event, data))
 
 
-def _delayed(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _delayed(event: Event, data: ev.MessageDelayed, lookup: Lookup) -> Sentence:
     return sentence(
         "paxos.delayed", **_message_params(event, data), ms=milliseconds(data["by"] / 1000)
     )
 
 
-def _role_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _role_changed(event: Event, data: ev.RoleChanged, lookup: Lookup) -> Sentence:
     why = data["why"]
     key = f"{why}.{data['to']}" if why == "promises" else why
     if (why, data["from"]) == ("higher_ballot", "leader"):
@@ -95,7 +99,7 @@ def _role_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
     return sentence(f"paxos.role_changed.{key}", node=clip(event.node), **params)
 
 
-def promised(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def promised(event: Event, data: ev.Promised, lookup: Lookup) -> Sentence:
     """Narrate a node promising its own or another proposer's ballot."""
     key = "promised.own" if data["by"] == event.node else "promised"
     key += ".shared" if "owner" in data else ""
@@ -103,39 +107,39 @@ def promised(event: Event, data: Data, lookup: Lookup) -> Sentence:
     return sentence(key, node=clip(event.node), to=data["to"], **names)
 
 
-def promise_counted(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def promise_counted(event: Event, data: ev.PromiseCounted, lookup: Lookup) -> Sentence:
     """Narrate a proposer counting a promise."""
     counts = {name: data[name] for name in ("promises", "needed")}
     return sentence("promise_counted", node=clip(event.node), **counts)
 
 
-def acceptance_counted(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def acceptance_counted(event: Event, data: ev.AcceptanceCounted, lookup: Lookup) -> Sentence:
     """Narrate a proposer counting an acceptance for one slot."""
     counts = {name: data[name] for name in ("index", "acceptances", "needed")}
     return sentence("acceptance_counted", node=clip(event.node), **counts)
 
 
-def _slot_params(event: Event, data: Data) -> Params:
+def _slot_params(event: Event, data: ev.Accepted | ev.Learned | ev.Applied) -> Params:
     """Return the sentence parameters shared by all events about a slot."""
     return {
         "node": clip(event.node),
         "index": data["index"],
-        "term": data.get("term", 0),
+        "term": data["entry"]["term"],
         "entry": format_entry(data["entry"]),
     }
 
 
-def accepted(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def accepted(event: Event, data: ev.Accepted, lookup: Lookup) -> Sentence:
     """Narrate a node accepting a value, or proposing it if the node is the first to accept."""
-    key, params = bugs.acceptance_key(event, lookup)
+    key, params = bugs.acceptance_key(event, data, lookup)
     return sentence(key or f"accepted.{data['why']}", **_slot_params(event, data), **params)
 
 
-def chosen(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def chosen(event: Event, data: ev.Chosen, lookup: Lookup) -> Sentence:
     """Narrate a value being chosen by a majority of acceptors."""
     acceptors = data["acceptors"]
     key = bugs.chosen_key(data) or ("chosen" if len(acceptors) > 1 else "chosen.alone")
-    if key == "chosen" and not _have_accepted(event, acceptors, lookup):
+    if key == "chosen" and not _have_accepted(event, data, lookup):
         key = "chosen.answered"
     return sentence(
         key,
@@ -146,66 +150,66 @@ def chosen(event: Event, data: Data, lookup: Lookup) -> Sentence:
     )
 
 
-def _have_accepted(event: Event, acceptors: list[str], lookup: Lookup) -> bool:
-    """Return whether all `acceptors` accepted the same value for the event's slot and ballot.
+def _have_accepted(event: Event, data: ev.Chosen, lookup: Lookup) -> bool:
+    """Return whether all acceptors accepted the same value for the event's slot and ballot.
 
     A node that has a snapshot can agree without accepting.
     """
-    held: dict[str | None, Any] = {}
-    slot = (event.data["index"], event.data["term"])
+    held: dict[str | None, ev.Entry] = {}
+    acceptors, slot = data["acceptors"], (data["index"], data["term"])
     for earlier in preceding_events(event, lookup):
-        if earlier.kind == "accepted" and slot == (earlier.data["index"], earlier.data["term"]):
-            held.setdefault(earlier.node, earlier.data["entry"])
+        if (then := earlier.data_if(ev.ACCEPTED)) and slot == (then["index"], then["term"]):
+            held.setdefault(earlier.node, then["entry"])
             if held.keys() >= set(acceptors):
                 return all(held[each] == held[event.node] for each in acceptors)
     return False
 
 
-def learned(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def learned(event: Event, data: ev.Learned, lookup: Lookup) -> Sentence:
     """Narrate a node learning a chosen value from another node."""
     return sentence("learned", **_slot_params(event, data), **{"from": clip(data["from"])})
 
 
-def _index_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _index_changed(event: Event, data: ev.IndexChanged, lookup: Lookup) -> Sentence:
     return sentence(f"paxos.index_changed.{data['why']}", node=clip(event.node), to=data["to"])
 
 
-def _applied(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    again = bugs.is_reapplied(event, lookup)
+def _applied(event: Event, data: ev.Applied, lookup: Lookup) -> Sentence:
+    again = bugs.is_reapplied(event, data, lookup)
     if not data.get("duplicate") and not again:
         return sentence("paxos.applied", **_slot_params(event, data))
-    whose = {"client": clip(data["entry"]["client"]), "serial": data["entry"]["serial"]}
+    whose: Params = {"client": clip(data["entry"]["client"]), "serial": data["entry"]["serial"]}
     key = "paxos.applied.again" if again else "paxos.applied.duplicate"
     return sentence(key, **_slot_params(event, data), **whose)
 
 
-def _persisted(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _persisted(event: Event, data: ev.Disk, lookup: Lookup) -> Sentence:
     key = "paxos.persisted" if data["lastIndex"] else "paxos.persisted.empty"
     key = f"paxos.persisted.{bugs.key_name(data['leftOut'])}" if "leftOut" in data else key
     return sentence(key, node=clip(event.node), term=data["term"], lastIndex=data["lastIndex"])
 
 
-def _disk(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _disk(event: Event, data: ev.Disk, lookup: Lookup) -> Sentence:
     held = {name: data[name] for name in ("term", "lastIndex")}
     return sentence(f"paxos.{event.kind}", node=clip(event.node), **held)
 
 
-def _leader_known(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _leader_known(event: Event, data: ev.LeaderKnown, lookup: Lookup) -> Sentence:
     key = "paxos.leader_known" if data["leader"] else "paxos.leader_known.none"
     return sentence(key, node=clip(event.node), leader=clip(data["leader"]))
 
 
-def _timer_fired(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _timer_fired(event: Event, data: ev.Timer, lookup: Lookup) -> Sentence:
     key = f"paxos.timer_fired.{protocol(lookup)}.{data['name']}"
     return sentence(key, node=clip(event.node))
 
 
-def _crashed(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _crashed(event: Event, data: ev.Crashed, lookup: Lookup) -> Sentence:
     suffix = ".wiped" if data.get("wiped") else bugs.crash_loss_suffix(event, lookup)
     return sentence(f"paxos.crashed{suffix}", node=clip(event.node))
 
 
-def _restarted(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _restarted(event: Event, data: ev.NoData, lookup: Lookup) -> Sentence:
     held = disk_state(event, lookup)
     index = held["snapshotIndex"] if held else 0
     key = "paxos.restarted.snapshot" if index else "paxos.restarted"
@@ -214,16 +218,18 @@ def _restarted(event: Event, data: Data, lookup: Lookup) -> Sentence:
     return sentence(key, node=clip(event.node), index=index)
 
 
-def _snapshot(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _snapshot(
+    event: Event, data: ev.SnapshotTaken | ev.SnapshotInstalled, lookup: Lookup
+) -> Sentence:
     """Narrate a node taking or installing a snapshot."""
     params: Params = {"node": clip(event.node), "index": data["index"]}
-    if event.kind == "snapshot_installed":
+    if "stateMachine" in data:
         machine = format_value(data["stateMachine"])
         params |= {"from": clip(data["from"]), "stateMachine": machine}
     return sentence(f"paxos.{event.kind}", **params)
 
 
-def _client_request(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _client_request(event: Event, data: ev.ClientRequest, lookup: Lookup) -> Sentence:
     asked = data["request"]
     return sentence(
         f"paxos.client_request.{asked['op']}",
@@ -235,7 +241,7 @@ def _client_request(event: Event, data: Data, lookup: Lookup) -> Sentence:
     )
 
 
-def _client_reply(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _client_reply(event: Event, data: ev.ClientReply, lookup: Lookup) -> Sentence:
     outcome, why = data["outcome"], data["why"]
     if why == "crashed":
         return clients.reply(event, data, lookup)
@@ -253,25 +259,27 @@ def _client_reply(event: Event, data: Data, lookup: Lookup) -> Sentence:
     )
 
 
-NARRATORS: dict[str, Callable[[Event, Data, Lookup], Sentence | None]] = {
-    "timer_fired": _timer_fired,
-    "message_sent": _sent,
-    "message_delivered": _delivered,
-    "message_dropped": _dropped,
-    "message_duplicated": _duplicated,
-    "message_delayed": _delayed,
-    "role_changed": _role_changed,
-    "index_changed": _index_changed,
-    "applied": _applied,
-    "persisted": _persisted,
-    "disk_copied": _disk,
-    "disk_restored": _disk,
-    "leader_known": _leader_known,
-    "crashed": _crashed,
-    "restarted": _restarted,
-    "snapshot_taken": _snapshot,
-    "snapshot_installed": _snapshot,
-    "client_request": _client_request,
-    "client_reply": _client_reply,
-}
+NARRATORS: Narrators = dict(
+    [
+        narrator_for(ev.TIMER_FIRED, _timer_fired),
+        narrator_for(ev.MESSAGE_SENT, _sent),
+        narrator_for(ev.MESSAGE_DELIVERED, _delivered),
+        narrator_for(ev.MESSAGE_DROPPED, _dropped),
+        narrator_for(ev.MESSAGE_DUPLICATED, _duplicated),
+        narrator_for(ev.MESSAGE_DELAYED, _delayed),
+        narrator_for(ev.ROLE_CHANGED, _role_changed),
+        narrator_for(ev.INDEX_CHANGED, _index_changed),
+        narrator_for(ev.APPLIED, _applied),
+        narrator_for(ev.PERSISTED, _persisted),
+        narrator_for(ev.DISK_COPIED, _disk),
+        narrator_for(ev.DISK_RESTORED, _disk),
+        narrator_for(ev.LEADER_KNOWN, _leader_known),
+        narrator_for(ev.CRASHED, _crashed),
+        narrator_for(ev.RESTARTED, _restarted),
+        narrator_for(ev.SNAPSHOT_TAKEN, _snapshot),
+        narrator_for(ev.SNAPSHOT_INSTALLED, _snapshot),
+        narrator_for(ev.CLIENT_REQUEST, _client_request),
+        narrator_for(ev.CLIENT_REPLY, _client_reply),
+    ]
+)
 """Narrators that override Raft's, by event kind."""

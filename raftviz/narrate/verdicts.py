@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any
 
 from raftviz.engine.core.events import CheckResult, Event
 from raftviz.i18n.narration import Sentence, Value, sentence
 from raftviz.narrate.context import Lookup
 from raftviz.narrate.formatting import clip_nested, property_name
+from raftviz.protocols import event_data as ev
 
 #: The safety properties in Figure 3 of the Raft paper. Other properties cite different sources.
 FIGURE_3 = (
@@ -16,29 +16,29 @@ FIGURE_3 = (
 )  # fmt: skip
 
 
-def violated(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def violated(event: Event, data: ev.Verdict, lookup: Lookup) -> Sentence:
     """Narrate a property violation."""
     name = data["property"]
     key = "invariant_violated"
     if name not in FIGURE_3:
         key += ".clients" if name == "Linearizability" else ".other"
-    return sentence(key, property=property_name(name), message=_message(event))
+    return sentence(key, property=property_name(name), message=_message(event, data))
 
 
-def checked(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def checked(event: Event, data: ev.Verdict, lookup: Lookup) -> Sentence:
     """Narrate the result of a requested check.
 
     The `message` parameter is always included, because the page displays it separately.
     """
-    message = _message(event)
+    message = _message(event, data)
     key = "checked.ok" if data["ok"] else "checked.broken"
     phrase = sentence(key, property=property_name(data["property"]), message=message)
     return replace(phrase, params={**phrase.params, "message": message})
 
 
-def _message(event: Event) -> Value:
+def _message(event: Event, data: ev.Verdict) -> Value:
     """Return a check event's translatable message, or its plain text if it has no translatable one."""
     payload = event.payload
     return clip_nested(
-        payload.fields["message"] if isinstance(payload, CheckResult) else event.data["message"]
+        payload.fields["message"] if isinstance(payload, CheckResult) else data["message"]
     )

@@ -2,20 +2,19 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, first_known_key, sentence
 from raftviz.narrate import context
 from raftviz.narrate.context import Lookup
 from raftviz.narrate.formatting import clip, role
+from raftviz.protocols import event_data as ev
 
 Params = dict[str, Value]
 
 
-def role_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def role_changed(event: Event, data: ev.RoleChanged, lookup: Lookup) -> Sentence:
     """Narrate a node changing its role, with the reason."""
-    why = data.get("why") or "other"
+    why = data["why"]
     key = first_known_key("role_changed", f"{why}.{data['to']}", f"{why}.{data['from']}", why)
     if why in ("majority", "pre_vote_majority") and context.lacks_votes(event, lookup):
         key = f"role_changed.{why}.short"
@@ -25,28 +24,26 @@ def role_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence
             "node": clip(event.node),
             "from": role(data["from"]),
             "to": role(data["to"]),
-            "term": data.get("term", 0),
+            "term": data["term"],
         },
     )
 
 
-def term_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def term_changed(event: Event, data: ev.TermChanged, lookup: Lookup) -> Sentence:
     """Narrate a node changing its term, with the reason."""
-    key = first_known_key("term_changed", data.get("why") or "other")
+    key = first_known_key("term_changed", data["why"])
     if key == "term_changed.higher_term" and not data.get("by"):
         key = "term_changed.other"
-    return sentence(
-        key,
-        **{
-            "node": clip(event.node),
-            "from": data["from"],
-            "to": data["to"],
-            "by": clip(data.get("by")),
-        },
-    )
+    params: Params = {
+        "node": clip(event.node),
+        "from": data["from"],
+        "to": data["to"],
+        "by": clip(data.get("by")),
+    }
+    return sentence(key, **params)
 
 
-def voted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def voted(event: Event, data: ev.Voted, lookup: Lookup) -> Sentence:
     """Narrate a node granting or denying a vote or pre-vote."""
     kind, why = event.kind, data["why"]
     params: Params = {
@@ -60,8 +57,8 @@ def voted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
         return sentence(f"{kind}.{why}.{suffix}", **params, leader=clip(leader), ms=ms)
     if why not in ("granted", "refused_log_behind"):
         return sentence(first_known_key(kind, why), **params)
-    request = lookup(event.cause).data if event.cause else {}
-    if "lastLogIndex" not in request:
+    request = context.causing_message(event, lookup)
+    if request is None or "lastLogIndex" not in request:
         return sentence(f"{kind}.granted" if why == "granted" else f"{kind}.other", **params)
     params |= {name: request[name] for name in ("lastLogIndex", "lastLogTerm")}
     key, params["other"] = _vote_key(event, data, request, lookup)
@@ -72,9 +69,7 @@ def voted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
     return sentence(key, **params)
 
 
-def _vote_key(
-    event: Event, data: dict[str, Any], request: dict[str, Any], lookup: Lookup
-) -> tuple[str, str]:
+def _vote_key(event: Event, data: ev.Voted, request: ev.Message, lookup: Lookup) -> tuple[str, str]:
     """Return the catalog key for a vote decided by comparing logs, and any candidate voted for
     earlier.
 
@@ -82,7 +77,7 @@ def _vote_key(
     contradicts the vote.
     """
     kind, granted = event.kind, data["granted"]
-    other = context.earlier_vote(event, lookup) if granted and kind == "voted" else None
+    other = context.earlier_vote(event, data, lookup) if granted and kind == "voted" else None
     if other is not None:
         remembered = any(path[-1] == "votedFor" and old for path, old, _ in event.changes)
         return f"{kind}.granted.{'twice' if remembered else 'forgotten'}", clip(other)
@@ -95,7 +90,7 @@ def _vote_key(
     return f"{kind}.refused_log_{'longer' if longer else 'behind'}", ""
 
 
-def vote_counted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def vote_counted(event: Event, data: ev.VoteCounted, lookup: Lookup) -> Sentence:
     """Narrate a candidate or precandidate counting a vote reply."""
     stem = "vote_counted.pre" if data.get("pre") else "vote_counted"
     key = f"{stem}.granted" if data["granted"] else f"{stem}.refused"
@@ -107,18 +102,16 @@ def vote_counted(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence
         return sentence(
             "vote_counted.answer", **{"node": clip(event.node), "from": clip(data["from"])}
         )
-    return sentence(
-        f"{key}.{electorate}" if electorate else key,
-        **{
-            "node": clip(event.node),
-            "from": clip(data["from"]),
-            "votes": data["votes"] - (electorate == "outside"),
-            "needed": data["needed"],
-        },
-    )
+    params: Params = {
+        "node": clip(event.node),
+        "from": clip(data["from"]),
+        "votes": data["votes"] - (electorate == "outside"),
+        "needed": data["needed"],
+    }
+    return sentence(f"{key}.{electorate}" if electorate else key, **params)
 
 
-def transfer_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def transfer_changed(event: Event, data: ev.TransferChanged, lookup: Lookup) -> Sentence:
     """Narrate a leadership transfer being started or abandoned."""
     why = data["why"]
     return sentence(
@@ -129,13 +122,13 @@ def transfer_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sent
     )
 
 
-def lease_changed(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def lease_changed(event: Event, data: ev.LeaseChanged, lookup: Lookup) -> Sentence:
     """Narrate a leader acquiring or losing its lease."""
     why = data["why"]
     return sentence(first_known_key("lease_changed", why), node=clip(event.node), why=clip(why))
 
 
-def leader_known(event: Event, data: dict[str, Any], lookup: Lookup) -> Sentence:
+def leader_known(event: Event, data: ev.LeaderKnown, lookup: Lookup) -> Sentence:
     """Narrate a node learning which node is the leader, or no longer knowing of one."""
     leader = data["leader"]
     node = clip(event.node)

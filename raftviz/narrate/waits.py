@@ -8,6 +8,7 @@ from typing import Any
 
 from raftviz.i18n.narration import Sentence, Value, chained, sentence, sources
 from raftviz.narrate.formatting import clip, format_names, milliseconds
+from raftviz.protocols import command_types as ct
 from raftviz.protocols.waits import CommandSequence, RawCommand, Topic, WaitPhrase
 
 
@@ -22,7 +23,7 @@ def wait_sources(told: Sequence[WaitPhrase]) -> list[str]:
 
 
 def _say(reason: WaitPhrase) -> Sentence:
-    return sentence(reason.key, **{name: _value(fact) for name, fact in reason.params.items()})
+    return sentence(reason.key, **{name: _value(value) for name, value in reason.params.items()})
 
 
 def _value(param: str | int | Sequence[str]) -> Value:
@@ -62,8 +63,8 @@ def say_topic(about: Topic) -> Sentence | None:
     return sentence(f"lesson.about.{kind}", **ends)
 
 
-def _of_node(name: str) -> Callable[[Any], Sentence]:
-    def narrator(argument: Any) -> Sentence:
+def _of_node(name: str) -> Callable[[str | ct.DiskArgs], Sentence]:
+    def narrator(argument: str | ct.DiskArgs) -> Sentence:
         if isinstance(argument, Mapping):
             return sentence(f"help.{name}.disk", node=clip(argument["disk"]))
         return sentence(f"help.{name}", node=clip(argument))
@@ -71,7 +72,7 @@ def _of_node(name: str) -> Callable[[Any], Sentence]:
     return narrator
 
 
-def _heal(argument: Any) -> Sentence:
+def _heal(argument: ct.Links) -> Sentence:
     if argument is True:
         return sentence("help.heal.all")
     if isinstance(argument, Mapping):
@@ -80,18 +81,26 @@ def _heal(argument: Any) -> Sentence:
     return sentence("help.heal", a=clip(argument[0]), b=clip(argument[1]))
 
 
-def _write(argument: Any) -> Sentence:
+def _write(argument: ct.WriteArgs) -> Sentence:
     if "to" in argument:
         return sentence("help.write.to", node=clip(argument["to"]))
     return sentence("help.write")
 
 
+def _read(argument: ct.ReadArgs) -> Sentence:
+    return sentence("help.read", node=clip(argument["to"]))
+
+
+def _timer(argument: ct.TimerArgs) -> Sentence:
+    return sentence("help.timer", node=clip(argument["node"]), name=clip(argument["name"]))
+
+
 _ADVICE: dict[str, Callable[[Any], Sentence]] = {
     "write": _write,
-    "read": lambda argument: sentence("help.read", node=clip(argument["to"])),
+    "read": _read,
     "heal": _heal,
     "advance": lambda ms: sentence("help.advance", ms=milliseconds(ms)),
-    "timer": lambda a: sentence("help.timer", node=clip(a["node"]), name=clip(a["name"])),
+    "timer": _timer,
     **{
         name: _of_node(name)
         for name in ("heartbeat", "timeout", "restart", "resume", "add_node", "remove_node")

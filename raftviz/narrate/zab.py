@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from typing import Any
+from collections.abc import Callable
 
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Sentence, Value, sentence
 from raftviz.narrate import bugs, clients, logs, votes
-from raftviz.narrate.context import Lookup, disk_state, triggering_input
+from raftviz.narrate.context import Lookup, Narrators, disk_state, narrator_for, triggering_input
 from raftviz.narrate.formatting import clip, format_entry, format_stored_value
+from raftviz.protocols import event_data as ev
 
-Data = dict[str, Any]
 Params = dict[str, Value]
 
 
@@ -21,7 +21,7 @@ def _zxid(epoch: int, counter: int) -> str:
 # Phase 0.
 
 
-def vote_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def vote_changed(event: Event, data: ev.VoteChanged, lookup: Lookup) -> Sentence:
     """Narrate a node changing its vote in a leader election, with the reason."""
     key, node = f"vote_changed.{data['why']}", clip(event.node)
     params: Params = {"node": node, "to": clip(data["to"]), "round": data["round"]}
@@ -37,7 +37,7 @@ def vote_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
     return sentence(key, **params)
 
 
-def vote_seen(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def vote_seen(event: Event, data: ev.VoteSeen, lookup: Lookup) -> Sentence:
     """Narrate a node seeing another vote for its own choice of leader."""
     counts = {name: data[name] for name in ("votes", "needed")}
     return sentence("vote_seen", node=clip(event.node), **counts, **{"from": clip(data["from"])})
@@ -46,7 +46,7 @@ def vote_seen(event: Event, data: Data, lookup: Lookup) -> Sentence:
 # Phases 1 and 2.
 
 
-def phase_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def phase_changed(event: Event, data: ev.PhaseChanged, lookup: Lookup) -> Sentence:
     """Narrate a node entering another phase or returning to leader election."""
     why = data["why"]
     params: Params = {"node": clip(event.node)}
@@ -58,14 +58,14 @@ def phase_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
         return sentence(f"phase_changed.majority{bugs.short_quorum_suffix(data)}", **params)
     if why != "looks":
         if why == "up_to_date":
-            why += ".early" if _is_early(event, lookup) else ""
+            why += ".early" if _is_early(event, data, lookup) else ""
         params["to"] = clip(data["leader"])
         return sentence(f"phase_changed.{why}", **params)
     cause = triggering_input(event, lookup)
-    if cause.kind == "timer_fired" and cause.data["name"] == "election":
+    if (timer := cause.data_if(ev.TIMER_FIRED)) and timer["name"] == "election":
         return sentence("phase_changed.looks.timer", **params)
-    if cause.kind == "message_delivered" and cause.data["type"] in ("LeaderInfo", "Notification"):
-        heard = cause.data
+    heard = cause.data_if(ev.MESSAGE_DELIVERED)
+    if heard and heard["type"] in ("LeaderInfo", "Notification"):
         params |= {"from": clip(heard["from"]), "epoch": heard["term"]}
         key = "behind" if heard["reply"] else "older_epoch"
         key = "leader" if heard["type"] == "Notification" else key
@@ -73,18 +73,18 @@ def phase_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
     return sentence("phase_changed.looks", **params)
 
 
-def epoch_accepted(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def epoch_accepted(event: Event, data: ev.EpochAccepted, lookup: Lookup) -> Sentence:
     """Narrate a node accepting or proposing a new epoch."""
     own = f"epoch_accepted.own{bugs.short_quorum_suffix(data)}"
     key = own if data["by"] == event.node else "epoch_accepted"
     return sentence(key, node=clip(event.node), to=data["to"], by=clip(data["by"]))
 
 
-def answer_counted(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def answer_counted(event: Event, data: ev.AnswerCounted, lookup: Lookup) -> Sentence:
     """Narrate a prospective leader counting a follower's reply."""
     counts = {name: data[name] for name in ("answers", "needed")}
     key = f"answer_counted.{data['phase']}"
-    other = bugs.accepted_from(event, lookup) if data["phase"] == "discovery" else None
+    other = bugs.accepted_from(event, data, lookup) if data["phase"] == "discovery" else None
     return sentence(
         f"{key}.shared" if other else key,
         node=clip(event.node),
@@ -94,7 +94,7 @@ def answer_counted(event: Event, data: Data, lookup: Lookup) -> Sentence:
     )
 
 
-def _term_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _term_changed(event: Event, data: ev.TermChanged, lookup: Lookup) -> Sentence:
     key = "own" if data["by"] == event.node else "new_leader"
     if data["from"] == data["to"]:
         key = "again"
@@ -102,10 +102,10 @@ def _term_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
     return sentence(f"zab.term_changed.{key}", node=clip(event.node), to=data["to"], by=by)
 
 
-def _role_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _role_changed(event: Event, data: ev.RoleChanged, lookup: Lookup) -> Sentence:
     why = data["why"]
     key = f"{why}.{data['from']}" if why == "newer_epoch" else why
-    other = bugs.other_epoch_leader(event, lookup) if why == "elected" else None
+    other = bugs.other_epoch_leader(event, data, lookup) if why == "elected" else None
     if other:
         key = "elected.shared"
     elif why == "elected":
@@ -114,7 +114,7 @@ def _role_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
     return sentence(f"zab.role_changed.{key}", **names, term=data["term"])
 
 
-def _leader_known(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _leader_known(event: Event, data: ev.LeaderKnown, lookup: Lookup) -> Sentence:
     if data["leader"] == event.node:
         return sentence("zab.leader_known.self", node=clip(event.node))
     return votes.leader_known(event, data, lookup)
@@ -123,36 +123,37 @@ def _leader_known(event: Event, data: Data, lookup: Lookup) -> Sentence:
 # Histories.
 
 
-def _transaction_params(event: Event, data: Data) -> Params:
+def _transaction_params(event: Event, entry: ev.Entry) -> Params:
     """Return the sentence parameters shared by all events about a transaction."""
-    held = data["entry"]
-    zxid = _zxid(held["term"], held["counter"])
-    return {"node": clip(event.node), "zxid": zxid, "entry": format_entry(held)}
+    zxid = _zxid(entry["term"], entry["counter"])
+    return {"node": clip(event.node), "zxid": zxid, "entry": format_entry(entry)}
 
 
-def _log_appended(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _log_appended(event: Event, data: ev.LogAppended, lookup: Lookup) -> Sentence:
     key = f"zab.log_appended.{data['why']}"
     if data["why"] == "proposal":
-        key += ".gap" if "gap" in data else ".early" if _is_early(event, lookup) else ""
-    return sentence(key, **_transaction_params(event, data))
+        key += ".gap" if "gap" in data else ".early" if _is_early(event, data, lookup) else ""
+    return sentence(key, **_transaction_params(event, data["entry"]))
 
 
-def _is_early(event: Event, lookup: Lookup) -> bool:
+def _is_early(event: Event, data: ev.NodeEvent, lookup: Lookup) -> bool:
     """Return whether the store-too-early bug made a node obey a leader before synchronizing."""
-    if not bugs.has_bug(event.data, "store-too-early"):
+    if not bugs.has_bug(data, "store-too-early"):
         return False
     held = disk_state(event, lookup)
-    epoch = triggering_input(event, lookup).data.get("term", 0)
+    message = triggering_input(event, lookup).data_if(ev.MESSAGE_DELIVERED)
+    epoch = message["term"] if message else 0
     return held is not None and held["term"] < max(held.get("acceptedEpoch", 0), epoch)
 
 
-def _log_truncated(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    if not bugs.truncates_again(event, lookup):
+def _log_truncated(event: Event, data: ev.LogTruncated, lookup: Lookup) -> Sentence:
+    if not bugs.truncates_again(event, data, lookup):
         return logs.log_truncated(event, data, lookup)
-    return sentence("zab.log_truncated.again", **{"node": clip(event.node), "from": data["from"]})
+    params: Params = {"node": clip(event.node), "from": data["from"]}
+    return sentence("zab.log_truncated.again", **params)
 
 
-def _index_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _index_changed(event: Event, data: ev.IndexChanged, lookup: Lookup) -> Sentence:
     key = f"zab.index_changed.{data['what']}.{data['why']}"
     if data["why"] in ("majority", "new_leader"):
         key += bugs.short_quorum_suffix(data)
@@ -164,8 +165,8 @@ def _index_changed(event: Event, data: Data, lookup: Lookup) -> Sentence:
     )
 
 
-def _applied(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    params = _transaction_params(event, data)
+def _applied(event: Event, data: ev.Applied, lookup: Lookup) -> Sentence:
+    params = _transaction_params(event, data["entry"])
     if not data.get("duplicate"):
         return sentence("zab.applied", **params)
     held = data["entry"]
@@ -173,7 +174,7 @@ def _applied(event: Event, data: Data, lookup: Lookup) -> Sentence:
     return sentence("zab.applied.duplicate", **params)
 
 
-def _disk(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _disk(event: Event, data: ev.Disk, lookup: Lookup) -> Sentence:
     """Narrate a disk being written, backed up or restored."""
     key = f"zab.{event.kind}"
     if event.kind == "persisted" and "leftOut" in data:
@@ -189,18 +190,17 @@ def _disk(event: Event, data: Data, lookup: Lookup) -> Sentence:
     )
 
 
-def _crashed_or_restarted(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _crashed_or_restarted(event: Event, data: ev.Crashed | ev.NoData, lookup: Lookup) -> Sentence:
     """Narrate a node crashing or restarting, including what survives on its disk."""
     held = disk_state(event, lookup)
     if held is None and event.kind == "restarted":
         return sentence("restarted.other", node=clip(event.node))
-    held = held or {}
-    key, index = f"zab.{event.kind}", held.get("snapshotIndex", 0)
+    key, index = f"zab.{event.kind}", held["snapshotIndex"] if held else 0
     if data.get("wiped"):
         key += ".wiped"
     elif event.kind == "crashed":
         key += bugs.crash_loss_suffix(event, lookup)
-    elif "leftOut" in held:
+    elif held and "leftOut" in held:
         key += f".{bugs.key_name(held['leftOut'])}"
     elif index:
         key += ".snapshot"
@@ -210,7 +210,7 @@ def _crashed_or_restarted(event: Event, data: Data, lookup: Lookup) -> Sentence:
 # Messages.
 
 
-def _sent(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _sent(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
     entries = data.get("entries") or ()
     params: Params = {
         "node": clip(event.node),
@@ -223,7 +223,7 @@ def _sent(event: Event, data: Data, lookup: Lookup) -> Sentence:
         "last": _zxid(data.get("lastEpoch", 0), data.get("lastCounter", 0)),
     }
     if entries:
-        params |= _transaction_params(event, {"entry": entries[0]}) | {"first": entries[0]["index"]}
+        params |= _transaction_params(event, entries[0]) | {"first": entries[0]["index"]}
     if "vote" in data:
         vote = data["vote"]
         params |= {"vote": clip(vote["node"]), "zxid": _zxid(vote["lastEpoch"], vote["counter"])}
@@ -232,11 +232,11 @@ def _sent(event: Event, data: Data, lookup: Lookup) -> Sentence:
     key = _REPLY_SUFFIXES if data["reply"] else _REQUEST_SUFFIXES
     suffix = key[data["type"]](event, data, lookup)
     if suffix != ".refused" and "lacks" in data:
-        return sentence(f"zab.sent.stored.{bugs.key_name(data['lacks'])}", **params)
+        return sentence(f"zab.sent.stored.{bugs.key_name(str(data['lacks']))}", **params)
     return sentence(f"zab.sent.{data['type']}{suffix}", **params)
 
 
-def _notification(event: Event, data: Data, lookup: Lookup) -> str:
+def _notification(event: Event, data: ev.Message, lookup: Lookup) -> str:
     vote = data["vote"]
     if data["state"] != "looking":
         return f".{data['state']}"
@@ -245,38 +245,40 @@ def _notification(event: Event, data: Data, lookup: Lookup) -> str:
     return ".self" if vote["counter"] else ".self.empty"
 
 
-def _new_leader(event: Event, data: Data, lookup: Lookup) -> str:
+def _new_leader(event: Event, data: ev.Message, lookup: Lookup) -> str:
     how = data["how"]
     if how == "diff" and not data["entries"]:
         return ".diff.nothing"
     return ".trunc.more" if how == "trunc" and data["entries"] else f".{how}"
 
 
-def _ping(event: Event, data: Data, lookup: Lookup) -> str:
+def _ping(event: Event, data: ev.Message, lookup: Lookup) -> str:
     return ".entries" if data["entries"] else ".committed" if data["commitIndex"] else ""
 
 
-def _epoch_reply(event: Event, data: Data, lookup: Lookup) -> str:
+def _epoch_reply(event: Event, data: ev.Message, lookup: Lookup) -> str:
     if not data["counts"]:
         return ".uncounted"
     return ".accepted" if data["lastCounter"] else ".accepted.empty"
 
 
-def _ping_reply(event: Event, data: Data, lookup: Lookup) -> str:
-    if data["term"] > triggering_input(event, lookup).data["term"]:
+def _ping_reply(event: Event, data: ev.Message, lookup: Lookup) -> str:
+    if data["term"] > triggering_input(event, lookup).data_as(ev.MESSAGE_DELIVERED)["term"]:
         return ".refused"
     return ".answer" if data["lastCounter"] else ".answer.empty"
 
 
-def _plain(event: Event, data: Data, lookup: Lookup) -> str:
+def _plain(event: Event, data: ev.Message, lookup: Lookup) -> str:
     return ""
 
 
-def _reply(event: Event, data: Data, lookup: Lookup) -> str:
+def _reply(event: Event, data: ev.Message, lookup: Lookup) -> str:
     return ".answer"
 
 
-_REQUEST_SUFFIXES = {
+_Suffixes = dict[str, Callable[[Event, ev.Message, Lookup], str]]
+
+_REQUEST_SUFFIXES: _Suffixes = {
     "Notification": _notification,
     "FollowerInfo": lambda event, data, lookup: "" if data["acceptedEpoch"] else ".first",
     "LeaderInfo": _plain,
@@ -286,7 +288,7 @@ _REQUEST_SUFFIXES = {
     "Commit": _plain,
     "Ping": _ping,
 }
-_REPLY_SUFFIXES = {
+_REPLY_SUFFIXES: _Suffixes = {
     "LeaderInfo": _epoch_reply,
     "NewLeader": _reply,
     "Proposal": _reply,
@@ -295,25 +297,25 @@ _REPLY_SUFFIXES = {
 """Functions that return the catalog key suffix for a sent message, by message type."""
 
 
-def _delivered(event: Event, data: Data, lookup: Lookup) -> Sentence:
-    key, vote = "zab.delivered", data.get("vote") or {"node": ""}
+def _delivered(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
+    key, vote = "zab.delivered", data["vote"]["node"] if "vote" in data else ""
     if data["reply"]:
         key += ".answer"
     elif data.get("state") == "looking":
-        key += ".vote.self" if vote["node"] == data["from"] else ".vote"
+        key += ".vote.self" if vote == data["from"] else ".vote"
     return sentence(
         key,
         **{"node": clip(event.node), "from": clip(data["from"]), "type": clip(data["type"])},
         term=data["term"],
         round=data.get("round", 0),
-        vote=clip(vote["node"]),
+        vote=clip(vote),
     )
 
 
 # Clients.
 
 
-def _client_reply(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _client_reply(event: Event, data: ev.ClientReply, lookup: Lookup) -> Sentence:
     if data["why"] not in ("log", "looking", "unconfirmed"):
         return clients.reply(event, data, lookup)
     return sentence(
@@ -324,26 +326,28 @@ def _client_reply(event: Event, data: Data, lookup: Lookup) -> Sentence:
     )
 
 
-def _timer_fired(event: Event, data: Data, lookup: Lookup) -> Sentence:
+def _timer_fired(event: Event, data: ev.Timer, lookup: Lookup) -> Sentence:
     return sentence(f"zab.timer_fired.{data['name']}", node=clip(event.node))
 
 
-NARRATORS = {
-    "timer_fired": _timer_fired,
-    "term_changed": _term_changed,
-    "role_changed": _role_changed,
-    "leader_known": _leader_known,
-    "log_appended": _log_appended,
-    "log_truncated": _log_truncated,
-    "index_changed": _index_changed,
-    "applied": _applied,
-    "persisted": _disk,
-    "crashed": _crashed_or_restarted,
-    "restarted": _crashed_or_restarted,
-    "disk_copied": _disk,
-    "disk_restored": _disk,
-    "message_sent": _sent,
-    "message_delivered": _delivered,
-    "client_reply": _client_reply,
-}
+NARRATORS: Narrators = dict(
+    [
+        narrator_for(ev.TIMER_FIRED, _timer_fired),
+        narrator_for(ev.TERM_CHANGED, _term_changed),
+        narrator_for(ev.ROLE_CHANGED, _role_changed),
+        narrator_for(ev.LEADER_KNOWN, _leader_known),
+        narrator_for(ev.LOG_APPENDED, _log_appended),
+        narrator_for(ev.LOG_TRUNCATED, _log_truncated),
+        narrator_for(ev.INDEX_CHANGED, _index_changed),
+        narrator_for(ev.APPLIED, _applied),
+        narrator_for(ev.PERSISTED, _disk),
+        narrator_for(ev.CRASHED, _crashed_or_restarted),
+        narrator_for(ev.RESTARTED, _crashed_or_restarted),
+        narrator_for(ev.DISK_COPIED, _disk),
+        narrator_for(ev.DISK_RESTORED, _disk),
+        narrator_for(ev.MESSAGE_SENT, _sent),
+        narrator_for(ev.MESSAGE_DELIVERED, _delivered),
+        narrator_for(ev.CLIENT_REPLY, _client_reply),
+    ]
+)
 """Narrators that override Raft's, by event kind."""

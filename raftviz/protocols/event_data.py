@@ -17,7 +17,7 @@ Index a field wherever it must be present. mypy does not check the key in `data.
 """
 
 from collections.abc import Callable, Mapping
-from typing import Any, Generic, NotRequired, TypeAlias, TypedDict, TypeVar, cast
+from typing import Any, Generic, NotRequired, TypeAlias, TypedDict, TypeVar, cast, final
 
 Value = str | int | float | bool
 """A value in the key-value store."""
@@ -304,7 +304,7 @@ class Verdict(TypedDict):
     facts: NotRequired[list[int]]
 
 
-# The data of events that nodes emit.
+# The data of events that nodes emit. A union of `final` types can be narrowed with `"key" in data`.
 
 
 class NodeEvent(TypedDict):
@@ -365,12 +365,14 @@ class EntryEvent(NodeEvent):
     entry: Entry
 
 
+@final
 class LogAppended(EntryEvent):
     term: int
     why: str
     gap: NotRequired[bool]
 
 
+@final
 class LogTruncated(_FromNumber, _Explained):
     to: int
 
@@ -452,10 +454,12 @@ class AnswerCounted(_Tally):
     answers: int
 
 
+@final
 class SnapshotTaken(Position, _Explained):
     pass
 
 
+@final
 class SnapshotInstalled(_FromName, Position, NodeEvent):
     kept: int
     stateMachine: dict[str, Value]

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from raftviz.engine.changes import View
-from raftviz.engine.core.events import Event
+from raftviz.engine.core.events import Event, Handler, on
+from raftviz.protocols import event_data as ev
 from raftviz.trace.state import TlaRecord, entry, message, server
 from raftviz.trace.steps import AtomicStep
-
-EventData = Mapping[str, Any]
 
 SPECIFIED: Sequence[str] = (
     "Init",
@@ -76,22 +75,22 @@ class ActionBuilder:
 
     # Emitting actions.
 
-    def emit(self, name: str, i: str | None, **more: Any) -> None:
+    def emit(self, name: str, i: str | None, **more: object) -> None:
         """Emit an action of node `i`, after first finishing the handling of any pending message."""
         self.finish_message()
         self.add(name, i, **more)
 
-    def add(self, name: str, i: str | None, **more: Any) -> None:
+    def add(self, name: str, i: str | None, **more: object) -> None:
         """Append an action to `actions`."""
         self.actions.append({"name": name, **({} if i is None else {"i": i}), **more})
 
-    def emit_partial(self, name: str, **more: Any) -> None:
+    def emit_partial(self, name: str, **more: object) -> None:
         """Emit one action for the pending message, if there is one, and leave the message pending."""
         if self.received is not None:
             received = self.received
             self.add(name, received["mdest"], j=received["msource"], m=received, **more)
 
-    def finish_message(self, **more: Any) -> None:
+    def finish_message(self, **more: object) -> None:
         """Emit the final action for the pending message, if there is one, and clear it."""
         received = self.received
         if received is None:
@@ -103,7 +102,9 @@ class ActionBuilder:
             self.emit_partial(name, **more)
         self.received = None
 
-    def _handling(self, received: TlaRecord, more: dict[str, Any]) -> tuple[str, dict[str, Any]]:
+    def _handling(
+        self, received: TlaRecord, more: dict[str, object]
+    ) -> tuple[str, dict[str, object]]:
         """Return the name and extra fields of the action that handles the received message `received`."""
         kind = received["mtype"]
         receiver = server(self.view["nodes"][received["mdest"]])
@@ -147,18 +148,18 @@ def _would_move(receiver: TlaRecord, reply: TlaRecord) -> bool:
     return (receiver["matchIndex"][peer], receiver["nextIndex"][peer]) != outcome
 
 
-def _delivered(builder: ActionBuilder, event: Event, data: EventData) -> None:
+def _delivered(builder: ActionBuilder, event: Event, data: ev.Message) -> None:
     builder.received = message(data)
 
 
-def _term_changed(builder: ActionBuilder, event: Event, data: EventData) -> None:
+def _term_changed(builder: ActionBuilder, event: Event, data: ev.TermChanged) -> None:
     if data["why"] == "election":
         builder.emit("Timeout", event.node)
     elif data["why"] == "higher_term":
         builder.emit_partial("UpdateTerm")
 
 
-def _voted(builder: ActionBuilder, event: Event, data: EventData) -> None:
+def _voted(builder: ActionBuilder, event: Event, data: ev.Voted) -> None:
     if data["why"] == "self":
         for name in ("RequestVote", "HandleRequestVoteRequest", "HandleRequestVoteResponse"):
             builder.emit(name, event.node, j=event.node)
@@ -166,12 +167,12 @@ def _voted(builder: ActionBuilder, event: Event, data: EventData) -> None:
         builder.reason = data["why"]
 
 
-def _pre_voted(builder: ActionBuilder, event: Event, data: EventData) -> None:
+def _pre_voted(builder: ActionBuilder, event: Event, data: ev.Voted) -> None:
     if data["why"] == "self":
         builder.emit("AskPreVote", event.node)
 
 
-def _role_changed(builder: ActionBuilder, event: Event, data: EventData) -> None:
+def _role_changed(builder: ActionBuilder, event: Event, data: ev.RoleChanged) -> None:
     to, why = data["to"], data["why"]
     if why in ("given", "higher_term"):
         return
@@ -187,7 +188,7 @@ def _is_handling_append(builder: ActionBuilder) -> bool:
     return builder.received is not None and builder.received["mtype"] == APPEND_REQUEST
 
 
-def _log_appended(builder: ActionBuilder, event: Event, data: EventData) -> None:
+def _log_appended(builder: ActionBuilder, event: Event, data: ev.LogAppended) -> None:
     if data["why"] == "given":
         return
     if _is_handling_append(builder):
@@ -198,13 +199,13 @@ def _log_appended(builder: ActionBuilder, event: Event, data: EventData) -> None
         builder.emit("ClientRequest", event.node, v=entry(data["entry"])["value"])
 
 
-def _log_truncated(builder: ActionBuilder, event: Event, data: EventData) -> None:
+def _log_truncated(builder: ActionBuilder, event: Event, data: ev.LogTruncated) -> None:
     if _is_handling_append(builder):
         for _ in range(data["from"], data["to"] + 1):
             builder.emit_partial(APPEND, branch="remove")
 
 
-def _index_changed(builder: ActionBuilder, event: Event, data: EventData) -> None:
+def _index_changed(builder: ActionBuilder, event: Event, data: ev.IndexChanged) -> None:
     if data["why"] == "given":
         return
     if data["what"] == "commitIndex":
@@ -223,11 +224,11 @@ def _index_changed(builder: ActionBuilder, event: Event, data: EventData) -> Non
             builder.finish_message(nextIndex=data["to"])
 
 
-def _vote_counted(builder: ActionBuilder, event: Event, data: EventData) -> None:
+def _vote_counted(builder: ActionBuilder, event: Event, data: ev.VoteCounted) -> None:
     builder.finish_message()
 
 
-def _sent(builder: ActionBuilder, event: Event, data: EventData) -> None:
+def _sent(builder: ActionBuilder, event: Event, data: ev.Message) -> None:
     record = message(data)
     if builder.step.is_injected:
         builder.emit("Inject", None, m=record)
@@ -241,7 +242,7 @@ def _sent(builder: ActionBuilder, event: Event, data: EventData) -> None:
         builder.emit(name, data["from"], j=data["to"], m=record)
 
 
-def _lacks_entries(node: Mapping[str, Any], record: TlaRecord) -> bool:
+def _lacks_entries(node: View, record: TlaRecord) -> bool:
     """Return whether `record` is an empty AppendEntries from a leader that has entries to send."""
     if record["mtype"] != APPEND_REQUEST or record["mentries"]:
         return False
@@ -249,58 +250,60 @@ def _lacks_entries(node: Mapping[str, Any], record: TlaRecord) -> bool:
     return bool(record["mprevLogIndex"] < last_index)
 
 
-def _duplicated(builder: ActionBuilder, event: Event, data: EventData) -> None:
+def _duplicated(builder: ActionBuilder, event: Event, data: ev.MessageDuplicated) -> None:
     builder.emit("DuplicateMessage", None, m=message(data))
 
 
-def _dropped(builder: ActionBuilder, event: Event, data: EventData) -> None:
+def _dropped(builder: ActionBuilder, event: Event, data: ev.MessageDropped) -> None:
     builder.emit("DropMessage", None, m=message(data))
 
 
-def _crashed(builder: ActionBuilder, event: Event, data: EventData) -> None:
+def _crashed(builder: ActionBuilder, event: Event, data: ev.Crashed) -> None:
     builder.emit("Wipe" if data.get("wiped") else "Restart", event.node)
 
 
-def _disk_copied(builder: ActionBuilder, event: Event, data: EventData) -> None:
+def _disk_copied(builder: ActionBuilder, event: Event, data: ev.Disk) -> None:
     builder.emit("Backup", event.node)
 
 
-def _disk_restored(builder: ActionBuilder, event: Event, data: EventData) -> None:
+def _disk_restored(builder: ActionBuilder, event: Event, data: ev.Disk) -> None:
     builder.emit("Restore", event.node)
 
 
-def _snapshot_taken(builder: ActionBuilder, event: Event, data: EventData) -> None:
-    if data.get("why") != "given":
+def _snapshot_taken(builder: ActionBuilder, event: Event, data: ev.SnapshotTaken) -> None:
+    if data["why"] != "given":
         builder.emit("TakeSnapshot", event.node, index=data["index"])
 
 
-def _learner_changed(builder: ActionBuilder, event: Event, data: EventData) -> None:
+def _learner_changed(builder: ActionBuilder, event: Event, data: ev.LearnerChanged) -> None:
     if data["why"] in ("joined", "gave_up"):
         learners = [new for path, _, new in event.changes if path[2:] == ("learners",)]
         builder.emit("ChangeLearners", event.node, learners=learners[-1] if learners else [])
 
 
-def _node_added(builder: ActionBuilder, event: Event, data: EventData) -> None:
+def _node_added(builder: ActionBuilder, event: Event, data: ev.NoData) -> None:
     builder.emit("AddServer", event.node)
 
 
-READERS: Mapping[str, Callable[[ActionBuilder, Event, EventData], None]] = {
-    "message_delivered": _delivered,
-    "term_changed": _term_changed,
-    "voted": _voted,
-    "pre_voted": _pre_voted,
-    "role_changed": _role_changed,
-    "log_appended": _log_appended,
-    "log_truncated": _log_truncated,
-    "index_changed": _index_changed,
-    "vote_counted": _vote_counted,
-    "message_sent": _sent,
-    "message_duplicated": _duplicated,
-    "message_dropped": _dropped,
-    "crashed": _crashed,
-    "disk_copied": _disk_copied,
-    "disk_restored": _disk_restored,
-    "snapshot_taken": _snapshot_taken,
-    "learner_changed": _learner_changed,
-    "node_added": _node_added,
-}
+READERS: Mapping[str, Handler[ActionBuilder, Any, None]] = dict(
+    [
+        on(ev.MESSAGE_DELIVERED, _delivered),
+        on(ev.TERM_CHANGED, _term_changed),
+        on(ev.VOTED, _voted),
+        on(ev.PRE_VOTED, _pre_voted),
+        on(ev.ROLE_CHANGED, _role_changed),
+        on(ev.LOG_APPENDED, _log_appended),
+        on(ev.LOG_TRUNCATED, _log_truncated),
+        on(ev.INDEX_CHANGED, _index_changed),
+        on(ev.VOTE_COUNTED, _vote_counted),
+        on(ev.MESSAGE_SENT, _sent),
+        on(ev.MESSAGE_DUPLICATED, _duplicated),
+        on(ev.MESSAGE_DROPPED, _dropped),
+        on(ev.CRASHED, _crashed),
+        on(ev.DISK_COPIED, _disk_copied),
+        on(ev.DISK_RESTORED, _disk_restored),
+        on(ev.SNAPSHOT_TAKEN, _snapshot_taken),
+        on(ev.LEARNER_CHANGED, _learner_changed),
+        on(ev.NODE_ADDED, _node_added),
+    ]
+)

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Any
 
 from raftviz.engine.changes import View, copy_view, empty_view, put
 from raftviz.engine.core.events import Event
+from raftviz.protocols import event_data as ev
 from raftviz.trace.actions import ActionBuilder
 from raftviz.trace.state import TlaRecord, message, server
 from raftviz.trace.steps import AtomicStep, steps
@@ -25,7 +25,7 @@ IMPLIES_PERSISTED = ("persisted", "message_sent", "message_duplicated")
 """Event kinds that imply that all earlier changes have been persisted."""
 
 
-def trace(events: Iterable[Event]) -> Iterator[dict[str, Any]]:
+def trace(events: Iterable[Event]) -> Iterator[TlaRecord]:
     """Yield one raft.tla trace record per atomic step, given all of a run's `events`.
 
     Consecutive records share the objects that did not change, so copy a record before modifying it.
@@ -87,8 +87,8 @@ class TraceWriter:
         """Report a crashed node's unpersisted message deliveries as dropped."""
         _, waited = self._waiting.pop(node)
         for event in waited:
-            if event.kind == "message_delivered":
-                builder.emit("DropMessage", None, m=message(event.data))
+            if delivered := event.data_if(ev.MESSAGE_DELIVERED):
+                builder.emit("DropMessage", None, m=message(delivered))
             self._apply(event)
 
     def _apply(self, event: Event) -> None:

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any
+
+from raftviz.engine.changes import View
+from raftviz.protocols import event_data as ev
 
 TlaRecord = dict[str, Any]
 
@@ -17,13 +19,13 @@ def node_name(ordinal: int | str | None) -> str | None:
     return f"node{ordinal}" if isinstance(ordinal, int) else ordinal
 
 
-def entry(visible: Mapping[str, Any]) -> TlaRecord:
+def entry(visible: ev.Entry) -> TlaRecord:
     """Convert a log entry to a raft.tla record with its term and value."""
     value = {name: part for name, part in visible.items() if name not in ("index", "term")}
     return {"term": visible["term"], "value": value}
 
 
-def message(visible: Mapping[str, Any]) -> TlaRecord:
+def message(visible: ev.Message) -> TlaRecord:
     """Convert a message, from the visible state or an event's data, to a raft.tla record."""
     kind, reply = visible["type"], visible["reply"]
     name = message_type(kind, reply)
@@ -53,7 +55,7 @@ def message_type(kind: str, reply: bool) -> str:
     return kind + ("Response" if reply else "Request")
 
 
-def server(visible: Mapping[str, Any]) -> TlaRecord:
+def server(visible: View) -> TlaRecord:
     """Convert one node's visible state to its raft.tla variables."""
     role = visible["state"]
     is_candidate, is_leader = role == "candidate", role == "leader"

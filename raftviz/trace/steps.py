@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from raftviz.engine.core.events import Event
+from raftviz.protocols import event_data as ev
 
 OPENING = (
     "command",
@@ -92,7 +93,7 @@ def _opening(events: Sequence[Event]) -> Event:
 
 
 def _is_command(event: Event, name: str) -> bool:
-    return event.kind == "command" and name in event.data["command"]
+    return event.kind == "command" and name in event.data_as(ev.COMMAND)["command"]
 
 
 def steps(events: Iterable[Event]) -> Iterator[AtomicStep]:

@@ -1,4 +1,4 @@
-"""Cheap snapshots of a checker's history.
+"""The interface of a checker's history, and cheap snapshots of it.
 
 The history's tables are append-only, so a snapshot needs to store only their lengths.
 """
@@ -6,13 +6,47 @@ The history's tables are append-only, so a snapshot needs to store only their le
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from itertools import islice
-from typing import Any, ClassVar, NamedTuple
+from typing import ClassVar, NamedTuple, Protocol
 
 
-class BaseHistory:
-    """Base class for the history that a protocol's checks keep. `nodes` has a record per node."""
+@dataclass(slots=True, kw_only=True)
+class NodeRecord:
+    """Base class for the checker's record of one node."""
+
+    reported: dict[str, None] = field(default_factory=dict)
+    """Properties that the node has violated, used to suppress repeated reports."""
+
+
+class RunHistory(Protocol):
+    """The part of a protocol's history that the monitor uses."""
+
+    __slots__ = ()
+
+    @property
+    def last_committed(self) -> int:
+        """The highest committed index."""
+
+    def first_commitment(self, index: int) -> tuple[int, int, str, int] | None:
+        """Return the first commit at `index` as (event, entry term, node, node's term), or None."""
+
+    def node(self, node_id: str) -> NodeRecord:
+        """Return the record of a node."""
+
+    def mark(self) -> Snapshot:
+        """Return a snapshot of the history."""
+
+
+class Snapshot(Protocol):
+    """A snapshot of a history."""
+
+    def history(self) -> RunHistory:
+        """Rebuild an independent history from the snapshot."""
+
+
+class BaseHistory(RunHistory):
+    """Base class for a history that consists of node records, tables and shared attributes."""
 
     __slots__ = ("nodes",)
 
@@ -20,7 +54,7 @@ class BaseHistory:
     """Names of the append-only tables."""
     SHARED: ClassVar[Sequence[str]] = ()
     """Names of the attributes that all snapshots share."""
-    nodes: dict[str, Any]
+    nodes: Mapping[str, NodeRecord]
 
     def mark(self) -> HistorySnapshot:
         """Return a snapshot of the history."""
@@ -29,7 +63,7 @@ class BaseHistory:
         return HistorySnapshot(type(self), _copy_nodes(self.nodes), tables, shared)
 
 
-def _copy_nodes(nodes: Mapping[str, Any]) -> dict[str, Any]:
+def _copy_nodes(nodes: Mapping[str, NodeRecord]) -> dict[str, NodeRecord]:
     return {
         node_id: replace(node, reported=node.reported.copy()) for node_id, node in nodes.items()
     }
@@ -38,14 +72,14 @@ def _copy_nodes(nodes: Mapping[str, Any]) -> dict[str, Any]:
 class HistorySnapshot(NamedTuple):
     """A snapshot of a history: its node records and the length of each table."""
 
-    kind: type[Any]
-    nodes: Mapping[str, Any]
-    tables: Mapping[str, tuple[dict[Any, Any], int]]
-    shared: Mapping[str, Any]
+    kind: type[BaseHistory]
+    nodes: Mapping[str, NodeRecord]
+    tables: Mapping[str, tuple[dict[object, object], int]]
+    shared: Mapping[str, object]
 
-    def history(self) -> Any:
+    def history(self) -> BaseHistory:
         """Rebuild an independent history from the snapshot."""
-        found = self.kind(())
+        found = object.__new__(self.kind)
         found.nodes = _copy_nodes(self.nodes)
         for name, (table, length) in self.tables.items():
             setattr(found, name, dict(islice(table.items(), length)))

@@ -6,9 +6,9 @@ comparison and, unlike hashing, cannot collide.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any
+
+from raftviz.protocols import event_data as ev
 
 EntryKey = str
 """A hashable form of an entry's index, term and command."""
@@ -55,7 +55,7 @@ class Prefixes:
         self.sealed: dict[int, None] = {}
         """Prefixes for which only the last index and term are known."""
 
-    def extend(self, prefix: int, key: EntryKey, entry: Mapping[str, Any], seq: int) -> int:
+    def extend(self, prefix: int, key: EntryKey, entry: ev.Entry, seq: int) -> int:
         """Return the id of `prefix` extended by one entry, registering it at event `seq` if new."""
         number = self._numbers.get((prefix, key))
         if number is None:

@@ -2,21 +2,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from typing import Any, TypeVar
+from collections.abc import Mapping, Sequence
+from typing import Any, TypeVar, cast
 
 from raftviz.checks.common.base import Property, Violation
-from raftviz.engine.core.events import Event
+from raftviz.engine.core.events import Event, Handler
 from raftviz.i18n.narration import Value, sentence
-
-Data = Mapping[str, Any]
-"""An event's data fields."""
+from raftviz.protocols import event_data as ev
 
 H = TypeVar("H")
 """The history type of a protocol's check suite."""
 
-Rule = Callable[[H, Event, Data], Violation | None]
+Rule = Handler[H, ev.D, Violation | None]
 """A function of (history, event, event data) that returns a violation or None."""
+RuleTable = Mapping[str, Sequence[Rule[H, Any]]]
+"""The rules for each event subject. Build the items with `rules_for`."""
+RecorderTable = Mapping[str, Handler[H, Any, None]]
+"""The recorder for each event subject. Build the items with `on`."""
+
+# The subjects of `index_changed` events.
+COMMIT_INDEX, MATCH_INDEX, NEXT_INDEX = cast(
+    "tuple[ev.Kind[ev.IndexChanged], ...]", ("commitIndex", "matchIndex", "nextIndex")
+)
+
+
+def rules_for(subject: ev.Kind[ev.D], *rules: Rule[H, ev.D]) -> tuple[str, Sequence[Rule[H, Any]]]:
+    """Return an item for a `RuleTable`. mypy checks that the rules accept the subject's data."""
+    return subject, rules
 
 
 def violation_of(

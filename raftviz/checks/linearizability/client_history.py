@@ -9,11 +9,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from raftviz.engine.core.events import Event
+from raftviz.protocols import event_data as ev
 
-Value = str | int | float | bool
+Value = ev.Value
 
 
 def same_value(left: Value | None, right: Value | None) -> bool:
@@ -163,10 +164,10 @@ class ClientHistory:
         Raise ValueError for a reply to a request that was never sent.
         """
         if event.kind == "client_request":
-            self._request(event, event.data)
+            self._request(event, event.data_as(ev.CLIENT_REQUEST))
         elif event.kind == "client_reply":
-            self._reply(event, event.data)
-        elif event.cause == 1 and event.kind in _GIVEN_KINDS and event.data.get("why") == "given":
+            self._reply(event, event.data_as(ev.CLIENT_REPLY))
+        elif event.cause == 1 and _is_given(event):
             self._given.observe(event)
 
     def copy(self) -> ClientHistory:
@@ -198,7 +199,7 @@ class ClientHistory:
         """Uncommitted writes in the initial logs, which may take effect at any time or never."""
         return self._given.pending()
 
-    def _request(self, event: Event, data: Mapping[str, Any]) -> None:
+    def _request(self, event: Event, data: ev.ClientRequest) -> None:
         client, serial = data["client"], data["serial"]
         now = Instant(event.seq, event.time)
         attempt = (event.node, now)
@@ -224,7 +225,7 @@ class ClientHistory:
         self._sent[client, serial] = replace(sent, waiting=waiting)
 
     def _begin(
-        self, data: Mapping[str, Any], at: Instant, waiting: tuple[tuple[str | None, Instant], ...]
+        self, data: ev.ClientRequest, at: Instant, waiting: tuple[tuple[str | None, Instant], ...]
     ) -> None:
         request = data["request"]
         operation = Operation(
@@ -240,7 +241,7 @@ class ClientHistory:
         self._sent[operation.client, operation.serial] = _Sent(len(self._operations), waiting)
         self._operations.append(operation)
 
-    def _reply(self, event: Event, data: Mapping[str, Any]) -> None:
+    def _reply(self, event: Event, data: ev.ClientReply) -> None:
         client, serial = data["client"], data["serial"]
         sent = self._sent.get((client, serial))
         if sent is None:
@@ -284,7 +285,14 @@ def _with_answer(operation: Operation, answer: Answer) -> Operation:
     return replace(operation, again=answer)
 
 
-_GIVEN_KINDS = frozenset({"log_appended", "index_changed", "snapshot_taken"})
+def _is_given(event: Event) -> bool:
+    """Return whether `event` sets up part of a node's initial log or state machine."""
+    data = (
+        event.data_if(ev.LOG_APPENDED)
+        or event.data_if(ev.INDEX_CHANGED)
+        or event.data_if(ev.SNAPSHOT_TAKEN)
+    )
+    return data is not None and data["why"] == "given"
 
 
 class _InitialState:
@@ -295,7 +303,7 @@ class _InitialState:
     def __init__(self) -> None:
         self._applied: dict[str, int] = {}
         self._machines: dict[str, dict[str, Value]] = {}
-        self._entries: dict[tuple[int, int], tuple[Instant, Mapping[str, Any]]] = {}
+        self._entries: dict[tuple[int, int], tuple[Instant, ev.Entry]] = {}
 
     def copy(self) -> _InitialState:
         twin = _InitialState()
@@ -305,8 +313,8 @@ class _InitialState:
         return twin
 
     def observe(self, event: Event) -> None:
-        if event.kind == "log_appended":
-            entry = event.data["entry"]
+        if appended := event.data_if(ev.LOG_APPENDED):
+            entry = appended["entry"]
             at = Instant(event.seq, event.time)
             self._entries.setdefault((entry["index"], entry["term"]), (at, entry))
         node = str(event.node)
@@ -338,7 +346,7 @@ class _InitialState:
         ]
 
 
-def _operation_of(entry: Mapping[str, Any], at: Instant) -> Operation | None:
+def _operation_of(entry: ev.Entry, at: Instant) -> Operation | None:
     """Convert a log entry to an open operation, or return None if it does not write a key."""
     serial = entry["index"]
     if "set" in entry:

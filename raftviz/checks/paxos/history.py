@@ -5,11 +5,12 @@ An acceptance counts only once it is persisted, because no other node can learn 
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
-from typing import Any, NamedTuple
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import NamedTuple
 
-from raftviz.checks.common.past import BaseHistory
+from raftviz.checks.common.past import BaseHistory, NodeRecord
+from raftviz.protocols import event_data as ev
 
 Value = str
 """A comparable form of an entry's content, without its slot and ballot."""
@@ -17,12 +18,12 @@ Value = str
 NOOP = repr({"noop": True})
 
 
-def value_of(entry: Mapping[str, Any]) -> Value:
+def value_of(entry: ev.Entry) -> Value:
     """Return a comparable form of an entry's value, in which `True`, `1` and `"1"` differ."""
     return repr({name: part for name, part in entry.items() if name not in ("index", "term")})
 
 
-def command_of(entry: Mapping[str, Any]) -> Value:
+def command_of(entry: ev.Entry) -> Value:
     """Return a comparable form of an entry's command, without its client and serial number."""
     apart = ("index", "term", "client", "serial")
     return repr({name: part for name, part in entry.items() if name not in apart})
@@ -53,7 +54,7 @@ class Unsaved(NamedTuple):
 
 
 @dataclass(slots=True)
-class Acceptor:
+class Acceptor(NodeRecord):
     """The checker's record of one node. Each `*_seq` field is the event that set a value."""
 
     promised: int = 0
@@ -68,8 +69,6 @@ class Acceptor:
     last_applied: int = 0
     applied_seq: int = 1
     unsaved: tuple[Unsaved, ...] = ()
-    reported: dict[str, None] = field(default_factory=dict)
-    """Properties that the node has violated, used to suppress repeated reports."""
 
     def saved(self, last_index: int) -> tuple[Unsaved, ...]:
         """Return the pending acceptances that a disk write up to slot `last_index` persists."""

@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from typing import Any
-
+from raftviz.checks.common.rule import RecorderTable
 from raftviz.checks.paxos.history import Chosen, History, Proposed, Unsaved, value_of
-from raftviz.checks.paxos.rules import Data, implies_promise
-from raftviz.engine.core.events import Event, InFlightMessage
+from raftviz.checks.paxos.rules import implies_promise
+from raftviz.engine.core.events import Event, InFlightMessage, on
+from raftviz.protocols import event_data as ev
 
 
-def _promised(history: History, event: Event, data: Data) -> None:
+def _promised(history: History, event: Event, data: ev.Promised) -> None:
     history.node(str(event.node)).promised = data["to"]
 
 
-def _accepted(history: History, event: Event, data: Data) -> None:
+def _accepted(history: History, event: Event, data: ev.Accepted) -> None:
     index, ballot, value = data["index"], data["term"], value_of(data["entry"])
     history.proposed.setdefault((index, ballot), Proposed(value, event.seq))
     history.ballots.setdefault(ballot)
@@ -22,7 +21,7 @@ def _accepted(history: History, event: Event, data: Data) -> None:
     node.unsaved = (*node.unsaved, Unsaved(index, ballot, value))
 
 
-def _persisted(history: History, event: Event, data: Data) -> None:
+def _persisted(history: History, event: Event, data: ev.Disk) -> None:
     node_id = str(event.node)
     node = history.node(node_id)
     node.durable, node.base = data["term"], data["snapshotIndex"]
@@ -35,18 +34,20 @@ def _persisted(history: History, event: Event, data: Data) -> None:
     node.unsaved = tuple(each for each in node.unsaved if each not in saved_now)
 
 
-def _applied(history: History, event: Event, data: Data) -> None:
+def _applied(history: History, event: Event, data: ev.Applied) -> None:
     history.applied.setdefault(data["index"], Proposed(value_of(data["entry"]), event.seq))
     _set_last_applied(history, event, data)
 
 
-def _set_last_applied(history: History, event: Event, data: Data) -> None:
+def _set_last_applied(
+    history: History, event: Event, data: ev.Applied | ev.SnapshotInstalled
+) -> None:
     """Record a node's last applied slot after it applies a value or installs a snapshot."""
     node = history.node(str(event.node))
     node.last_applied, node.applied_seq = data["index"], event.seq
 
 
-def _crashed(history: History, event: Event, data: Data) -> None:
+def _crashed(history: History, event: Event, data: ev.Crashed) -> None:
     """Reset a crashed node to its persisted state, with only its snapshot applied."""
     node = history.node(str(event.node))
     if data.get("wiped"):
@@ -55,18 +56,18 @@ def _crashed(history: History, event: Event, data: Data) -> None:
     node.last_applied, node.applied_seq = node.base, event.seq
 
 
-def _disk_restored(history: History, event: Event, data: Data) -> None:
+def _disk_restored(history: History, event: Event, data: ev.Disk) -> None:
     node = history.node(str(event.node))
     node.promised = node.durable = data["term"]
     node.base = node.last_applied = data["snapshotIndex"]
     node.unsaved = ()
 
 
-def _client_request(history: History, event: Event, data: Data) -> None:
+def _client_request(history: History, event: Event, data: ev.ClientRequest) -> None:
     history.requested.setdefault(_command(data["request"]), event.seq)
 
 
-def _command(request: Mapping[str, Any]) -> str:
+def _command(request: ev.Operation) -> str:
     """Return a client request in the form that `command_of` gives its entry, or "" for a read."""
     match request["op"]:
         case "set":
@@ -81,17 +82,19 @@ def _command(request: Mapping[str, Any]) -> str:
 def message_sent(history: History, event: Event, flight: InFlightMessage) -> None:
     """Record the promise that a sent message makes, if any."""
     node = history.node(flight.source)
-    if implies_promise(flight.message) and flight.message.term > node.pledged:
+    if implies_promise(flight) and flight.message.term > node.pledged:
         node.pledged, node.pledged_seq = flight.message.term, event.seq
 
 
-RECORDERS: Mapping[str, Callable[[History, Event, Data], None]] = {
-    "promised": _promised,
-    "accepted": _accepted,
-    "persisted": _persisted,
-    "applied": _applied,
-    "snapshot_installed": _set_last_applied,
-    "crashed": _crashed,
-    "disk_restored": _disk_restored,
-    "client_request": _client_request,
-}
+RECORDERS: RecorderTable[History] = dict(
+    [
+        on(ev.PROMISED, _promised),
+        on(ev.ACCEPTED, _accepted),
+        on(ev.PERSISTED, _persisted),
+        on(ev.APPLIED, _applied),
+        on(ev.SNAPSHOT_INSTALLED, _set_last_applied),
+        on(ev.CRASHED, _crashed),
+        on(ev.DISK_RESTORED, _disk_restored),
+        on(ev.CLIENT_REQUEST, _client_request),
+    ]
+)

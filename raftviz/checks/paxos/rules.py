@@ -6,14 +6,13 @@ implies P2.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
 from raftviz.checks.common.base import Expectation, Property, Violation
+from raftviz.checks.common.rule import RuleTable, rules_for, violation_of
 from raftviz.checks.paxos.history import NOOP, History, Unsaved, command_of, value_of
 from raftviz.engine.core.events import Event, InFlightMessage
-from raftviz.i18n.narration import Value as Fact
-from raftviz.i18n.narration import sentence
+from raftviz.protocols import event_data as ev
 
 ONE_VALUE = Property(
     "One value per ballot",
@@ -84,18 +83,8 @@ PROPERTIES: Sequence[Property] = (
     SAME_COMMANDS,
 )
 
-Data = Mapping[str, Any]
 
-
-def violation_of(
-    prop: Property, event: Event, earlier: int, key: str, /, **params: Fact
-) -> Violation:
-    """Build a violation of `prop` by `event`, which conflicts with the event `earlier`."""
-    phrase = sentence(key, node=str(event.node), **params)
-    return Violation.of(prop, phrase, event.node, (earlier, event.seq))
-
-
-def promise_is_kept(history: History, event: Event, data: Data) -> Violation | None:
+def promise_is_kept(history: History, event: Event, data: ev.Accepted) -> Violation | None:
     """Check that a node does not accept a value in a ballot lower than one it promised."""
     node, ballot = history.node(str(event.node)), data["term"]
     if ballot >= node.pledged:
@@ -104,7 +93,7 @@ def promise_is_kept(history: History, event: Event, data: Data) -> Violation | N
     return violation_of(PROMISE_KEPT, event, node.pledged_seq, "broken.paxos.promise", **params)
 
 
-def one_value_per_ballot(history: History, event: Event, data: Data) -> Violation | None:
+def one_value_per_ballot(history: History, event: Event, data: ev.Accepted) -> Violation | None:
     """Check that an accepted value matches the first value proposed for its slot and ballot."""
     index, ballot = data["index"], data["term"]
     first = history.proposed.get((index, ballot))
@@ -115,12 +104,12 @@ def one_value_per_ballot(history: History, event: Event, data: Data) -> Violatio
     )
 
 
-def _is_proposal(history: History, data: Data) -> bool:
+def _is_proposal(history: History, data: ev.Accepted) -> bool:
     """Return whether an acceptance is the first for its slot and ballot, and so the proposer's."""
     return (data["index"], data["term"]) not in history.proposed
 
 
-def proposes_what_is_chosen(history: History, event: Event, data: Data) -> Violation | None:
+def proposes_what_is_chosen(history: History, event: Event, data: ev.Accepted) -> Violation | None:
     """Check that a proposal matches any value chosen for its slot in a lower ballot (P2b)."""
     index, ballot = data["index"], data["term"]
     chosen = history.chosen.get(index)
@@ -135,7 +124,9 @@ def proposes_what_is_chosen(history: History, event: Event, data: Data) -> Viola
     return violation_of(CHOSEN_STAYS, event, chosen.seq, "broken.paxos.stays", **params)
 
 
-def proposes_what_promises_allow(history: History, event: Event, data: Data) -> Violation | None:
+def proposes_what_promises_allow(
+    history: History, event: Event, data: ev.Accepted
+) -> Violation | None:
     """Check that a proposal is justified by the promises of a majority (P2c)."""
     index, ballot = data["index"], data["term"]
     if not _is_proposal(history, data) or is_safe(history, index, ballot, value_of(data["entry"])):
@@ -169,7 +160,9 @@ def is_safe(history: History, index: int, ballot: int, value: str) -> bool:
     )
 
 
-def proposes_what_was_asked_for(history: History, event: Event, data: Data) -> Violation | None:
+def proposes_what_was_asked_for(
+    history: History, event: Event, data: ev.Accepted
+) -> Violation | None:
     """Check that an accepted value is a client's command or a no-op (Validity)."""
     command = command_of(data["entry"])
     if command == NOOP or command in history.requested:
@@ -177,7 +170,7 @@ def proposes_what_was_asked_for(history: History, event: Event, data: Data) -> V
     return violation_of(VALIDITY, event, 1, "broken.paxos.valid", index=data["index"])
 
 
-def one_value_is_chosen(history: History, event: Event, data: Data) -> Violation | None:
+def one_value_is_chosen(history: History, event: Event, data: ev.Disk) -> Violation | None:
     """Check that persisting acceptances does not choose a second value for a slot (Agreement)."""
     node_id = str(event.node)
     for saved in history.node(node_id).saved(data["lastIndex"]):
@@ -189,7 +182,7 @@ def one_value_is_chosen(history: History, event: Event, data: Data) -> Violation
     return None
 
 
-def applies_what_is_chosen(history: History, event: Event, data: Data) -> Violation | None:
+def applies_what_is_chosen(history: History, event: Event, data: ev.Applied) -> Violation | None:
     """Check that a node applies only chosen values, in slot order."""
     index = data["index"]
     node = history.node(str(event.node))
@@ -204,7 +197,7 @@ def applies_what_is_chosen(history: History, event: Event, data: Data) -> Violat
     return violation_of(LEARNED, event, node.applied_seq, "broken.paxos.order", **params)
 
 
-def applies_the_same(history: History, event: Event, data: Data) -> Violation | None:
+def applies_the_same(history: History, event: Event, data: ev.Applied) -> Violation | None:
     """Check that a node applies the same value for a slot as the first node to apply it."""
     index = data["index"]
     first = history.applied.get(index)
@@ -220,7 +213,7 @@ def persists_before_sending(
     node, message = history.node(flight.source), flight.message
     if DURABLE.name in node.reported:
         return None
-    if implies_promise(message) and message.term > node.durable:
+    if implies_promise(flight) and message.term > node.durable:
         ballot = message.term
         return violation_of(DURABLE, event, node.pledged_seq, "broken.paxos.durable", ballot=ballot)
     if node.unsaved and message.TYPE == "Accept" and message.REPLY:
@@ -232,20 +225,24 @@ def persists_before_sending(
     return None
 
 
-def implies_promise(message: Any) -> bool:
+def implies_promise(flight: InFlightMessage) -> bool:
     """Return whether a message implies a promise by its sender: a Prepare or a granting reply."""
-    return message.TYPE == "Prepare" and (not message.REPLY or message.fields()["promised"])
+    message = flight.message
+    return message.TYPE == "Prepare" and (not message.REPLY or bool(message.fields()["promised"]))
 
 
-RULES: Mapping[str, Sequence[Callable[[History, Event, Data], Violation | None]]] = {
-    "accepted": (
-        promise_is_kept,
-        one_value_per_ballot,
-        proposes_what_is_chosen,
-        proposes_what_promises_allow,
-        proposes_what_was_asked_for,
-    ),
-    "persisted": (one_value_is_chosen,),
-    "applied": (applies_what_is_chosen, applies_the_same),
-}
+RULES: RuleTable[History] = dict(
+    [
+        rules_for(
+            ev.ACCEPTED,
+            promise_is_kept,
+            one_value_per_ballot,
+            proposes_what_is_chosen,
+            proposes_what_promises_allow,
+            proposes_what_was_asked_for,
+        ),
+        rules_for(ev.PERSISTED, one_value_is_chosen),
+        rules_for(ev.APPLIED, applies_what_is_chosen, applies_the_same),
+    ]
+)
 """The rules for each event kind, in the order in which they run."""

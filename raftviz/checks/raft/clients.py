@@ -2,12 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from raftviz.checks.common.base import Expectation, Property, Violation
-from raftviz.checks.common.rule import Data, Rule, violation_of
+from raftviz.checks.common.rule import (
+    RuleTable,
+    rules_for,
+    violation_of,
+)
 from raftviz.checks.raft.history import History
 from raftviz.engine.core.events import Event
+from raftviz.protocols import event_data as ev
 
 EXACTLY_ONCE = Property(
     "Exactly once",
@@ -32,7 +37,7 @@ ONE_LEASE = Property(
 PROPERTIES: Sequence[Property] = (EXACTLY_ONCE, READS_ARE_NOT_STALE, ONE_LEASE)
 
 
-def executed_once(history: History, event: Event, data: Data) -> Violation | None:
+def executed_once(history: History, event: Event, data: ev.Applied) -> Violation | None:
     """Check that a client's command is not executed at two different log indices.
 
     Executing it again at the same index is allowed, because a restarted node reapplies its log.
@@ -56,7 +61,7 @@ def executed_once(history: History, event: Event, data: Data) -> Violation | Non
     )
 
 
-def carries_result(history: History, event: Event, data: Data) -> bool:
+def carries_result(history: History, event: Event, data: ev.ClientReply) -> bool:
     """Return whether a reply carries the result of a command executed in a client session.
 
     Rejections and replies for entries without a session do not.
@@ -67,7 +72,9 @@ def carries_result(history: History, event: Event, data: Data) -> bool:
     return event.cause != node.applied_seq or node.applied_in_session
 
 
-def replies_are_consistent(history: History, event: Event, data: Data) -> Violation | None:
+def replies_are_consistent(
+    history: History, event: Event, data: ev.ClientReply
+) -> Violation | None:
     """Check that every reply to a client's command has the same result as the first."""
     first = history.answers.get((data["client"], data["serial"]))
     if first is None or not carries_result(history, event, data):
@@ -90,9 +97,11 @@ def replies_are_consistent(history: History, event: Event, data: Data) -> Violat
     )
 
 
-def read_shows_what_was_committed(history: History, event: Event, data: Data) -> Violation | None:
+def read_shows_what_was_committed(
+    history: History, event: Event, data: ev.ClientReply
+) -> Violation | None:
     """Check that a non-local read reflects every entry committed before the client first asked."""
-    index = data.get("index")
+    index = data["index"]
     asked = history.reads.get(data["client"])
     if index is None or asked is None or asked.serial != data["serial"] or data["outcome"] != "ok":
         return None
@@ -112,14 +121,16 @@ def read_shows_what_was_committed(history: History, event: Event, data: Data) ->
     )
 
 
-def one_lease_at_a_time(history: History, event: Event, data: Data) -> Violation | None:
+def one_lease_at_a_time(
+    history: History, event: Event, data: ev.ClientReply | ev.LeaseChanged
+) -> Violation | None:
     """Check that no other node holds a lease when a node acquires one or uses it for a read.
 
     A paused node's lease is ignored: the node cannot use it, and sees it expire on resuming. Clock
     skew beyond what leases allow for (see the `clock` command) can violate this property.
     """
-    if event.kind == "lease_changed":
-        if not data["held"]:
+    if lease := event.data_if(ev.LEASE_CHANGED):
+        if not lease["held"]:
             return None
         key = "broken.lease.won"
     elif data["why"] == "lease":
@@ -134,9 +145,16 @@ def one_lease_at_a_time(history: History, event: Event, data: Data) -> Violation
     return None
 
 
-RULES: Mapping[str, Sequence[Rule[History]]] = {
-    "applied": (executed_once,),
-    "client_reply": (replies_are_consistent, read_shows_what_was_committed, one_lease_at_a_time),
-    "lease_changed": (one_lease_at_a_time,),
-}
+RULES: RuleTable[History] = dict(
+    [
+        rules_for(ev.APPLIED, executed_once),
+        rules_for(
+            ev.CLIENT_REPLY,
+            replies_are_consistent,
+            read_shows_what_was_committed,
+            one_lease_at_a_time,
+        ),
+        rules_for(ev.LEASE_CHANGED, one_lease_at_a_time),
+    ]
+)
 """The rules for each event subject (see `suite`)."""

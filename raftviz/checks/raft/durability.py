@@ -8,14 +8,21 @@ violations are reported, even though the other nodes acted correctly.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import Protocol
 
 from raftviz.checks.common.base import Expectation, Property, Violation
 from raftviz.checks.common.prefixes import UNKNOWN
-from raftviz.checks.common.rule import Data, Rule, violation_of
+from raftviz.checks.common.rule import (
+    COMMIT_INDEX,
+    MATCH_INDEX,
+    RuleTable,
+    rules_for,
+    violation_of,
+)
 from raftviz.checks.raft.history import EMPTY_DISK, Durable, History, NodeHistory
 from raftviz.engine.core.events import Event, InFlightMessage
 from raftviz.i18n.narration import Value, sentence
+from raftviz.protocols import event_data as ev
 
 PERSISTED_BEFORE_ANSWERED = Property(
     "Persisted before answered",
@@ -40,8 +47,21 @@ LEADER_KNOWS = Property(
 PROPERTIES: Sequence[Property] = (PERSISTED_BEFORE_ANSWERED, COMMIT_BY_QUORUM, LEADER_KNOWS)
 
 
+class RaftMessage(Protocol):
+    """The attributes of Raft messages that the checks read. `TYPE` and `REPLY` say which exist."""
+
+    TYPE: str
+    REPLY: bool
+    term: int
+    vote_granted: bool
+    success: bool
+    match_index: int
+    request_term: int
+    last_included_index: int
+
+
 def persists_before_sending(
-    history: History, event: Event, flight: InFlightMessage
+    history: History, event: Event, flight: InFlightMessage, message: RaftMessage
 ) -> Violation | None:
     """Check that a node has persisted the term, vote and log that its message refers to.
 
@@ -50,7 +70,6 @@ def persists_before_sending(
     to a future term.
     """
     node = history.node(flight.source)
-    message: Any = flight.message
     lacking = _find_unpersisted(history, node, flight, message)
     if lacking is None or PERSISTED_BEFORE_ANSWERED.name in node.reported:
         return None
@@ -72,7 +91,7 @@ _Unpersisted = tuple[str, Mapping[str, Value]]
 
 
 def _find_unpersisted(
-    history: History, node: NodeHistory, flight: InFlightMessage, message: Any
+    history: History, node: NodeHistory, flight: InFlightMessage, message: RaftMessage
 ) -> _Unpersisted | None:
     """Describe the state that a message refers to but its sender has not persisted, or return None."""
     durable, kind = node.durable, message.TYPE
@@ -106,7 +125,7 @@ def _find_unpersisted_log(history: History, node: NodeHistory, index: int) -> _U
     return None
 
 
-def is_plainly_durable(node: NodeHistory, message: Any) -> bool:
+def is_plainly_durable(node: NodeHistory, message: RaftMessage) -> bool:
     """Return whether a message clearly refers only to persisted state. This is the fast path."""
     if message.TYPE != "AppendEntries" or message.term > node.durable.term:
         return False
@@ -114,13 +133,13 @@ def is_plainly_durable(node: NodeHistory, message: Any) -> bool:
 
 
 def leader_commits_what_a_quorum_has(
-    history: History, event: Event, data: Data
+    history: History, event: Event, data: ev.IndexChanged
 ) -> Violation | None:
     """Check that a leader commits by counting only a current-term entry that a quorum persisted.
 
     A leader is reported only once per term.
     """
-    if data.get("why") != "majority":
+    if data["why"] != "majority":
         return None
     leader = history.node(str(event.node))
     index = data["to"]
@@ -168,14 +187,15 @@ def _quorum_message_key(count: int, members: Sequence[str]) -> str:
 
 
 def follower_has_what_leader_believes(
-    history: History, event: Event, data: Data
+    history: History, event: Event, data: ev.IndexChanged
 ) -> Violation | None:
     """Check that a follower has persisted the leader's log up to its new matchIndex.
 
     A leader is reported only once per term. A follower in a different term is skipped, because it
     may have followed another leader since it replied.
     """
-    leader, peer = history.node(str(event.node)), history.nodes.get(data["peer"])
+    peer_id = str(data["peer"])
+    leader, peer = history.node(str(event.node)), history.nodes.get(peer_id)
     if peer is None or peer.term != leader.term or LEADER_KNOWS.name in leader.reported:
         return None
     index = data["to"]
@@ -184,13 +204,15 @@ def follower_has_what_leader_believes(
         if history.is_durable(peer, index, prefix):
             return None
     return violation_of(
-        LEADER_KNOWS, event, peer.durable.seq, "broken.believes", peer=data["peer"], index=index
+        LEADER_KNOWS, event, peer.durable.seq, "broken.believes", peer=peer_id, index=index
     )
 
 
-RULES: Mapping[str, Sequence[Rule[History]]] = {
-    "commitIndex": (leader_commits_what_a_quorum_has,),
-    "matchIndex": (follower_has_what_leader_believes,),
-}
+RULES: RuleTable[History] = dict(
+    [
+        rules_for(COMMIT_INDEX, leader_commits_what_a_quorum_has),
+        rules_for(MATCH_INDEX, follower_has_what_leader_believes),
+    ]
+)
 """The rules for each event subject. Sent messages are checked separately, for speed (see `suite`).
 """

@@ -2,12 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from raftviz.checks.common.base import Expectation, Property, Violation
-from raftviz.checks.common.rule import Data, Rule, violation_of
+from raftviz.checks.common.rule import (
+    COMMIT_INDEX,
+    RuleTable,
+    rules_for,
+    violation_of,
+)
 from raftviz.checks.raft.history import History
 from raftviz.engine.core.events import Event
+from raftviz.protocols import event_data as ev
 
 ELECTION_SAFETY = Property(
     "Election Safety",
@@ -59,7 +65,7 @@ PROPERTIES: Sequence[Property] = (
 )
 
 
-def one_leader_per_term(history: History, event: Event, data: Data) -> Violation | None:
+def one_leader_per_term(history: History, event: Event, data: ev.RoleChanged) -> Violation | None:
     """Check that a new leader is the only one elected in its term (Election Safety)."""
     term = data["term"]
     first = history.elected.get(term)
@@ -70,9 +76,11 @@ def one_leader_per_term(history: History, event: Event, data: Data) -> Violation
     )
 
 
-def leader_has_what_is_committed(history: History, event: Event, data: Data) -> Violation | None:
+def leader_has_what_is_committed(
+    history: History, event: Event, data: ev.RoleChanged
+) -> Violation | None:
     """Check that a new leader has every entry committed in earlier terms (Leader Completeness)."""
-    if data["to"] != "leader" or data.get("why") == "given":
+    if data["to"] != "leader" or data["why"] == "given":
         return None
     term = data["term"]
     last = history.last_committed
@@ -96,10 +104,10 @@ def leader_has_what_is_committed(history: History, event: Event, data: Data) -> 
 
 
 def later_leaders_have_what_is_committed(
-    history: History, event: Event, data: Data
+    history: History, event: Event, data: ev.IndexChanged
 ) -> Violation | None:
     """Check that later-term leaders had a newly committed entry when elected (Leader Completeness)."""
-    if data.get("why") == "given":
+    if data["why"] == "given":
         return None
     node = history.node(str(event.node))
     index = min(data["to"], node.last_index)
@@ -124,25 +132,28 @@ def later_leaders_have_what_is_committed(
     return None
 
 
-def _first_removed(event: Event, data: Data) -> int:
-    return data["from"] if event.kind == "log_truncated" else data["index"]  # type: ignore[no-any-return]
+def first_removed(data: ev.LogAppended | ev.LogTruncated) -> int:
+    """Return the first index that a truncation removes, or that an append could overwrite."""
+    return data["from"] if "from" in data else data["index"]
 
 
-def leader_only_appends(history: History, event: Event, data: Data) -> Violation | None:
+def leader_only_appends(
+    history: History, event: Event, data: ev.LogAppended | ev.LogTruncated
+) -> Violation | None:
     """Check that a leader does not remove or overwrite its own entries (Leader Append-Only).
 
     Compaction is allowed, because a snapshot remains part of the log (dissertation §5.1).
     """
     node = history.node(str(event.node))
-    index = _first_removed(event, data)
-    if not node.is_leader or index > node.last_index or data.get("why") == "given":
+    index = first_removed(data)
+    if not node.is_leader or index > node.last_index or data["why"] == "given":
         return None
     return violation_of(
         LEADER_APPEND_ONLY, event, node.role_seq, "broken.append_only", term=node.term, index=index
     )
 
 
-def logs_match(history: History, event: Event, data: Data) -> Violation | None:
+def logs_match(history: History, event: Event, data: ev.LogAppended) -> Violation | None:
     """Check an appended entry against all past logs with the same index and term (Log Matching)."""
     entry = data["entry"]
     first = history.stored.get((entry["index"], entry["term"]))
@@ -165,7 +176,7 @@ def logs_match(history: History, event: Event, data: Data) -> Violation | None:
     )
 
 
-def state_machines_agree(history: History, event: Event, data: Data) -> Violation | None:
+def state_machines_agree(history: History, event: Event, data: ev.Applied) -> Violation | None:
     """Check that an applied entry matches the first one applied at its index (State Machine Safety)."""
     index = data["index"]
     first = history.applied.get(index)
@@ -177,9 +188,11 @@ def state_machines_agree(history: History, event: Event, data: Data) -> Violatio
     return violation_of(STATE_MACHINE_SAFETY, event, first.seq, key, index=index, other=first.node)
 
 
-def given_state_machines_agree(history: History, event: Event, data: Data) -> Violation | None:
+def given_state_machines_agree(
+    history: History, event: Event, data: ev.IndexChanged
+) -> Violation | None:
     """Check that the committed entries in the nodes' initial states agree (State Machine Safety)."""
-    if data.get("why") != "given":
+    if data["why"] != "given":
         return None
     node = history.node(str(event.node))
     last = min(data["to"], history.last_committed, node.last_index)
@@ -193,7 +206,7 @@ def given_state_machines_agree(history: History, event: Event, data: Data) -> Vi
 
 
 def snapshot_is_of_what_is_committed(
-    history: History, event: Event, data: Data
+    history: History, event: Event, data: ev.SnapshotTaken | ev.SnapshotInstalled
 ) -> Violation | None:
     """Check that an installed or initial snapshot covers committed entries (State Machine Safety).
 
@@ -231,7 +244,9 @@ def snapshot_is_of_what_is_committed(
     )
 
 
-def committed_entries_stay(history: History, event: Event, data: Data) -> Violation | None:
+def committed_entries_stay(
+    history: History, event: Event, data: ev.LogAppended | ev.LogTruncated | ev.SnapshotInstalled
+) -> Violation | None:
     """Check that truncating, overwriting or installing a snapshot discards no committed entry.
 
     Entries up to the node's own commitIndex are covered by `own_committed_entries_stay`. Crashes
@@ -239,10 +254,10 @@ def committed_entries_stay(history: History, event: Event, data: Data) -> Violat
     Raft's fault model.
     """
     node = history.node(str(event.node))
-    if event.kind == "snapshot_installed":
+    if "kept" in data:
         index = max(data["index"], node.base) + data["kept"] + 1
     else:
-        index = _first_removed(event, data)
+        index = first_removed(data)
     if not node.commit_index < index <= node.last_index:
         return None
     committed = history.committed.get(index)
@@ -259,13 +274,15 @@ def committed_entries_stay(history: History, event: Event, data: Data) -> Violat
     )
 
 
-RULES: Mapping[str, Sequence[Rule[History]]] = {
-    "role_changed": (one_leader_per_term, leader_has_what_is_committed),
-    "log_appended": (leader_only_appends, logs_match, committed_entries_stay),
-    "log_truncated": (leader_only_appends, committed_entries_stay),
-    "snapshot_taken": (snapshot_is_of_what_is_committed,),
-    "snapshot_installed": (snapshot_is_of_what_is_committed, committed_entries_stay),
-    "commitIndex": (later_leaders_have_what_is_committed, given_state_machines_agree),
-    "applied": (state_machines_agree,),
-}
+RULES: RuleTable[History] = dict(
+    [
+        rules_for(ev.ROLE_CHANGED, one_leader_per_term, leader_has_what_is_committed),
+        rules_for(ev.LOG_APPENDED, leader_only_appends, logs_match, committed_entries_stay),
+        rules_for(ev.LOG_TRUNCATED, leader_only_appends, committed_entries_stay),
+        rules_for(ev.SNAPSHOT_TAKEN, snapshot_is_of_what_is_committed),
+        rules_for(ev.SNAPSHOT_INSTALLED, snapshot_is_of_what_is_committed, committed_entries_stay),
+        rules_for(COMMIT_INDEX, later_leaders_have_what_is_committed, given_state_machines_agree),
+        rules_for(ev.APPLIED, state_machines_agree),
+    ]
+)
 """The rules for each event subject (see `suite`)."""

@@ -10,9 +10,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from itertools import islice
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
+from raftviz.checks.common.past import NodeRecord
 from raftviz.checks.common.prefixes import EMPTY, UNKNOWN, Configuration, EntryKey, Prefixes
+from raftviz.protocols import event_data as ev
 
 
 class Observation(NamedTuple):
@@ -84,12 +86,15 @@ class Answered(NamedTuple):
 
     seq: int
     outcome: str
-    value: Any
+    value: ev.Value | None
 
 
 @dataclass(slots=True)
-class NodeHistory:
-    """The checker's record of one node. Each `*_seq` field is the event that set a value."""
+class NodeHistory(NodeRecord):
+    """The checker's record of one node. Each `*_seq` field is the event that set a value.
+
+    `reported` is cleared when the node starts or is elected.
+    """
 
     initial: Configuration
     """The configuration that applies while the log contains none."""
@@ -131,9 +136,6 @@ class NodeHistory:
     """The number of active pauses: of the node, its disk, or both."""
     resumed_us: int = -1
     """The virtual time in µs at which the node last resumed, or -1 if it never has."""
-    reported: dict[str, None] = field(default_factory=dict)
-    """Properties violated since the node last started or was elected, to suppress repeated reports.
-    """
 
     @property
     def is_leader(self) -> bool:
@@ -202,7 +204,7 @@ APPEND_ONLY = (
 class HistorySnapshot(NamedTuple):
     """A cheap snapshot of a Raft history that stores each append-only table by its length."""
 
-    tables: tuple[tuple[dict[Any, Any], int], ...]
+    tables: tuple[tuple[dict[object, object], int], ...]
     nodes: Mapping[str, tuple[NodeHistory, int]]
     prefixes: Prefixes
     initial: Configuration
@@ -250,7 +252,7 @@ class History:
     )
 
     def __init__(self, node_ids: Iterable[str]) -> None:
-        self._entry: Mapping[str, Any] = {}
+        self._entry: ev.Entry | None = None
         self._key: EntryKey = ""
         self.initial = EMPTY_CONFIGURATION
         """The cluster's initial configuration."""
@@ -304,7 +306,7 @@ class History:
 
     # Logs.
 
-    def key_of(self, entry: Mapping[str, Any]) -> EntryKey:
+    def key_of(self, entry: ev.Entry) -> EntryKey:
         """Return a comparable key for a serialized entry, in which `True`, `1` and `"1"` differ.
 
         This relies on a fixed field order. The last result is cached, because several rules ask in
@@ -332,7 +334,7 @@ class History:
         known = self.committed.get(index)
         return UNKNOWN if known is None else known.prefix
 
-    def prefix_with(self, node: NodeHistory, entry: Mapping[str, Any], seq: int) -> int:
+    def prefix_with(self, node: NodeHistory, entry: ev.Entry, seq: int) -> int:
         """Return the prefix id that the node's log would have if it ended with `entry`.
 
         Raise ValueError if the entry would leave a gap, which cannot happen in a real run.

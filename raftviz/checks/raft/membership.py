@@ -6,10 +6,15 @@ from collections.abc import Mapping, Sequence
 
 from raftviz.checks.common.base import Expectation, Property, Violation
 from raftviz.checks.common.prefixes import Configuration
-from raftviz.checks.common.rule import Data, Rule, violation_of
+from raftviz.checks.common.rule import (
+    RuleTable,
+    rules_for,
+    violation_of,
+)
 from raftviz.checks.raft.history import History
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import Value
+from raftviz.protocols import event_data as ev
 
 ONE_CHANGE_AT_A_TIME = Property(
     "One configuration change at a time",
@@ -22,7 +27,7 @@ ONE_CHANGE_AT_A_TIME = Property(
 PROPERTIES: Sequence[Property] = (ONE_CHANGE_AT_A_TIME,)
 
 
-def one_change_at_a_time(history: History, event: Event, data: Data) -> Violation | None:
+def one_change_at_a_time(history: History, event: Event, data: ev.LogAppended) -> Violation | None:
     """Check that a configuration entry appended by a leader is a safe next step.
 
     Only single-node changes require a committed entry from the leader's term, because a joint
@@ -72,7 +77,9 @@ def _joint_step_error(
     return None
 
 
-def latest_configuration_is_obeyed(history: History, event: Event, data: Data) -> Violation | None:
+def latest_configuration_is_obeyed(
+    history: History, event: Event, data: ev.ConfigurationChanged
+) -> Violation | None:
     """Check that a node adopts the latest configuration in its log, if any, committed or not."""
     node = history.node(str(event.node))
     latest = history.prefixes.configuration(node.last_prefix)
@@ -84,8 +91,10 @@ def latest_configuration_is_obeyed(history: History, event: Event, data: Data) -
     return violation_of(ONE_CHANGE_AT_A_TIME, event, latest.seq, "broken.members", **taken)
 
 
-RULES: Mapping[str, Sequence[Rule[History]]] = {
-    "log_appended": (one_change_at_a_time,),
-    "configuration_changed": (latest_configuration_is_obeyed,),
-}
+RULES: RuleTable[History] = dict(
+    [
+        rules_for(ev.LOG_APPENDED, one_change_at_a_time),
+        rules_for(ev.CONFIGURATION_CHANGED, latest_configuration_is_obeyed),
+    ]
+)
 """The rules for each event subject (see `suite`)."""

@@ -5,10 +5,17 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from raftviz.checks.common.base import Expectation, Property, Violation
-from raftviz.checks.common.rule import Data, Rule, violation_of
+from raftviz.checks.common.rule import (
+    COMMIT_INDEX,
+    RuleTable,
+    rules_for,
+    violation_of,
+)
+from raftviz.checks.raft.figure3 import first_removed
 from raftviz.checks.raft.history import History
 from raftviz.engine.core.events import Event
 from raftviz.i18n.narration import sentence
+from raftviz.protocols import event_data as ev
 
 TERMS_NEVER_DECREASE = Property(
     "Terms never fall",
@@ -51,13 +58,15 @@ ALLOWED_TRANSITIONS: Mapping[str, Sequence[str]] = {
 """Allowed role transitions. With PreVote, a candidate that times out becomes a precandidate."""
 
 
-def terms_only_grow(history: History, event: Event, data: Data) -> Violation | None:
+def terms_only_grow(history: History, event: Event, data: ev.TermChanged) -> Violation | None:
     """Check that a term change does not decrease the node's term."""
     node = history.node(str(event.node))
     return _check_min_term(data["to"], node.term, history, event)
 
 
-def terms_survive_crashes(history: History, event: Event, data: Data) -> Violation | None:
+def terms_survive_crashes(
+    history: History, event: Event, data: ev.Crashed | ev.NoData
+) -> Violation | None:
     """Check that a crash or restart does not lose a term that the node has persisted or sent.
 
     Wiped disks are exempt.
@@ -71,7 +80,7 @@ def terms_survive_crashes(history: History, event: Event, data: Data) -> Violati
     return _check_min_term(term, node.shown_term, history, event)
 
 
-def terms_on_disk_only_grow(history: History, event: Event, data: Data) -> Violation | None:
+def terms_on_disk_only_grow(history: History, event: Event, data: ev.Disk) -> Violation | None:
     """Check that a disk write does not decrease the node's persisted term."""
     node = history.node(str(event.node))
     term = data["term"]
@@ -92,7 +101,7 @@ def _check_min_term(term: int, min_term: int, history: History, event: Event) ->
     )
 
 
-def one_vote_per_term(history: History, event: Event, data: Data) -> Violation | None:
+def one_vote_per_term(history: History, event: Event, data: ev.Voted) -> Violation | None:
     """Check that a node grants its vote to only one candidate per term.
 
     A vote that was lost in a crash before it was persisted or sent does not count.
@@ -114,7 +123,9 @@ def one_vote_per_term(history: History, event: Event, data: Data) -> Violation |
     )
 
 
-def commit_index_grows_within_log(history: History, event: Event, data: Data) -> Violation | None:
+def commit_index_grows_within_log(
+    history: History, event: Event, data: ev.IndexChanged
+) -> Violation | None:
     """Check that a node's commitIndex neither decreases nor passes the end of its log."""
     node = history.node(str(event.node))
     index = data["to"]
@@ -129,10 +140,12 @@ def commit_index_grows_within_log(history: History, event: Event, data: Data) ->
     return None
 
 
-def own_committed_entries_stay(history: History, event: Event, data: Data) -> Violation | None:
+def own_committed_entries_stay(
+    history: History, event: Event, data: ev.LogAppended | ev.LogTruncated
+) -> Violation | None:
     """Check that a node does not remove or overwrite entries up to its own commitIndex."""
     node = history.node(str(event.node))
-    index = data["from"] if event.kind == "log_truncated" else data["index"]
+    index = first_removed(data)
     if index > min(node.commit_index, node.last_index):
         return None
     removed = {"index": index, "last": node.commit_index}
@@ -141,7 +154,7 @@ def own_committed_entries_stay(history: History, event: Event, data: Data) -> Vi
     )
 
 
-def applied_in_order(history: History, event: Event, data: Data) -> Violation | None:
+def applied_in_order(history: History, event: Event, data: ev.Applied) -> Violation | None:
     """Check that a node applies entries consecutively and not beyond its commitIndex."""
     node = history.node(str(event.node))
     index = data["index"]
@@ -158,7 +171,9 @@ def applied_in_order(history: History, event: Event, data: Data) -> Violation | 
     return None
 
 
-def snapshots_cover_what_is_applied(history: History, event: Event, data: Data) -> Violation | None:
+def snapshots_cover_what_is_applied(
+    history: History, event: Event, data: ev.SnapshotTaken | ev.SnapshotInstalled
+) -> Violation | None:
     """Check a snapshot's last index against lastApplied (dissertation §5.1, Fig. 5.3).
 
     A node must not snapshot unapplied entries, or install a snapshot older than its state.
@@ -179,28 +194,30 @@ def snapshots_cover_what_is_applied(history: History, event: Event, data: Data) 
     return None
 
 
-def roles_follow_figure_4(history: History, event: Event, data: Data) -> Violation | None:
+def roles_follow_figure_4(history: History, event: Event, data: ev.RoleChanged) -> Violation | None:
     """Check that a role change is allowed by Raft Figure 4. A node may start in any role."""
     node = history.node(str(event.node))
     role = data["to"]
-    if role in ALLOWED_TRANSITIONS[node.role] or data.get("why") == "given":
+    if role in ALLOWED_TRANSITIONS[node.role] or data["why"] == "given":
         return None
     was, into = sentence(f"role.{node.role}"), sentence(f"role.{role}")
     return violation_of(ROLE_TRANSITIONS, event, node.role_seq, "broken.role", role=was, into=into)
 
 
-RULES: Mapping[str, Sequence[Rule[History]]] = {
-    "role_changed": (roles_follow_figure_4,),
-    "term_changed": (terms_only_grow,),
-    "voted": (one_vote_per_term,),
-    "log_appended": (own_committed_entries_stay,),
-    "log_truncated": (own_committed_entries_stay,),
-    "commitIndex": (commit_index_grows_within_log,),
-    "applied": (applied_in_order,),
-    "snapshot_taken": (snapshots_cover_what_is_applied,),
-    "snapshot_installed": (snapshots_cover_what_is_applied,),
-    "persisted": (terms_on_disk_only_grow,),
-    "crashed": (terms_survive_crashes,),
-    "restarted": (terms_survive_crashes,),
-}
+RULES: RuleTable[History] = dict(
+    [
+        rules_for(ev.ROLE_CHANGED, roles_follow_figure_4),
+        rules_for(ev.TERM_CHANGED, terms_only_grow),
+        rules_for(ev.VOTED, one_vote_per_term),
+        rules_for(ev.LOG_APPENDED, own_committed_entries_stay),
+        rules_for(ev.LOG_TRUNCATED, own_committed_entries_stay),
+        rules_for(COMMIT_INDEX, commit_index_grows_within_log),
+        rules_for(ev.APPLIED, applied_in_order),
+        rules_for(ev.SNAPSHOT_TAKEN, snapshots_cover_what_is_applied),
+        rules_for(ev.SNAPSHOT_INSTALLED, snapshots_cover_what_is_applied),
+        rules_for(ev.PERSISTED, terms_on_disk_only_grow),
+        rules_for(ev.CRASHED, terms_survive_crashes),
+        rules_for(ev.RESTARTED, terms_survive_crashes),
+    ]
+)
 """The rules for each event subject (see `suite`)."""

@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from typing import Any
-
 from raftviz.checks.common.prefixes import Configuration, EntryKey
-from raftviz.checks.common.rule import Data
+from raftviz.checks.common.rule import COMMIT_INDEX, RecorderTable
 from raftviz.checks.raft.clients import carries_result
+from raftviz.checks.raft.durability import RaftMessage
 from raftviz.checks.raft.history import (
     Answered,
     Applied,
@@ -19,12 +17,11 @@ from raftviz.checks.raft.history import (
     Observation,
     ReadRequest,
 )
-from raftviz.engine.core.events import Event
+from raftviz.engine.core.events import Event, on
+from raftviz.protocols import event_data as ev
 
-Recorder = Callable[[History, Event, Data], None]
 
-
-def _command(history: History, event: Event, data: Data) -> None:
+def _command(history: History, event: Event, data: ev.Command) -> None:
     command = data["command"]
     if "inject" in command:
         history.injected = event.seq
@@ -35,7 +32,7 @@ def _command(history: History, event: Event, data: Data) -> None:
 # Node state.
 
 
-def _role_changed(history: History, event: Event, data: Data) -> None:
+def _role_changed(history: History, event: Event, data: ev.RoleChanged) -> None:
     node_id = str(event.node)
     node = history.node(node_id)
     node.role, node.role_seq = data["to"], event.seq
@@ -49,12 +46,12 @@ def _role_changed(history: History, event: Event, data: Data) -> None:
         node.lease_seq = 0
 
 
-def _term_changed(history: History, event: Event, data: Data) -> None:
+def _term_changed(history: History, event: Event, data: ev.TermChanged) -> None:
     node = history.node(str(event.node))
     node.term, node.term_seq = data["to"], event.seq
 
 
-def _voted(history: History, event: Event, data: Data) -> None:
+def _voted(history: History, event: Event, data: ev.Voted) -> None:
     if data["granted"]:
         node_id, term = str(event.node), data["term"]
         if (node_id, term) not in history.votes:
@@ -65,7 +62,7 @@ def _voted(history: History, event: Event, data: Data) -> None:
 # Logs.
 
 
-def _log_appended(history: History, event: Event, data: Data) -> None:
+def _log_appended(history: History, event: Event, data: ev.LogAppended) -> None:
     entry = data["entry"]
     index = entry["index"]
     node = history.node(str(event.node))
@@ -82,11 +79,11 @@ def _log_appended(history: History, event: Event, data: Data) -> None:
     node.log_seq = event.seq
 
 
-def _log_truncated(history: History, event: Event, data: Data) -> None:
+def _log_truncated(history: History, event: Event, data: ev.LogTruncated) -> None:
     history.node(str(event.node)).truncate(data["from"] - 1, event.seq)
 
 
-def _snapshot_taken(history: History, event: Event, data: Data) -> None:
+def _snapshot_taken(history: History, event: Event, data: ev.SnapshotTaken) -> None:
     node, index = history.node(str(event.node)), data["index"]
     if node.base < index <= node.last_index:
         node.compact(index, history.prefix(node, index), event.seq)
@@ -94,7 +91,7 @@ def _snapshot_taken(history: History, event: Event, data: Data) -> None:
         _start_from_snapshot(history, event, data)
 
 
-def _snapshot_installed(history: History, event: Event, data: Data) -> None:
+def _snapshot_installed(history: History, event: Event, data: ev.SnapshotInstalled) -> None:
     node = history.node(str(event.node))
     kept = data["kept"]
     after = max(data["index"] - node.base, 0)
@@ -103,7 +100,7 @@ def _snapshot_installed(history: History, event: Event, data: Data) -> None:
     node.prefixes, node.appended = prefixes, appended
 
 
-def _start_from_snapshot(history: History, event: Event, data: Data) -> None:
+def _start_from_snapshot(history: History, event: Event, data: ev.Position) -> None:
     """Replace a node's recorded log and applied state with a snapshot."""
     node_id, index, term = str(event.node), data["index"], data["term"]
     node = history.node(node_id)
@@ -120,7 +117,7 @@ def _start_from_snapshot(history: History, event: Event, data: Data) -> None:
         history.last_committed = index
 
 
-def _configuration_changed(history: History, event: Event, data: Data) -> None:
+def _configuration_changed(history: History, event: Event, data: ev.ConfigurationChanged) -> None:
     """Record a node's configuration from the event if its log contains none."""
     node = history.node(str(event.node))
     if history.prefixes.configuration(node.last_prefix) is None:
@@ -131,7 +128,7 @@ def _configuration_changed(history: History, event: Event, data: Data) -> None:
 # Committing and applying.
 
 
-def _commit_index_changed(history: History, event: Event, data: Data) -> None:
+def _commit_index_changed(history: History, event: Event, data: ev.IndexChanged) -> None:
     node_id = str(event.node)
     node = history.node(node_id)
     node.commit_index, node.commit_seq = data["to"], event.seq
@@ -141,7 +138,7 @@ def _commit_index_changed(history: History, event: Event, data: Data) -> None:
         prefix = history.prefix(node, index)
         history.committed[index] = Committed(event.seq, node_id, prefix, node.term)
     history.last_committed = max(history.last_committed, last)
-    if data.get("why") == "given":
+    if data["why"] == "given":
         for index in range(node.base + 1, last + 1):
             _apply_given(history, event, node, index)
 
@@ -154,7 +151,7 @@ def _apply_given(history: History, event: Event, node: NodeHistory, index: int) 
         _apply(history, event, index, history.prefixes.key(prefix))
 
 
-def _applied(history: History, event: Event, data: Data) -> None:
+def _applied(history: History, event: Event, data: ev.Applied) -> None:
     entry = data["entry"]
     _apply(history, event, data["index"], history.key_of(entry))
     client = entry.get("client")
@@ -173,7 +170,7 @@ def _apply(history: History, event: Event, index: int, key: EntryKey) -> None:
 # Disks and crashes.
 
 
-def _persisted(history: History, event: Event, data: Data) -> None:
+def _persisted(history: History, event: Event, data: ev.Disk) -> None:
     node_id = str(event.node)
     node = history.node(node_id)
     term, voted_for = data["term"], data["votedFor"]
@@ -195,7 +192,7 @@ def _persisted(history: History, event: Event, data: Data) -> None:
         ]
 
 
-def _crashed(history: History, event: Event, data: Data) -> None:
+def _crashed(history: History, event: Event, data: ev.Crashed | ev.NoData) -> None:
     node_id = str(event.node)
     node = history.node(node_id)
     if data.get("wiped"):
@@ -211,12 +208,12 @@ def _crashed(history: History, event: Event, data: Data) -> None:
     history.recover(node_id, event.seq)
 
 
-def _disk_copied(history: History, event: Event, data: Data) -> None:
+def _disk_copied(history: History, event: Event, data: ev.Disk) -> None:
     node = history.node(str(event.node))
     node.backup, node.backup_initial = node.durable, node.initial
 
 
-def _disk_restored(history: History, event: Event, data: Data) -> None:
+def _disk_restored(history: History, event: Event, data: ev.Disk) -> None:
     """Reset a crashed node's record to its disk backup."""
     node_id = str(event.node)
     node = history.node(node_id)
@@ -226,24 +223,24 @@ def _disk_restored(history: History, event: Event, data: Data) -> None:
     history.recover(node_id, event.seq)
 
 
-def _paused(history: History, event: Event, data: Data) -> None:
+def _paused(history: History, event: Event, data: ev.Paused) -> None:
     history.node(str(event.node)).pause_count += 1
 
 
-def _resumed(history: History, event: Event, data: Data) -> None:
+def _resumed(history: History, event: Event, data: ev.Paused) -> None:
     node = history.node(str(event.node))
     node.pause_count = max(node.pause_count - 1, 0)
     node.resumed_us = event.time
 
 
-def _lease_changed(history: History, event: Event, data: Data) -> None:
+def _lease_changed(history: History, event: Event, data: ev.LeaseChanged) -> None:
     history.node(str(event.node)).lease_seq = event.seq if data["held"] else 0
 
 
 # Clients.
 
 
-def _client_request(history: History, event: Event, data: Data) -> None:
+def _client_request(history: History, event: Event, data: ev.ClientRequest) -> None:
     client, serial, request = data["client"], data["serial"], data["request"]
     if request["op"] != "read":
         return
@@ -253,14 +250,14 @@ def _client_request(history: History, event: Event, data: Data) -> None:
         history.reads[client] = asked
 
 
-def _client_reply(history: History, event: Event, data: Data) -> None:
+def _client_reply(history: History, event: Event, data: ev.ClientReply) -> None:
     command = (data["client"], data["serial"])
     if command in history.executed and carries_result(history, event, data):
         answer = Answered(event.seq, data["outcome"], data["value"])
         history.answers.setdefault(command, answer)
 
 
-def message_sent(node: NodeHistory, message: Any) -> None:
+def message_sent(node: NodeHistory, message: RaftMessage) -> None:
     """Record that a sent message has revealed its sender's term and possibly its vote."""
     node.shown_term = max(node.shown_term, message.term)
     votes = message.TYPE == "RequestVote" and (not message.REPLY or message.vote_granted)
@@ -268,27 +265,29 @@ def message_sent(node: NodeHistory, message: Any) -> None:
         node.unsaved.remove(message.term)
 
 
-RECORDERS: Mapping[str, Recorder] = {
-    "command": _command,
-    "role_changed": _role_changed,
-    "term_changed": _term_changed,
-    "voted": _voted,
-    "log_appended": _log_appended,
-    "log_truncated": _log_truncated,
-    "snapshot_taken": _snapshot_taken,
-    "snapshot_installed": _snapshot_installed,
-    "configuration_changed": _configuration_changed,
-    "commitIndex": _commit_index_changed,
-    "applied": _applied,
-    "persisted": _persisted,
-    "crashed": _crashed,
-    "restarted": _crashed,
-    "disk_copied": _disk_copied,
-    "disk_restored": _disk_restored,
-    "paused": _paused,
-    "resumed": _resumed,
-    "lease_changed": _lease_changed,
-    "client_request": _client_request,
-    "client_reply": _client_reply,
-}
+RECORDERS: RecorderTable[History] = dict(
+    [
+        on(ev.COMMAND, _command),
+        on(ev.ROLE_CHANGED, _role_changed),
+        on(ev.TERM_CHANGED, _term_changed),
+        on(ev.VOTED, _voted),
+        on(ev.LOG_APPENDED, _log_appended),
+        on(ev.LOG_TRUNCATED, _log_truncated),
+        on(ev.SNAPSHOT_TAKEN, _snapshot_taken),
+        on(ev.SNAPSHOT_INSTALLED, _snapshot_installed),
+        on(ev.CONFIGURATION_CHANGED, _configuration_changed),
+        on(COMMIT_INDEX, _commit_index_changed),
+        on(ev.APPLIED, _applied),
+        on(ev.PERSISTED, _persisted),
+        on(ev.CRASHED, _crashed),
+        on(ev.RESTARTED, _crashed),
+        on(ev.DISK_COPIED, _disk_copied),
+        on(ev.DISK_RESTORED, _disk_restored),
+        on(ev.PAUSED, _paused),
+        on(ev.RESUMED, _resumed),
+        on(ev.LEASE_CHANGED, _lease_changed),
+        on(ev.CLIENT_REQUEST, _client_request),
+        on(ev.CLIENT_REPLY, _client_reply),
+    ]
+)
 """The recorder for each event subject. Other events are not recorded."""

@@ -6,13 +6,13 @@ index.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from raftviz.checks.common.base import Property, Violation
-from raftviz.checks.common.rule import Rule
+from raftviz.checks.common.rule import RuleTable
 from raftviz.checks.common.suite import CheckSuite
 from raftviz.checks.raft import clients, durability, figure3, membership, node_invariants
-from raftviz.checks.raft.durability import is_plainly_durable, persists_before_sending
+from raftviz.checks.raft.durability import RaftMessage, is_plainly_durable, persists_before_sending
 from raftviz.checks.raft.goals import GOALS, GOALS_BY_SUBJECT
 from raftviz.checks.raft.history import History
 from raftviz.checks.raft.recorders import RECORDERS, message_sent
@@ -20,16 +20,16 @@ from raftviz.engine.core.events import Event, InFlightMessage
 
 _MODULES = (figure3, node_invariants, durability, membership, clients)
 
-PROPERTIES: Sequence[Property] = tuple(promise for room in _MODULES for promise in room.PROPERTIES)
+PROPERTIES: Sequence[Property] = tuple(prop for module in _MODULES for prop in module.PROPERTIES)
 """All safety properties, starting with those of Figure 3."""
 
 SUBJECTS: Sequence[str] = tuple(
-    dict.fromkeys(subject for room in _MODULES for subject in room.RULES)
+    dict.fromkeys(subject for module in _MODULES for subject in module.RULES)
 )
 """The event subjects that have rules. Sent messages are checked separately."""
 
-RULES: Mapping[str, Sequence[Rule[History]]] = {
-    subject: tuple(rule for room in _MODULES for rule in room.RULES.get(subject, ()))
+RULES: RuleTable[History] = {
+    subject: tuple(rule for module in _MODULES for rule in module.RULES.get(subject, ()))
     for subject in SUBJECTS
 }
 """The rules for each event subject, in the order in which they run."""
@@ -38,11 +38,12 @@ RULES: Mapping[str, Sequence[Rule[History]]] = {
 def _sent(history: History, event: Event, flight: InFlightMessage) -> Violation | None:
     """Check and record a sent message. These are a third of all events, so most take a fast path."""
     node = history.node(flight.source)
-    if is_plainly_durable(node, flight.message) or event.cause == history.injected:
+    message: RaftMessage = flight.message  # type: ignore[assignment]  # `cast` would add a call.
+    if is_plainly_durable(node, message) or event.cause == history.injected:
         return None
-    found = persists_before_sending(history, event, flight)
-    if flight.message.TYPE != "PreVote":
-        message_sent(node, flight.message)
+    found = persists_before_sending(history, event, flight, message)
+    if message.TYPE != "PreVote":
+        message_sent(node, message)
     return found
 
 

@@ -6,18 +6,19 @@ A node's transaction log is represented by a single prefix id (see
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
-from typing import Any, NamedTuple
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import NamedTuple
 
-from raftviz.checks.common.past import BaseHistory
+from raftviz.checks.common.past import BaseHistory, NodeRecord
 from raftviz.checks.common.prefixes import EMPTY, UNKNOWN, EntryKey, Prefixes
+from raftviz.protocols import event_data as ev
 
 Zxid = tuple[int, int]
 """A transaction id: (epoch, counter)."""
 
 
-def zxid_of(entry: Mapping[str, Any]) -> Zxid:
+def zxid_of(entry: ev.Entry) -> Zxid:
     """Return the zxid of a log entry."""
     return entry["term"], entry["counter"]
 
@@ -27,7 +28,7 @@ def format_zxid(zxid: Zxid) -> str:
     return f"{zxid[0]}-{zxid[1]}"
 
 
-def transaction_of(entry: Mapping[str, Any]) -> EntryKey:
+def transaction_of(entry: ev.Entry) -> EntryKey:
     """Return a comparable key for an entry without its index. `True`, `1` and `"1"` differ."""
     return repr({name: part for name, part in entry.items() if name != "index"})
 
@@ -68,7 +69,7 @@ EMPTY_DISK = Disk()
 
 
 @dataclass(slots=True)
-class NodeHistory:
+class NodeHistory(NodeRecord):
     """The checker's record of one ZAB node."""
 
     epoch: int = 0
@@ -84,8 +85,6 @@ class NodeHistory:
     disk: Disk = EMPTY_DISK
     backup: Disk = EMPTY_DISK
     """The contents of the latest disk backup."""
-    reported: dict[str, None] = field(default_factory=dict)
-    """Properties that the node has violated, used to suppress repeated reports."""
 
 
 class History(BaseHistory):
@@ -146,7 +145,7 @@ class History(BaseHistory):
         """Return the number of transactions in a prefix."""
         return self.prefixes.index(prefix)
 
-    def extended(self, prefix: int, entry: Mapping[str, Any], seq: int) -> int:
+    def extended(self, prefix: int, entry: ev.Entry, seq: int) -> int:
         """Return the id of `prefix` extended by `entry`, registering it at event `seq` if new."""
         if self.prefixes.sealed:
             known = self.ends.get((entry["term"], entry["index"]))

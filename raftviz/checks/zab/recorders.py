@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-
-from raftviz.checks.common.rule import Data
+from raftviz.checks.common.rule import COMMIT_INDEX, RecorderTable
 from raftviz.checks.zab.history import (
     EMPTY_DISK,
     Committed,
@@ -14,10 +12,11 @@ from raftviz.checks.zab.history import (
     Observation,
     zxid_of,
 )
-from raftviz.engine.core.events import Event
+from raftviz.engine.core.events import Event, on
+from raftviz.protocols import event_data as ev
 
 
-def _role_changed(history: History, event: Event, data: Data) -> None:
+def _role_changed(history: History, event: Event, data: ev.RoleChanged) -> None:
     node = history.node(str(event.node))
     node.is_leader = data["to"] == "leader"
     if node.is_leader:
@@ -28,11 +27,11 @@ def _observation(event: Event, prefix: int) -> Observation:
     return Observation(event.seq, str(event.node), prefix)
 
 
-def _term_changed(history: History, event: Event, data: Data) -> None:
+def _term_changed(history: History, event: Event, data: ev.TermChanged) -> None:
     history.node(str(event.node)).epoch = data["to"]
 
 
-def _epoch_accepted(history: History, event: Event, data: Data) -> None:
+def _epoch_accepted(history: History, event: Event, data: ev.EpochAccepted) -> None:
     node = history.node(str(event.node))
     node.accepted, node.accepted_seq = data["to"], event.seq
 
@@ -40,7 +39,7 @@ def _epoch_accepted(history: History, event: Event, data: Data) -> None:
 # Logs.
 
 
-def _log_appended(history: History, event: Event, data: Data) -> None:
+def _log_appended(history: History, event: Event, data: ev.LogAppended) -> None:
     """Record an appended transaction. The first node to append it counts as its broadcaster."""
     node, entry = history.node(str(event.node)), data["entry"]
     zxid = zxid_of(entry)
@@ -51,18 +50,18 @@ def _log_appended(history: History, event: Event, data: Data) -> None:
         history.opened.setdefault(zxid[0], _observation(event, node.delivered))
 
 
-def _log_truncated(history: History, event: Event, data: Data) -> None:
+def _log_truncated(history: History, event: Event, data: ev.LogTruncated) -> None:
     node = history.node(str(event.node))
     node.prefix = history.prefixes.at(node.prefix, data["from"] - 1)
 
 
-def _snapshot_taken(history: History, event: Event, data: Data) -> None:
+def _snapshot_taken(history: History, event: Event, data: ev.SnapshotTaken) -> None:
     """Record an initial snapshot. Other snapshots cover only what the node has already delivered."""
     if data["why"] == "given":
         _snapshot_installed(history, event, data)
 
 
-def _snapshot_installed(history: History, event: Event, data: Data) -> None:
+def _snapshot_installed(history: History, event: Event, data: ev.Position) -> None:
     node = history.node(str(event.node))
     covered = history.snapshot_prefix(data["index"], data["term"])
     history.ends.setdefault((data["term"], data["index"]), covered)
@@ -73,17 +72,17 @@ def _snapshot_installed(history: History, event: Event, data: Data) -> None:
 # Committing and delivering.
 
 
-def _commit_index_changed(history: History, event: Event, data: Data) -> None:
+def _commit_index_changed(history: History, event: Event, data: ev.IndexChanged) -> None:
     node = history.node(str(event.node))
     upto = history.prefixes.at(node.prefix, data["to"])
     for index, prefix in history.parts(upto, history.last_committed):
         known = Committed(event.seq, str(event.node), prefix, node.epoch)
         history.committed[index] = known
-    if data.get("why") == "given":
+    if data["why"] == "given":
         _deliver(history, event, node, upto)
 
 
-def _applied(history: History, event: Event, data: Data) -> None:
+def _applied(history: History, event: Event, data: ev.Applied) -> None:
     node = history.node(str(event.node))
     upto = history.extended(node.delivered, data["entry"], event.seq)
     _deliver(history, event, node, upto)
@@ -98,7 +97,7 @@ def _deliver(history: History, event: Event, node: NodeHistory, upto: int) -> No
 # Disks and crashes.
 
 
-def _persisted(history: History, event: Event, data: Data) -> None:
+def _persisted(history: History, event: Event, data: ev.Disk) -> None:
     node = history.node(str(event.node))
     prefix = history.prefixes.parent(node.prefix) if "leftOut" in data else node.prefix
     whole = data["lastIndex"] == history.index(prefix)
@@ -107,19 +106,19 @@ def _persisted(history: History, event: Event, data: Data) -> None:
     )
 
 
-def _crashed(history: History, event: Event, data: Data) -> None:
+def _crashed(history: History, event: Event, data: ev.Crashed) -> None:
     node = history.node(str(event.node))
     if data.get("wiped"):
         node.disk = EMPTY_DISK._replace(seq=event.seq)
     _start_from_disk(history, event, node)
 
 
-def _disk_copied(history: History, event: Event, data: Data) -> None:
+def _disk_copied(history: History, event: Event, data: ev.Disk) -> None:
     node = history.node(str(event.node))
     node.backup = node.disk
 
 
-def _disk_restored(history: History, event: Event, data: Data) -> None:
+def _disk_restored(history: History, event: Event, data: ev.Disk) -> None:
     node = history.node(str(event.node))
     node.disk = node.backup._replace(seq=event.seq)
     _start_from_disk(history, event, node)
@@ -134,18 +133,20 @@ def _start_from_disk(history: History, event: Event, node: NodeHistory) -> None:
     node.delivered = history.prefixes.at(disk.prefix, disk.base)
 
 
-RECORDERS: Mapping[str, Callable[[History, Event, Data], None]] = {
-    "role_changed": _role_changed,
-    "term_changed": _term_changed,
-    "epoch_accepted": _epoch_accepted,
-    "log_appended": _log_appended,
-    "log_truncated": _log_truncated,
-    "snapshot_taken": _snapshot_taken,
-    "snapshot_installed": _snapshot_installed,
-    "commitIndex": _commit_index_changed,
-    "applied": _applied,
-    "persisted": _persisted,
-    "crashed": _crashed,
-    "disk_copied": _disk_copied,
-    "disk_restored": _disk_restored,
-}
+RECORDERS: RecorderTable[History] = dict(
+    [
+        on(ev.ROLE_CHANGED, _role_changed),
+        on(ev.TERM_CHANGED, _term_changed),
+        on(ev.EPOCH_ACCEPTED, _epoch_accepted),
+        on(ev.LOG_APPENDED, _log_appended),
+        on(ev.LOG_TRUNCATED, _log_truncated),
+        on(ev.SNAPSHOT_TAKEN, _snapshot_taken),
+        on(ev.SNAPSHOT_INSTALLED, _snapshot_installed),
+        on(COMMIT_INDEX, _commit_index_changed),
+        on(ev.APPLIED, _applied),
+        on(ev.PERSISTED, _persisted),
+        on(ev.CRASHED, _crashed),
+        on(ev.DISK_COPIED, _disk_copied),
+        on(ev.DISK_RESTORED, _disk_restored),
+    ]
+)

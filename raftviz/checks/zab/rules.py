@@ -6,13 +6,14 @@ broadcast for primary-backup systems", which calls the leader the primary.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Sequence
 
 from raftviz.checks.common.base import Expectation, Property, Violation
 from raftviz.checks.common.prefixes import EMPTY, UNKNOWN
-from raftviz.checks.common.rule import Data, violation_of
+from raftviz.checks.common.rule import COMMIT_INDEX, RuleTable, rules_for, violation_of
 from raftviz.checks.zab.history import History, format_zxid, transaction_of, zxid_of
 from raftviz.engine.core.events import Event, InFlightMessage
+from raftviz.protocols import event_data as ev
 
 LEADERSHIP = Property(
     "Leadership",
@@ -83,7 +84,7 @@ PROPERTIES: Sequence[Property] = (
 )
 
 
-def one_leader_per_epoch(history: History, event: Event, data: Data) -> Violation | None:
+def one_leader_per_epoch(history: History, event: Event, data: ev.RoleChanged) -> Violation | None:
     """Check that a new leader is the only one established in its epoch."""
     first = history.leaders.get(data["term"])
     if data["to"] != "leader" or first is None or first.node == event.node:
@@ -94,7 +95,9 @@ def one_leader_per_epoch(history: History, event: Event, data: Data) -> Violatio
     )
 
 
-def was_broadcast(history: History, event: Event, data: Data) -> Violation | None:
+def was_broadcast(
+    history: History, event: Event, data: ev.LogAppended | ev.Applied
+) -> Violation | None:
     """Check that a stored or delivered transaction was broadcast by a leader (Integrity).
 
     A leader's own append counts as the broadcast.
@@ -115,7 +118,7 @@ def was_broadcast(history: History, event: Event, data: Data) -> Violation | Non
     )
 
 
-def epochs_never_go_back(history: History, event: Event, data: Data) -> Violation | None:
+def epochs_never_go_back(history: History, event: Event, data: ev.LogAppended) -> Violation | None:
     """Check that an appended transaction is not from an older epoch than the one before it."""
     prefix, entry = history.node(str(event.node)).prefix, data["entry"]
     last = history.prefixes.term(prefix)
@@ -125,13 +128,15 @@ def epochs_never_go_back(history: History, event: Event, data: Data) -> Violatio
     return violation_of(GLOBAL_ORDER, event, seq, "broken.zab.global", zxid=zxid, epoch=last)
 
 
-def leader_has_delivered_the_past(history: History, event: Event, data: Data) -> Violation | None:
+def leader_has_delivered_the_past(
+    history: History, event: Event, data: ev.LogAppended
+) -> Violation | None:
     """Check that a leader delivered all earlier epochs' transactions before its first broadcast.
 
     Only transactions that some node has delivered count (Primary integrity).
     """
     leader, epoch = history.node(str(event.node)), data["entry"]["term"]
-    if not leader.is_leader or epoch in history.opened or data.get("why") == "given":
+    if not leader.is_leader or epoch in history.opened or data["why"] == "given":
         return None
     last = history.last_delivered
     while (known := history.delivered.get(last)) and history.prefixes.term(known.prefix) >= epoch:
@@ -149,7 +154,9 @@ def leader_has_delivered_the_past(history: History, event: Event, data: Data) ->
     )
 
 
-def later_leaders_had_delivered_it(history: History, event: Event, data: Data) -> Violation | None:
+def later_leaders_had_delivered_it(
+    history: History, event: Event, data: ev.Applied
+) -> Violation | None:
     """Check a transaction's first delivery against the leaders of later epochs (Primary integrity).
 
     Each of them must have delivered it before starting to broadcast.
@@ -171,7 +178,7 @@ def later_leaders_had_delivered_it(history: History, event: Event, data: Data) -
     return None
 
 
-def delivers_as_broadcast(history: History, event: Event, data: Data) -> Violation | None:
+def delivers_as_broadcast(history: History, event: Event, data: ev.Applied) -> Violation | None:
     """Check that a node delivers each epoch's transactions in counter order, without gaps."""
     delivered, (epoch, counter) = history.node(str(event.node)).delivered, zxid_of(data["entry"])
     before = (0, 0) if delivered == EMPTY else history.zxids.get(delivered)
@@ -187,7 +194,7 @@ def delivers_as_broadcast(history: History, event: Event, data: Data) -> Violati
     )
 
 
-def delivers_the_same(history: History, event: Event, data: Data) -> Violation | None:
+def delivers_the_same(history: History, event: Event, data: ev.Applied) -> Violation | None:
     """Check that all nodes deliver the same transactions in the same order."""
     index, entry = data["index"], data["entry"]
     first = history.delivered.get(index)
@@ -204,10 +211,10 @@ def delivers_the_same(history: History, event: Event, data: Data) -> Violation |
     )
 
 
-def rejects_old_epochs(history: History, event: Event, data: Data) -> Violation | None:
+def rejects_old_epochs(history: History, event: Event, data: ev.LogAppended) -> Violation | None:
     """Check that a follower stores no proposal from an old epoch after accepting a newer one."""
     node = history.node(str(event.node))
-    if data.get("why") != "proposal" or node.accepted <= node.epoch:
+    if data["why"] != "proposal" or node.accepted <= node.epoch:
         return None
     seq, accepted = node.accepted_seq, node.accepted
     return violation_of(
@@ -215,10 +222,10 @@ def rejects_old_epochs(history: History, event: Event, data: Data) -> Violation 
     )
 
 
-def committed_is_stored(history: History, event: Event, data: Data) -> Violation | None:
+def committed_is_stored(history: History, event: Event, data: ev.IndexChanged) -> Violation | None:
     """Check that a majority has persisted a transaction when it is first committed."""
     index, node = data["to"], history.node(str(event.node))
-    if index <= history.last_committed or data.get("why") == "given":
+    if index <= history.last_committed or data["why"] == "given":
         return None
     prefix = history.prefixes.at(node.prefix, index)
     holders = sum(history.starts_with(each.disk.prefix, prefix) for each in history.nodes.values())
@@ -248,20 +255,24 @@ def acknowledges_what_is_stored(
     return None
 
 
-RULES: Mapping[str, Sequence[Callable[[History, Event, Data], Violation | None]]] = {
-    "role_changed": (one_leader_per_epoch,),
-    "log_appended": (
-        was_broadcast,
-        epochs_never_go_back,
-        leader_has_delivered_the_past,
-        rejects_old_epochs,
-    ),
-    "commitIndex": (committed_is_stored,),
-    "applied": (
-        was_broadcast,
-        delivers_as_broadcast,
-        delivers_the_same,
-        later_leaders_had_delivered_it,
-    ),
-}
+RULES: RuleTable[History] = dict(
+    [
+        rules_for(ev.ROLE_CHANGED, one_leader_per_epoch),
+        rules_for(
+            ev.LOG_APPENDED,
+            was_broadcast,
+            epochs_never_go_back,
+            leader_has_delivered_the_past,
+            rejects_old_epochs,
+        ),
+        rules_for(COMMIT_INDEX, committed_is_stored),
+        rules_for(
+            ev.APPLIED,
+            was_broadcast,
+            delivers_as_broadcast,
+            delivers_the_same,
+            later_leaders_had_delivered_it,
+        ),
+    ]
+)
 """The rules for each event subject, in the order in which they run."""

@@ -7,7 +7,7 @@ serialize it only on demand.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import Any, Literal, NotRequired, TypedDict, cast
+from typing import Any, Literal, NotRequired, TypedDict, TypeVar, cast
 
 from raftviz.i18n.narration import Sentence, text
 from raftviz.protocols import event_data as ev
@@ -290,3 +290,17 @@ class Event:
     def __repr__(self) -> str:
         where = f" {self.node}" if self.node else ""
         return f"<{self.seq} {self.time}µs {self.kind}{where} {self.data}>"
+
+
+_Context = TypeVar("_Context")
+_Result = TypeVar("_Result")
+
+Handler = Callable[[_Context, Event, ev.D], _Result]
+"""A function of (the consumer's state, an event, the event's data)."""
+
+
+def on(
+    kind: ev.Kind[ev.D], handler: Handler[_Context, ev.D, _Result]
+) -> tuple[str, Handler[_Context, Any, _Result]]:
+    """Return an item for a dispatch table. mypy checks that `handler` accepts the kind's data."""
+    return kind, handler
