@@ -1,0 +1,134 @@
+"""The types in `event_data` match real events, and consumers read only fields that exist."""
+
+from __future__ import annotations
+
+import ast
+import random
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from functools import cache
+from pathlib import Path
+from types import UnionType
+from typing import Any, get_args, get_origin, get_type_hints, is_typeddict
+
+import pytest
+
+import raftviz
+from raftviz import Error, Simulation
+from raftviz.engine.core.events import KINDS
+from raftviz.narrate.context import Start
+from raftviz.protocols import command_types
+from raftviz.protocols import event_data as ev
+from tests.engine import runs
+from tests.narrate import stories
+
+PACKAGE = Path(raftviz.__file__).parent
+CONSUMERS = [
+    PACKAGE / "engine/stats.py",
+    *(path for name in ("checks", "narrate", "trace") for path in (PACKAGE / name).rglob("*.py")),
+]
+OTHER_KEYS = {
+    "start", "election_timeout", "i", "j", "m", "msource", "mdest", "oldMembers", "learners",
+}  # fmt: skip
+"""Optional keys of dicts that are not event data, such as raft.tla records."""
+
+field_types = cache(get_type_hints)
+
+
+def conforms(value: object, hint: Any) -> bool:
+    """Return whether `value` has the type `hint`, with no missing or undeclared fields."""
+    origin, arguments = get_origin(hint), get_args(hint)
+    if is_typeddict(hint):
+        fields = field_types(hint)
+        return (
+            isinstance(value, dict)
+            and hint.__required_keys__ <= value.keys() <= fields.keys()
+            and all(conforms(item, fields[name]) for name, item in value.items())
+        )
+    if origin is UnionType:
+        return any(conforms(value, option) for option in arguments)
+    if origin is list:
+        return isinstance(value, list) and all(conforms(item, arguments[0]) for item in value)
+    if origin in (dict, Mapping):
+        return isinstance(value, dict) and all(conforms(v, arguments[1]) for v in value.values())
+    return hint is Any or type(value) is hint or (hint is float and type(value) is int)
+
+
+def mismatches(simulation: Simulation) -> list[object]:
+    """Return the first few events of a run whose data does not have the declared type."""
+    events = simulation.events
+    return [event for event in events if not conforms(event.data, ev.DATA_TYPES[event.kind])][:3]
+
+
+def test_kinds_are_plain_strings():
+    assert {type(kind) for kind in KINDS} == {str}
+    assert all(getattr(ev, kind.upper()) is kind for kind in KINDS)
+
+
+@pytest.mark.parametrize(
+    "data", [{"held": True}, {"held": 1, "why": "x"}, {"held": True, "why": "x", "wyh": "x"}]
+)
+def test_missing_mistyped_and_undeclared_fields_are_detected(data):
+    assert not conforms(data, ev.LeaseChanged)
+
+
+def test_every_kind_of_event_has_its_declared_type():
+    seen = set()
+    scripted = (runs.storm(), runs.rollback(), runs.upheaval(), runs.two_leaders_of_one_term())
+    for simulation in (*scripted, *map(stories.run, stories.STORIES)):
+        assert mismatches(simulation) == []
+        seen |= {event.kind for event in simulation.events}
+    assert seen == set(KINDS)
+
+
+@pytest.mark.parametrize("protocol", ["raft", "paxos", "multipaxos", "zab"])
+def test_random_runs_emit_the_declared_types(protocol):
+    for seed in range(4):
+        rng = random.Random(seed)
+        options = runs.any_options(rng) if protocol == "raft" else {}
+        simulation = Simulation(3, seed=seed, protocol=protocol, timers="auto", options=options)
+        for _ in range(40):
+            with suppress(Error):
+                simulation.do(runs.any_command(rng, simulation))
+        assert mismatches(simulation) == []
+
+
+def unchecked_keys(tree: ast.AST) -> Iterator[tuple[str, str]]:
+    """Yield (receiver, key) for each `receiver.get("key")` and `"key" in receiver` in `tree`."""
+    for node in ast.walk(tree):
+        match node:
+            case ast.Call(ast.Attribute(receiver, "get"), [ast.Constant(str(key)), *_]):
+                yield ast.unparse(receiver), key
+            case ast.Compare(ast.Constant(str(key)), [ast.In() | ast.NotIn()], [receiver]):
+                yield ast.unparse(receiver), key
+
+
+def annotated_fields(annotation: ast.expr) -> set[str]:
+    """Return the fields of all `event_data` types that an annotation names."""
+    names = (node.attr for node in ast.walk(annotation) if isinstance(node, ast.Attribute))
+    types = (getattr(ev, name, None) for name in names)
+    return {field for each in types if is_typeddict(each) for field in field_types(each)}
+
+
+def test_optional_keys_are_spelled_correctly():
+    """Check each key against its parameter's type if there is one, and otherwise against all types."""
+    types = filter(is_typeddict, [*vars(ev).values(), *vars(command_types).values(), Start])
+    known = OTHER_KEYS.union(*map(field_types, types))
+    unknown = []
+    for path in CONSUMERS:
+        for function in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
+            if isinstance(function, ast.FunctionDef):
+                parameters = (each for each in function.args.args if each.annotation)
+                fields = {each.arg: annotated_fields(each.annotation) for each in parameters}
+                unknown += [
+                    f"{path.name}, {function.name}: {key}"
+                    for receiver, key in unchecked_keys(function)
+                    if key.isidentifier() and key not in (fields.get(receiver) or known)
+                ]
+    assert unknown == []
+
+
+def test_consumers_do_not_read_fields_from_untyped_data():
+    untyped = (".data[", ".data.get(", ".payload[", ".payload.get(")
+    sources = {path: path.read_text(encoding="utf-8") for path in CONSUMERS}
+    assert [path for path, text in sources.items() if any(use in text for use in untyped)] == []
