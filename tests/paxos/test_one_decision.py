@@ -52,6 +52,19 @@ def test_a_value_is_chosen_and_learned(three: Lab) -> None:
     assert [three.machine(number) for number in three.numbers] == [{"key": "X"}] * 3
 
 
+def test_duplicate_acceptance_is_counted_once(five: Lab) -> None:
+    five.write(1, "X")
+    five.deliver("Prepare")
+    five.deliver("Promise")
+    five.deliver("Accept")
+    (acceptance,) = five.take("Accepted", source=2)
+    five.hand(acceptance)
+    five.hand(acceptance)
+    assert (five.commit_index(1), five.outcome("X")) == (0, None), "two of five is not a majority"
+    five.deliver("Accepted", source=3)
+    assert (five.commit_index(1), five.outcome("X")) == (1, "ok")
+
+
 def test_one_write_takes_eight_messages_then_two_to_learn_and_their_answers(three: Lab) -> None:
     three.write(1, "X")
     while three.outcome("X") is None:

@@ -435,3 +435,15 @@ def test_the_named_rules_are_known_options_without_mistakes() -> None:
         rule_set("papers")
     assert "there are no rules 'papers'" in str(caught.value)
     assert "paper" in str(caught.value)
+
+
+@pytest.mark.parametrize("protocol", ["multipaxos", "zab"])
+def test_heal_ends_a_node_mapping(protocol: str) -> None:
+    run = Simulation(nodes=3, timers="auto", seed=5)
+    run.run_to(1_000_000)
+    leader, variant_leader = run.leader, under(run, protocol=protocol).simulation.leader
+    assert leader is not None and variant_leader not in (None, leader)
+    run.do({"isolate": leader})
+    run.do({"heal": True})
+    swapped = {leader: variant_leader, variant_leader: leader}
+    assert [each.nodes for each in under(run, protocol=protocol).parts] == [swapped, {}]

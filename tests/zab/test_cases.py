@@ -41,6 +41,27 @@ def test_the_best_history_leads_whoever_asked() -> None:
     assert not lab.broken
 
 
+def test_election_compares_epoch_before_zxid() -> None:
+    """node1 has the later zxid, but node2 and node3 have moved on to epoch 2 without it."""
+    lab = led_by_node1()
+    lab.write(1, "B")
+    lab.take()
+    lab.crash(1)
+    lab.look(2, 3)
+    lab.crash(2)
+    lab.restart(1)
+    assert (lab.epochs(1), lab.log(1)) == ((1, 1), {"1-1": "A", "1-2": "B"})
+    assert (lab.epochs(3), lab.log(3)) == ((2, 2), {"1-1": "A"})
+    lab.fire(1)
+    lab.fire(3)
+    lab.deliver("Notification", source=3, target=1)
+    assert lab.nodes[1].state.search.vote.node == "node3"
+    lab.settle()
+    assert lab.roles() == ["follower", "looking", "leader"]
+    assert lab.log(1) == lab.log(3) == {"1-1": "A"}
+    assert not lab.broken
+
+
 def test_a_new_epoch_is_later_than_all_that_were_accepted() -> None:
     lab = led_by_node1()
     lab.crash(1)

@@ -141,6 +141,18 @@ def test_where_the_disk_is_full_nothing_is_done_or_told(kept: KeptRooms) -> None
     assert isinstance(kept.ask(again, Do({"advance": 50}, None)), dict)
 
 
+def test_room_broadcasts_nothing_after_a_failed_write(kept: KeptRooms) -> None:
+    room = sandbox(kept)
+    room.submit(Do({"crash": "node1"}, None), lambda _: None)
+    assert room.update(kept.now + 1), "a command that was saved is broadcast"
+
+    kept.disk.database._connection.execute("PRAGMA query_only = ON")
+    results: list[Any] = []
+    room.submit(Do({"restart": "node1"}, None), results.append)
+    assert room.update(kept.now + 2) == []
+    assert room.lost is not None and results == [room.lost]
+
+
 def test_rooms_that_nobody_visits_are_deleted_after_a_while(kept: KeptRooms) -> None:
     old = sandbox(kept)
     kept.date += 29 * 86_400
