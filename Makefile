@@ -1,60 +1,86 @@
-# raftviz: `make run` and look; `make test` and trust; `make help` lists the rest.
+# `make run` starts raftviz, `make test` tests it, and `make help` lists all targets.
 .DEFAULT_GOAL := help
-.PHONY: help setup run test check format build bench vendor clean
+.PHONY: help setup run quick test test-slow test-all test-tools firefox check format build bench vendor clean
 
 HOST ?= $(or $(RAFTVIZ_HOST),127.0.0.1)
 PORT ?= $(or $(RAFTVIZ_PORT),5000)
 OPEN ?= $(or $(RAFTVIZ_OPEN),auto)
 ARGS ?=
-JOBS ?= 3
+JOBS ?= auto
 
 BIN = $(firstword $(wildcard .venv/bin) $(wildcard .venv/Scripts) .venv/bin)
 
-help: ## List the commands
-	@sed -n 's/^\([a-z]*\):.*## \(.*\)/make \1#\2/p' $(firstword $(MAKEFILE_LIST)) | awk -F'#' '{printf "  %-12s %s\n", $$1, $$2}'
+# scripts/node_modules.sh installs Node into .venv if the system has none.
+export PATH := $(CURDIR)/.venv/bin:$(CURDIR)/.venv/Scripts:$(PATH)
+# The tests start many Python processes, and each would otherwise compile raftviz again.
+unexport PYTHONDONTWRITEBYTECODE
 
-setup: ## Install everything that a developer needs into .venv and node_modules
+PYTEST = $(BIN)/python -m pytest -n $(JOBS) --dist loadfile --no-loadscope-reorder
+
+# $(call run_tests,JS ARGS,PYTEST ARGS) runs both suites, and fails if either does.
+run_tests = scripts/test_js.sh $(1); js=$$?; $(PYTEST) $(2) $(ARGS) || exit; \
+	[ $$js -eq 0 ] || { echo "The JavaScript tests failed; see the top of the output." >&2; exit 1; }
+
+help: ## List the targets
+	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/make \1#\2/p' $(firstword $(MAKEFILE_LIST)) | awk -F'#' '{printf "  %-15s %s\n", $$1, $$2}'
+
+setup: ## Install the development tools into .venv and node_modules
 	@scripts/environment.sh dev
-	@scripts/node_modules.sh optional
+	@scripts/node_modules.sh
 
-run: ## Start the server (HOST=, PORT=, OPEN=auto|yes|no) and open the page
+run: ## Start the server and open it in a browser (HOST=, PORT=, OPEN=auto|yes|no)
 	@scripts/environment.sh run
 	@RAFTVIZ_HOST=$(HOST) RAFTVIZ_PORT=$(PORT) RAFTVIZ_OPEN=$(OPEN) exec $(BIN)/python app.py
 
-test: ## Run all tests, in a real browser too (ARGS="-k name" to choose, JOBS=6 for more at once)
+quick: ## Run the Python and JavaScript unit tests, without a browser, a server or Redis
 	@scripts/environment.sh test
-	@$(BIN)/python scripts/find_browser.py --install
-	@$(BIN)/python scripts/find_browser.py --install firefox || true
-	@$(BIN)/python scripts/find_redis.py --install
-	@$(BIN)/python -m pytest -n $(JOBS) --dist loadfile --no-loadscope-reorder $(ARGS)
+	@scripts/node_modules.sh
+	@$(call run_tests,--quick,--quick -m "not slow")
 
-check: ## Lint and type-check everything, and run the JavaScript unit tests (needs Node)
-	@scripts/environment.sh dev
-	@scripts/node_modules.sh required
+test: test-tools ## Run all tests except the slow ones (ARGS="-k name" for pytest, JOBS=4 workers)
+	@$(call run_tests,,-m "not slow")
+
+test-slow: test-tools firefox ## Run only the slow tests: long random campaigns, fault series and Firefox
+	@$(PYTEST) -m slow $(ARGS)
+
+test-all: test-tools firefox ## Run all tests, including the slow ones
+	@$(call run_tests,,)
+
+test-tools:
+	@scripts/environment.sh test
+	@scripts/node_modules.sh
+	@$(BIN)/python scripts/find_browser.py --install
+	@$(BIN)/python scripts/find_redis.py --install
+
+# If Firefox cannot be installed, the other tests still run and its own test fails with the reason.
+firefox: test-tools
+	@$(BIN)/python scripts/find_browser.py --install firefox || true
+
+check: setup ## Run the linters and type checkers, and verify that static/dist is up to date
 	@scripts/check.sh
 
-format: ## Format the Python and JavaScript code (needs Node)
+format: ## Format the Python and JavaScript code
 	@scripts/environment.sh dev
 	$(BIN)/ruff check --fix .
 	$(BIN)/ruff format .
-	@scripts/node_modules.sh required
+	@scripts/node_modules.sh
 	node_modules/.bin/prettier --log-level warn --write static/js tests/js scripts/*.mjs
 
-bench: ## Measure speed and size, and print them beside what is aimed at
+bench: ## Run the benchmarks and compare the results with their targets
 	@scripts/environment.sh test
 	@$(BIN)/python scripts/find_browser.py --install
 	@$(BIN)/python scripts/find_redis.py --install
 	@$(BIN)/python -m bench $(ARGS)
 
-build: ## Bundle the browser code into static/dist (needs Node)
-	@scripts/node_modules.sh required
+build: ## Bundle the browser code into static/dist
+	@scripts/node_modules.sh
 	node scripts/build.mjs
 
-vendor: ## Regenerate the font subsets in static/vendor, then build (needs Node)
-	@scripts/node_modules.sh required
+vendor: ## Regenerate the font subsets in static/vendor, then build
+	@scripts/node_modules.sh
 	node scripts/vendor.mjs
 	node scripts/build.mjs
 
-clean: ## Remove everything that these commands made
+clean: ## Remove .venv, node_modules, caches and test output
 	rm -rf .venv node_modules .mypy_cache .pytest_cache .ruff_cache .hypothesis test-output
 	find . -name __pycache__ -type d -prune -exec rm -rf {} +

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Lint, type-check, verify that static/dist is current, and run the JavaScript unit tests.
+# Lint, type-check, and verify that static/dist is current.
 # Every check runs even if another fails, and the failures are listed at the end. Python and JavaScript run in parallel.
 set -u
 cd "$(dirname "$0")/.."
@@ -28,7 +28,6 @@ end() {
     run "prettier" node_modules/.bin/prettier --log-level warn --check static/js tests/js scripts/*.mjs
     run "tsc" node_modules/.bin/tsc --project tsconfig.json
     run "static/dist" node scripts/build.mjs --check
-    run "node --test" scripts/test_js.sh
     end
 ) &
 page=$!

@@ -1,11 +1,11 @@
 #!/bin/sh
-# Make sure that .venv holds one set of pinned packages, then print nothing.
+# Install a set of pinned packages into .venv, creating it if needed.
 #
 #   scripts/environment.sh run|test|dev
 #
-# run: what the server needs; test: and what the tests need; dev: and what the linters need.
-# A stamp in .venv remembers what is installed, so that a second call returns at once.
-# PYTHON names the interpreter to build with (3.11 or newer); without it the first that fits is taken.
+# "run" installs the server's dependencies, "test" adds the test tools, and "dev" adds the linters.
+# A stamp file in .venv records what is installed, so a second call returns immediately.
+# Set PYTHON to choose the interpreter. The default is the first Python 3.11 or newer on PATH.
 set -eu
 cd "$(dirname "$0")/.."
 

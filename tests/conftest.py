@@ -1,10 +1,11 @@
-"""What all tests share: where the repository is, and the browser to test with."""
+"""Settings, hooks and fixtures shared by all tests."""
 
 from __future__ import annotations
 
 import gc
 import os
 import signal
+import sys
 import tempfile
 from pathlib import Path
 
@@ -14,31 +15,77 @@ from hypothesis import settings
 
 ROOT = Path(__file__).resolve().parent.parent
 
-# Servers that tests start keep their rooms here, and not with those of whoever runs the tests.
+# Servers started by tests store their rooms here, not in the user's data directory.
 _DATA = tempfile.TemporaryDirectory(prefix="raftviz-tests-", ignore_cleanup_errors=True)
 os.environ["RAFTVIZ_DATA"] = _DATA.name
 
-# Commands speak the system's language: here it is the same for everyone.
+# The CLI follows the system language, so pin it.
 os.environ["LC_ALL"] = "C.UTF-8"
 
-# A shell that starts the tests in the background has Ctrl-C ignored, and so would all that the tests start and end.
+# Node may be installed in the virtual environment (see scripts/node_modules.sh).
+os.environ["PATH"] = os.pathsep.join([str(Path(sys.executable).parent), *os.get_exec_path()])
+
+# Without cached bytecode, every worker and subprocess would compile raftviz and the tests again.
+os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
+sys.dont_write_bytecode = False
+
+# A shell starts background jobs with SIGINT ignored, and the tests' subprocesses would inherit that.
 signal.signal(signal.SIGINT, signal.default_int_handler)
 
-# Runs make few cycles: to look for them as often as Python does by itself would take a fifth of the time.
-gc.set_threshold(20_000, 20, 20)
+# Simulations allocate many objects but few cycles. At the default threshold, the garbage collector
+# would take a fifth of the time.
+gc.set_threshold(500_000)
 
-# The same examples every time, and no time limit for one of them: machines differ.
+# Use the same examples in every run, with no deadline per example because machines differ.
 settings.register_profile("raftviz", deadline=None, derandomize=True, print_blob=True)
 settings.load_profile("raftviz")
 
+RUN_FIRST = {"browser", "explore", "trace", "docs"}
+"""Folders with long test files. Starting with them keeps all workers busy until the end."""
 
-DEAREST = {"browser", "explore", "trace", "docs"}
-"""Folders and files whose tests take long."""
+NOT_QUICK = {"browser", "conventions", "docs", "evidence", "fuzz"}
+"""Folders that contain no unit tests."""
+
+EXTERNAL_FIXTURES = {"server", "chrome", "firefox"}
+"""Fixtures that make a test an integration test."""
+
+MAX_WORKERS = 8
 
 
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Begin with the dearest files: the many small ones after them fill both workers to the end."""
-    items.sort(key=lambda item: DEAREST.isdisjoint(item.path.parts))
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--quick", action="store_true", help="run only unit tests")
+
+
+def pytest_xdist_auto_num_workers() -> int:
+    """Use one more worker than there are cores, because tests often wait for other processes."""
+    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
+    return min((cores or 1) + 1, MAX_WORKERS)
+
+
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    is_test_folder = collection_path.parent == ROOT / "tests"
+    if config.getoption("quick") and is_test_folder and collection_path.name in NOT_QUICK:
+        return True
+    return None
+
+
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    if config.getoption("quick"):
+        config.hook.pytest_deselected(items=[item for item in items if _is_integration(item)])
+        items[:] = [item for item in items if not _is_integration(item)]
+    items.sort(key=lambda item: RUN_FIRST.isdisjoint(item.nodeid.split("/")[:2]))
+
+
+def _is_integration(item: pytest.Item) -> bool:
+    uses_external = not EXTERNAL_FIXTURES.isdisjoint(getattr(item, "fixturenames", ()))
+    return uses_external or item.get_closest_marker("integration") is not None
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _freeze_heap() -> None:
+    """Exempt the objects cached by earlier modules from later garbage collections."""
+    gc.collect()
+    gc.freeze()
 
 
 @pytest.fixture(scope="session")
@@ -48,7 +95,7 @@ def root() -> Path:
 
 
 def _found(kind: Kind) -> str:
-    """Return the path of an installed browser; without one the test fails and says why."""
+    """Return the path of an installed browser, or fail the test if there is none."""
     try:
         return find_browser(kind)
     except NoBrowserError as error:
@@ -69,5 +116,5 @@ def firefox() -> str:
 
 @pytest.fixture(scope="session")
 def chrome_flags() -> list[str]:
-    """Return the arguments to start the browser with, to be given to Playwright's ``launch(args=...)``."""
+    """Return the browser arguments for Playwright's `launch(args=...)`."""
     return list(FLAGS)

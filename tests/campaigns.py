@@ -1,0 +1,18 @@
+"""Parameters that split a long campaign between `make test` and `make test-slow`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+import pytest
+
+
+def slow(*values: object, id: str | None = None) -> Any:
+    """Return a test case that is marked as slow."""
+    return pytest.param(*values, id=id, marks=pytest.mark.slow)
+
+
+def campaign(cases: Iterable[object], fast: int = 1) -> list[Any]:
+    """Return `cases`, usually seeds, with all but the first `fast` marked as slow."""
+    return [case if index < fast else slow(case) for index, case in enumerate(cases)]

@@ -1,0 +1,30 @@
+/**
+ * Runs every *.test.js file in one process, because starting Node costs more than most of the files do. The global
+ * object and the language are reset between files. With `--quick`, the tests of the bundler are left out.
+ */
+
+import { readdirSync } from 'node:fs';
+import test from 'node:test';
+
+import { useEnglish } from './english.js';
+
+const files = readdirSync(new URL('.', import.meta.url), { recursive: true, encoding: 'utf8' })
+  .filter((name) => name.endsWith('.test.js'))
+  .filter((name) => !(name === 'build.test.js' && process.argv.includes('--quick')))
+  .sort();
+if (files.length === 0) throw new Error('tests/js has no *.test.js files');
+
+const globals = new Set(Object.keys(globalThis));
+
+function reset() {
+  for (const name of Object.keys(globalThis)) {
+    if (!globals.has(name)) Reflect.deleteProperty(globalThis, name);
+  }
+  useEnglish();
+}
+
+for (const file of files) {
+  await import(`./${file}`);
+  // Top-level tests run in order, so this one starts after the file's last test has finished.
+  await test(`reset after ${file}`, reset);
+}
