@@ -10,6 +10,7 @@ import pytest
 
 from raftviz import Error, Simulation
 from raftviz.checks import ClientHistory, Verdict, check_linearizability
+from tests.campaigns import campaign
 
 NODES = ["node1", "node2", "node3", "node4", "node5"]
 SAFE = {"client_sessions": True, "noop_on_election": True}
@@ -83,7 +84,7 @@ def troubled(
 
 
 @pytest.mark.parametrize("options", [SAFE, LEASES], ids=["read index", "leases"])
-@pytest.mark.parametrize("seed", range(5))
+@pytest.mark.parametrize("seed", campaign(range(5)))
 def test_a_troubled_run_is_linearizable(seed: int, options: dict[str, Any]) -> None:
     run = troubled(seed, options)
     assert run.violations == []
@@ -92,13 +93,14 @@ def test_a_troubled_run_is_linearizable(seed: int, options: dict[str, Any]) -> N
     assert verdict.judged > 5
 
 
-@pytest.mark.parametrize("seed", range(5))
+@pytest.mark.parametrize("seed", campaign(range(5)))
 def test_without_sessions_it_is_so_while_nobody_asks_twice(seed: int) -> None:
     verdict = check_linearizability(troubled(seed, {}, leave_out=("retry", "client")).events)
     assert verdict.ok, verdict.message
     assert verdict.judged > 5
 
 
+@pytest.mark.slow
 def test_without_sessions_who_asks_twice_may_be_served_twice() -> None:
     """Such runs need not be linearizable; where they are not, a command was executed twice."""
     violated = 0

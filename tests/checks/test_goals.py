@@ -132,6 +132,7 @@ def rounds(seed: int, **options: object) -> Simulation:
     return run
 
 
+@pytest.mark.slow
 def test_troubled_runs_together_reach_nearly_every_goal() -> None:
     """Safety that is never put to the test would hold of anything."""
     runs = [troubled_run(seed) for seed in range(8)]

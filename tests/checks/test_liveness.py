@@ -10,6 +10,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.checks import Expectation, eventually
 from raftviz.checks.liveness import PROPERTIES, answered_writes
+from tests.campaigns import campaign
 from tests.checks.test_runs import LEASES, troubled_run
 
 LEADER = "One leader in the end"
@@ -65,7 +66,7 @@ def test_the_promises_say_what_they_are() -> None:
         {"max_inflight": 2, "conflict_hints": True, **LEASES},
     ],
 )
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", campaign(range(3)))
 def test_a_mended_run_comes_to_a_good_end(seed: int, options: dict[str, Any]) -> None:
     run = mended(seed, **options)
     assert run.violations == []

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Any
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -160,6 +161,7 @@ def real_register(
     return script
 
 
+@pytest.mark.slow
 @settings(max_examples=150)
 @given(st.data())
 def test_what_a_register_did_is_accepted_and_what_it_did_not_judged_as_slowly(
@@ -198,6 +200,7 @@ def forge(script: Script, choose: Callable[[int], int], values: int) -> list[Eve
     return [*script.events[:place], changed, *script.events[place + 1 :]]
 
 
+@pytest.mark.slow
 def test_long_histories_of_a_register_are_accepted_and_forged_ones_mostly_not() -> None:
     caught = places = 0
     for seed in range(60):

@@ -12,6 +12,7 @@ from hypothesis import strategies as st
 from raftviz import Simulation
 from raftviz.checks import PROPERTIES, Monitor
 from raftviz.engine.core.events import Event
+from tests.campaigns import campaign
 from tests.checks.stream import Stream, configuration, entry
 
 TROUBLE = [
@@ -102,7 +103,7 @@ def test_a_disk_that_stands_still_breaks_nothing() -> None:
         assert other.violations == []
 
 
-@pytest.mark.parametrize("seed", range(8))
+@pytest.mark.parametrize("seed", campaign(range(8), fast=2))
 def test_a_troubled_run_breaks_nothing(seed: int) -> None:
     run = troubled_run(seed)
     assert run.violations == []
@@ -110,7 +111,7 @@ def test_a_troubled_run_breaks_nothing(seed: int) -> None:
     assert {"role_changed", "log_appended", "applied", "crashed"} <= kinds
 
 
-@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.parametrize("seed", campaign(range(4)))
 def test_careful_elections_break_nothing_either(seed: int) -> None:
     run = troubled_run(seed, pre_vote=True, check_quorum=True)
     assert run.violations == []

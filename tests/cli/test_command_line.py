@@ -157,20 +157,6 @@ def test_run_of_a_lesson_that_does_not_hold(wrong: Path, capsys: Capture) -> Non
     )
 
 
-def test_check_of_the_library(capsys: Capture) -> None:
-    assert main(["check", str(LIBRARY)]) == 0
-    out = capsys.readouterr().out.splitlines()
-    files = sorted(LIBRARY.glob("*.yaml"))
-    ids = [path.stem for path in files if "." not in path.stem]
-    assert [line.split(":")[0] for line in out] == [
-        f"ok   {name}{language}"
-        for name in ids
-        for language in ("", " in zh")
-        if not language or LIBRARY / f"{name}.zh.yaml" in files
-    ]
-    assert set(ids) == set(ORDER)
-
-
 def test_check_names_each_line_that_does_not_hold_in_each_lesson(
     small: Path, wrong: Path, capsys: Capture
 ) -> None:
@@ -362,6 +348,7 @@ def test_an_interrupt_is_quiet(monkeypatch: pytest.MonkeyPatch, capsys: Capture)
     assert capsys.readouterr().err == ""
 
 
+@pytest.mark.integration
 def test_the_same_output_whatever_the_hash_seed() -> None:
     told = [
         ["run", "partition"],
@@ -391,12 +378,14 @@ for arguments in {told}:
     assert [len(part) > 1000 for part in parts] == [True] * len(told) + [False]
 
 
+@pytest.mark.integration
 def test_errors_are_one_line_and_no_stack_trace() -> None:
     done = raftviz("run", "none.yaml")
     assert (done.returncode, done.stdout) == (2, "")
     assert done.stderr == "raftviz: none.yaml: there is no such file; check the path\n"
 
 
+@pytest.mark.integration
 def test_a_reader_who_has_seen_enough() -> None:
     command = [sys.executable, "-m", "raftviz", "run", "partition", "--format", "events"]
     with subprocess.Popen(
@@ -410,6 +399,7 @@ def test_a_reader_who_has_seen_enough() -> None:
         assert process.wait(timeout=60) == 0
 
 
+@pytest.mark.integration
 def test_a_terminal_of_few_letters() -> None:
     done = raftviz("run", "partition", PYTHONIOENCODING="ascii", PYTHONUTF8="0")
     assert (done.returncode, done.stderr) == (0, "")

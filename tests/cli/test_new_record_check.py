@@ -16,6 +16,7 @@ from raftviz import Simulation, lessons, narrate
 from raftviz.cli import main
 from raftviz.errors import LessonError
 from raftviz.session import Moment, SavedBranch, Session, dumps
+from tests.lessons.played import played as played_lesson
 
 ROOT = Path(__file__).resolve().parents[2]
 LIBRARY = lessons.library()
@@ -92,7 +93,7 @@ def test_what_it_expects_is_what_came_of_it() -> None:
 
 @pytest.mark.parametrize("lesson", LIBRARY, ids=lambda lesson: lesson.id)
 def test_the_run_of_every_lesson_can_be_recorded(lesson: lessons.Lesson) -> None:
-    before = lessons.run(lesson).simulation
+    before = played_lesson(lesson.id).simulation
     again = lessons.run(lessons.loads(lessons.recorded(before, "again", lang="zh"), "again.yaml"))
     assert again.failures == []
     assert again.simulation.view()["nodes"] == before.view()["nodes"]
@@ -170,6 +171,7 @@ def watching() -> Iterator[Queue[str]]:
     stream.close()
 
 
+@pytest.mark.integration
 def test_check_looks_again_at_each_change(watching: Queue[str]) -> None:
     def wait_for(words: str) -> None:
         while words not in watching.get(timeout=DEADLINE):

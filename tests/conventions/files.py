@@ -51,6 +51,12 @@ def tree_of(path: Path) -> ast.Module:
     return ast.parse(path.read_text(encoding="utf-8"), str(path))
 
 
+@cache
+def nodes_of(path: Path) -> tuple[ast.AST, ...]:
+    """Return every node of the file's syntax tree."""
+    return tuple(ast.walk(tree_of(path)))
+
+
 def hold(broken: list[str]) -> None:
     assert not broken, "\n" + "\n".join(broken)
 

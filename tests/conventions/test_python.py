@@ -9,14 +9,23 @@ from pathlib import Path
 
 import pytest
 
-from tests.conventions.files import PACKAGE, ROOT, hold, named, python_files, tracked, tree_of
+from tests.conventions.files import (
+    PACKAGE,
+    ROOT,
+    hold,
+    named,
+    nodes_of,
+    python_files,
+    tracked,
+    tree_of,
+)
 
 DETERMINISTIC = ("raft", "paxos", "zab", "protocols", "engine", "checks", "simulation")
 
 
 def imports_of(path: Path) -> Iterator[tuple[int, str]]:
     """Every module that a file imports, as (line, dotted name); `from a import b` gives a.b."""
-    for node in ast.walk(tree_of(path)):
+    for node in nodes_of(path):
         if isinstance(node, ast.Import):
             for alias in node.names:
                 yield node.lineno, alias.name
@@ -37,7 +46,7 @@ PUBLIC = {"_exit", "_replace"}
 
 def private_names_used(path: Path) -> Iterator[tuple[int, str]]:
     """Every private name that a file uses of something else than itself."""
-    for node in ast.walk(tree_of(path)):
+    for node in nodes_of(path):
         if isinstance(node, ast.Attribute) and re.match("_(?!_)", node.attr):
             if ast.unparse(node.value) not in ("self", "cls"):
                 yield node.lineno, node.attr
@@ -47,7 +56,7 @@ def private_names_used(path: Path) -> Iterator[tuple[int, str]]:
 
 def private_names_made(path: Path) -> Iterator[str]:
     """Every private name that a file gives: to functions, classes, fields and what `self` holds."""
-    for node in ast.walk(tree_of(path)):
+    for node in nodes_of(path):
         if isinstance(node, ast.FunctionDef | ast.ClassDef):
             yield node.name
         elif isinstance(node, ast.AnnAssign) and isinstance(node.target, ast.Name):
@@ -140,7 +149,7 @@ def test_nothing_depends_on_hash_or_identity_numbers() -> None:
     broken = [
         named(path, node.lineno, f"{node.func.id}() differs from run to run")
         for path in files_in(*DETERMINISTIC)
-        for node in ast.walk(tree_of(path))
+        for node in nodes_of(path)
         if isinstance(node, ast.Call)
         and isinstance(node.func, ast.Name)
         and node.func.id in ("hash", "id")

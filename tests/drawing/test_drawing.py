@@ -14,6 +14,7 @@ from raftviz import Simulation, lessons
 from raftviz.cli import color_output, main
 from raftviz.drawing import svg, text_art
 from raftviz.drawing.terminal import HEIGHT, WIDTH
+from tests.lessons.played import played
 
 SVG = "{http://www.w3.org/2000/svg}"
 
@@ -140,7 +141,7 @@ def test_the_name_of_a_message_leads_away_from_its_sender() -> None:
 @pytest.mark.parametrize("width", [70, 120])
 @pytest.mark.parametrize("lang", ["en", "zh"])
 def test_a_lesson_on_a_terminal(width: int, lang: str) -> None:
-    run = lessons.translate_run(lessons.run(lessons.find("partition")), lang)
+    run = lessons.translate_run(played("partition"), lang)
     console = Console(width=width, record=True, force_terminal=True, file=io.StringIO())
     color_output.print_run(run, lang, console)
     told = console.export_text()

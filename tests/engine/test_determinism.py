@@ -7,9 +7,11 @@ import json
 import os
 import subprocess
 import sys
+from functools import cache
 
 import pytest
 
+from tests.campaigns import campaign
 from tests.engine.runs import dump, rollback, storm, upheaval
 from tests.narrate import stories
 
@@ -21,12 +23,14 @@ print(hashlib.sha256(text.encode()).hexdigest(), len(text))
 """
 
 
+@cache
 def digest() -> str:
     text = "\n".join(json.dumps(event) for event in [*dump(storm()), *dump(upheaval())])
     return f"{hashlib.sha256(text.encode()).hexdigest()} {len(text)}"
 
 
-@pytest.mark.parametrize("hash_seed", ["0", "1", "4711"])
+@pytest.mark.parametrize("hash_seed", campaign(["0", "1", "4711"]))
+@pytest.mark.integration
 def test_events_do_not_depend_on_the_hash_seed(hash_seed, root):
     env = {**os.environ, "PYTHONHASHSEED": hash_seed, "PYTHONPATH": str(root)}
     run = subprocess.run(

@@ -11,6 +11,7 @@ from raftviz.engine import journal
 from raftviz.engine.changes import advance, copy_view, empty_view, undo
 from raftviz.engine.core.events import Event
 from raftviz.errors import CommandError, LimitError
+from tests.campaigns import slow
 from tests.engine.runs import (
     STORM,
     UPHEAVAL,
@@ -178,13 +179,14 @@ class TestFork:
             fork.run_to(sim.now_us)
             assert dump(fork) == whole
 
-    def test_what_was_done_on_a_fork_leads_to_where_it_stands(self):
+    @pytest.mark.parametrize("step", [23, slow(1)])
+    def test_what_was_done_on_a_fork_leads_to_where_it_stands(self, step):
         """So it can be saved, wherever in a long command it was taken."""
         sim = Simulation(3, seed=5, timers="auto")
         sim.do({"advance": 2000})
         whole = dump(sim)
         (command,) = (event.seq for event in sim.events[1:] if event.kind == "command")
-        for seq in range(command, len(sim.events)):
+        for seq in range(command, len(sim.events), step):
             fork = sim.fork(at=seq)
             again = pickle.loads(pickle.dumps(fork))
             assert (dump(again), again.now_us) == (whole[:seq], fork.now_us), seq

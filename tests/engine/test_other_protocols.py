@@ -9,6 +9,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.errors import Error
+from tests.campaigns import campaign
 
 EACH = pytest.mark.parametrize("protocol", ["paxos", "multipaxos", "zab"])
 
@@ -34,7 +35,7 @@ def busy(protocol: str, seed: int) -> Simulation:
 
 
 @EACH
-@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.parametrize("seed", campaign(range(4)))
 def test_servers_that_run_by_themselves_agree(protocol: str, seed: int) -> None:
     simulation = busy(protocol, seed)
     assert not simulation.violations

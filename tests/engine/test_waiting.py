@@ -10,6 +10,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.errors import CommandError, Error
 from raftviz.narrate import languages, say_way_out
+from tests.campaigns import campaign
 from tests.engine.waits import (
     SETTLE,
     assert_helps,
@@ -413,7 +414,7 @@ def chosen(chance, sim):
     ))  # fmt: skip
 
 
-@pytest.mark.parametrize("seed", range(8))
+@pytest.mark.parametrize("seed", campaign(range(8), fast=2))
 def test_in_any_run_all_that_waits_is_told_and_what_helps_is_true(seed):
     chance = random.Random(seed)
     sim = Simulation(chance.choice((1, 3, 4, 5)), seed=seed, options=OPTIONS[seed % len(OPTIONS)])

@@ -6,9 +6,10 @@ from collections.abc import Callable
 
 import pytest
 
+from tests.campaigns import campaign
 from tests.evidence.cluster import ELECTION_MS, Cluster
 
-SEEDS = range(1, 5)
+SEEDS = campaign(range(1, 5))
 Make = Callable[..., Cluster]
 
 
@@ -133,7 +134,7 @@ def test_rejoin_of_a_partitioned_leader(made: Make, seed: int) -> None:
 
 
 @pytest.mark.parametrize("hints", [False, True])
-@pytest.mark.parametrize("seed", range(1, 4))
+@pytest.mark.parametrize("seed", campaign(range(1, 4)))
 def test_a_leader_backs_up_quickly_over_incorrect_logs(made: Make, seed: int, hints: bool) -> None:
     cluster = made(5, seed=seed, conflict_hints=hints)
     cluster.agree(5)

@@ -6,9 +6,10 @@ from collections.abc import Callable
 
 import pytest
 
+from tests.campaigns import campaign
 from tests.evidence.cluster import ELECTION_MS, Cluster
 
-SEEDS = range(1, 6)
+SEEDS = campaign(range(1, 6))
 Make = Callable[..., Cluster]
 
 

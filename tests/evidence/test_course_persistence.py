@@ -9,9 +9,10 @@ from dataclasses import dataclass, field
 
 import pytest
 
+from tests.campaigns import campaign
 from tests.evidence.cluster import ELECTION_MS, Cluster, Started
 
-SEEDS = range(1, 4)
+SEEDS = campaign(range(1, 4))
 Make = Callable[..., Cluster]
 
 

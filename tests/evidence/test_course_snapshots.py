@@ -6,9 +6,10 @@ from collections.abc import Callable
 
 import pytest
 
+from tests.campaigns import campaign
 from tests.evidence.cluster import Cluster
 
-SEEDS = range(1, 4)
+SEEDS = campaign(range(1, 4))
 INTERVAL = 10
 """A server takes a snapshot after so many entries."""
 

@@ -7,10 +7,11 @@ import pytest
 from raftviz import Simulation
 from raftviz.protocols.base import Send, SetTimer
 from raftviz.raft.types import Role
+from tests.campaigns import campaign
 from tests.evidence.scene import Scene
 from tests.raft.lab import Lab
 
-SEEDS = range(5)
+SEEDS = campaign(range(5))
 
 
 def running(seed: int, nodes: int = 5, **more: object) -> Simulation:

@@ -10,12 +10,13 @@ from raftviz import Simulation
 from raftviz.protocols.base import Send
 from raftviz.raft.types import Role
 from raftviz.trace import trace
+from tests.campaigns import campaign
 from tests.evidence.runs import busy_run
 from tests.evidence.scene import Scene
 from tests.raft.lab import Lab
 from tests.trace.laws import History, keep
 
-SEEDS = range(3)
+SEEDS = campaign(range(3))
 
 
 class TestReplication:

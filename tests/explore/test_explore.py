@@ -26,6 +26,7 @@ from raftviz.explore.schedule import TREE_INTERVAL, explore
 from raftviz.explore.shrink import shrink, size
 from raftviz.raft.bugs import FIXED_BUGS
 from raftviz.simulation import PROTOCOLS
+from tests.campaigns import campaign
 from tests.explore.stories import without_the_mistake
 
 SOON = ["vote-twice", "majority-minus-one", "vote-without-log-check", "forget-log-tail"]
@@ -38,7 +39,7 @@ def hunt(bug: str, workers: int = 1, seed: int = 1, events: int = 300_000) -> Re
     )
 
 
-@pytest.mark.parametrize("bug", [*SOON, "accept-stale-term"])
+@pytest.mark.parametrize("bug", campaign([*SOON, "accept-stale-term"], fast=2))
 def test_a_mistake_is_found_and_what_was_found_is_a_lesson_that_holds(bug: str) -> None:
     finding = hunt(bug).finding
     assert finding is not None and finding.found.property in properties_violated_by(bug)
@@ -54,7 +55,7 @@ def test_a_mistake_is_found_and_what_was_found_is_a_lesson_that_holds(bug: str) 
     assert finding.found.property in last["expect"]["violations"]
 
 
-@pytest.mark.parametrize("bug", FIXED_BUGS)
+@pytest.mark.parametrize("bug", campaign(FIXED_BUGS))
 def test_a_mistake_that_stops_a_cluster_is_found_and_named(bug: str) -> None:
     finding = hunt(bug, events=100_000).finding
     assert finding is not None and finding.ending is not None
@@ -86,11 +87,13 @@ def test_every_kind_of_fault_is_mended_before_a_cluster_is_judged() -> None:
     assert check_liveness(sim)[0] is None
 
 
+@pytest.mark.slow
 def test_without_mistakes_a_mended_cluster_goes_on() -> None:
     report = search(SearchConfig(seed=3, properties=LIVENESS_PROPERTIES), events=60_000)
     assert report.finding is None and report.schedules > 20
 
 
+@pytest.mark.slow
 def test_without_mistakes_nothing_is_found_and_the_runs_come_to_something() -> None:
     report = search(SearchConfig(seed=2), events=60_000)
     # A tree that would be too much for the rest is not begun.
@@ -99,6 +102,7 @@ def test_without_mistakes_nothing_is_found_and_the_runs_come_to_something() -> N
         assert report.reached[goal] > 0, "a search that never comes to this proves nothing"
 
 
+@pytest.mark.slow
 def test_the_same_seed_finds_the_same_with_any_number_of_workers() -> None:
     one, two = (hunt("forget-log-tail", workers) for workers in (1, 2))
     assert one == two and one.finding is not None
@@ -172,6 +176,7 @@ def test_without_mistakes_nothing_falls_in_a_tree(protocol: str) -> None:
 
 
 @pytest.mark.parametrize("bug", ["longest-log-wins", "skip-prev-log-check"])
+@pytest.mark.slow
 def test_a_given_state_stays_one_that_raft_can_be_in(bug: str) -> None:
     """Else what is found would fall without the mistake, too."""
     aim = SearchConfig(1, None, {"bugs": [bug]}, properties_violated_by(bug))
@@ -200,6 +205,7 @@ def test_sessions_stay_where_a_command_is_repeated() -> None:
 
 
 @pytest.mark.parametrize("options", [{}, {"client_sessions": False}, {"read_mode": "local"}])
+@pytest.mark.slow
 def test_every_schedule_that_is_drawn_is_fair(options: dict[str, object]) -> None:
     trials = [explore(number, SearchConfig(seed=4, options=options)) for number in range(1, 81)]
     assert [trial.schedule for trial in trials if not is_fair(trial.schedule)] == []
@@ -207,7 +213,7 @@ def test_every_schedule_that_is_drawn_is_fair(options: dict[str, object]) -> Non
     assert any("given" in trial.schedule.cluster for trial in trials)
 
 
-@pytest.mark.parametrize("fault", FAULTS)
+@pytest.mark.parametrize("fault", campaign(FAULTS))
 def test_what_raft_does_not_tolerate_is_tried_where_it_is_asked_for(fault: str) -> None:
     """And a short run shows what comes of it."""
     report = search(SearchConfig(seed=1, properties=("Election Safety",), faults=(fault,)), 400_000)

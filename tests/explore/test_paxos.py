@@ -121,6 +121,7 @@ def test_a_search_finds_a_mistake_and_makes_a_lesson_of_it(protocol: str, bug: s
 
 
 @pytest.mark.parametrize("protocol", ["paxos", "multipaxos"])
+@pytest.mark.slow
 def test_without_mistakes_nothing_is_found(protocol: str) -> None:
     report = search(SearchConfig(seed=2, protocol=protocol), 30_000)
     assert report.finding is None and report.schedules > 20

@@ -11,6 +11,7 @@ from raftviz.explore import SearchConfig, properties_violated_by, search
 from raftviz.explore.schedule import TREE_INTERVAL, explore
 from raftviz.explore.shrink import shrink
 from raftviz.simulation import PROTOCOLS
+from tests.campaigns import slow
 from tests.explore.stories import (
     HEAL,
     JUDGE,
@@ -94,7 +95,7 @@ FOUND = {
 """The number of a schedule that finds each mistake, and the first seed to try."""
 
 
-@pytest.mark.parametrize("bug", STORIES)
+@pytest.mark.parametrize("bug", [slow(bug) if FOUND[bug][0] > 1 else bug for bug in STORIES])
 def test_a_mistake_is_found_and_made_short(bug: str) -> None:
     wanted, (number, first) = properties_violated_by(bug, "zab"), FOUND[bug]
     aims = (
@@ -116,6 +117,7 @@ def test_the_command_finds_a_mistake(tmp_path, capsys) -> None:
     assert main(["run", str(file), "--lang", "en"]) == 0
 
 
+@pytest.mark.slow
 def test_without_mistakes_nothing_is_found() -> None:
     report = search(SearchConfig(seed=2, protocol="zab"), 20_000)
     assert report.finding is None and report.schedules > 10

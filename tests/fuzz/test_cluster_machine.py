@@ -9,6 +9,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
+import pytest
 from hypothesis import Phase, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import (
@@ -23,6 +24,7 @@ from raftviz import Error, Simulation
 from raftviz.checks import eventually
 from raftviz.engine.changes import empty_view
 from raftviz.engine.core.commands import COMMANDS, MESSAGE_TYPES
+from tests.campaigns import slow
 from tests.engine.test_journal import fold
 
 NODES = ["node1", "node2", "node3", "node4"]
@@ -269,11 +271,12 @@ def leader_of(sim: Simulation) -> str | None:
     return leaders[0] if leaders else None
 
 
-def test_any_commands_in_any_order():
+@pytest.mark.parametrize("examples", [10, slow(120)])
+def test_any_commands_in_any_order(examples: int):
     run_state_machine_as_test(
         ClusterMachine,
         settings=settings(
-            max_examples=120,
+            max_examples=examples,
             stateful_step_count=50,
             phases=(Phase.generate, Phase.shrink),  # explaining would take minutes
         ),

@@ -7,6 +7,7 @@ import json
 import re
 from collections.abc import Iterator
 from dataclasses import fields
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -18,7 +19,15 @@ from raftviz.checks.zab.suite import ZAB
 from raftviz.raft.options import MEMBERSHIPS, READ_MODES, Options
 from raftviz.simulation import PROTOCOLS
 from raftviz.variants import RULE_SETS
-from tests.conventions.files import PACKAGE, ROOT, hold, named, python_files, tracked, tree_of
+from tests.conventions.files import (
+    PACKAGE,
+    ROOT,
+    hold,
+    named,
+    nodes_of,
+    python_files,
+    tracked,
+)
 from tests.conventions.test_frontend import code_of, scripts
 
 WORDS = ROOT / "static" / "words"
@@ -42,6 +51,7 @@ def names(value: Any) -> set[str]:
     return {name for text in texts(value) for name in re.findall(r"\{(\w+)\}", text)}
 
 
+@cache
 def sources() -> dict[Path, str]:
     """Everything that may name a text: scripts without their comments, templates, the server."""
     found = {path: code_of(path) for path in scripts()}
@@ -158,19 +168,16 @@ def test_python_says_the_same_in_every_language(folder: str) -> None:
 
 def calls(path: Path) -> Iterator[tuple[ast.Call, str]]:
     """Every call of a file, with the name of what is called."""
-    for node in ast.walk(tree_of(path)):
+    for node in nodes_of(path):
         if isinstance(node, ast.Call):
-            yield node, ast.unparse(node.func).rpartition(".")[2]
+            yield node, getattr(node.func, "attr", None) or getattr(node.func, "id", "")
 
 
 def our_errors() -> set[str]:
     """The names of `Error` and of all that are made from it."""
     found, before = {"Error"}, 0
     classes = [
-        n
-        for path in python_files(PACKAGE)
-        for n in ast.walk(tree_of(path))
-        if isinstance(n, ast.ClassDef)
+        n for path in python_files(PACKAGE) for n in nodes_of(path) if isinstance(n, ast.ClassDef)
     ]
     while before != len(found):
         before = len(found)
@@ -232,7 +239,7 @@ def test_python_uses_every_text(words: dict[str, Any]) -> None:
     """By its key, or by one that is put together: of a part before a place, or by `named(stem, …)`."""
     keys: set[Any] = set()
     for path in python_files(PACKAGE):
-        for node in ast.walk(tree_of(path)):
+        for node in nodes_of(path):
             if isinstance(node, ast.Constant):
                 keys.add(node.value)
             elif isinstance(node, ast.JoinedStr) and isinstance(node.values[0], ast.Constant):

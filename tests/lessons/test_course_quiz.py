@@ -6,8 +6,9 @@ from typing import Any
 
 import pytest
 
-from raftviz import Simulation, lessons
+from raftviz import Simulation
 from raftviz.errors import ClusterError
+from tests.lessons.played import played
 from tests.lessons.test_course import LIBRARY, at, leaders, step
 from tests.lessons.test_course_properties import data
 
@@ -60,7 +61,7 @@ def test_a_check_of_the_quorum_does_not_help_who_stands_still() -> None:
 
 
 def test_the_quiz_is_nothing_but_questions_and_these_are_its_answers() -> None:
-    results = lessons.run(LIBRARY[QUIZ]).steps
+    results = played(QUIZ).steps
     assert all(bool(one.ask) != bool(one.predict) for one in results)
     assert [one.predict.answer for one in results if one.predict] == [
         "S3",
@@ -85,7 +86,7 @@ def test_the_quiz_is_nothing_but_questions_and_these_are_its_answers() -> None:
 
 
 def test_the_second_quiz_asks_what_can_happen_and_these_are_its_answers() -> None:
-    results = lessons.run(LIBRARY[SECOND]).steps
+    results = played(SECOND).steps
     assert all(bool(one.ask) != bool(one.predict) for one in results)
     questions = [question for one in results if (question := one.ask or one.predict)]
     assert [question.answer for question in questions] == [

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from raftviz import lessons
+from tests.lessons.played import played
 
 DOCUMENT = (Path(__file__).parent / "document.txt").read_text("utf-8")
 STATE_LINE = re.compile(r"^node\d: \{.*\}(?: // .*)?$", re.MULTILINE)
@@ -21,7 +22,7 @@ def document_lines() -> list[str]:
 
 def told(*names: str) -> Iterator[str]:
     for name in names:
-        for step in lessons.run(lessons.find(name)).steps:
+        for step in played(name).steps:
             yield from step.lines
 
 
@@ -50,7 +51,7 @@ def test_every_state_line_of_the_document_comes_verbatim_and_in_order(
 def test_every_state_of_the_document_stands_as_one_step() -> None:
     lines = document_lines()
     wanted = [lines[i : i + 3] for i in range(0, len(lines), 3)]
-    steps = [step.lines for step in lessons.run(lessons.find("partition")).steps]
+    steps = [step.lines for step in played("partition").steps]
     for state in wanted:
         assert state in steps
         steps = steps[steps.index(state) + 1 :]

@@ -8,6 +8,7 @@ import pytest
 
 from raftviz import lessons
 from raftviz.errors import LessonError
+from tests.campaigns import campaign
 from tests.lessons.test_loader_errors import SOUND
 
 TYPED = [
@@ -16,7 +17,7 @@ TYPED = [
 ]  # fmt: skip
 
 
-@pytest.mark.parametrize("seed", range(8))
+@pytest.mark.parametrize("seed", campaign(range(8), fast=2))
 def test_edits(seed: int) -> None:
     chance = random.Random(seed)
     for _ in range(25):

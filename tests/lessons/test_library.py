@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import importlib.resources
 import re
+from collections.abc import Iterator
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
 from raftviz import Simulation, lessons
-from raftviz.lessons import Lesson
+from raftviz.cli import main
+from raftviz.lessons import Lesson, yaml_tree
 from raftviz.lessons.loader import CHAPTERS, ORDER
 from raftviz.lessons.yaml_tree import parse
 from tests.lessons.played import played
@@ -155,12 +158,46 @@ def test_a_prediction_leaves_the_lesson_as_it_was() -> None:
     ]
 
 
-FILES = sorted((Path(lessons.__file__).parent / "library").glob("*.yaml"))
+FOLDER = Path(lessons.__file__).parent / "library"
+FILES = sorted(FOLDER.glob("*.yaml"))
+
+
+@pytest.fixture(scope="module")
+def _cached_strict_parser() -> Iterator[None]:
+    """Run the slow pure-Python parser only once for each text."""
+    compose = yaml_tree._compose
+    nodes: dict[tuple[str, object], object] = {}
+
+    def cached(text: str, file: str, loader: object) -> object:
+        if (text, loader) not in nodes:
+            nodes[text, loader] = compose(text, file, loader)
+        return nodes[text, loader]
+
+    with patch.object(yaml_tree, "_compose", cached):
+        yield
 
 
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.name)
+@pytest.mark.integration
+@pytest.mark.usefixtures("_cached_strict_parser")
 def test_our_own_files_are_good_yaml_to_the_strict_reader_too(file: Path) -> None:
     """They are read by the quick one, which takes some mistakes for YAML."""
     text = file.read_text("utf-8")
     strict, quick = parse(text, file.name), parse(text, file.name, trusted=True)
     assert (strict.value, strict.lines) == (quick.value, quick.lines)
+
+
+@pytest.mark.integration
+@pytest.mark.usefixtures("_cached_strict_parser")
+def test_check_of_the_library(capsys: pytest.CaptureFixture[str]) -> None:
+    assert main(["check", str(FOLDER)]) == 0
+    out = capsys.readouterr().out.splitlines()
+    files = sorted(FOLDER.glob("*.yaml"))
+    ids = [path.stem for path in files if "." not in path.stem]
+    assert [line.split(":")[0] for line in out] == [
+        f"ok   {name}{language}"
+        for name in ids
+        for language in ("", " in zh")
+        if not language or FOLDER / f"{name}.zh.yaml" in files
+    ]
+    assert set(ids) == set(ORDER)

@@ -10,7 +10,7 @@ import ast
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
-from tests.conventions.files import PACKAGE, python_files, tree_of
+from tests.conventions.files import PACKAGE, nodes_of, python_files
 
 WHY = "why"
 Reasons = dict[tuple[str, str], str]
@@ -101,7 +101,7 @@ def reasons() -> Reasons:
         Rule(node, path.relative_to(PACKAGE).as_posix())
         for folder in ("protocols", "raft", "engine")
         for path in python_files(PACKAGE / folder)
-        for node in ast.walk(tree_of(path))
+        for node in nodes_of(path)
         if isinstance(node, ast.FunctionDef)
     ]
     found: Reasons = {}

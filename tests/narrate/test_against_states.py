@@ -17,6 +17,7 @@ from raftviz.engine.changes import copy_view, empty_view, put
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error
 from raftviz.narrate import Sentence, say, text
+from tests.campaigns import campaign
 from tests.engine.runs import any_command, any_options
 
 State = dict[str, Any]
@@ -168,7 +169,7 @@ def moments(simulation: Simulation) -> Iterator[Moment]:
 SEEDS = (5, 16, 17, 29, 35, 52, 61, 79, 103, 124, 125, 151, 152, 237, 241, 251, 272, 335)
 
 
-@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("seed", campaign(SEEDS, fast=2))
 def test_what_is_said_of_an_event_is_so(seed: int) -> None:
     chance = random.Random(seed)
     simulation = Simulation(

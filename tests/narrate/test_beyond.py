@@ -10,6 +10,7 @@ import pytest
 
 from raftviz import Simulation
 from raftviz.narrate import text
+from tests.campaigns import campaign
 from tests.narrate.stories import STORIES, run, texts, told
 from tests.narrate.test_sentences import alone, expect
 
@@ -30,7 +31,7 @@ def test_nobody_is_accused_who_keeps_to_the_rules(name: str) -> None:
     assert [words for words in texts(run(name)) if MISTAKE in words] == []
 
 
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.parametrize("seed", campaign(range(6)))
 def test_nobody_is_accused_in_a_long_run(seed: int) -> None:
     options = {
         "noop_on_election": True, "snapshot_threshold": 3, "client_sessions": True, "pre_vote": seed % 2 == 0,

@@ -98,8 +98,7 @@ def test_every_story_is_told_in_chinese() -> None:
     )
     told = everything_told()
     own = set().union(*(words_of(event.data) for event, _ in told if event.kind in FROM_CLIENTS))
-    for event, said in told:
-        words = text(said, "zh")
+    for words, event in {text(said, "zh"): event for event, said in told}.items():
         assert not PLACEHOLDER.search(words), words
         assert "None" not in words, words
         left = set(re.findall(r"[a-z]{2,}", known.sub("", words)))

@@ -18,7 +18,7 @@ from raftviz.narrate.formatting import property_name
 from raftviz.session import Session
 from tests.checks.histories import written
 from tests.checks.test_linearizability import ILLEGAL
-from tests.conventions.files import ROOT, python_files, tree_of
+from tests.conventions.files import ROOT, nodes_of, python_files
 from tests.narrate.test_sentences import alone
 
 WHOLE = [key for key in catalog() if key.startswith(("broken.", "found.", "verdict."))]
@@ -54,7 +54,7 @@ def test_the_checks_and_the_catalogue_name_the_same_sentences() -> None:
         node.value
         for room in rooms
         for path in python_files(room)
-        for node in ast.walk(tree_of(path))
+        for node in nodes_of(path)
         if isinstance(node, ast.Constant) and isinstance(node.value, str)
     }
     named = {each for each in texts if each.startswith("broken.")}

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests.campaigns import campaign
 from tests.paxos.lab import Lab
 from tests.storm import blow, seeds
 
@@ -23,7 +24,7 @@ def lead_again(lab: Lab) -> int:
     raise AssertionError("nobody leads")
 
 
-@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("seed", campaign(SEEDS, fast=8))
 def test_a_log_stays_safe_and_goes_on(seed: int) -> None:
     lab = Lab(3 + seed % 5, sessions=seed % 2 == 0)
     blow(lab, seed)
@@ -39,7 +40,7 @@ def test_a_log_stays_safe_and_goes_on(seed: int) -> None:
     assert not lab.broken
 
 
-@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("seed", campaign(SEEDS, fast=8))
 def test_one_decision_stays_and_is_reached(seed: int) -> None:
     lab = Lab(3 + seed % 5, one_decision=True)
     blow(lab, seed, values=3)

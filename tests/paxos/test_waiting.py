@@ -11,6 +11,7 @@ from raftviz import Simulation
 from raftviz.errors import CommandError, Error
 from raftviz.narrate import languages, wait_sources
 from raftviz.simulation import PROTOCOLS
+from tests.campaigns import campaign
 from tests.engine.waits import (
     SETTLE,
     assert_helps,
@@ -263,7 +264,7 @@ def is_true(said, about, sim):
     return True
 
 
-@pytest.mark.parametrize("seed", range(12))
+@pytest.mark.parametrize("seed", campaign(range(12), fast=2))
 def test_in_any_run_all_that_waits_is_told_and_what_helps_is_true(seed):
     chance = random.Random(seed)
     sim = Simulation(chance.choice((3, 4, 5)), seed=seed, **(LOG, ONE)[seed % 2])

@@ -9,7 +9,8 @@ from own_redis import LocalRedis
 
 from tests.server.process import Client, Server
 
-LEASE = 0.6
+LEASE = 2.0
+"""Seconds. A process that a busy machine stalls for longer than this loses its rooms."""
 
 
 class RedisServer(LocalRedis):

@@ -14,6 +14,8 @@ from raftviz.errors import Error
 from raftviz.server import listener as listening
 from tests.server.process import DEADLINE, ROOT, Client, Server
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM])
 def test_it_prints_one_line_and_ends_quietly(number: int) -> None:

@@ -26,6 +26,8 @@ from raftviz.session import (
     save,
 )
 from raftviz.session.schema import session_schema
+from tests.campaigns import campaign
+from tests.lessons.played import played
 
 LESSONS = lessons.library()
 
@@ -36,7 +38,7 @@ def events(simulation: Simulation) -> list[dict[str, Any]]:
 
 @pytest.mark.parametrize("lesson", LESSONS, ids=lambda lesson: lesson.id)
 def test_every_lesson_comes_back_event_by_event(lesson: lessons.Lesson) -> None:
-    run = lessons.run(lesson)
+    run = played(lesson.id)
     text = dumps(Session.of(run.simulation, lesson.title, lesson.id))
     back = loads(text)
     assert back.differs == ()
@@ -70,7 +72,7 @@ def forked(seed: int) -> Session:
     return Session(tuple(lines), "Forks", moment=Moment("b3", 5))
 
 
-@pytest.mark.parametrize("seed", range(1, 9))
+@pytest.mark.parametrize("seed", campaign(range(1, 9), fast=2))
 def test_a_sandbox_with_forks_comes_back(seed: int) -> None:
     session = forked(seed)
     text = dumps(session)

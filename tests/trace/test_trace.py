@@ -11,8 +11,10 @@ import pytest
 from raftviz import Simulation, lessons
 from raftviz.raft.bugs import BUGS
 from raftviz.trace import OWN, SPECIFIED, trace
+from tests.campaigns import campaign, slow
 from tests.engine.runs import rollback, storm
 from tests.evidence.runs import busy_run
+from tests.lessons.played import played
 from tests.trace.checker import ACTIONS, obey
 from tests.trace.laws import keep
 from tests.trace.world import Record, RejectedError
@@ -55,7 +57,7 @@ def told(line: Record) -> list[str]:
 @pytest.mark.parametrize("lesson", LESSONS)
 def test_the_specification_accepts_every_lesson_without_mistakes(lesson: str) -> None:
     """Read as another program would read it; and where a lesson shows a mistake, it is rejected for that."""
-    run = lessons.run(lessons.find(lesson))
+    run = played(lesson)
     lines = [json.loads(json.dumps(line)) for line in trace(run.simulation.events)]
     if makes_mistakes(run.simulation):
         with pytest.raises(RejectedError):
@@ -80,7 +82,7 @@ def makes_mistakes(simulation: Simulation) -> bool:
 
 
 @pytest.mark.parametrize("options", OPTIONS, ids=lambda options: "+".join(options) or "paper")
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", campaign(range(2)))
 def test_the_specification_accepts_busy_runs(seed: int, options: dict[str, Any]) -> None:
     lines = accepted(busy_run(seed, rounds=25, **options))
     names = {action["name"] for line in lines for action in line["actions"]}
@@ -88,7 +90,7 @@ def test_the_specification_accepts_busy_runs(seed: int, options: dict[str, Any])
 
 
 @pytest.mark.parametrize("options", WILD, ids="+".join)
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", campaign(range(2)))
 def test_the_specification_accepts_wild_runs(seed: int, options: dict[str, Any]) -> None:
     """Snapshots, pipelining, changes of members, transfers, stalled disks."""
     lines = accepted(busy_run(seed, rounds=30, wild=True, **options))
@@ -96,7 +98,7 @@ def test_the_specification_accepts_wild_runs(seed: int, options: dict[str, Any])
     assert {"Restart", "BecomeLeader", "AdvanceCommitIndex", "TakeSnapshot"} <= names
 
 
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", campaign(range(2)))
 def test_the_specification_accepts_a_storm(seed: int) -> None:
     accepted(storm(seed))
 
@@ -301,7 +303,7 @@ WRONG = {
 }
 
 
-@pytest.mark.parametrize("bug", WRONG)
+@pytest.mark.parametrize("bug", [bug if bug == "vote-twice" else slow(bug) for bug in WRONG])
 def test_the_specification_rejects_an_algorithm_with_a_mistake(bug: str) -> None:
     found: dict[str, None] = {}
     for seed in range(12):

@@ -64,6 +64,7 @@ COMMANDS = st.one_of(
 )
 
 
+@pytest.mark.integration
 @settings(max_examples=40, deadline=None)
 @given(
     commands=st.lists(st.one_of(COMMANDS, st.integers(1, 80_000)), max_size=25),

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests.campaigns import campaign
 from tests.storm import blow, seeds
 from tests.zab.lab import Lab
 
@@ -29,7 +30,7 @@ def work_again(lab: Lab) -> int:
     raise AssertionError(roles)
 
 
-@pytest.mark.parametrize("seed", seeds(50))
+@pytest.mark.parametrize("seed", campaign(seeds(50), fast=4))
 def test_a_history_stays_safe_and_goes_on(seed: int) -> None:
     lab = Lab(3 + seed % 5, sessions=seed % 2 == 0)
     blow(lab, seed, steps=1500, calm=0.9)

@@ -9,6 +9,7 @@ import pytest
 from raftviz import Simulation
 from raftviz.errors import Error
 from raftviz.narrate import languages, wait_sources
+from tests.campaigns import campaign
 from tests.engine.waits import (
     SETTLE,
     assert_helps,
@@ -152,7 +153,7 @@ def by_chance(chance, sim):
     ))  # fmt: skip
 
 
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.parametrize("seed", campaign(range(6)))
 def test_in_any_run_what_is_said_to_help_helps(seed):
     chance = random.Random(seed)
     sim = Simulation(chance.choice((3, 4, 5)), seed=seed, **ZAB)

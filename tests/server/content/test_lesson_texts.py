@@ -12,6 +12,7 @@ import requests
 
 from raftviz import lessons
 from raftviz.cli import main
+from tests.lessons.played import played
 from tests.lessons.test_texts import LESSON, TEXTS
 from tests.server.process import DEADLINE, Client, Server
 
@@ -35,7 +36,7 @@ def test_the_texts_of_a_lesson(server: Server, lesson: lessons.Lesson) -> None:
     assert answer.status_code == 200
     assert "max-age=60" in answer.headers["Cache-Control"]
     told = answer.json()
-    original = lessons.run(lesson)
+    original = played(lesson.id)
     run = lessons.translate_run(original, "zh")
     ends = {"goal", "recap", "try", "leads", "builds"}
     assert set(told) == {"title", "summary", "nextTitle", "steps"} | ends
@@ -124,6 +125,7 @@ def test_a_room_tells_all_the_same_and_its_page_each_in_their_language(
     assert title(page(server, f"{room}?lang=en")).startswith("Electing a leader")
 
 
+@pytest.mark.integration
 def test_a_lesson_of_ones_own_has_its_texts_too(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -10,7 +10,7 @@ import requests
 
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.reload import LessonFiles
-from tests.server.process import Client, Server
+from tests.server.process import DEADLINE, Client, Server
 
 LESSON = "{id: mine, title: My lesson, summary: Of my own., steps: [{do: {timeout: node1}}]}"
 TEXTS = "{title: 我的课, summary: 我自己的。, steps: [{}]}"
@@ -67,20 +67,23 @@ def test_a_lesson_may_change_its_id(file: Path) -> None:
     assert len(served.lessons()) == count
 
 
+@pytest.mark.integration
 def test_a_server_follows_the_file_and_tells_who_looks_at_the_lesson(file: Path) -> None:
     server = Server(["-m", "raftviz", "serve", "--lesson", str(file)])
     client = None
     try:
-        found = requests.get(f"{server.url}/api/lessons.json", timeout=10).json()["lessons"]
+        found = requests.get(f"{server.url}/api/lessons.json", timeout=DEADLINE).json()["lessons"]
         assert [lesson["id"] for lesson in found][-1] == "mine"
         assert "partition" in [lesson["id"] for lesson in found]
-        assert "My lesson" in requests.get(f"{server.url}/lesson/mine", timeout=10).text
+        assert "My lesson" in requests.get(f"{server.url}/lesson/mine", timeout=DEADLINE).text
         client = Client(server)
         client.open(lesson="mine")
         file.write_text(LESSON.replace("My lesson", "My better lesson"), "utf-8")
         client.wait_for(lambda: client.told("notice"), "the news")
         assert client.told("notice")[0]["kind"] == "lesson.changed"
-        assert "My better lesson" in requests.get(f"{server.url}/lesson/mine", timeout=10).text
+        assert (
+            "My better lesson" in requests.get(f"{server.url}/lesson/mine", timeout=DEADLINE).text
+        )
         assert client.open(lesson="mine")["session"]["title"] == "My better lesson"
     finally:
         if client:

@@ -3,21 +3,16 @@
 from __future__ import annotations
 
 import xml.etree.ElementTree as ET
-from functools import cache
 
 import pytest
 import requests
 
 from raftviz import lessons
 from raftviz.server.content.thumbnails import MAX_FRAMES, draw
+from tests.lessons.played import played
 from tests.server.process import DEADLINE, Server
 
 SVG = "{http://www.w3.org/2000/svg}"
-
-
-@cache
-def run_of(lesson: str) -> lessons.Run:
-    return lessons.run(lessons.find(lesson))
 
 
 def frames(svg: str) -> dict[int, ET.Element]:
@@ -39,7 +34,7 @@ def classes(frame: ET.Element) -> list[str]:
 
 @pytest.mark.parametrize("lesson", [lesson.id for lesson in lessons.library()])
 def test_a_lesson_has_a_picture_with_something_to_see(lesson: str) -> None:
-    run = run_of(lesson)
+    run = played(lesson)
     still = draw(run)
     (frame,) = frames(still).values()
     seen = classes(frame)
@@ -53,7 +48,7 @@ def test_a_lesson_has_a_picture_with_something_to_see(lesson: str) -> None:
 
 
 def test_a_picture_shows_what_was() -> None:
-    run = run_of("split-vote")
+    run = played("split-vote")
     step = next(each for each in run.steps if "split" in each.title.lower() or each.index == 2)
     seen = classes(frames(draw(run, step.index + 1))[step.index + 1])
     assert seen.count("picture-candidate") == 2
@@ -65,7 +60,7 @@ def test_a_picture_shows_what_was() -> None:
 def test_an_author_may_choose_the_step() -> None:
     text = lessons.find("election").tree.text + "\npicture: 2\n"
     run = lessons.run(lessons.loads(text, "election.yaml"))
-    assert shown(draw(run)) == [2] != shown(draw(run_of("election")))
+    assert shown(draw(run)) == [2] != shown(draw(played("election")))
 
 
 def get(server: Server, path: str, **headers: str) -> requests.Response:
@@ -76,7 +71,7 @@ def test_pictures_over_http(server: Server) -> None:
     answer = get(server, "election/picture.svg?moves=1")
     assert answer.headers["Content-Type"].startswith("image/svg+xml")
     assert answer.headers["Content-Encoding"] == "br"
-    assert frames(answer.text).keys() == frames(draw(run_of("election"), animated=True)).keys()
+    assert frames(answer.text).keys() == frames(draw(played("election"), animated=True)).keys()
     again = get(server, "election/picture.svg?moves=1", **{"If-None-Match": answer.headers["ETag"]})
     assert (again.status_code, again.content) == (304, b"")
     other = get(server, "election/picture.svg?step=3")

@@ -11,12 +11,13 @@ import requests
 from raftviz import lessons
 from raftviz.lessons.translations import translate_run
 from raftviz.server.content.worksheets import build_worksheet
+from tests.lessons.played import played
 from tests.server.process import DEADLINE, Server
 
 
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_a_sheet_asks_and_its_second_copy_answers(server: Server, language: str) -> None:
-    run = translate_run(lessons.run(lessons.find("partition")), language)
+    run = translate_run(played("partition"), language)
     asking = [step for step in run.steps if step.ask or step.predict]
     blank, answered = (
         unescape(
@@ -42,7 +43,7 @@ def test_a_sheet_asks_and_its_second_copy_answers(server: Server, language: str)
 def test_a_question_has_the_text_of_its_step_which_keeps_the_answer_before_it(
     lesson: str, language: str
 ) -> None:
-    run = translate_run(lessons.run(lessons.find(lesson)), language)
+    run = translate_run(played(lesson), language)
     before = None
     for item, step in zip(build_worksheet(run, language).items, run.steps, strict=True):
         assert item.html == step.say_html

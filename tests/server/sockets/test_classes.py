@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 import requests
 
-from tests.server.process import Client, Raw, Server
+from tests.server.process import DEADLINE, Client, Raw, Server
 
 Join = Callable[..., Client]
 HEADS = ["Number", "Question", "Choice", "Answers", "Right"]
@@ -37,7 +37,7 @@ def get(server: Server, path: str, name: str = "ann") -> requests.Response:
         server.url + path,
         headers={"Cookie": cookie(name), "Accept": "text/html"},
         allow_redirects=False,
-        timeout=30,
+        timeout=DEADLINE,
     )
 
 
@@ -49,7 +49,7 @@ def test_a_code_leads_to_the_room_however_it_is_typed(
     wide = "".join(chr(ord("０") + int(digit)) for digit in code)
     for typed in (code, f"{code[:3]} {code[3:]}", f" {code[:3]}-{code[3:]} ", wide):
         found = requests.get(
-            f"{server.url}/join", {"code": typed}, allow_redirects=False, timeout=30
+            f"{server.url}/join", {"code": typed}, allow_redirects=False, timeout=DEADLINE
         )
         assert (found.status_code, found.headers["Location"]) == (303, f"/room/{room['room']}")
 
@@ -255,7 +255,7 @@ def test_a_teacher_whose_computer_sleeps_is_away(join: Join) -> None:
     """A connection that is open at one end only: nothing comes over it any more, and nobody has closed it."""
     quick = (
         "import app, raftviz.server.app as a, raftviz.server.room.classroom as c;"
-        "a.PING_SECONDS, a.PING_TIMEOUT_SECONDS, c.AWAY_SECONDS = 0.5, 1, 0.5;"
+        "a.PING_SECONDS, a.PING_TIMEOUT_SECONDS, c.AWAY_SECONDS = 0.5, 3, 0.5;"
         "app.run(app.wsgi.server)"
     )
     server = Server(["-c", quick], port=5640)

@@ -14,8 +14,11 @@ import requests
 from raftviz.server.core.errors import NoResponseError
 from raftviz.server.sockets.rpc import CHANNEL, RpcEndpoint
 from raftviz.server.storage.redis import RedisClient
+from tests.campaigns import campaign, slow
 from tests.server.process import DEADLINE, Client, Server
 from tests.server.redis_helpers import LEASE, Page, RedisServer
+
+pytestmark = pytest.mark.integration
 
 Join = Callable[..., Client]
 
@@ -146,7 +149,7 @@ def test_no_token_is_written_or_sent_to_redis_or_logged(
         assert not any(secret in text for secret in secrets)
 
 
-@pytest.mark.parametrize("long", [False, True])
+@pytest.mark.parametrize("long", [False, slow(True)])
 def test_while_redis_is_away_nothing_is_told_and_then_all_goes_on(
     long: bool, both: tuple[Server, Server], store: RedisServer
 ) -> None:
@@ -181,6 +184,7 @@ def test_while_redis_is_away_nothing_is_told_and_then_all_goes_on(
     assert all(events[each["first"] - 1]["kind"] == "command" for each in acknowledged)
 
 
+@pytest.mark.slow
 def test_whoever_waits_when_redis_goes_away_is_told(
     both: tuple[Server, Server], join: Join, store: RedisServer
 ) -> None:
@@ -199,6 +203,7 @@ def test_whoever_waits_when_redis_goes_away_is_told(
         store.start()
 
 
+@pytest.mark.slow
 def test_nobody_waits_for_another_process_while_redis_is_away(
     both: tuple[Server, Server], join: Join, store: RedisServer
 ) -> None:
@@ -250,6 +255,7 @@ def test_an_answer_that_was_lost_on_its_way_is_not_waited_for(store: RedisServer
     silent.close()
 
 
+@pytest.mark.slow
 def test_an_owner_that_was_frozen_writes_nothing_more(
     both: tuple[Server, Server], store: RedisServer
 ) -> None:
@@ -277,7 +283,7 @@ def test_an_owner_that_was_frozen_writes_nothing_more(
     _settled(teacher, again)
 
 
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", campaign(range(2)))
 def test_when_the_owner_is_killed_another_process_goes_on(
     seed: int, both: tuple[Server, Server], join: Join
 ) -> None:
@@ -306,6 +312,7 @@ def test_when_the_owner_is_killed_another_process_goes_on(
     assert all(events[each["first"] - 1]["kind"] == "command" for each in acknowledged)
 
 
+@pytest.mark.slow
 def test_nobody_waits_for_the_lease_of_a_process_that_has_died(
     store: RedisServer, join: Join
 ) -> None:

@@ -12,6 +12,8 @@ import pytest
 
 from tests.server.process import Client, Server
 
+pytestmark = pytest.mark.integration
+
 Join = Callable[..., Client]
 
 PERSON = "visitor=abcdefgh12345678"
@@ -30,6 +32,7 @@ def wait_for_frames(client: Client, more: int) -> None:
 
 
 @pytest.mark.parametrize("seed", range(3))
+@pytest.mark.slow
 def test_nothing_that_was_acknowledged_is_lost(seed: int, join: Join, tmp_path: Path) -> None:
     """The server is killed at a moment that depends on chance, while it plays and commands come in."""
     chance = random.Random(seed)

@@ -17,8 +17,11 @@ from raftviz.server.storage import redis_rooms
 from raftviz.server.storage.redis import RedisClient
 from raftviz.server.storage.redis_rooms import RedisRoomStore
 from raftviz.server.wire.requests import Ask, Do, Play, Reply
+from tests.campaigns import campaign
 from tests.server.redis_helpers import RedisServer
 from tests.server.storage_helpers import KeptRooms, a_request, story
+
+pytestmark = pytest.mark.integration
 
 
 @pytest.fixture(scope="module")
@@ -48,7 +51,7 @@ def process(redis_server: RedisServer, served: LessonLibrary) -> Callable[[], Pr
     return lambda: Process(redis_server.url, served)
 
 
-@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.parametrize("seed", campaign(range(4)))
 @pytest.mark.parametrize("begins", ["sandbox", "lesson"])
 @pytest.mark.parametrize("longest", [1_000, 3])
 def test_the_next_owner_finds_all_that_anybody_was_told(

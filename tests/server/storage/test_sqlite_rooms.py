@@ -22,6 +22,7 @@ from raftviz.server.storage import Database
 from raftviz.server.storage.sqlite import SCHEMA_VERSION
 from raftviz.server.wire.requests import Do, Fork, HistoryPoint
 from raftviz.server.wire.serialize import encode_event
+from tests.campaigns import campaign
 from tests.conventions.files import ROOT
 from tests.server.storage_helpers import MEGABYTES, WRITE, KeptRooms, a_request, story
 
@@ -45,7 +46,7 @@ SAMPLES = ROOT / "tests" / "fixtures" / "rooms"
 """Rooms as each format kept them (tests/fixtures/make_rooms.py)."""
 
 
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.parametrize("seed", campaign(range(6)))
 @pytest.mark.parametrize("begins", ["sandbox", "lesson"])
 def test_a_killed_server_finds_all_that_anybody_was_told(
     begins: str, seed: int, kept: KeptRooms, tmp_path: Path
