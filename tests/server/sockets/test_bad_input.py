@@ -147,14 +147,23 @@ def test_too_many_packets_by_polling_are_one_line_in_the_log(join: Join, server:
     client.open(sandbox={"nodes": 3})
 
 
+def flood(client: Client) -> list[str | None]:
+    """Send messages until the rate limit has rejected two, and return every response's error code.
+
+    The messages go out in batches, so slow round trips cannot keep them below the limit.
+    """
+    codes: list[str | None] = []
+    while codes.count("limit") < 2 and len(codes) < 2_000:
+        pending = [client.begin("pause", {}) for _ in range(25)]
+        codes += [wait().get("error", {}).get("code") for wait in pending]
+    return codes
+
+
 def test_a_flood_is_one_line_in_the_log(join: Join, server: Server) -> None:
     client = join()
     client.open(sandbox={"nodes": 3})
     before = len(server.lines())
-    codes = []
-    for _ in range(75):
-        answer = client.ask("pause", {})
-        codes.append(None if answer["ok"] else answer["error"]["code"])
+    codes = flood(client)
     assert codes.count("limit") > 1
     assert sum("they come too fast" in text for text in server.lines()[before:]) == 1
 
@@ -241,7 +250,7 @@ def test_too_many_messages_are_held_back(join: Join, server: Server) -> None:
     client = join()
     client.open(lesson="election")
     before = len(server.lines())
-    codes = [client.ask("pause").get("error", {}).get("code") for _ in range(120)]
+    codes = flood(client)
     assert "limit" in codes
     assert codes[0] is None
     server.wait_for_line("they come too fast", after=before)
@@ -252,11 +261,13 @@ def test_a_client_that_does_not_read_holds_nobody_up(join: Join, server: Server)
     room = presenter.open(sandbox={"nodes": 9, "seed": 1})
     deaf = Raw(server)
     deaf.send(f'420["open",{{"protocol":1,"room":"{room["room"]}"}}]'.encode())
-    presenter.must("play", {"rate": 10})
-    presenter.wait_for(
-        lambda: presenter.messages[-1][1].get("last", 0) > 3_000, "three thousand events"
-    )
-    presenter.must("pause")
+    last = 0
+    while last <= 3_000:  # One step at a time, so that the presenter itself never falls behind.
+        last = presenter.must("do", {"command": {"advance": 200}})["last"]
+        presenter.wait_for(
+            lambda last=last: any(frame["last"] >= last for frame in presenter.told("frame")),
+            "the command's events",
+        )
     assert len(presenter.events(room)) > 3_000
     deaf.close()
     presenter.must("do", {"command": {"crash": "node1"}})

@@ -151,7 +151,7 @@ def test_room_broadcasts_nothing_after_a_failed_write(kept: KeptRooms) -> None:
     results: list[Any] = []
     room.submit(Do({"restart": "node1"}, None), results.append)
     assert room.update(kept.now + 2) == []
-    assert room.lost is not None and results == [room.lost]
+    assert room.save_error is not None and results == [room.save_error]
 
 
 def test_rooms_that_nobody_visits_are_deleted_after_a_while(kept: KeptRooms) -> None:
