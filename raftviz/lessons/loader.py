@@ -15,6 +15,7 @@ from typing import Any
 
 from raftviz.engine.core import commands
 from raftviz.engine.core.events import KINDS
+from raftviz.engine.core.gc import pause_gc
 from raftviz.errors import Error, LessonError, Part
 from raftviz.lessons import expect, template, typos
 from raftviz.lessons.checker import Checker, initial_nodes, joining_nodes, name_hint
@@ -187,7 +188,8 @@ def _schema(protocol: str) -> dict[str, Any]:
 
 def library() -> list[Lesson]:
     """Return the built-in lessons in teaching order."""
-    return [_from_library(name) for name in ORDER]
+    with pause_gc():
+        return [_from_library(name) for name in ORDER]
 
 
 def _from_library(name: str) -> Lesson:
