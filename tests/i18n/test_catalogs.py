@@ -236,7 +236,7 @@ def test_every_error_that_is_named_has_words() -> None:
 
 @pytest.mark.parametrize("words", [ERRORS, PRINTED], ids=["errors", "console"])
 def test_python_uses_every_text(words: dict[str, Any]) -> None:
-    """By its key, or by one that is put together: of a part before a place, or by `named(stem, …)`."""
+    """A key may be a literal, an f-string with a literal prefix, or a `translatable_name` call."""
     keys: set[Any] = set()
     for path in python_files(PACKAGE):
         for node in nodes_of(path):
@@ -245,7 +245,9 @@ def test_python_uses_every_text(words: dict[str, Any]) -> None:
             elif isinstance(node, ast.JoinedStr) and isinstance(node.values[0], ast.Constant):
                 keys.add(f"{node.values[0].value}*")
         keys |= {
-            f"{ast.unparse(call.args[0])[1:-1]}.*" for call, name in calls(path) if name == "named"
+            f"{ast.unparse(call.args[0])[1:-1]}.*"
+            for call, name in calls(path)
+            if name == "translatable_name"
         }
     begun = tuple(key[:-1] for key in keys if re.fullmatch(r"[a-z][\w.]*\.\*", str(key)))
     hold([f"nothing says {key}" for key in words if key not in keys and not key.startswith(begun)])
