@@ -8,6 +8,7 @@ from typing import Any
 from raftviz.errors import Part
 
 Schema = dict[str, Any]
+"""A JSON Schema. The type of each value depends on its keyword."""
 
 ONE_LINE = "^[^\\u0000-\\u001f\\ud800-\\udfff]*$"
 """Pattern for text without control characters or lone surrogates."""
@@ -23,7 +24,7 @@ def expected_text(schema: Schema) -> str:
     return found
 
 
-def _schema(expected: str, **schema: Any) -> Schema:
+def _schema(expected: str, **schema: object) -> Schema:
     return {**schema, "description": Part("give", wanted=expected)}
 
 
@@ -68,7 +69,7 @@ def choice(*names: str) -> Schema:
     return _schema(Part("shape.choice", names=list(names)), enum=list(names))
 
 
-def exactly(value: Any) -> Schema:
+def exactly(value: str | int | bool) -> Schema:
     """Return a schema that accepts only `value`."""
     return _schema("true" if value is True else repr(value), const=value)
 

@@ -1,6 +1,7 @@
 """A validator for the subset of JSON Schema that raftviz uses.
 
 We do not use the jsonschema package because it is about 30 times slower on the lesson library.
+A schema with a keyword outside that subset is rejected on first use (see `keywords`).
 
 Error messages use a schema's `title` to name the value ("a step") and its `description` as the
 hint. They are worded either for a function argument (`check`) or for a file, where line numbers are
@@ -18,6 +19,7 @@ from typing import Any
 
 from raftviz.errors import CommandError, Error, Part, format_user_value, nearest, suggestion_params
 from raftviz.validation.builders import ONE_LINE, Schema, describe_types
+from raftviz.validation.keywords import require_supported
 
 Path = tuple[str | int, ...]
 
@@ -30,6 +32,10 @@ _TYPES: dict[str, type | tuple[type, ...]] = {
     "boolean": bool,
     "null": type(None),
 }
+
+#: Schemas that passed `require_supported`, by id. The references keep the ids from being reused.
+_supported_schemas: dict[int, Schema] = {}
+_MAX_SUPPORTED_SCHEMAS = 1024
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,13 +115,13 @@ class Problem:
         match self.kind:
             case "unknown":
                 known = params.pop("known")
-                right = Part(
+                hint = Part(
                     "file.may_have", what=params["what"], names=[str(each) for each in known]
                 )
                 return {
                     **params,
                     "kind": "file.unknown",
-                    "right": hint_with_suggestion(params["key"], known, right),
+                    "right": hint_with_suggestion(params["key"], known, hint),
                 }
             case "missing":
                 needed = _resolve_ref(params["schema"], root).get("description")
@@ -126,13 +132,13 @@ class Problem:
                 }
             case "choice":
                 names = self.schema["enum"]
-                right = Part("known", known=[str(each) for each in names])
+                hint = Part("known", known=[str(each) for each in names])
                 if self.value is None:
-                    return {**params, "kind": "file.empty", "right": right}
+                    return {**params, "kind": "file.empty", "right": hint}
                 return {
                     **params,
                     "kind": "file.value",
-                    "right": hint_with_suggestion(self.value, names, right),
+                    "right": hint_with_suggestion(self.value, names, hint),
                 }
             case "type":
                 kinds = self.schema["type"]
@@ -144,10 +150,10 @@ class Problem:
                         else Part("file.quotes.only")
                     )
                 return {**params, "kind": "file.type", "wanted": describe_types(kinds)}
-        return {**params, "kind": _IN_FILES[self.kind]}
+        return {**params, "kind": _FILE_ERROR_KINDS[self.kind]}
 
 
-_IN_FILES = {
+_FILE_ERROR_KINDS = {
     "constant": "file.constant",
     "none": "file.value",
     "pattern": "file.value",
@@ -171,11 +177,29 @@ def check(value: Any, schema: Schema, where: str, error: type[Error] = CommandEr
     raise error(where=_format_path(where, path), **problem.in_call())
 
 
-def find_problem(
-    value: Any, schema: Schema, root: Schema | None = None, path: Path = ()
-) -> Problem | None:
-    """Return the first validation failure in `value`, or None. `root` holds the `$defs`."""
-    root = schema if root is None else root
+def find_problem(value: object, schema: Schema, root: Schema | None = None) -> Problem | None:
+    """Return the first validation failure in `value`, or None. `root` holds the `$defs`.
+
+    Raises UnsupportedSchemaError if a schema has a keyword that this module does not implement.
+    Each schema object is inspected only on first use, so do not modify it afterward.
+    """
+    if id(schema) not in _supported_schemas:
+        _register(schema)
+    if root is None:
+        root = schema
+    elif id(root) not in _supported_schemas:
+        _register(root)
+    return _validate(value, schema, root, ())
+
+
+def _register(schema: Schema) -> None:
+    require_supported(schema)
+    if len(_supported_schemas) >= _MAX_SUPPORTED_SCHEMAS:  # Some callers build a schema per call.
+        _supported_schemas.clear()
+    _supported_schemas[id(schema)] = schema
+
+
+def _validate(value: object, schema: Schema, root: Schema, path: Path) -> Problem | None:
     if "$ref" in schema:
         schema = _resolve_ref(schema, root)
     if "anyOf" in schema:
@@ -199,19 +223,19 @@ def find_problem(
     return None
 
 
-def matching_alternative(value: Any, schema: Schema) -> Schema:
+def matching_alternative(value: object, schema: Schema) -> Schema:
     """Return the `anyOf` alternative that matches the type of `value`, or else `schema` itself."""
     alternatives = schema.get("anyOf", (schema,))
     return next((each for each in alternatives if _has_similar_type(value, each)), schema)
 
 
-def hint_with_suggestion(word: Any, known: Iterable[Any], right: str) -> str:
-    """Return the hint `right`, preceded by a spelling suggestion if `word` resembles a known name."""
+def hint_with_suggestion(word: object, known: Iterable[object], hint: str) -> str:
+    """Return `hint`, preceded by a spelling suggestion if `word` resembles a known name."""
     near = nearest(word, [str(one) for one in known])
-    return Part("file.near", near=near, right=right) if near else right
+    return Part("file.near", near=near, right=hint) if near else hint
 
 
-def summarize_value(value: Any) -> str:
+def summarize_value(value: object) -> str:
     """Summarize a value from a file for use in an error message."""
     if isinstance(value, dict | list):
         kind = "mapping" if isinstance(value, dict) else "list"
@@ -252,7 +276,7 @@ def _describe_path(path: Path, root: Schema | None) -> str:
 
 def _resolve_ref(schema: Schema, root: Schema) -> Schema:
     while "$ref" in schema:
-        found: Any = root
+        found = root
         for part in schema["$ref"].removeprefix("#/").split("/"):
             found = found[part]
         schema = {**found, **{key: value for key, value in schema.items() if key != "$ref"}}
@@ -262,11 +286,11 @@ def _resolve_ref(schema: Schema, root: Schema) -> Schema:
 _pattern = functools.cache(re.compile)
 
 
-def _same(value: Any, other: Any) -> bool:
+def _same(value: object, other: object) -> bool:
     return type(value) is type(other) and bool(value == other)
 
 
-def _has_type(value: Any, kinds: str | list[str]) -> bool:
+def _has_type(value: object, kinds: str | list[str]) -> bool:
     kinds = [kinds] if isinstance(kinds, str) else kinds
     if isinstance(value, bool):
         return "boolean" in kinds
@@ -275,7 +299,7 @@ def _has_type(value: Any, kinds: str | list[str]) -> bool:
     return any(isinstance(value, _TYPES[kind]) for kind in kinds)
 
 
-def _has_similar_type(value: Any, schema: Schema) -> bool:
+def _has_similar_type(value: object, schema: Schema) -> bool:
     """Return whether `value` has the type that `schema` expects, making its error the relevant one."""
     if "type" in schema:
         kinds = schema["type"]
@@ -284,33 +308,33 @@ def _has_similar_type(value: Any, schema: Schema) -> bool:
     return any(type(value) is type(each) for each in constants)
 
 
-def _any_of(value: Any, schema: Schema, root: Schema, path: Path) -> Problem | None:
+def _any_of(value: object, schema: Schema, root: Schema, path: Path) -> Problem | None:
     """Validate against `anyOf`. On failure, prefer the error from the alternative of the right type."""
-    near: Problem | None = None
+    closest: Problem | None = None
     for branch in schema["anyOf"]:
-        problem = find_problem(value, branch, root, path)
+        problem = _validate(value, branch, root, path)
         if problem is None:
             return None
-        if near is None and (
+        if closest is None and (
             problem.path != path or _has_similar_type(value, _resolve_ref(branch, root))
         ):
-            near = problem
-    if near is None:
+            closest = problem
+    if closest is None:
         return Problem("none", path, value, schema)
-    if near.path == path and not near.hint and near.kind not in ("unknown", "missing"):
+    if closest.path == path and not closest.hint and closest.kind not in ("unknown", "missing"):
         return Problem("none", path, value, schema)
-    return near
+    return closest
 
 
-def _object(value: dict[Any, Any], schema: Schema, root: Schema, path: Path) -> Problem | None:
+def _object(value: dict[Any, object], schema: Schema, root: Schema, path: Path) -> Problem | None:
     known: Schema = schema.get("properties", {})
-    others = schema.get("additionalProperties", True)
+    additional = schema.get("additionalProperties", True)
     what = schema.get("title") or Part("file.mapping.this")
     names = schema.get("propertyNames", {}).get("pattern")
     for key in value:
         if key in known:
             continue
-        if others is False:
+        if additional is False:
             params = {"key": key, "known": list(known), "what": what}
             return Problem("unknown", (*path, key), key, schema, params)
         if not isinstance(key, str):
@@ -324,8 +348,8 @@ def _object(value: dict[Any, Any], schema: Schema, root: Schema, path: Path) -> 
             params = {"key": key, "schema": known.get(key, {}), "what": what}
             return Problem("missing", path, None, schema, params)
     for key, item in value.items():
-        inner = known.get(key, others)
-        if isinstance(inner, dict) and (problem := find_problem(item, inner, root, (*path, key))):
+        inner = known.get(key, additional)
+        if isinstance(inner, dict) and (problem := _validate(item, inner, root, (*path, key))):
             return problem
     if len(value) < schema.get("minProperties", 0):
         return Problem("empty", path, value, schema)
@@ -336,7 +360,7 @@ def _object(value: dict[Any, Any], schema: Schema, root: Schema, path: Path) -> 
     return None
 
 
-def _array(value: list[Any], schema: Schema, root: Schema, path: Path) -> Problem | None:
+def _array(value: list[object], schema: Schema, root: Schema, path: Path) -> Problem | None:
     min_items, max_items = schema.get("minItems", 0), schema.get("maxItems", len(value))
     if not min_items <= len(value) <= max_items:
         kind = "few" if len(value) < min_items else "many"
@@ -344,7 +368,7 @@ def _array(value: list[Any], schema: Schema, root: Schema, path: Path) -> Proble
             kind, path, value, schema, {"count": len(value), "least": min_items, "most": max_items}
         )
     for index, item in enumerate(value):
-        if problem := find_problem(item, schema.get("items", {}), root, (*path, index)):
+        if problem := _validate(item, schema.get("items", {}), root, (*path, index)):
             return problem
     return None
 
