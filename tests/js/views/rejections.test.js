@@ -116,6 +116,21 @@ test('explains a vote denied because the node already voted or the term is stale
   assert.deepEqual(rows(old), [['term', '2', '3', false]]);
 });
 
+test('follows the reported reason if an injected bug skipped an earlier check', () => {
+  const twice = vote({ term: 5, lastLogIndex: 1, lastLogTerm: 4 }, [1, 4], 'refused_log_behind', { votedFor: 1 });
+  assert.deepEqual(rows(twice)?.at(-1), ['index of the last entry (length)', '1', '2', false]);
+});
+
+test('does not blame the log if the receiver rejected the entries because it is the leader', () => {
+  const sent = find(({ kind, data }) => kind === 'message_sent' && data.reason === 'prev_missing');
+  const compared = explainRejection(model, [{ ...sent, data: { ...sent.data, reason: 'is_leader' } }]);
+  assert.deepEqual(
+    compared?.conditions.map(({ holds }) => holds),
+    [true, null, null],
+  );
+  assert.equal(compared?.conclusion, 'A leader never takes entries from another.');
+});
+
 test('converts a selection to a question at the cursor', () => {
   const at = journal.last();
   const ask = (/** @type {string|null} */ text) => text && questionOf(text, journal, at);

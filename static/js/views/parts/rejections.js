@@ -1,21 +1,25 @@
 /**
- * Explains why a vote was denied or an append rejected. It compares the request with the receiver's state, rule by
- * rule, up to the first failed condition.
+ * Explains why a vote was denied or an append rejected. The server's event gives the reason; this module lists the
+ * values of the request and the receiver for each check up to that one.
  *
  * @module views/parts/rejections
  */
 
 import { entryAt, lastIndex, snapshotIndex } from '../../lib/log.js';
 import { t } from '../../lib/i18n.js';
-import { nodeNumber } from './disk.js';
 
 /** @typedef {import('../../types.js').Model} Model */
 /** @typedef {import('../../types.js').NodeView} NodeView */
 /** @typedef {import('../../types.js').WireEvent} WireEvent */
 
 /**
+ * The request's value (`asked`) and the receiver's (`own`) for one check.
+ * @typedef {{name: string, asked: string, own: string}} Row
+ */
+
+/**
  * One checked condition. `holds` is whether it was met, or null if it was never evaluated.
- * @typedef {{name: string, asked: string, own: string, holds: boolean|null}} Condition
+ * @typedef {Row & {holds: boolean|null}} Condition
  */
 
 /**
@@ -39,7 +43,7 @@ const NONE = '–';
  * @returns {number|null} The term of the entry at this index; 0 before the first entry; null if there is no such entry,
  *   or if a snapshot covers it.
  */
-export function termAt(node, index) {
+function termAt(node, index) {
   if (index === 0) return 0;
   if (node.snapshot && index === snapshotIndex(node)) return node.snapshot.term;
   return entryAt(node, index)?.term ?? null;
@@ -62,19 +66,26 @@ function requestOf(model, event, type) {
 }
 
 /**
- * @param {Condition[]} conditions
- * @returns {Condition[]} The conditions up to the first failed one. If all were met, an injected bug caused the
- *   rejection,
- *   and the last is marked as failed.
+ * @param {Row[]} passed The checks that came before the failed one.
+ * @param {Row|null} failed The check that failed, or null if it has no row.
+ * @param {Row[]} [skipped] Later checks to show as not evaluated.
+ * @returns {Condition[]}
  */
-function untilFirstFailure(conditions) {
-  const at = conditions.findIndex((condition) => condition.holds === false);
-  if (at < 0)
-    return conditions.map((condition, index) =>
-      index === conditions.length - 1 ? { ...condition, holds: false } : condition,
-    );
-  return conditions.slice(0, at + 1);
+function conditionsOf(passed, failed, skipped = []) {
+  return [
+    ...passed.map((row) => ({ ...row, holds: true })),
+    ...(failed ? [{ ...failed, holds: false }] : []),
+    ...skipped.map((row) => ({ ...row, holds: null })),
+  ];
 }
+
+/**
+ * @param {string} name
+ * @param {string|number|null} asked
+ * @param {string|number|null|undefined} own
+ * @returns {Row}
+ */
+const rowOf = (name, asked, own) => ({ name, asked: String(asked ?? NONE), own: String(own ?? NONE) });
 
 /**
  * @param {Pick<Model, 'event'|'viewAt'>} model
@@ -88,70 +99,59 @@ function explainVote(model, event) {
   if (!request || !node) return null;
   const { term, lastLogIndex, lastLogTerm } = request.data;
   const candidate = String(event.data.for);
-  const last = lastIndex(node);
+  const voter = String(event.node);
   const lastTerm = termAt(node, lastIndex(node)) ?? 0;
-  const why = String(event.data.why);
-  const lastTermCheck = {
-    name: t('refusal.term.last'),
-    asked: String(lastLogTerm),
-    own: String(lastTerm),
-    holds: lastLogTerm >= lastTerm,
+  const vote = term === node.term ? node.votedFor : null;
+  const termRow = rowOf(t('refusal.term'), term, node.term);
+  const voteRow = rowOf(t('refusal.voted', { term }), candidate, typeof vote === 'number' ? `node${vote}` : vote);
+  const common = {
+    title: t(pre ? 'refusal.prevote' : 'refusal.vote', { node: voter }),
+    headings: /** @type {[string, string]} */ ([candidate, voter]),
   };
-  const length = { name: t('refusal.index.last'), asked: String(lastLogIndex), own: String(last) };
-  const hasLiveLeader = why === 'refused_leader_stickiness' || why === 'refused_leader_alive';
-  const voted = term === node.term ? node.votedFor : null;
-  const conditions = [
-    { name: t('refusal.term'), asked: String(term), own: String(node.term), holds: term >= node.term },
-    ...(hasLiveLeader
-      ? [
-          {
-            name: t('refusal.leader'),
-            asked: NONE,
-            own: node.state === 'leader' ? String(event.node) : (node.leader ?? NONE),
-            holds: false,
-          },
-        ]
-      : []),
-    ...(voted !== null || why === 'refused_already_voted'
-      ? [
-          {
-            name: t('refusal.voted', { term }),
-            asked: candidate,
-            own: typeof voted === 'number' ? `node${voted}` : (voted ?? NONE),
-            holds: voted === nodeNumber(candidate),
-          },
-        ]
-      : []),
-    lastTermCheck,
-    { ...length, holds: lastLogTerm > lastTerm || lastLogIndex >= last },
-  ];
-  const shown = untilFirstFailure(conditions);
-  const decisive = shown[shown.length - 1];
-  // Readers expect the longer log to win, so show that length is ignored when the last terms differ.
-  if (decisive === lastTermCheck) shown.push({ ...length, holds: null });
-  const conclusion =
-    why === 'refused_log_behind'
-      ? lastLogTerm === lastTerm
-        ? 'refusal.moral.length'
-        : 'refusal.moral.last'
-      : hasLiveLeader
-        ? 'refusal.moral.leader'
-        : why === 'refused_stale_term'
-          ? 'refusal.moral.term'
-          : 'refusal.moral.voted';
-  const sources = hasLiveLeader
-    ? [pre ? 'Dissertation §9.6' : 'Raft §6']
-    : [
-        `Fig. 2, RequestVote receiver ${why === 'refused_stale_term' ? 1 : 2}`,
-        ...(why === 'refused_log_behind' ? ['Raft §5.4.1'] : []),
-      ];
-  return {
-    title: t(pre ? 'refusal.prevote' : 'refusal.vote', { node: String(event.node) }),
-    headings: [candidate, String(event.node)],
-    conditions: shown,
-    conclusion: t(conclusion),
-    sources,
-  };
+  switch (event.data.why) {
+    case 'refused_stale_term':
+      return {
+        ...common,
+        conditions: conditionsOf([], termRow),
+        conclusion: t('refusal.moral.term'),
+        sources: ['Fig. 2, RequestVote receiver 1'],
+      };
+    case 'refused_leader_stickiness':
+    case 'refused_leader_alive': {
+      const leaderRow = rowOf(t('refusal.leader'), null, node.state === 'leader' ? voter : node.leader);
+      return {
+        ...common,
+        conditions: conditionsOf([termRow], leaderRow),
+        conclusion: t('refusal.moral.leader'),
+        sources: [pre ? 'Dissertation §9.6' : 'Raft §6'],
+      };
+    }
+    case 'refused_already_voted':
+      return {
+        ...common,
+        conditions: conditionsOf([termRow], voteRow),
+        conclusion: t('refusal.moral.voted'),
+        sources: ['Fig. 2, RequestVote receiver 2'],
+      };
+    case 'refused_log_behind': {
+      const passed = vote === null ? [termRow] : [termRow, voteRow];
+      const lastTermRow = rowOf(t('refusal.term.last'), lastLogTerm, lastTerm);
+      const lengthRow = rowOf(t('refusal.index.last'), lastLogIndex, lastIndex(node));
+      return {
+        ...common,
+        // This reason covers both rows, so mark the one in which the candidate is behind. Readers expect the longer
+        // log to win, so the length is shown even if it was ignored.
+        conditions:
+          lastLogTerm < lastTerm
+            ? conditionsOf(passed, lastTermRow, [lengthRow])
+            : conditionsOf([...passed, lastTermRow], lengthRow),
+        conclusion: t(lastLogTerm === lastTerm ? 'refusal.moral.length' : 'refusal.moral.last'),
+        sources: ['Fig. 2, RequestVote receiver 2', 'Raft §5.4.1'],
+      };
+    }
+    default:
+      return null;
+  }
 }
 
 /**
@@ -164,41 +164,41 @@ function explainAppend(model, event) {
   const node = model.viewAt(event.seq).nodes[String(event.node)];
   if (!request || !node) return null;
   const { term, prevLogIndex, prevLogTerm } = request.data;
-  const why = String(event.data.reason);
-  const own = termAt(node, prevLogIndex);
-  const conditions = untilFirstFailure([
-    { name: t('refusal.term'), asked: String(term), own: String(node.term), holds: term >= node.term },
-    {
-      name: t('refusal.prevIndex'),
-      asked: String(prevLogIndex),
-      own: t('refusal.ends', { index: lastIndex(node) }),
-      holds: lastIndex(node) >= prevLogIndex,
-    },
-    {
-      name: t('refusal.prevTerm', { index: prevLogIndex }),
-      asked: String(prevLogTerm),
-      own: own === null ? NONE : String(own),
-      holds: own === prevLogTerm,
-    },
-  ]);
-  const conclusion =
-    why === 'stale_term'
-      ? 'refusal.moral.term'
-      : why === 'prev_missing'
-        ? 'refusal.moral.missing'
-        : why === 'prev_conflict'
-          ? 'refusal.moral.conflict'
-          : 'refusal.moral.append';
-  return {
+  const termRow = rowOf(t('refusal.term'), term, node.term);
+  const indexRow = rowOf(t('refusal.prevIndex'), prevLogIndex, t('refusal.ends', { index: lastIndex(node) }));
+  const prevTermRow = rowOf(t('refusal.prevTerm', { index: prevLogIndex }), prevLogTerm, termAt(node, prevLogIndex));
+  const common = {
     title: t('refusal.append', { node: String(event.node) }),
-    headings: [String(request.data.leaderId ?? request.data.from), String(event.node)],
-    conditions,
-    conclusion: t(conclusion),
-    sources: [
-      `Fig. 2, AppendEntries receiver ${why === 'stale_term' ? 1 : 2}`,
-      ...(why === 'stale_term' ? [] : ['Raft §5.3']),
-    ],
+    headings: /** @type {[string, string]} */ ([
+      String(request.data.leaderId ?? request.data.from),
+      String(event.node),
+    ]),
+    sources: ['Fig. 2, AppendEntries receiver 2', 'Raft §5.3'],
   };
+  switch (event.data.reason) {
+    case 'stale_term':
+      return {
+        ...common,
+        conditions: conditionsOf([], termRow),
+        conclusion: t('refusal.moral.term'),
+        sources: ['Fig. 2, AppendEntries receiver 1'],
+      };
+    case 'prev_missing':
+      return { ...common, conditions: conditionsOf([termRow], indexRow), conclusion: t('refusal.moral.missing') };
+    case 'prev_conflict':
+      return {
+        ...common,
+        conditions: conditionsOf([termRow, indexRow], prevTermRow),
+        conclusion: t('refusal.moral.conflict'),
+      };
+    default:
+      // The receiver is itself the leader for this term, so it never examined its log.
+      return {
+        ...common,
+        conditions: conditionsOf([termRow], null, [indexRow, prevTermRow]),
+        conclusion: t('refusal.moral.append'),
+      };
+  }
 }
 
 /**
