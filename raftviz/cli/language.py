@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 
 from raftviz import narrate
-from raftviz.i18n.errors import DEFAULT_LANGUAGE
+from raftviz.i18n.catalogs import DEFAULT_LANGUAGE
 from raftviz.i18n.locale import system_language
 
 

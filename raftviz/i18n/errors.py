@@ -7,27 +7,30 @@ parameter.
 
 from __future__ import annotations
 
-import functools
-import importlib.resources
-import json
 import re
 from collections.abc import Mapping
-from typing import Any, Protocol, TypedDict, runtime_checkable
+from typing import Protocol, TypedDict, runtime_checkable
 
-DEFAULT_LANGUAGE = "en"
+from raftviz.i18n.catalogs import (
+    CATALOG_ROOT,
+    DEFAULT_LANGUAGE,
+    PLACEHOLDER,
+    Catalog,
+    Template,
+    render,
+)
 
 NOTHING = "file.nothing"
 """Catalog key for an omitted value, which is reported as missing rather than invalid."""
 
-_ENDS = (".", "?", "!", "…", "。", "？", "！")
+_TERMINATORS = (".", "?", "!", "…", "。", "？", "！")
 _WORD = re.compile(r"[a-z]+\b")
-_PLACEHOLDER = re.compile(r"\{(\w+)\}")
 
 
 class ErrorEntry(TypedDict, total=False):
     """An entry in the error catalog."""
 
-    text: str | dict[str, str]
+    text: Template
     remedy: str
 
 
@@ -40,39 +43,38 @@ class Translatable(Protocol):
         ...
 
 
-@functools.cache
+_CATALOG: Catalog[ErrorEntry] = Catalog(CATALOG_ROOT / "errors")
+
+
 def error_catalog(lang: str = DEFAULT_LANGUAGE) -> Mapping[str, ErrorEntry]:
     """Load the error catalog for `lang`, keyed by error kind."""
-    file = importlib.resources.files("raftviz.i18n") / "errors" / f"{lang}.json"
-    loaded: dict[str, ErrorEntry] = json.loads(file.read_text("utf-8"))
-    return loaded
+    return _CATALOG.load(lang)
 
 
-def format_error(kind: str, params: Mapping[str, Any], lang: str = DEFAULT_LANGUAGE) -> str:
+def format_error(kind: str, params: Mapping[str, object], lang: str = DEFAULT_LANGUAGE) -> str:
     """Format the message for an error kind in `lang`. Raise KeyError if the kind is unknown."""
     text = error_catalog(lang)[kind]["text"]
     if getattr(params.get("value"), "kind", None) == NOTHING and str(text).startswith("{value}"):
         text = error_catalog(lang)["value.missing"]["text"]
-    if isinstance(text, dict):
-        text = text.get("one", text["other"]) if params["count"] == 1 else text["other"]
-    return fill_placeholders(text, params, lang)
+    return format_template(text, params, lang)
 
 
-def format_hint(kind: str, params: Mapping[str, Any], lang: str = DEFAULT_LANGUAGE) -> str | None:
+def format_hint(
+    kind: str, params: Mapping[str, object], lang: str = DEFAULT_LANGUAGE
+) -> str | None:
     """Format the hint for an error, or return None if it has none.
 
-    The hint is the closest valid name, else the list of valid names, else the catalog's `hint`.
+    The hint is the closest valid name, else the list of valid names, else the catalog's `remedy`.
     """
-    texts = error_catalog(lang)
-    general = "near" if params.get("near") else "known" if params.get("known") else None
-    if general:
-        return format_error(general, params, lang)
-    hint = texts[kind].get("remedy")
+    suggestion = "near" if params.get("near") else "known" if params.get("known") else None
+    if suggestion:
+        return format_error(suggestion, params, lang)
+    hint = error_catalog(lang)[kind].get("remedy")
     if hint is None or any(
-        params[placeholder] in ("", []) for placeholder in _PLACEHOLDER.findall(hint)
+        params[placeholder] in ("", []) for placeholder in PLACEHOLDER.findall(hint)
     ):
         return None  # The hint would have an empty placeholder.
-    return fill_placeholders(hint, params, lang)
+    return format_template(hint, params, lang)
 
 
 def join_error(
@@ -94,18 +96,22 @@ def as_full_sentence(kind: str, message: str, lang: str = DEFAULT_LANGUAGE) -> s
     if kind not in error_catalog():
         return message  # Custom messages are left unchanged.
     text = error_catalog()[kind]["text"]
-    begins = _WORD.match(text if isinstance(text, str) else text["other"])
-    if begins and lang == DEFAULT_LANGUAGE:
+    first_word = _WORD.match(text if isinstance(text, str) else text["other"])
+    if first_word and lang == DEFAULT_LANGUAGE:
         message = message[:1].upper() + message[1:]
-    return message if message.endswith(_ENDS) else format_error("sentence", {"text": message}, lang)
+    return (
+        message
+        if message.endswith(_TERMINATORS)
+        else format_error("sentence", {"text": message}, lang)
+    )
 
 
-def fill_placeholders(text: str, params: Mapping[str, Any], lang: str) -> str:
-    """Replace each {placeholder} in `text` with its formatted value from `params`."""
-    return _PLACEHOLDER.sub(lambda placeholder: _format_param(params[placeholder[1]], lang), text)
+def format_template(template: Template, params: Mapping[str, object], lang: str) -> str:
+    """Render an error or console template. Raise KeyError if `params` lacks a placeholder."""
+    return render(template, lambda name: _format_param(params[name], lang), params.get("count"))
 
 
-def _format_param(value: Any, lang: str) -> str:
+def _format_param(value: object, lang: str) -> str:
     """Format a placeholder value: translate fragments, group digits and join lists with commas."""
     if isinstance(value, Translatable):
         return value.localize(lang)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import sys
 
-from raftviz.i18n.errors import DEFAULT_LANGUAGE
+from raftviz.i18n.catalogs import DEFAULT_LANGUAGE
 from raftviz.i18n.narration import language
 
 
@@ -17,10 +17,12 @@ def system_language() -> str:
 
 def _preferred_locales() -> list[str]:
     """Return the system's locale names, most preferred first."""
-    set_to = next(filter(None, map(os.environ.get, ("LC_ALL", "LC_MESSAGES", "LANG"))), "")
-    if set_to:
-        plain = set_to.partition(".")[0] in ("C", "POSIX")
-        return [set_to] if plain else [*os.environ.get("LANGUAGE", "").split(":"), set_to]
+    configured = next(filter(None, map(os.environ.get, ("LC_ALL", "LC_MESSAGES", "LANG"))), "")
+    if configured:
+        is_posix = configured.partition(".")[0] in ("C", "POSIX")
+        return (
+            [configured] if is_posix else [*os.environ.get("LANGUAGE", "").split(":"), configured]
+        )
     return _windows_locales()
 
 
@@ -30,6 +32,6 @@ def _windows_locales() -> list[str]:
         import ctypes
         import locale
 
-        number = ctypes.windll.kernel32.GetUserDefaultUILanguage()
-        return [locale.windows_locale.get(number, "")]
+        language_id = ctypes.windll.kernel32.GetUserDefaultUILanguage()
+        return [locale.windows_locale.get(language_id, "")]
     return []

@@ -1,7 +1,8 @@
 """The narration catalog, `narration/<language>.json`, shared by Python and the browser.
 
 Each key has a `text` with placeholders such as {node}, `sources` that cite the rule it describes,
-and a `tone`: info, good, warn or bad.
+and a `tone`: info, good, warn or bad. Only the English file has all three. In other languages an
+entry is just the translated text, or `text` and `sources` if the citations are translated too.
 
 Placeholder values are language-neutral: literal text, a number, a list (joined according to the
 language) or a nested `Sentence`.
@@ -10,15 +11,13 @@ language) or a nested `Sentence`.
 from __future__ import annotations
 
 import functools
-import importlib.resources
-import json
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from functools import reduce
-from typing import Any, TypedDict
+from typing import TypedDict, cast
 
-PLACEHOLDER = re.compile(r"\{([a-zA-Z]+)\}")
+from raftviz.i18n.catalogs import CATALOG_ROOT, DEFAULT_LANGUAGE, PLACEHOLDER, Catalog, render
+
 TONES = ("info", "good", "warn", "bad")
 
 
@@ -28,6 +27,16 @@ class Phrase(TypedDict):
     text: str
     sources: list[str]
     tone: str
+
+
+class _Translation(TypedDict):
+    """A translated entry that also translates its citations."""
+
+    text: str
+    sources: list[str]
+
+
+_CATALOG: Catalog[Phrase | _Translation | str] = Catalog(CATALOG_ROOT / "narration")
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,21 +57,29 @@ Params = Mapping[str, Value]
 
 
 @functools.cache
-def catalog(lang: str = "en") -> dict[str, Phrase]:
+def catalog(lang: str = DEFAULT_LANGUAGE) -> dict[str, Phrase]:
     """Load the narration catalog for `lang`. Raise KeyError if the language is unsupported."""
-    if lang not in languages():
-        raise KeyError(lang)
-    file = importlib.resources.files("raftviz.i18n") / "narration" / f"{lang}.json"
-    loaded: dict[str, Phrase] = json.loads(file.read_text("utf-8"))
-    return loaded
+    entries = _CATALOG.load(lang)
+    if lang == DEFAULT_LANGUAGE:
+        return cast("dict[str, Phrase]", entries)
+    english = catalog()
+    return {key: _merge(english[key], entry) for key, entry in entries.items()}
 
 
-@functools.cache
+def _merge(english: Phrase, translation: _Translation | str) -> Phrase:
+    if isinstance(translation, str):
+        return {**english, "text": translation}
+    return {**english, "text": translation["text"], "sources": translation["sources"]}
+
+
+def last_modified(lang: str) -> float:
+    """Return the latest modification time of the files that make up `catalog(lang)`."""
+    return max(_CATALOG.path(each).stat().st_mtime for each in (DEFAULT_LANGUAGE, lang))
+
+
 def languages() -> tuple[str, ...]:
     """Return the codes of all languages that have a narration catalog."""
-    folder = importlib.resources.files("raftviz.i18n") / "narration"
-    names = [file.name for file in folder.iterdir() if file.name.endswith(".json")]
-    return tuple(sorted(name.removesuffix(".json") for name in names))
+    return _CATALOG.languages
 
 
 @functools.cache
@@ -79,8 +96,8 @@ def language(tag: str) -> str | None:
 
 def sentence(key: str, /, **params: Value) -> Sentence:
     """Build the `Sentence` for `key`, dropping any `params` that its text does not use."""
-    kept = {placeholder: params[placeholder] for placeholder in placeholders(key)}
-    return Sentence(key, kept, catalog()[key]["tone"])
+    used = {placeholder: params[placeholder] for placeholder in placeholders(key)}
+    return Sentence(key, used, catalog()[key]["tone"])
 
 
 def chained(key: str, parts: Sequence[Value]) -> Value:
@@ -88,21 +105,21 @@ def chained(key: str, parts: Sequence[Value]) -> Value:
 
     `parts` must not be empty.
     """
-    whole, *rest = parts
+    result, *rest = parts
     for part in rest:
-        whole = sentence(key, a=whole, b=part)
-    return whole
+        result = sentence(key, a=result, b=part)
+    return result
 
 
-def first_known_key(stem: str, *endings: str) -> str:
-    """Return the first key `stem.ending` that exists in the catalog, or `stem.other`."""
-    for ending in endings:
-        if f"{stem}.{ending}" in catalog():
-            return f"{stem}.{ending}"
+def first_known_key(stem: str, *suffixes: str) -> str:
+    """Return the first key `stem.suffix` that exists in the catalog, or `stem.other`."""
+    for suffix in suffixes:
+        if f"{stem}.{suffix}" in catalog():
+            return f"{stem}.{suffix}"
     return f"{stem}.other"
 
 
-def text(sentence: Sentence, lang: str = "en") -> str:
+def text(sentence: Sentence, lang: str = DEFAULT_LANGUAGE) -> str:
     """Render a sentence as plain text in `lang`."""
     filled = {
         placeholder: _render_value(value, lang) for placeholder, value in sentence.params.items()
@@ -111,10 +128,10 @@ def text(sentence: Sentence, lang: str = "en") -> str:
 
 
 def _fill(key: str, values: Mapping[str, str], lang: str) -> str:
-    return PLACEHOLDER.sub(lambda placeholder: values[placeholder[1]], catalog(lang)[key]["text"])
+    return render(catalog(lang)[key]["text"], values.__getitem__)
 
 
-def wire(sentence: Sentence) -> list[Any]:
+def wire(sentence: Sentence) -> list[object]:
     """Serialize a sentence for the browser as [key, params]. Nested sentences become {"say": …}."""
     return [
         sentence.key,
@@ -122,7 +139,7 @@ def wire(sentence: Sentence) -> list[Any]:
     ]
 
 
-def _serialize_value(value: Value) -> Any:
+def _serialize_value(value: Value) -> object:
     if isinstance(value, Sentence):
         return {"say": wire(value)}
     return value if isinstance(value, str | int) else [_serialize_value(item) for item in value]
@@ -139,7 +156,7 @@ def _render_value(value: Value, lang: str) -> str:
     *before, last = parts
     if not before:
         return last
-    head = reduce(lambda a, b: _fill("listed.more", {"a": a, "b": b}, lang), before)
+    head = functools.reduce(lambda a, b: _fill("listed.more", {"a": a, "b": b}, lang), before)
     return _fill("listed.last", {"a": head, "b": last}, lang)
 
 

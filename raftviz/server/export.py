@@ -23,13 +23,12 @@ from raftviz.server.content.library import LessonLibrary, lesson_title
 from raftviz.server.content.saved_session import start_saved
 from raftviz.server.core.auth import ClientRole
 from raftviz.server.core.limits import Limits, ServerQuota
-from raftviz.server.http import locale
+from raftviz.server.http import catalogs, locale
 from raftviz.server.http.assets import read_manifest
 from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.diagnosis import precompute_waits
 from raftviz.server.room.room import Room
 from raftviz.server.room.start import RoomStart
-from raftviz.server.routes.api import PHRASES
 from raftviz.server.wire.lessons import LessonInfo, LessonTexts
 from raftviz.server.wire.serialize import Json
 from raftviz.utils.generators import finish
@@ -119,9 +118,10 @@ def _render_page(
     context = {**defaults, "branch": "", "texts": "texts" if texts else "", **page_data}
     with app.test_request_context(f"/?{locale.COOKIE}={language}"):
         page = flask.render_template("room.html", **context)
-    phrases = (PHRASES / f"{language}.json").read_text("utf-8")
-    words = (static / "words" / f"{language}.json").read_text("utf-8")
-    resources = {f"/static/words/{language}.json": words, f"/api/phrases/{language}.json": phrases}
+    resources = {
+        f"/static/words/{language}.json": catalogs.ui_json(language),
+        f"/api/phrases/{language}.json": catalogs.narration_json(language),
+    }
     if texts:
         resources["texts"] = json.dumps(texts, ensure_ascii=False)
     resources["recording"] = _compress(_room_responses(start))

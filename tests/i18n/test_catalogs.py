@@ -17,6 +17,7 @@ from raftviz.checks import GOALS, PROPERTIES
 from raftviz.checks.paxos.suite import PAXOS
 from raftviz.checks.zab.suite import ZAB
 from raftviz.raft.options import MEMBERSHIPS, READ_MODES, Options
+from raftviz.server.http.catalogs import browser_ui_catalog
 from raftviz.simulation import PROTOCOLS
 from raftviz.variants import RULE_SETS
 from tests.conventions.files import (
@@ -32,7 +33,7 @@ from tests.conventions.test_frontend import code_of, scripts
 
 WORDS = ROOT / "static" / "words"
 FILES = sorted(WORDS.glob("*.json"))
-ENGLISH: dict[str, Any] = json.loads((WORDS / "en.json").read_text(encoding="utf-8"))
+ENGLISH: dict[str, Any] = browser_ui_catalog("en")
 
 CALL = re.compile(r"""\b(?:t|word)\(\s*['"`]([\w.-]+)['"`]""")
 KEY = re.compile(r"""['"`]([a-z][\w-]*(?:\.[\w-]+)+)['"`]""")
@@ -65,7 +66,7 @@ def sources() -> dict[Path, str]:
 
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.stem)
 def test_every_language_has_the_same_texts(file: Path) -> None:
-    words = json.loads(file.read_text(encoding="utf-8"))
+    words = browser_ui_catalog(file.stem)
     assert words.keys() == ENGLISH.keys()
     assert list(words) == list(ENGLISH), "keep the languages in the same order"
     hold([f"{file.name}: {key} is empty" for key, text in words.items() if not all(texts(text))])
@@ -73,7 +74,7 @@ def test_every_language_has_the_same_texts(file: Path) -> None:
 
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.stem)
 def test_every_language_fills_in_the_same_names(file: Path) -> None:
-    words = json.loads(file.read_text(encoding="utf-8"))
+    words = browser_ui_catalog(file.stem)
     hold(
         [
             f"{file.name}: {key} fills in {sorted(names(text))}, English {sorted(names(ENGLISH[key]))}"

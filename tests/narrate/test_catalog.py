@@ -7,7 +7,8 @@ import re
 import pytest
 
 from raftviz.errors import Error
-from raftviz.i18n.narration import PLACEHOLDER, TONES, placeholders, sentence, wire
+from raftviz.i18n.catalogs import PLACEHOLDER
+from raftviz.i18n.narration import TONES, placeholders, sentence, wire
 from raftviz.narrate import Sentence, catalog, languages, require_language, sources, text
 from raftviz.server.http import locale
 

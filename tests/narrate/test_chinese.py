@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from raftviz.i18n.narration import PLACEHOLDER
+from raftviz.i18n.catalogs import PLACEHOLDER
 from raftviz.narrate import text
 from tests.narrate.test_sentences import alone, everything_told
 

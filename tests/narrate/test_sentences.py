@@ -10,7 +10,7 @@ import pytest
 
 from raftviz import Simulation, lessons
 from raftviz.engine.core.events import KINDS, Event, Payload
-from raftviz.i18n.narration import PLACEHOLDER
+from raftviz.i18n.catalogs import PLACEHOLDER
 from raftviz.narrate import Sentence, catalog, say, text
 from tests.lessons.played import played
 from tests.narrate.buggy_runs import all_mistaken

@@ -7,34 +7,25 @@ Accept-Language, and defaults to English.
 
 from __future__ import annotations
 
-import json
-import re
 from collections.abc import Mapping
-from functools import cache
-from typing import Any
 from urllib.parse import quote, urlencode
 
 import flask
 
 from raftviz import narrate
+from raftviz.i18n.catalogs import DEFAULT_LANGUAGE, Catalog, Template, render
 from raftviz.server.core.paths import WEB
 from raftviz.server.http.middleware import EMBED
 
-CATALOG_DIR = WEB / "static" / "words"
 COOKIE = "lang"
 COOKIE_SECONDS = 365 * 24 * 3600
 
-_PLACEHOLDER = re.compile(r"\{(\w+)\}")
+UI_CATALOG: Catalog[Template] = Catalog(WEB / "static" / "words")
 
 
-@cache
-def ui_catalogs() -> Mapping[str, Mapping[str, Any]]:
+def ui_catalogs() -> Mapping[str, Mapping[str, Template]]:
     """Return the UI message catalogs by language, English first."""
-    found = {
-        path.stem: json.loads(path.read_text(encoding="utf-8"))
-        for path in sorted(CATALOG_DIR.glob("*.json"))
-    }
-    return {"en": found.pop("en"), **found}
+    return {lang: UI_CATALOG.load(lang) for lang in (DEFAULT_LANGUAGE, *UI_CATALOG.languages)}
 
 
 def request_language() -> str:
@@ -46,16 +37,14 @@ def request_language() -> str:
     return flask.request.accept_languages.best_match(known) or known[0]
 
 
-def translate(key: str, language: str | None = None, **params: Any) -> str:
-    """Return the translation of `key` with its placeholders filled in. `count` selects the plural
-    form.
+def translate(key: str, language: str | None = None, **params: object) -> str:
+    """Return the translation of `key` with its placeholders filled in.
 
-    Raises KeyError for an unknown key.
+    `count` selects the plural form. A placeholder without a value is left in place. Raises KeyError
+    for an unknown key.
     """
-    text = ui_catalogs()[language or request_language()][key]
-    if not isinstance(text, str):
-        text = text.get("one") if params.get("count") == 1 and "one" in text else text["other"]
-    return _PLACEHOLDER.sub(lambda name: str(params.get(name[1], name[0])), text)
+    template = UI_CATALOG.load(language or request_language())[key]
+    return render(template, lambda name: str(params.get(name, f"{{{name}}}")), params.get("count"))
 
 
 def url_in_language(language: str) -> str:
@@ -71,7 +60,7 @@ def install(app: flask.Flask) -> None:
     """
 
     @app.context_processor
-    def template_globals() -> dict[str, Any]:
+    def template_globals() -> dict[str, object]:
         names = {name: texts["language.name"] for name, texts in ui_catalogs().items()}
         return {
             "t": translate,

@@ -4,16 +4,15 @@ lesson files.
 
 from __future__ import annotations
 
-import re
+import io
+import zlib
 from collections.abc import Mapping
-from pathlib import Path
-from typing import Any
 
 import flask
 
-from raftviz import i18n
 from raftviz.engine.core.commands import COMMANDS, json_schema
 from raftviz.errors import format_user_value
+from raftviz.i18n import narration
 from raftviz.lessons import lesson_schema, starter_lesson
 from raftviz.lessons.exercises import exercise_file
 from raftviz.server.content.drafts import DraftRunner
@@ -22,7 +21,7 @@ from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.sandbox import MAX_NODES, MIN_NODES
 from raftviz.server.content.thumbnails import THEMES, Thumbnails
 from raftviz.server.core.errors import ErrorCode, RequestError
-from raftviz.server.http import locale
+from raftviz.server.http import catalogs, locale
 from raftviz.server.http.visitors import visitor
 from raftviz.server.wire.frames import FramePacker
 from raftviz.server.wire.messages import MAX_RATE, MESSAGE_KINDS, MIN_RATE, PROTOCOL
@@ -34,7 +33,18 @@ CACHE_SECONDS = 60
 FOREVER_SECONDS = 365 * 86_400
 """Browser cache lifetime for immutable, content-addressed responses."""
 
-PHRASES = Path(i18n.__file__).parent / "narration"
+
+def _send_catalog(text: str, language: str, last_modified: float | None = None) -> flask.Response:
+    """Send a catalog with the caching headers of a file, and answer conditional requests."""
+    body = text.encode()
+    return flask.send_file(
+        io.BytesIO(body),
+        mimetype="application/json",
+        download_name=f"{language}.json",
+        etag=f"{len(body)}-{zlib.crc32(body)}",
+        last_modified=last_modified,
+        max_age=CACHE_SECONDS,
+    )
 
 
 def blueprint(
@@ -61,16 +71,23 @@ def blueprint(
 
     @api.get("/api/phrases/<language>.json")
     def phrases(language: str) -> flask.Response:
-        file = PHRASES / f"{language}.json"
-        if not re.fullmatch(r"[a-z]{2}", language) or not file.is_file():
-            available = sorted(path.stem for path in PHRASES.glob("*.json"))
+        if language not in narration.languages():
+            available = list(narration.languages())
             raise RequestError(
                 ErrorCode.GONE, kind="phrases", lang=repr(language[:20]), known=available
             )
-        return flask.send_file(file, mimetype="application/json", max_age=CACHE_SECONDS)
+        text = catalogs.narration_json(language)
+        return _send_catalog(text, language, narration.last_modified(language))
+
+    # Takes precedence over the static file, which lacks the texts that are shared with Python.
+    @api.get("/static/words/<language>.json")
+    def ui_catalog(language: str) -> flask.Response:
+        if language not in locale.UI_CATALOG.languages:
+            flask.abort(404)
+        return _send_catalog(catalogs.ui_json(language), language)
 
     @api.get("/api/commands.json")
-    def commands() -> dict[str, Any]:
+    def commands() -> dict[str, object]:
         return {
             "commands": {
                 name: {
@@ -88,7 +105,7 @@ def blueprint(
         }
 
     @api.get("/api/lessons.json")
-    def lessons() -> dict[str, Any]:
+    def lessons() -> dict[str, object]:
         return {"lessons": lesson_library.cards()}
 
     @api.get("/api/lessons/<lesson_id>.<language>.json")
@@ -116,13 +133,13 @@ def blueprint(
                 where="step",
                 step=format_user_value(step),
             )
-        drawn = thumbnails.render(
+        svg = thumbnails.render(
             lesson_id,
             None if step is None else int(step),
             query.get("moves") == "1",
             query.get("theme", THEMES[0]),
         )
-        return cacheable(flask.Response(drawn, mimetype="image/svg+xml"), lesson_id)
+        return cacheable(flask.Response(svg, mimetype="image/svg+xml"), lesson_id)
 
     @api.get("/api/lessons/<lesson_id>.yaml")
     def source(lesson_id: str) -> flask.Response:
@@ -165,9 +182,7 @@ def blueprint(
             text = flask.request.get_data().decode("utf-8")
         except UnicodeDecodeError:
             raise RequestError(ErrorCode.BAD_REQUEST, kind="draft.encoding") from None
-        payload = drafts.attempt(text, visitor())
-        body = Json.dumps(payload, separators=(",", ":"))
-        response = flask.Response(body, mimetype="application/json")
+        response = json_response(drafts.attempt(text, visitor()))
         response.cache_control.no_store = True
         return response
 

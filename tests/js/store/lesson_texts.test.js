@@ -10,6 +10,15 @@ import { event, recorded } from '../recorded.js';
 /** @param {string} path */
 const read = (path) => JSON.parse(readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8'));
 
+/** @param {string} language @returns The catalog with plain-text entries expanded to `{text}`. */
+const narrationCatalog = (language) =>
+  Object.fromEntries(
+    Object.entries(read(`raftviz/i18n/narration/${language}.json`)).map(([key, entry]) => [
+      key,
+      typeof entry === 'string' ? { text: entry } : entry,
+    ]),
+  );
+
 const session = recorded('election').session;
 const steps = /** @type {any} */ (session.lesson).steps;
 
@@ -104,13 +113,13 @@ test('renders each narration sentence exactly as Python does, in every language'
   const sentences = read('tests/fixtures/wire/sentences.json');
   assert.ok(sentences.length > 200);
   for (const language of ['en', 'zh']) {
-    const explain = createPhrases(read(`raftviz/i18n/narration/${language}.json`));
+    const explain = createPhrases(narrationCatalog(language));
     for (const each of sentences) assert.equal(explain(event(1, { say: each.say }))?.text, each[language]);
   }
 });
 
 test('exposes placeholder values and renders an unknown nested phrase as empty', () => {
-  const explain = createPhrases(read('raftviz/i18n/narration/zh.json'));
+  const explain = createPhrases(narrationCatalog('zh'));
   const said = explain(
     event(1, { say: ['invariant_violated', { property: { say: ['promise.log_matching', {}] }, message: 'x' }] }),
   );
