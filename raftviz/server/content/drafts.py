@@ -51,8 +51,10 @@ class DraftWarning(SerializedError):
     line: int | None
 
 
-class DraftError(ErrorDetails, DraftWarning):
+class DraftError(ErrorDetails):
     """An error in a draft, with its line number."""
+
+    line: int | None
 
 
 class DraftErrorResponse(TypedDict):

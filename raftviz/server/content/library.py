@@ -148,14 +148,14 @@ class LessonLibrary:
         if key not in self._outcomes:
             found = outcome(run, step - 1) if 1 <= step <= len(run.steps) else None
             if found is None:
-                asking = [str(each.index + 1) for each in run.steps if each.predict]
+                predicting = [str(each.index + 1) for each in run.steps if each.predict]
                 raise RequestError(
                     ErrorCode.LESSON,
                     kind="step.predicts",
                     where="step",
                     step=str(step),
                     lesson=lesson_id,
-                    known=asking,
+                    known=predicting,
                 )
             self._outcomes[key] = found
         return self._outcomes[key]

@@ -82,7 +82,7 @@ def score_view(view: Mapping[str, Any], protocol: Description) -> int:
     names = list(view["nodes"])
     roles = [node_status(node) for node in view["nodes"].values()]
     leaders = roles.count(LEADER)
-    asking = [role.name for role in protocol.roles if role.kind is RoleKind.CAMPAIGNING]
+    campaigning = [role.name for role in protocol.roles if role.kind is RoleKind.CAMPAIGNING]
     return (
         2 * min(_MAX_SCORED_MESSAGES, len(view["messages"]))
         + (
@@ -91,7 +91,7 @@ def score_view(view: Mapping[str, Any], protocol: Description) -> int:
             else 0
         )
         + (8 if leaders > 1 else 3 * leaders)
-        + 2 * min(2, sum(role in asking for role in roles))
+        + 2 * min(2, sum(role in campaigning for role in roles))
         + 2 * min(2, roles.count("crashed") + roles.count("paused"))
         + 2 * any(client["outcome"] == "waiting" for client in view["clients"].values())
     )

@@ -14,7 +14,7 @@ from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits, ServerQuota
 from raftviz.server.room.classroom import new_code
 from raftviz.server.room.room import Room
-from raftviz.server.room.start import RoomStart
+from raftviz.server.room.start import RoomStart, library_lesson_id
 from raftviz.server.storage import RoomStore, StoredRoom
 from raftviz.server.wire.responses import SessionInfo
 
@@ -134,10 +134,12 @@ class RoomRegistry:
             for client, (room_id, role) in self._memberships.items()
             if room_id == room.id
         }
-        left = None if room.members else now
+        vacant_since = None if room.members else now
         before = self._entries.get(room.id)
         address, browser = (before.address, before.browser) if before else ("", None)
-        self._entries[room.id] = _Entry(room, address, browser, last_active=now, vacant_since=left)
+        self._entries[room.id] = _Entry(
+            room, address, browser, last_active=now, vacant_since=vacant_since
+        )
         self.disk.mark_loaded(room)
         return room
 
@@ -175,13 +177,7 @@ class RoomRegistry:
     def with_lesson(self, lesson_id: str) -> list[Room]:
         """Return the rooms that were created from the given lesson, excluding drafts."""
         rooms = [entry.room for entry in self._entries.values()]
-        return [
-            room
-            for room in rooms
-            if not room.session.get("draft")
-            and "lesson" in room.session
-            and room.session["lesson"]["id"] == lesson_id
-        ]
+        return [room for room in rooms if library_lesson_id(room.session) == lesson_id]
 
     def new_code(self) -> str:
         """Generate a class join code that no other room uses."""

@@ -12,7 +12,6 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
-from typing import Any
 
 from raftviz.engine.core.events import Event
 from raftviz.server.core.errors import ErrorCode, RequestError
@@ -66,7 +65,7 @@ class Branch:
     shared: bool = True
     encoded: EventStore = field(default_factory=EventStore)
     sent: int = 0
-    inherited: Sequence[Mapping[str, Any]] = ()
+    inherited: Sequence[LogEntry] = ()
     log: list[LogEntry] = field(default_factory=list)
     first_command: Say | None = None
     first_command_seq: int = 0

@@ -27,6 +27,12 @@ class RoomStart:
     active: str | None = None
 
 
+def library_lesson_id(session: SessionInfo) -> str | None:
+    """Return the id of the library lesson that a session shows, or None for a sandbox or a draft."""
+    is_draft: bool = session.get("draft", False)
+    return session["lesson"]["id"] if "lesson" in session and not is_draft else None
+
+
 def copy_of(session: SessionInfo, branch: Branch, seq: int, limits: Limits) -> RoomStart:
     """Return the initial state for a new room that continues from event `seq` of another room's
     branch.

@@ -112,10 +112,10 @@ def _message_and_hint(error: Error) -> tuple[str, str]:
         return _sentence(str(error), lang), ""
     kind, params = error.kind, error.params
     _, is_value_error, use = kind.partition("value.")
-    if is_value_error and (asked := flask.request.args.get(params["name"])) is not None:
+    if is_value_error and (value := flask.request.args.get(params["name"])) is not None:
         # Query strings have their own value syntax, so they need their own hint.
         valid_values = Part(f"address.{use}", **params)
-        kind, params = "address", {"name": params["name"], "value": asked[:60], "use": valid_values}
+        kind, params = "address", {"name": params["name"], "value": value[:60], "use": valid_values}
     message = _sentence(format_error(kind, params, lang), lang)
     if isinstance(error, UnknownLessonError):
         return message, translate(

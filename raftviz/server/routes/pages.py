@@ -22,6 +22,7 @@ from raftviz.server.core.limits import Limits
 from raftviz.server.http import locale
 from raftviz.server.http.middleware import EMBED
 from raftviz.server.manager.registry import RoomRegistry, room_gone_error
+from raftviz.server.room.start import library_lesson_id
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
 
 _RANGE = re.compile(r"(\d{1,7})-(\d{1,7})")
@@ -45,8 +46,8 @@ def blueprint(
     def room(kind: str, title: str, **more: object) -> str:
         defaults = {"lesson": None, "step": None, "room": None, "config": None, "texts": ""}
         context = {**defaults, "edition": None, **more}
-        asked = flask.request.args.get("event")
-        event = None if asked is None else _parse_int("event", asked)
+        raw = flask.request.args.get("event")
+        event = None if raw is None else _parse_int("event", raw)
         branch = flask.request.args.get("branch", "")[:40]
         return flask.render_template(
             "room.html", kind=kind, title=title, event=event, branch=branch, **context
@@ -119,18 +120,10 @@ def blueprint(
         session = rooms.session(room_id)
         if session is None:
             raise room_gone_error()
-        lesson_info = session.get("lesson")
+        lesson_id = library_lesson_id(session)
         title = lesson_library.title(session, locale.request_language())
-        return room(
-            "room",
-            title,
-            room=room_id,
-            texts=texts(
-                lesson_library.find(lesson_info["id"])
-                if lesson_info and not session.get("draft")
-                else None
-            ),
-        )
+        lesson = lesson_library.find(lesson_id) if lesson_id else None
+        return room("room", title, room=room_id, texts=texts(lesson))
 
     @pages.get("/run")
     def run() -> str:
@@ -142,8 +135,8 @@ def blueprint(
 
     @pages.get("/edit", strict_slashes=False)
     def edit() -> str:
-        for asked in ("exercise", "solution"):
-            if name := flask.request.args.get(asked):
+        for param in ("exercise", "solution"):
+            if name := flask.request.args.get(param):
                 find_exercise(name)
         language = locale.request_language()
         context = {"lessons": lesson_library.cards(language), "exercises": exercise_cards(language)}
@@ -203,10 +196,10 @@ def _flag(name: str) -> bool:
     """Return the value of a boolean query parameter, False if it is absent. Raises RequestError if
     it is invalid.
     """
-    asked = flask.request.args.get(name, "0")
-    value = _BOOLEANS.get(asked.lower())
+    raw = flask.request.args.get(name, "0")
+    value = _BOOLEANS.get(raw.lower())
     if value is None:
-        raise invalid_parameter(name, asked, "flag")
+        raise invalid_parameter(name, raw, "flag")
     return value
 
 

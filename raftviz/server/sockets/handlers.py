@@ -21,7 +21,7 @@ from raftviz.server.manager.registry import RoomRegistry
 from raftviz.server.room.branches import sanitize_name
 from raftviz.server.room.diagnosis import DiagnosisCache
 from raftviz.server.room.room import RequestResult, Room
-from raftviz.server.room.start import RoomStart, copy_of
+from raftviz.server.room.start import RoomStart, copy_of, library_lesson_id
 from raftviz.server.room.variants import VariantCache
 from raftviz.server.room.worker import RoomTasks
 from raftviz.server.sockets.client import ConnectedClient
@@ -225,12 +225,8 @@ class Handlers:
 
     def _source_lesson(self, room: Room) -> lessons.Lesson | None:
         """Return the library lesson that the room was created from, or None."""
-        lesson_info = room.session.get("lesson")
-        if not lesson_info or room.session.get("draft"):
-            return None
-        return next(
-            (each for each in self._lesson_library.lessons() if each.id == lesson_info["id"]), None
-        )
+        lesson_id = library_lesson_id(room.session)
+        return next((each for each in self._lesson_library.lessons() if each.id == lesson_id), None)
 
     def _check_storage(self, room: Room) -> None:
         """Raise `NoResponseError` if the room's storage is unavailable."""

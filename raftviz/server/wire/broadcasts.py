@@ -16,6 +16,8 @@ from raftviz.server.wire.requests import PollDefinition, Position
 from raftviz.server.wire.serialize import Encoded, Say, WireEvent
 
 LogEntry = Mapping[str, object]
+"""A command log entry, as `CommandLogEntry.to_json` returns it."""
+
 StopReason = Literal["quiet", "violation", "limit"]
 NoticeLevel = Literal["info", "warn", "error"]
 

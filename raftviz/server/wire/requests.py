@@ -5,6 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Literal, NotRequired, TypedDict
 
+from raftviz.engine.core.command_types import Command
+
 
 class Position(TypedDict, total=False):
     """The teacher's position. The server relays it unvalidated, with any other fields it has."""
@@ -52,9 +54,12 @@ class Open:
 
 @dataclass(frozen=True, slots=True)
 class Do:
-    """Request to run a command, at the end of the active branch or at an earlier point."""
+    """Request to run a command, at the end of the active branch or at an earlier point.
 
-    command: dict[str, object]
+    The room validates the command before it runs it.
+    """
+
+    command: Command
     at: HistoryPoint | None
 
 
