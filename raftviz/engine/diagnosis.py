@@ -20,11 +20,12 @@ from raftviz.engine.core.commands import validate
 from raftviz.engine.core.network import PERFECT, Link
 from raftviz.errors import CommandError, LimitError
 from raftviz.protocols.base import NodeId
+from raftviz.protocols.command_types import Command
+from raftviz.protocols.connections import revive_command
 from raftviz.protocols.waits import (
     CommandSequence,
     CommittedEntry,
     LastRequest,
-    RawCommand,
     Reason,
     Situation,
     Topic,
@@ -54,7 +55,7 @@ def situation(cluster: Cluster, known: CommitLookup, then: Cluster | None = None
     """
     seen = cluster if then is None else then
 
-    def confirmed(index: int) -> CommittedEntry | None:
+    def committed(index: int) -> CommittedEntry | None:
         found = known(index)
         return None if found is None else CommittedEntry(*found)
 
@@ -76,8 +77,8 @@ def situation(cluster: Cluster, known: CommitLookup, then: Cluster | None = None
         now_us=seen.now_us,
         due_us={key: timer.due_us for key, timer in seen.timers.items() if isinstance(key, tuple)},
         manual_timers=cluster.manual,
-        clients={name: _asking(seen, name) for name in seen.clients},
-        committed=confirmed,
+        clients={name: _last_request(seen, name) for name in seen.clients},
+        committed=committed,
         last_committed=known.last,
     )
 
@@ -96,17 +97,17 @@ def _impaired_nodes(cluster: Cluster) -> dict[NodeId, list[str]]:
     return {node_id: why for node_id, why in found.items() if why}
 
 
-def _asking(cluster: Cluster, name: str) -> LastRequest:
+def _last_request(cluster: Cluster, name: str) -> LastRequest:
     client = cluster.clients[name]
-    position = "there"
+    location = "there"
     if client.retry_key in cluster.scheduler:
-        position = "away"
+        location = "away"
     elif client.arrival_key in cluster.held.get(client.to, ()):
-        position = "door"
+        location = "door"
     request = client.request
     outcome = "gave_up" if client.why == "gave_up" else client.outcome
-    to = client.next_to if position == "away" and client.next_to else client.to
-    return LastRequest(name, request.serial, to, request.operation, outcome, position)
+    to = client.next_to if location == "away" and client.next_to else client.to
+    return LastRequest(name, request.serial, to, request.operation, outcome, location)
 
 
 MAX_TRIAL_EVENTS = 5_000
@@ -162,12 +163,11 @@ def _diagnose_faults(now: Situation, stem: str) -> Iterator[WaitAnswer]:
     """Yield diagnoses for impaired nodes and cut links. `stem` is the protocol's catalog prefix."""
     for node, reasons in now.stalled.items():
         phrases = tuple(phrase(f"{stem}.{why}", node=node) for why in reasons)
-        ends: dict[str, RawCommand] = {"down": {"restart": node}, "paused": {"resume": node}}
-        helps = tuple(ends.get(why, {"resume": {"disk": node}}) for why in reasons)
+        helps = tuple(revive_command(node, why) for why in reasons)
         yield WaitAnswer(("node", node), Reason(phrases), False, helps, True)
     for source, target in now.cuts:
         cut = phrase(f"{stem}.cut", **{"from": source, "to": target})
-        heal: RawCommand = {"heal": {"from": source, "to": target}}
+        heal: Command = {"heal": {"from": source, "to": target}}
         yield WaitAnswer(("link", source, target), Reason((cut,)), False, (heal,), False)
 
 
@@ -256,7 +256,7 @@ class _Trials:
         return self._tried[key]
 
     def _try(
-        self, before: tuple[Cluster, Situation], command: RawCommand
+        self, before: tuple[Cluster, Situation], command: Command
     ) -> tuple[Cluster, Situation] | None:
         cluster = _trial_copy(before[0])
         checked = validate(command)

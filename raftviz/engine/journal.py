@@ -7,15 +7,16 @@ preceding keyframe and replay the command log from there.
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import Any, cast
 
 from raftviz.engine.actions import ACTIONS, RUNS_ALL, RUNS_MESSAGES_ONLY, run_to
 from raftviz.engine.core.cluster import NEVER, Cluster, StopReached
 from raftviz.engine.core.commands import ValidCommand
 from raftviz.engine.core.events import Event
 from raftviz.engine.core.loop import run_next, run_next_message
+from raftviz.protocols import event_data as ev
 
 KEYFRAME_EVENTS = 1000
 """Approximate number of events between regular keyframes.
@@ -199,13 +200,14 @@ class Journal:
         def repeat(cause: int) -> None:
             found = self.verdicts.get(cluster.last_seq + 1)
             while found is not None and found.cause == cause:
-                seq = cluster.emit(found.kind, found.node, cause, found.payload)
-                if found.kind == "checked":
+                kind = cast("ev.Kind[Mapping[str, object]]", found.kind)
+                seq = cluster.emit(kind, found.node, cause, found.payload)
+                if found.kind == ev.CHECKED:
                     repeat(seq)
                 found = self.verdicts.get(cluster.last_seq + 1)
 
         def observe(event: Event) -> None:
-            if event.kind not in ("invariant_violated", "checked"):
+            if event.kind not in (ev.INVARIANT_VIOLATED, ev.CHECKED):
                 repeat(event.seq)
 
         cluster.observe = observe
@@ -255,7 +257,7 @@ class Journal:
             if entry.command is None:
                 run_to(cluster, entry.run_to_us)
             else:
-                seq = cluster.emit("command", None, None, {"command": entry.command.to_json()})
+                seq = cluster.emit(ev.COMMAND, None, None, {"command": entry.command.to_json()})
                 ACTIONS[entry.command.name](cluster, entry.command.argument, seq)
         except StopReached:
             entry = replace(entry, stop=cluster.last_seq)

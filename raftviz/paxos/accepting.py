@@ -2,18 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable
 from dataclasses import replace
-from typing import Any, Final
+from typing import Final
 
 from raftviz.paxos import bugs, learning
 from raftviz.paxos.core import Core
 from raftviz.paxos.messages import Accept, Accepted, Promise
 from raftviz.paxos.slots import Entry, Index
 from raftviz.paxos.state import Proposer
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 
-NO_DATA: Final[Mapping[str, Any]] = {}
+NO_DATA: Final[ev.AcceptanceBug] = {}
 
 
 def highest_reported(promises: Iterable[Promise], index: Index) -> Entry | None:
@@ -40,7 +41,7 @@ def entry_to_adopt(node: Core, promises: Collection[Promise], index: Index) -> E
     return highest_reported(promises, index)
 
 
-def ignored_report_data(promises: Iterable[Promise], entry: Entry) -> dict[str, Any]:
+def ignored_report_data(promises: Iterable[Promise], entry: Entry) -> ev.AcceptanceBug:
     """Return event data naming the value that P2c required, if a bug proposed `entry` instead."""
     required = highest_reported(promises, entry.index)
     return (
@@ -48,14 +49,12 @@ def ignored_report_data(promises: Iterable[Promise], entry: Entry) -> dict[str, 
     )
 
 
-def propose(node: Core, entry: Entry, why: str, bug_data: Mapping[str, Any] = NO_DATA) -> None:
+def propose(node: Core, entry: Entry, why: str, bug_data: ev.AcceptanceBug = NO_DATA) -> None:
     """Start phase 2a for an entry by accepting it at the proposer itself."""
     proposer = node.state.proposer or Proposer()
     acceptances = {**proposer.acceptances, entry.index: (node.id,)}
     node.state = replace(node.state, proposer=replace(proposer, acceptances=acceptances))
-    node.store(
-        "accepted", entry, {"by": node.id, "why": why, **bug_data, **node.owner_data(entry.ballot)}
-    )
+    node.accept(entry, node.id, why, {**bug_data, **node.owner_data(entry.ballot)})
     if node.is_majority((node.id,)):
         note_chosen(node, entry.index)
 
@@ -75,7 +74,7 @@ def receive_accept(node: Core, source: NodeId, request: Accept) -> None:
     for entry in request.entries:
         slots = node.state.persistent.slots
         if entry.index > slots.snapshot.last_index and slots.entry(entry.index) != entry:
-            node.store("accepted", entry, {"by": source, "why": "asked"})
+            node.accept(entry, source, "asked", NO_DATA)
     accepted = tuple(entry.index for entry in request.entries)
     lacks = None
     if request.chosen is not None:
@@ -100,7 +99,7 @@ def count_acceptance(node: Core, source: NodeId, reply: Accepted) -> None:
         acceptors = (*acceptors, source)
         proposer = replace(proposer, acceptances={**proposer.acceptances, index: acceptors})
         node.note(
-            "acceptance_counted",
+            ev.ACCEPTANCE_COUNTED,
             {
                 "from": source,
                 "index": index,
@@ -118,4 +117,4 @@ def note_chosen(node: Core, index: Index) -> None:
     proposer = node.state.proposer
     assert proposer is not None
     by = list(proposer.acceptances[index])
-    node.note("chosen", {"index": index, "term": node.ballot, "acceptors": by}, node.state)
+    node.note(ev.CHOSEN, {"index": index, "term": node.ballot, "acceptors": by}, node.state)

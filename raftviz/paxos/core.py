@@ -7,20 +7,20 @@ An acceptor must record its response in stable storage before sending it ("Paxos
 from __future__ import annotations
 
 from abc import abstractmethod
-from collections.abc import Mapping
 from dataclasses import replace
-from typing import Any, ClassVar
+from typing import ClassVar
 
 from raftviz.paxos import bugs
 from raftviz.paxos.ballots import Ballot, proposer_position
-from raftviz.paxos.slots import Entry, Index, Slots, build_slots
+from raftviz.paxos.slots import Entry, Index, Slots, Snapshot, build_slots
 from raftviz.paxos.state import NodeState, PersistentState, Role
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.machine import ClientSession
 from raftviz.protocols.replica import Replica
 
 
-class Core(Replica[NodeState]):
+class Core(Replica[NodeState, Entry]):
     """A Paxos node's state and basic operations. The handlers are functions that take a `Core`.
 
     The abstract methods are where single-decree Paxos and Multi-Paxos differ.
@@ -60,7 +60,7 @@ class Core(Replica[NodeState]):
             else self.state.persistent.promised
         )
 
-    def owner_data(self, ballot: Ballot) -> dict[str, NodeId]:
+    def owner_data(self, ballot: Ballot) -> ev.Owner:
         """Return event data naming the ballot's owner, if a bug made this node borrow it."""
         owner = self.members[proposer_position(ballot) - 1]
         return {} if owner == self.id else {"owner": owner}
@@ -84,28 +84,35 @@ class Core(Replica[NodeState]):
     def raise_promise(self, ballot: Ballot, by: NodeId) -> None:
         """Promise a ballot higher than all earlier ones, and clear the known leader."""
         persistent = self.state.persistent
+        owner: ev.Owner = self.owner_data(ballot) if by == self.id else {}
         self.note(
-            "promised",
-            {
-                "from": persistent.promised,
-                "to": ballot,
-                "by": by,
-                **(self.owner_data(ballot) if by == self.id else {}),
-            },
+            ev.PROMISED,
+            {"from": persistent.promised, "to": ballot, "by": by, **owner},
             replace(self.state, persistent=PersistentState(ballot, persistent.slots)),
         )
         self.set_leader(None)
 
-    def store(self, kind: str, entry: Entry, data: Mapping[str, Any]) -> None:
-        """Store an entry in its slot and emit an event of `kind`, "accepted" or "learned"."""
+    def accept(self, entry: Entry, by: NodeId, why: str, bug_data: ev.AcceptanceBug) -> None:
+        """Store an entry that the proposer `by` asked this node to accept."""
         persistent = self.state.persistent
-        slots = persistent.slots.with_entry(entry)
-        if kind == "accepted" and entry.ballot < persistent.promised:
-            data = {**data, "promised": persistent.promised}
+        data: ev.Accepted = {
+            "index": entry.index,
+            "term": entry.ballot,
+            "entry": entry.view(),
+            "by": by,
+            "why": why,
+            **bug_data,
+        }
+        if entry.ballot < persistent.promised:
+            data["promised"] = persistent.promised
+        self.note(ev.ACCEPTED, data, self.with_slots(persistent.slots.with_entry(entry)))
+
+    def store_learned(self, entry: Entry, source: NodeId) -> None:
+        """Store an entry that `source` reported as chosen."""
         self.note(
-            kind,
-            {"index": entry.index, "term": entry.ballot, "entry": entry.view(), **data},
-            self.with_slots(slots),
+            ev.LEARNED,
+            {"index": entry.index, "term": entry.ballot, "entry": entry.view(), "from": source},
+            self.with_slots(self.state.persistent.slots.with_entry(entry)),
         )
 
     def with_slots(self, slots: Slots) -> NodeState:
@@ -119,7 +126,18 @@ class Core(Replica[NodeState]):
         """Return the entry stored in slot `index`, or None if there is none."""
         return self.state.persistent.slots.entry(index)
 
-    def is_duplicate(self, entry: Any, session: ClientSession) -> bool:
+    @property
+    def snapshot_index(self) -> Index:
+        """The last slot that the node's snapshot covers."""
+        return self.state.persistent.slots.snapshot.last_index
+
+    def compacted(self, last: Entry) -> NodeState:
+        """Return the state in which a snapshot replaces the applied slots, which end with `last`."""
+        applied = self.state.volatile
+        snapshot = Snapshot(last.index, last.ballot, applied.state_machine, applied.sessions)
+        return self.with_slots(self.state.persistent.slots.with_snapshot(snapshot))
+
+    def is_duplicate(self, entry: Entry, session: ClientSession) -> bool:
         """Return whether the client's session shows that the entry's command was already executed."""
         return bugs.RETRY_TWICE not in self.bugs and super().is_duplicate(entry, session)
 
@@ -128,7 +146,7 @@ class Core(Replica[NodeState]):
         if role is self.state.role:
             self.state = state
             return
-        data: dict[str, Any] = {
+        data: ev.RoleChanged = {
             "from": self.state.role.value,
             "to": role.value,
             "term": state.persistent.promised,
@@ -136,4 +154,4 @@ class Core(Replica[NodeState]):
         }
         if state.proposer is not None and state.proposer.stale_ballot:
             data |= {"term": state.proposer.stale_ballot, "promised": state.persistent.promised}
-        self.note("role_changed", data, replace(state, role=role))
+        self.note(ev.ROLE_CHANGED, data, replace(state, role=role))

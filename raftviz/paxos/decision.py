@@ -7,7 +7,7 @@ learns which value was chosen, whether that is the client's command or another.
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any, ClassVar
+from typing import ClassVar
 
 from raftviz.paxos import accepting, bugs, preparing
 from raftviz.paxos.ballots import Ballot
@@ -184,7 +184,3 @@ class SingleDecreeNode(PaxosNode):
             else:
                 remaining.append(each)
         self.state = replace(self.state, waiting=tuple(remaining))
-
-    def order(self, name: str, argument: Any) -> list[Effect]:
-        """Raise ValueError, because single-decree Paxos has no admin commands."""
-        raise ValueError(name)

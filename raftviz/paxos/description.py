@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from raftviz.paxos import multi, view
+from raftviz.paxos import view
 from raftviz.paxos.protocol import MultiPaxosRules, PaxosRules
 from raftviz.paxos.state import Role as PaxosRole
 from raftviz.protocols.description import (
@@ -16,6 +16,7 @@ from raftviz.protocols.description import (
     RoleKind,
 )
 from raftviz.protocols.node import ELECTION, HEARTBEAT
+from raftviz.protocols.replica import ADMIN_COMMANDS
 
 MESSAGES = {"Prepare": Purpose.CAMPAIGN, "Accept": Purpose.REPLICATE, "Learn": Purpose.CATCH_UP}
 READ_MODES = ("linearizable", "local")
@@ -57,7 +58,7 @@ MULTIPAXOS = replace(
         Role(PaxosRole.LEADER.value, RoleKind.LEADING),
     ),
     replies=("Prepare", "Accept"),
-    admin_commands=tuple(multi.ADMIN_COMMANDS),
+    admin_commands=ADMIN_COMMANDS,
     heartbeat="Accept",
     single_decree=False,
     moments=(Moment.ROLE, Moment.BALLOT, *COMMON_MOMENTS),

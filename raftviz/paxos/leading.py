@@ -12,6 +12,7 @@ from raftviz.paxos.core import Core
 from raftviz.paxos.messages import Accept, Accepted, Learn
 from raftviz.paxos.slots import Command, Entry, Index
 from raftviz.paxos.state import Role
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.machine import Noop
 from raftviz.protocols.node import ELECTION
@@ -40,7 +41,7 @@ def become_leader(node: Core) -> None:
         found = accepting.entry_to_adopt(node, promises, index)
         if found is not None:
             moved = replace(found, index=index - dropped)
-            bug_data = (
+            bug_data: ev.AcceptanceBug = (
                 {"movedFrom": index}
                 if dropped
                 else {"emptySlot": empty}

@@ -65,7 +65,7 @@ def learn(
             held = slots.entry(entry.index)
             kept = higher_ballot(held, entry)
             if kept is not held:
-                node.store("learned", kept, {"from": source})
+                node.store_learned(kept, source)
         if entry.index == known + 1:
             known += 1
     if known > node.state.volatile.commit_index:

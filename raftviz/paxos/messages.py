@@ -7,49 +7,41 @@ the higher ballot that was promised.
 
 from __future__ import annotations
 
-from typing import Any, ClassVar
-
 from raftviz.paxos.ballots import Ballot
 from raftviz.paxos.slots import Entry, Index, Snapshot
-from raftviz.utils.immutable import immutable
+from raftviz.protocols import event_data as ev
+from raftviz.protocols.wire_fields import BaseMessage, entry_views, message, wire
 
 
-def _snapshot(snapshot: Snapshot | None) -> dict[str, Any]:
-    if snapshot is None:
-        return {}
-    return {"snapshot": {"index": snapshot.last_index, "term": snapshot.last_ballot}}
+class _BallotMessage(BaseMessage):
+    """Base class of the Paxos messages, whose first field is a ballot."""
 
+    __slots__ = ()
 
-def _chosen(index: Index | None) -> dict[str, Any]:
-    return {} if index is None else {"chosen": index}
-
-
-@immutable
-class Prepare:
-    """Phase 1a: asks an acceptor to reject lower ballots and to report what it has accepted."""
-
-    TYPE: ClassVar[str] = "Prepare"
-    REPLY: ClassVar[bool] = False
     ballot: Ballot
-    first: Index | None = None
-    """The first slot that the proposer does not know is chosen. None in single-decree Paxos."""
 
     @property
     def term(self) -> int:
         """The ballot, under the name that all protocols share."""
         return self.ballot
 
-    def fields(self) -> dict[str, Any]:
-        """Return all fields except the ballot, in wire format."""
-        return {} if self.first is None else {"firstSlot": self.first}
+
+@message
+class Prepare(_BallotMessage):
+    """Phase 1a: asks an acceptor to reject lower ballots and to report what it has accepted."""
+
+    TYPE = "Prepare"
+    ballot: Ballot
+    first: Index | None = wire(default=None, name="firstSlot", optional=True)
+    """The first slot that the proposer does not know is chosen. None in single-decree Paxos."""
 
 
-@immutable
-class Promise:
+@message
+class Promise(_BallotMessage):
     """Phase 1b: a promise with the entries accepted in the requested slots, or a rejection."""
 
-    TYPE: ClassVar[str] = "Prepare"
-    REPLY: ClassVar[bool] = True
+    TYPE = "Prepare"
+    REPLY = True
     ballot: Ballot
     promised: bool
     chosen: Index | None = None
@@ -57,51 +49,36 @@ class Promise:
     entries: tuple[Entry, ...] = ()
     snapshot: Snapshot | None = None
 
-    @property
-    def term(self) -> int:
-        """The ballot, under the name that all protocols share."""
-        return self.ballot
-
-    def fields(self) -> dict[str, Any]:
+    def fields(self) -> ev.MessageFields:
         """Return all fields except the ballot, in wire format."""
         if not self.promised:
             return {"promised": False}
-        entries = [entry.view() for entry in self.entries]
-        return {
-            "promised": True,
-            **_chosen(self.chosen),
-            "entries": entries,
-            **_snapshot(self.snapshot),
-        }
+        found: ev.MessageFields = {"promised": True}
+        if self.chosen is not None:
+            found["chosen"] = self.chosen
+        found["entries"] = entry_views(self.entries)
+        if self.snapshot is not None:
+            found["snapshot"] = self.snapshot.view()
+        return found
 
 
-@immutable
-class Accept:
+@message
+class Accept(_BallotMessage):
     """Phase 2a: asks an acceptor to accept entries in a ballot. With none, it is a heartbeat."""
 
-    TYPE: ClassVar[str] = "Accept"
-    REPLY: ClassVar[bool] = False
+    TYPE = "Accept"
     ballot: Ballot
-    entries: tuple[Entry, ...] = ()
-    chosen: Index | None = None
+    entries: tuple[Entry, ...] = wire(default=(), convert=entry_views)
+    chosen: Index | None = wire(default=None, optional=True)
     """The leader's commit index: all slots up to it are chosen. None in single-decree Paxos."""
 
-    @property
-    def term(self) -> int:
-        """The ballot, under the name that all protocols share."""
-        return self.ballot
 
-    def fields(self) -> dict[str, Any]:
-        """Return all fields except the ballot, in wire format."""
-        return {"entries": [entry.view() for entry in self.entries], **_chosen(self.chosen)}
-
-
-@immutable
-class Accepted:
+@message
+class Accepted(_BallotMessage):
     """Phase 2b: the slots that an acceptor accepted, or a rejection."""
 
-    TYPE: ClassVar[str] = "Accept"
-    REPLY: ClassVar[bool] = True
+    TYPE = "Accept"
+    REPLY = True
     ballot: Ballot
     accepted: bool
     slots: tuple[Index, ...] = ()
@@ -110,56 +87,35 @@ class Accepted:
     broken_promise: Ballot | None = None
     """The higher promised ballot, if an injected bug made the sender accept despite it."""
 
-    @property
-    def term(self) -> int:
-        """The ballot, under the name that all protocols share."""
-        return self.ballot
-
-    def fields(self) -> dict[str, Any]:
+    def fields(self) -> ev.MessageFields:
         """Return all fields except the ballot, in wire format."""
         if not self.accepted:
             return {"accepted": False}
-        lacks = {} if self.first_missing is None else {"lacks": self.first_missing}
-        broken = {} if self.broken_promise is None else {"promised": self.broken_promise}
-        return {"accepted": True, "slots": list(self.slots), **lacks, **broken}
+        found: ev.MessageFields = {"accepted": True, "slots": list(self.slots)}
+        if self.first_missing is not None:
+            found["lacks"] = self.first_missing
+        if self.broken_promise is not None:
+            found["promised"] = self.broken_promise
+        return found
 
 
-@immutable
-class Learn:
+@message
+class Learn(_BallotMessage):
     """Announces chosen values. Each entry carries the ballot that the sender has stored for it."""
 
-    TYPE: ClassVar[str] = "Learn"
-    REPLY: ClassVar[bool] = False
+    TYPE = "Learn"
     ballot: Ballot
-    entries: tuple[Entry, ...] = ()
-    snapshot: Snapshot | None = None
-
-    @property
-    def term(self) -> int:
-        """The ballot, under the name that all protocols share."""
-        return self.ballot
-
-    def fields(self) -> dict[str, Any]:
-        """Return all fields except the ballot, in wire format."""
-        return {"entries": [entry.view() for entry in self.entries], **_snapshot(self.snapshot)}
+    entries: tuple[Entry, ...] = wire(default=(), convert=entry_views)
+    snapshot: Snapshot | None = wire(default=None, convert=Snapshot.view, optional=True)
 
 
-@immutable
-class Learned:
+@message
+class Learned(_BallotMessage):
     """Acknowledges a Learn message. Used only in single-decree Paxos."""
 
-    TYPE: ClassVar[str] = "Learn"
-    REPLY: ClassVar[bool] = True
+    TYPE = "Learn"
+    REPLY = True
     ballot: Ballot
-
-    @property
-    def term(self) -> int:
-        """The ballot, under the name that all protocols share."""
-        return self.ballot
-
-    def fields(self) -> dict[str, Any]:
-        """Return an empty dict, because the ballot is the message's only field."""
-        return {}
 
 
 PaxosMessage = Prepare | Promise | Accept | Accepted | Learn | Learned

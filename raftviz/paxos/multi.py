@@ -2,20 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
 from dataclasses import replace
-from typing import Any, ClassVar
+from typing import ClassVar
 
-from raftviz.paxos import bugs, compacting, leading, preparing
-from raftviz.paxos.core import Core
+from raftviz.paxos import bugs, leading, preparing
 from raftviz.paxos.messages import Accepted
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.state import PendingRequest, Role
 from raftviz.protocols.base import ClientRequest, Effect, NodeId
 from raftviz.protocols.machine import Noop, to_command
 from raftviz.protocols.node import ELECTION, HEARTBEAT
-
-ADMIN_COMMANDS: Mapping[str, Callable[[Core], None]] = {"snapshot": compacting.take_snapshot}
 
 
 class MultiPaxosNode(PaxosNode):
@@ -47,19 +43,13 @@ class MultiPaxosNode(PaxosNode):
         leading.become_leader(self)
 
     def abandon_ballot(self, why: str) -> None:
-        """Step down to follower.
-
-        A leader fails its pending reads and reports an unknown outcome for its pending writes,
-        which a later leader may still get chosen.
-        """
+        """Step down to follower. A leader also fails its pending requests."""
         was_leader = self.state.role is Role.LEADER
         waiting = self.state.waiting
         self.become(Role.FOLLOWER, why, replace(self.state, proposer=None, waiting=()))
         if was_leader:
             self.cancel_timer(HEARTBEAT)
-            for each in waiting:
-                outcome = "unknown" if each.key is None else "failed"
-                self.reply(each.client, each.serial, outcome, why="stepped_down")
+            self.fail_requests(waiting)
             self.restart_election_timer()
 
     def defer_to(self, proposer: NodeId, leads: bool) -> None:
@@ -108,8 +98,3 @@ class MultiPaxosNode(PaxosNode):
         """Register a pending request before proposing it, since a one-node cluster chooses at once."""
         waiting = replace(waiting, index=leading.next_free_slot(self))
         self.state = replace(self.state, waiting=(*self.state.waiting, waiting))
-
-    def order(self, name: str, argument: Any) -> list[Effect]:
-        """Run an admin command from `ADMIN_COMMANDS`. Raises CommandError, changing nothing, if rejected."""
-        ADMIN_COMMANDS[name](self)
-        return self.take_effects()

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from abc import abstractmethod
 from dataclasses import replace
-from typing import Any
 
 from raftviz.paxos import accepting, bugs, learning, preparing
 from raftviz.paxos.ballots import Ballot
@@ -30,10 +29,6 @@ class PaxosNode(Core):
     @abstractmethod
     def request(self, request: ClientRequest) -> list[Effect]:
         """Handle a client request and return the resulting effects."""
-
-    @abstractmethod
-    def order(self, name: str, argument: Any) -> list[Effect]:
-        """Run one of the admin commands listed in the protocol's description."""
 
     @abstractmethod
     def receive_accepted(self, source: NodeId, reply: Accepted) -> None:

@@ -12,6 +12,7 @@ from raftviz.paxos.core import Core
 from raftviz.paxos.messages import Prepare, Promise
 from raftviz.paxos.slots import Index
 from raftviz.paxos.state import Proposer, Role
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 
 
@@ -70,7 +71,7 @@ def receive_promise(node: Core, source: NodeId, reply: Promise) -> None:
         return
     promises = {**proposer.promises, source: reply}
     node.note(
-        "promise_counted",
+        ev.PROMISE_COUNTED,
         {"from": source, "promises": len(promises), "needed": node.majority},
         replace(node.state, proposer=replace(proposer, promises=promises)),
     )

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, ClassVar
+from typing import ClassVar
 
 from raftviz.paxos import bugs, view, waiting
 from raftviz.paxos.decision import SingleDecreeNode
 from raftviz.paxos.multi import MultiPaxosNode
 from raftviz.paxos.node import PaxosNode
 from raftviz.paxos.state import NodeState, PersistentState, state_after_restart
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.bugs import OPTION, BugTable
 from raftviz.protocols.default_rules import DefaultRules
@@ -44,7 +45,7 @@ class MultiPaxosRules(DefaultRules):
         """Create a node whose current state is `state`."""
         return self.NODE(node_id, self._members, self._options, self._timing, state)
 
-    def disk_view(self, durable: PersistentState | None) -> dict[str, Any]:
+    def disk_view(self, durable: PersistentState | None) -> ev.Disk:
         """Return a summary of a node's disk contents, in wire format."""
         return view.disk_view(durable or PersistentState())
 

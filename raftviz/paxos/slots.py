@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import field
-from typing import Any
 
 from raftviz.paxos.ballots import Ballot
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Value
 from raftviz.protocols.machine import Cas, ClientSession, Delete, Noop, Set
 from raftviz.protocols.replica import AppliedState
@@ -44,12 +44,12 @@ class Entry:
         """Return a copy of the entry with a different ballot."""
         return Entry(ballot, self.index, self.command, self.client, self.serial)
 
-    def view(self) -> dict[str, Any]:
+    def view(self) -> ev.Entry:
         """Return the entry in wire format, where the ballot is called `term` as in every protocol."""
-        view = {"index": self.index, "term": self.ballot, **self.command.view()}
-        return (
-            view if self.client is None else {**view, "client": self.client, "serial": self.serial}
-        )
+        view: ev.Entry = {"index": self.index, "term": self.ballot, **self.command.view()}
+        if self.client is not None:
+            view |= {"client": self.client, "serial": self.serial}
+        return view
 
 
 @immutable
@@ -65,6 +65,10 @@ class Snapshot:
     def applied(self) -> AppliedState:
         """The volatile state of a node that has applied exactly this snapshot."""
         return AppliedState(self.last_index, self.last_index, self.state_machine, self.sessions)
+
+    def view(self) -> ev.Position:
+        """Return the snapshot's last slot and ballot in wire format."""
+        return {"index": self.last_index, "term": self.last_ballot}
 
 
 Block = tuple[Entry | None, ...]

@@ -7,30 +7,28 @@ the ballot in which it was last accepted.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 from raftviz.paxos.slots import BLOCK_SIZE, Entry, Index, Slots
 from raftviz.paxos.state import NodeState, PersistentState
+from raftviz.protocols import event_data as ev
 from raftviz.protocols import replica
 from raftviz.protocols.base import Change, NodeId
 from raftviz.protocols.fields import Field, Holds
 from raftviz.protocols.table import Path, Row
 
 
-def _slot(entry: Entry | None, index: Index) -> dict[str, Any]:
+def _slot(entry: Entry | None, index: Index) -> Mapping[str, object]:
     """Return a slot in wire format. An empty slot gets a gap marker, so the log stays a list."""
     return {"index": index, "gap": True} if entry is None else entry.view()
 
 
-def _log(slots: Slots) -> list[dict[str, Any]]:
+def _log(slots: Slots) -> list[Mapping[str, object]]:
     return [_slot(entry, index) for index, entry in enumerate(slots, slots.snapshot.last_index + 1)]
 
 
-def _snapshot(state: NodeState) -> dict[str, Any] | None:
+def _snapshot(state: NodeState) -> ev.Position | None:
     snapshot = state.persistent.slots.snapshot
-    if not snapshot.last_index:
-        return None
-    return {"index": snapshot.last_index, "term": snapshot.last_ballot}
+    return snapshot.view() if snapshot.last_index else None
 
 
 def _log_changes(path: Path, old_state: NodeState, new_state: NodeState) -> list[Change]:
@@ -130,14 +128,14 @@ DISK = (
 """The visible fields of a Paxos node's disk."""
 
 
-def disk_view(durable: PersistentState) -> dict[str, Any]:
+def disk_view(durable: PersistentState) -> ev.Disk:
     """Return a summary of a node's disk contents, in wire format."""
     slots = durable.slots
     last = slots.entry(slots.last_index)
-    return {
+    disk: ev.Disk = {
         "term": durable.promised,
         "lastIndex": slots.last_index,
         "lastTerm": last.ballot if last else slots.snapshot.last_ballot,
         "snapshotIndex": slots.snapshot.last_index,
-        **({"leftOut": durable.omitted_by_bug} if durable.omitted_by_bug else {}),
     }
+    return {**disk, "leftOut": durable.omitted_by_bug} if durable.omitted_by_bug else disk

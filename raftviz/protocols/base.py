@@ -7,9 +7,9 @@ reaches the disk before the message leaves.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any, ClassVar, Protocol
+from typing import Any, ClassVar, Generic, Protocol
 
+from raftviz.protocols import event_data as ev
 from raftviz.utils.immutable import immutable
 
 NodeId = str
@@ -29,8 +29,36 @@ class Message(Protocol):
         """The sender's term."""
         ...
 
-    def fields(self) -> dict[str, Any]:
+    def fields(self) -> ev.MessageFields:
         """Return all message fields except the term, in wire format."""
+        ...
+
+
+class Entry(Protocol):
+    """A log entry: a command, with the client and serial number that identify it."""
+
+    @property
+    def index(self) -> int:
+        """The entry's position in the log."""
+        ...
+
+    @property
+    def command(self) -> object:
+        """The command to apply to the state machine."""
+        ...
+
+    @property
+    def client(self) -> str | None:
+        """The client that sent the command, if client sessions are enabled."""
+        ...
+
+    @property
+    def serial(self) -> int:
+        """The command's sequence number within its client's session."""
+        ...
+
+    def view(self) -> ev.Entry:
+        """Return the entry in wire format."""
         ...
 
 
@@ -70,19 +98,19 @@ class CancelTimer:
 class Persist:
     """Effect that atomically writes `durable` to disk before any later effect is performed."""
 
-    durable: Any
+    durable: object
 
 
 @immutable
-class Note:
+class Note(Generic[ev.D]):
     """Effect that reports a visible event in a node, with the node's `state` after that event.
 
     `kind` and `data` become the event's kind and data, in wire format.
     """
 
-    kind: str
-    data: Mapping[str, Any]
-    state: Any
+    kind: ev.Kind[ev.D]
+    data: ev.Fields[ev.D]
+    state: object
 
 
 @immutable
@@ -102,7 +130,7 @@ class Reply:
     """For a read, the last index applied to the state machine that served it."""
 
 
-Effect = Send | SetTimer | CancelTimer | Persist | Note | Reply
+Effect = Send | SetTimer | CancelTimer | Persist | Note[Any] | Reply
 
 
 @immutable
@@ -111,7 +139,7 @@ class ClientRequest:
 
     client: str
     serial: int
-    operation: Mapping[str, Any]
+    operation: ev.Operation
 
 
 class Node(Protocol):

@@ -7,14 +7,14 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from typing import Any
+from dataclasses import replace
 
-from raftviz.protocols.base import Effect, Node, NodeId, Send
+from raftviz.protocols.base import Effect, Message, Node, NodeId, Send
+from raftviz.protocols.command_types import Command, ReadArgs, RequestArgs, WriteArgs
 from raftviz.protocols.node import ELECTION, HEARTBEAT
 from raftviz.protocols.waits import (
     CommandSequence,
     LastRequest,
-    RawCommand,
     Reason,
     Situation,
     Tally,
@@ -23,7 +23,7 @@ from raftviz.protocols.waits import (
     phrase,
 )
 
-Envelope = tuple[NodeId, NodeId, Any]
+Envelope = tuple[NodeId, NodeId, Message]
 """A message with its endpoints, as (source, target, message)."""
 
 
@@ -140,9 +140,15 @@ class Connections:
 
     def revive_commands(self, node_id: NodeId) -> CommandSequence:
         """Return the commands that restart or resume a stalled node."""
-        commands = {"down": {"restart": node_id}, "paused": {"resume": node_id}}
-        why = self.situation.stalled.get(node_id, ())
-        return tuple(commands.get(each, {"resume": {"disk": node_id}}) for each in why)
+        return tuple(
+            revive_command(node_id, why) for why in self.situation.stalled.get(node_id, ())
+        )
+
+    def heal_all_commands(self) -> CommandSequence:
+        """Return the commands that revive every node and heal every link."""
+        revivals = (each for node in self.situation.states for each in self.revive_commands(node))
+        heal: CommandSequence = ({"heal": True},) if self.situation.cuts else ()
+        return (*revivals, *heal)
 
     def reconnect_commands(self, sender_id: NodeId, peer: NodeId) -> CommandSequence:
         """Return the commands that let `sender_id` and `peer` exchange messages again (cached)."""
@@ -159,9 +165,7 @@ class Connections:
             for source, target in ((sender_id, peer), (peer, sender_id))
             if (source, target) in self._cuts
         ]
-        heals: list[RawCommand] = [
-            {"heal": {"from": source, "to": target}} for source, target in cut
-        ]
+        heals: list[Command] = [{"heal": {"from": source, "to": target}} for source, target in cut]
         if len(cut) == 2:
             heals = [{"heal": [sender_id, peer]}]
         return (*self.revive_commands(sender_id), *self.revive_commands(peer), *heals)
@@ -195,23 +199,29 @@ class Connections:
                 ]
         return tuple(commands)
 
-    def write_command(self, to: NodeId | None = None) -> RawCommand:
+    def write_command(self, to: NodeId | None = None) -> Command:
         """Return a write command from an idle client. A busy one would abandon its request."""
-        return {"write": {"key": "more", "value": 1, **self._request_args(to)}}
+        write: WriteArgs = {"key": "more", "value": 1}
+        self._address(write, to)
+        return {"write": write}
 
-    def read_command(self, to: NodeId) -> RawCommand:
+    def read_command(self, to: NodeId) -> Command:
         """Return a read command from an idle client."""
-        return {"read": {"key": "more", **self._request_args(to)}}
+        read: ReadArgs = {"key": "more"}
+        self._address(read, to)
+        return {"read": read}
 
-    def _request_args(self, to: NodeId | None) -> dict[str, str]:
-        """Return the non-default `client` and `to` arguments for an idle client's request."""
+    def _address(self, request: RequestArgs, to: NodeId | None) -> None:
+        """Add an idle `client` and the target `to` to a request, unless they are the defaults."""
         clients = self.situation.clients
         free = ("client", *(f"client{number}" for number in range(2, len(clients) + 3)))
         name = next(
             each for each in free if each not in clients or clients[each].outcome != "waiting"
         )
-        client = {} if name == free[0] else {"client": name}
-        return client if to is None else {**client, "to": to}
+        if name != free[0]:
+            request["client"] = name
+        if to is not None:
+            request["to"] = to
 
 
 def format_ms(time_us: int) -> str:
@@ -247,9 +257,28 @@ def peers_phrase(why: str, peers: Sequence[NodeId], sender_id: NodeId) -> WaitPh
     return phrase(f"peer.{why}.{'one' if len(peers) == 1 else 'many'}", peers=peers, node=sender_id)
 
 
-def heartbeat_command(leader: NodeId) -> RawCommand:
+def revive_command(node_id: NodeId, why: str) -> Command:
+    """Return the command that ends a node's stall, whose reason is "down", "paused" or "disk"."""
+    if why == "down":
+        return {"restart": node_id}
+    return {"resume": node_id if why == "paused" else {"disk": node_id}}
+
+
+def timeout_command(node_id: NodeId) -> Command:
+    """Return the command that fires a node's election timer."""
+    return {"timeout": node_id}
+
+
+def heartbeat_command(leader: NodeId) -> Command:
     """Return the command that makes `leader` send heartbeats."""
     return {"heartbeat": leader}
+
+
+def with_last_resort(last_resort: CommandSequence, *parts: Iterable[Wait]) -> Iterator[Wait]:
+    """Yield the waits in `parts`, adding `last_resort` to each one that has suggested commands."""
+    for wait in (each for part in parts for each in part):
+        ways = (*wait.reason.ways, last_resort) if wait.reason.ways else ()
+        yield replace(wait, reason=replace(wait.reason, ways=ways))
 
 
 def count_with_status(tally: Tally, wanted: str) -> int:

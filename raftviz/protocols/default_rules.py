@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, ClassVar, NoReturn
 
 from raftviz.errors import ClusterError, CommandError, OptionError, Part, translatable_name
+from raftviz.protocols import event_data as ev
 from raftviz.protocols import table
 from raftviz.protocols.base import Change, ClientRequest, Effect, Node, NodeId
 from raftviz.protocols.bugs import OPTION, BugTable
@@ -66,7 +67,7 @@ class DefaultRules(ABC):
         """Create a node whose current state is `state`."""
 
     @abstractmethod
-    def disk_view(self, durable: Any) -> dict[str, Any]:
+    def disk_view(self, durable: Any) -> ev.Disk:
         """Return a summary of a node's disk contents, in wire format."""
 
     @abstractmethod

@@ -87,12 +87,16 @@ class Position(TypedDict):
     term: int
 
 
-class Entry(Position, EntryCommand, total=False):
-    """A log entry. In ZAB, `term` and `counter` form the zxid."""
+class EntryBody(EntryCommand, total=False):
+    """All fields of a log entry except its position."""
 
     counter: int
     client: str
     serial: int
+
+
+class Entry(Position, EntryBody):
+    """A log entry. In ZAB, `term` and `counter` form the zxid."""
 
 
 class Disk(TypedDict):
@@ -389,21 +393,25 @@ class Applied(EntryEvent):
     duplicate: NotRequired[bool]
 
 
-class Promised(_FromNumber, NodeEvent):
+class Owner(NodeEvent, total=False):
+    """The owner of a ballot that an injected bug made another Paxos node use."""
+
+    owner: str
+
+
+class Promised(_FromNumber, Owner):
     to: int
     by: str
-    owner: NotRequired[str]
 
 
 class PromiseCounted(_Tally):
     promises: int
 
 
-class AcceptanceBug(TypedDict, total=False):
+class AcceptanceBug(Owner, total=False):
     """Evidence that an injected bug affected a Paxos acceptance."""
 
     promised: int
-    owner: str
     movedFrom: int
     emptySlot: int
     reported: Entry
@@ -428,11 +436,16 @@ class Learned(_FromName, EntryEvent):
     term: int
 
 
-class VoteChanged(_Credentials, _Explained):
+class PreviousVote(NodeEvent, total=False):
+    """The candidate that a ZAB node voted for before, and whether both candidates tie."""
+
+    before: str
+    tie: bool
+
+
+class VoteChanged(_Credentials, PreviousVote, _Explained):
     to: str
     round: int
-    before: NotRequired[str]
-    tie: NotRequired[bool]
 
 
 class VoteSeen(_Tally):

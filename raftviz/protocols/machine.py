@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Value
 from raftviz.utils.immutable import immutable
 
@@ -16,7 +16,7 @@ class Set:
     key: str
     value: Value
 
-    def view(self) -> dict[str, Any]:
+    def view(self) -> ev.EntryBody:
         """Return the command in wire format."""
         return {"set": {self.key: self.value}}
 
@@ -27,7 +27,7 @@ class Delete:
 
     key: str
 
-    def view(self) -> dict[str, Any]:
+    def view(self) -> ev.EntryBody:
         """Return the command in wire format."""
         return {"delete": self.key}
 
@@ -40,7 +40,7 @@ class Cas:
     expected: Value | None
     value: Value
 
-    def view(self) -> dict[str, Any]:
+    def view(self) -> ev.EntryBody:
         """Return the command in wire format."""
         return {"cas": {"key": self.key, "expected": self.expected, "value": self.value}}
 
@@ -49,12 +49,12 @@ class Cas:
 class Noop:
     """No-op command, which leaves the state machine unchanged (Raft §8)."""
 
-    def view(self) -> dict[str, Any]:
+    def view(self) -> ev.EntryBody:
         """Return the command in wire format."""
         return {"noop": True}
 
 
-def to_command(operation: Mapping[str, Any]) -> Set | Delete | Cas:
+def to_command(operation: ev.Operation) -> Set | Delete | Cas:
     """Convert a client's write operation to a state machine command."""
     match operation["op"]:
         case "set":

@@ -6,9 +6,10 @@ persistent state has changed since the last one, so no handler can forget to per
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from typing import Any, Generic, Protocol, TypeVar
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import (
     CancelTimer,
     Effect,
@@ -65,7 +66,7 @@ class BaseNode(Generic[S]):
 
     # Effects.
 
-    def note(self, kind: str, data: Mapping[str, Any], state: S) -> None:
+    def note(self, kind: ev.Kind[ev.D], data: ev.Fields[ev.D], state: S) -> None:
         """Switch to `state` and emit an event that describes the change."""
         self.state = state
         self.effects.append(Note(kind, data, state))

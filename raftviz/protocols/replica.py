@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Mapping, Sized
+from collections.abc import Iterable, Mapping, Sized
 from dataclasses import field, replace
-from typing import Any, ClassVar, Final, Protocol, TypeVar
+from typing import Any, ClassVar, Final, Generic, Protocol, TypeVar, cast
 
-from raftviz.protocols.base import Change, NodeId, Value
+from raftviz.errors import CommandError
+from raftviz.protocols import event_data as ev
+from raftviz.protocols.base import Change, Effect, Entry, NodeId, Value
 from raftviz.protocols.bugs import OPTION
 from raftviz.protocols.description import Timing
 from raftviz.protocols.fields import Holds
@@ -21,6 +23,8 @@ Index = int
 
 MAJORITY_MINUS_ONE: Final = "majority-minus-one"
 """Injected bug: one node fewer than a majority counts as a quorum."""
+
+ADMIN_COMMANDS = ("snapshot",)
 
 
 @immutable
@@ -75,32 +79,24 @@ ROWS = (
 """The visible fields of `AppliedState`."""
 
 
-class Entry(Protocol):
-    """A committed log entry: a command, with the client and serial number that identify it."""
+class Pending(Protocol):
+    """A client request that a node has received and not yet answered."""
 
     @property
-    def index(self) -> Index:
-        """The entry's position in the log."""
-        ...
-
-    @property
-    def command(self) -> object:
-        """The command to apply to the state machine."""
-        ...
-
-    @property
-    def client(self) -> str | None:
-        """The client that sent the command, if client sessions are enabled."""
-        ...
+    def client(self) -> str:
+        """The client that sent the request."""
 
     @property
     def serial(self) -> int:
-        """The command's sequence number within its client's session."""
-        ...
+        """The request's sequence number within its client's session."""
 
-    def view(self) -> dict[str, Any]:
-        """Return the entry in wire format."""
-        ...
+    @property
+    def index(self) -> Index:
+        """The log position at which the request was proposed."""
+
+    @property
+    def key(self) -> str | None:
+        """The key to read, or None for a write."""
 
 
 class State(Protocol):
@@ -119,15 +115,16 @@ class State(Protocol):
         ...
 
     @property
-    def waiting(self) -> tuple[Any, ...]:
-        """Pending client requests, with `client`, `serial`, log `index` and, for reads, `key`."""
+    def waiting(self) -> tuple[Pending, ...]:
+        """The pending client requests."""
         ...
 
 
 S = TypeVar("S", bound=State)
+E = TypeVar("E", bound=Entry)
 
 
-class Replica(BaseNode[S], ABC):
+class Replica(BaseNode[S], ABC, Generic[S, E]):
     """A node that applies a replicated log, in a fixed set of `members` with majority quorums."""
 
     __slots__ = ("members", "options")
@@ -144,7 +141,7 @@ class Replica(BaseNode[S], ABC):
         self.members = members
         self.options = options
 
-    def note(self, kind: str, data: Mapping[str, Any], state: S) -> None:
+    def note(self, kind: ev.Kind[ev.D], data: ev.Fields[ev.D], state: S) -> None:
         """Switch to `state` and emit an event.
 
         The event lists any injected bugs, because its stated reason may not hold under them.
@@ -152,7 +149,7 @@ class Replica(BaseNode[S], ABC):
         if self.bugs:
             # no effect in a one-node cluster
             inactive = MAJORITY_MINUS_ONE if self.quorum_size == self.majority else ""
-            data = {**data, OPTION: [bug for bug in self.bugs if bug != inactive]}
+            data = cast("ev.D", {**data, OPTION: [bug for bug in self.bugs if bug != inactive]})
         super().note(kind, data, state)
 
     @property
@@ -175,10 +172,45 @@ class Replica(BaseNode[S], ABC):
         return len(nodes) >= self.quorum_size
 
     @abstractmethod
-    def entry(self, index: Index) -> Entry | None:
+    def entry(self, index: Index) -> E | None:
         """Return the log entry at `index`, or None if there is none."""
 
-    def reply_to_clients(self, entry: Any, result: ClientSession) -> None:
+    @property
+    @abstractmethod
+    def snapshot_index(self) -> Index:
+        """The last index that the node's snapshot covers, or 0 if it has none."""
+
+    @abstractmethod
+    def compacted(self, last: E) -> S:
+        """Return the state in which a snapshot replaces the applied entries, which end with `last`."""
+
+    def order(self, name: str, argument: object) -> list[Effect]:
+        """Run the only admin command, `snapshot`. Raise CommandError if there is nothing to compact."""
+        if name not in ADMIN_COMMANDS:
+            raise ValueError(name)
+        index = self.state.volatile.last_applied
+        last = self.entry(index)
+        if last is None:
+            kind = "snapshot.since" if self.snapshot_index else "snapshot.yet"
+            raise CommandError(kind=kind, where="snapshot", node=self.id)
+        term = last.view()["term"]
+        self.note(
+            ev.SNAPSHOT_TAKEN, {"index": index, "term": term, "why": "asked"}, self.compacted(last)
+        )
+        return self.take_effects()
+
+    def fail_requests(self, requests: Iterable[Pending]) -> None:
+        """Fail pending reads, and report an unknown outcome for pending writes, on stepping down.
+
+        A later leader may still commit those writes.
+        """
+        for each in requests:
+            if each.key is None:
+                self.reply(each.client, each.serial, "unknown", why="stepped_down")
+            else:
+                self.reply(each.client, each.serial, "failed", why="stepped_down")
+
+    def reply_to_clients(self, entry: E, result: ClientSession) -> None:
         """Reply to the clients that are waiting for an entry that was just applied.
 
         Matching by index is enough: while a node is leader, no other node's entry can be at that
@@ -198,15 +230,23 @@ class Replica(BaseNode[S], ABC):
         volatile = self.state.volatile
         if volatile.leader_id != leader_id:
             volatile = replace(volatile, leader_id=leader_id)
-            self.note("leader_known", {"leader": leader_id}, replace(self.state, volatile=volatile))
+            self.note(
+                ev.LEADER_KNOWN, {"leader": leader_id}, replace(self.state, volatile=volatile)
+            )
 
     def set_commit_index(self, index: Index, why: str) -> None:
         """Advance the commit index to `index` and apply the newly committed entries in order."""
         self.persist()  # entries must be durable before they are committed locally
         volatile = self.state.volatile
-        data = {"what": "commitIndex", "peer": None, "from": volatile.commit_index, "to": index}
+        data: ev.IndexChanged = {
+            "what": "commitIndex",
+            "peer": None,
+            "from": volatile.commit_index,
+            "to": index,
+            "why": why,
+        }
         state = replace(self.state, volatile=replace(volatile, commit_index=index))
-        self.note("index_changed", {**data, "why": why}, state)
+        self.note(ev.INDEX_CHANGED, data, state)
         while self.state.volatile.last_applied < index:
             self._apply(self.state.volatile.last_applied + 1)
 
@@ -217,23 +257,23 @@ class Replica(BaseNode[S], ABC):
         volatile = self.state.volatile
         sessions = volatile.sessions
         session = sessions.get(entry.client) if entry.client is not None else None
+        data: ev.Applied = {"index": index, "entry": entry.view(), "result": None}
         if session is not None and self.is_duplicate(entry, session):
             result, state_machine = session, volatile.state_machine
-            outcome: dict[str, Any] = {"result": result.value, "duplicate": True}
+            data["duplicate"] = True
         else:
             state_machine, succeeded, value = execute(entry.command, volatile.state_machine)
             result = ClientSession(entry.serial, succeeded, value)
-            outcome = {"result": value}
             if entry.client is not None:
                 sessions = {**sessions, entry.client: result}
         applied = AppliedState(
             volatile.commit_index, index, state_machine, sessions, volatile.leader_id
         )
-        data = {"index": index, "entry": entry.view(), **outcome}
-        self.note("applied", data, replace(self.state, volatile=applied))
+        data["result"] = result.value
+        self.note(ev.APPLIED, data, replace(self.state, volatile=applied))
         self.reply_to_clients(entry, result)
 
-    def is_duplicate(self, entry: Entry, session: ClientSession) -> bool:
+    def is_duplicate(self, entry: E, session: ClientSession) -> bool:
         """Return whether the client's session shows that the entry's command was already executed."""
         return session.serial >= entry.serial
 
@@ -248,7 +288,7 @@ class Replica(BaseNode[S], ABC):
         index = applied.last_applied
         machine = dict(applied.state_machine)
         self.note(
-            "snapshot_installed",
+            ev.SNAPSHOT_INSTALLED,
             {"index": index, "term": term, "from": source, "kept": kept, "stateMachine": machine},
             replace(state, volatile=replace(applied, leader_id=state.volatile.leader_id)),
         )

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Protocol
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Change, ClientRequest, Effect, Message, Node, NodeId
 from raftviz.protocols.waits import Situation, Wait
 
@@ -31,7 +32,7 @@ class Rules(Protocol):
         """
         ...
 
-    def disk_view(self, durable: Any) -> dict[str, Any]:
+    def disk_view(self, durable: Any) -> ev.Disk:
         """Return a summary of a node's disk contents in wire format. None stands for an empty disk."""
         ...
 

@@ -7,10 +7,12 @@ catalog keys with parameters, so the caller can render them in any language.
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, Protocol
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Message, NodeId
+from raftviz.protocols.command_types import Command
 
 Topic = tuple[str | int, ...]
 """The subject of a wait.
@@ -25,7 +27,7 @@ RawCommand = Mapping[str, Any]
 
 PhraseParam = str | int | Sequence[str]
 
-CommandSequence = tuple[RawCommand, ...]
+CommandSequence = tuple[Command, ...]
 """A sequence of commands. Each runs after the messages sent by the previous one have arrived."""
 
 
@@ -66,6 +68,10 @@ class Reason:
     ways: tuple[CommandSequence, ...] = ()
     counts: tuple[Tally, ...] = ()
     terms: tuple[int, int] | None = None
+
+    def with_summary(self, *phrases: WaitPhrase) -> Reason:
+        """Return a copy of the reason that starts with `phrases`."""
+        return replace(self, said=(*phrases, *self.said))
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,7 +124,7 @@ class LastRequest:
     client: str
     serial: int
     to: NodeId
-    operation: Mapping[str, Any]
+    operation: ev.Operation
     outcome: str
     location: str
 
@@ -149,7 +155,7 @@ class Situation:
     """
 
     states: Mapping[NodeId, Any]
-    node_rules: Mapping[NodeId, Any]
+    node_rules: Mapping[NodeId, object]
     stalled: Mapping[NodeId, Sequence[str]]
     cuts: Collection[tuple[NodeId, NodeId]]
     in_flight: Sequence[InFlight]

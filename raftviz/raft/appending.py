@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.raft import bugs
 from raftviz.raft.core import Core
@@ -31,7 +32,7 @@ def append(node: Core, entry: LogEntry, why: str) -> None:
     """Append an entry to the node's log. A configuration entry takes effect immediately."""
     persistent = node.state.persistent
     node.note(
-        "log_appended",
+        ev.LOG_APPENDED,
         {"index": entry.index, "term": entry.term, "entry": entry.view(), "why": why},
         node.state.with_persistent(
             PersistentState(
@@ -54,7 +55,7 @@ def truncate(node: Core, index: Index, why: str) -> None:
     log = persistent.log
     shorter = log.truncate(index)
     node.note(
-        "log_truncated",
+        ev.LOG_TRUNCATED,
         {"from": index, "to": log.last_index, "why": why},
         node.state.with_persistent(
             PersistentState(persistent.current_term, persistent.voted_for, shorter)
@@ -70,8 +71,13 @@ def configuration_changed(node: Core, why: str) -> None:
     state = node.state
     if state.leader is not None:
         state = state.with_leader(with_current_followers(node, state.leader))
-    data = {"index": state.persistent.log.configuration_index, **configuration.view(), "why": why}
-    node.note("configuration_changed", data, state)
+    data: ev.ConfigurationChanged = {
+        "index": state.persistent.log.configuration_index,
+        "members": list(configuration.members),
+        "old": list(configuration.old),
+        "why": why,
+    }
+    node.note(ev.CONFIGURATION_CHANGED, data, state)
 
 
 def with_current_followers(node: Core, leader: LeaderState) -> LeaderState:

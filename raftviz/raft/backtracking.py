@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.raft import bugs, sending
 from raftviz.raft.core import Core
@@ -66,7 +67,7 @@ def _back_up(
     new = max(new, min_index)
     old = leader.next_index[peer]
     node.note(
-        "index_changed",
+        ev.INDEX_CHANGED,
         {"what": "nextIndex", "peer": peer, "from": old, "to": new, "why": "refused"},
         node.state.with_leader(
             leader.with_indexes({**leader.next_index, peer: new}, leader.match_index)
@@ -98,7 +99,7 @@ def receive_suspect_ack(
     if index < old:
         return False
     node.note(
-        "index_changed",
+        ev.INDEX_CHANGED,
         {"what": "nextIndex", "peer": peer, "from": old, "to": index + 1, "why": "agrees"},
         node.state.with_leader(
             leader.with_indexes({**leader.next_index, peer: index + 1}, leader.match_index)

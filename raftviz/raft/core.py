@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import CancelTimer, NodeId, Send, SetTimer, Value
 from raftviz.protocols.node import HEARTBEAT, BaseNode
 from raftviz.raft import bugs
@@ -119,7 +120,7 @@ class Core(BaseNode[NodeState]):
         volatile = self.state.volatile
         if volatile.leader_id != leader_id:
             volatile = replace(volatile, leader_id=leader_id)
-            self.note("leader_known", {"leader": leader_id}, self.state.with_volatile(volatile))
+            self.note(ev.LEADER_KNOWN, {"leader": leader_id}, self.state.with_volatile(volatile))
         if self.options.tracks_leader_contact:
             self.suppress_voting()
 
@@ -141,7 +142,7 @@ class Core(BaseNode[NodeState]):
         state = self.state
         persistent = replace(state.persistent, current_term=term, voted_for=None)
         self.note(
-            "term_changed",
+            ev.TERM_CHANGED,
             {
                 "from": state.persistent.current_term,
                 "to": term,
@@ -167,7 +168,7 @@ class Core(BaseNode[NodeState]):
             self.effects.append(CancelTimer(LEADER_CONTACT))
         heard = volatile.leader_heard and keeps_word
         volatile = replace(volatile, leader_id=None, leader_heard=heard)
-        self.note("leader_known", {"leader": None}, self.state.with_volatile(volatile))
+        self.note(ev.LEADER_KNOWN, {"leader": None}, self.state.with_volatile(volatile))
 
     def become_follower(self, why: str) -> None:
         """Step down to follower.
@@ -180,7 +181,7 @@ class Core(BaseNode[NodeState]):
         state = self.state
         leader = state.leader
         self.note(
-            "role_changed",
+            ev.ROLE_CHANGED,
             {
                 "from": state.role.value,
                 "to": Role.FOLLOWER.value,
@@ -204,7 +205,7 @@ class Core(BaseNode[NodeState]):
         if (held is None) == (leader.lease.held is None):
             self.state = state
         else:
-            self.note("lease_changed", {"held": held is not None, "why": why}, state)
+            self.note(ev.LEASE_CHANGED, {"held": held is not None, "why": why}, state)
 
     # Committing and applying.
 
@@ -214,7 +215,7 @@ class Core(BaseNode[NodeState]):
         state = self.state
         volatile = state.volatile
         self.note(
-            "index_changed",
+            ev.INDEX_CHANGED,
             {
                 "what": "commitIndex",
                 "peer": None,
@@ -235,9 +236,9 @@ class Core(BaseNode[NodeState]):
             volatile = self.state.volatile
             entry = self.state.persistent.log.entry(volatile.last_applied + 1)
             state_machine, sessions, result, duplicate = self._execute(entry, volatile)
-            data = {"index": entry.index, "entry": entry.view(), "result": result.value}
+            data: ev.Applied = {"index": entry.index, "entry": entry.view(), "result": result.value}
             self.note(
-                "applied",
+                ev.APPLIED,
                 {**data, "duplicate": True} if duplicate else data,
                 self.state.with_volatile(
                     volatile.with_applied(entry.index, state_machine, sessions)

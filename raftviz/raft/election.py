@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.node import ELECTION
 from raftviz.raft import appending, bugs, commitment, lease, sending
@@ -33,7 +34,7 @@ def become_candidate(node: Core, why: str) -> None:
     role = node.state.role
     if role is not Role.CANDIDATE:
         node.note(
-            "role_changed",
+            ev.ROLE_CHANGED,
             {
                 "from": role.value,
                 "to": Role.CANDIDATE.value,
@@ -46,7 +47,7 @@ def become_candidate(node: Core, why: str) -> None:
     state = node.state
     term = state.persistent.current_term + 1
     node.note(
-        "term_changed",
+        ev.TERM_CHANGED,
         {"from": term - 1, "to": term, "why": "election", "by": None},
         replace(
             state,
@@ -55,7 +56,7 @@ def become_candidate(node: Core, why: str) -> None:
         ),
     )
     node.note(
-        "voted",
+        ev.VOTED,
         {"for": node.id, "granted": True, "term": term, "why": "self"},
         replace(
             node.state,
@@ -107,7 +108,7 @@ def receive_request_vote(node: Core, source: NodeId, request: RequestVote) -> No
         persistent = replace(persistent, voted_for=request.candidate_id)
     state = node.state.with_persistent(persistent) if granted else node.state
     node.note(
-        "voted",
+        ev.VOTED,
         {"for": request.candidate_id, "granted": granted, "term": request.term, "why": why},
         state,
     )
@@ -163,17 +164,15 @@ def count_vote(node: Core, candidate: CandidateState, source: NodeId, granted: b
         )
     else:
         candidate = replace(candidate, votes_refused=(*candidate.votes_refused, source))
-    node.note(
-        "vote_counted",
-        {
-            "from": source,
-            "granted": granted,
-            "votes": len(candidate.votes_granted),
-            "needed": node.configuration.needed,
-            **({"pre": True} if node.state.role is Role.PRECANDIDATE else {}),
-        },
-        replace(node.state, candidate=candidate),
-    )
+    data: ev.VoteCounted = {
+        "from": source,
+        "granted": granted,
+        "votes": len(candidate.votes_granted),
+        "needed": node.configuration.needed,
+    }
+    if node.state.role is Role.PRECANDIDATE:
+        data["pre"] = True
+    node.note(ev.VOTE_COUNTED, data, replace(node.state, candidate=candidate))
     return True
 
 
@@ -190,7 +189,7 @@ def become_leader_with_majority(node: Core) -> None:
     last_index = state.persistent.log.last_index
     peers = node.peers
     node.note(
-        "role_changed",
+        ev.ROLE_CHANGED,
         {
             "from": Role.CANDIDATE.value,
             "to": Role.LEADER.value,

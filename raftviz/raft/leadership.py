@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from raftviz.errors import CommandError, format_user_value, suggestion_params
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.raft import election, lease, membership, sending
 from raftviz.raft.core import Core
@@ -71,7 +72,7 @@ def begin_transfer(node: Core, target: NodeId) -> None:
 def set_transfer_target(node: Core, leader: LeaderState, target: NodeId | None, why: str) -> None:
     """Set the target of a leadership transfer, or clear it with None, and emit an event."""
     node.note(
-        "transfer_changed",
+        ev.TRANSFER_CHANGED,
         {"to": target, "why": why},
         node.state.with_leader(replace(leader, transfer_to=target)),
     )

@@ -11,6 +11,7 @@ from dataclasses import replace
 from typing import Any
 
 from raftviz.errors import CommandError, OptionError, format_user_value, suggestion_params
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.raft import appending, bugs, commitment, reading, sending
 from raftviz.raft.core import CATCH_UP, Core
@@ -182,8 +183,13 @@ def _no_commit_in_term_error(node: Core, where: str) -> CommandError:
 
 
 def _note_learners(node: Core, change: MembershipChange, why: str) -> None:
-    data = {"round": change.round, "target": change.target, "why": why}
-    node.note("learner_changed", {"learner": ", ".join(change.joining), **data}, node.state)
+    data: ev.LearnerChanged = {
+        "learner": ", ".join(change.joining),
+        "round": change.round,
+        "target": change.target,
+        "why": why,
+    }
+    node.note(ev.LEARNER_CHANGED, data, node.state)
 
 
 def _propose_configuration(node: Core, members: tuple[NodeId, ...]) -> None:

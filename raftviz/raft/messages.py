@@ -7,84 +7,58 @@ lost, duplicated and reordered, so a reply must identify its request.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, ClassVar
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
+from raftviz.protocols.wire_fields import BaseMessage, entry_views, message, wire
 from raftviz.raft.log import Snapshot
 from raftviz.raft.types import ClientSession, Index, LogEntry, Term
-from raftviz.utils.immutable import immutable
 
 
-@immutable
-class RequestVote:
+@message
+class RequestVote(BaseMessage):
     """Invoked by candidates to gather votes (Raft §5.2; Fig. 2, RequestVote RPC)."""
 
-    TYPE: ClassVar[str] = "RequestVote"
-    REPLY: ClassVar[bool] = False
+    TYPE = "RequestVote"
     term: Term
     candidate_id: NodeId
     last_log_index: Index
     last_log_term: Term
-    leadership_transfer: bool = False
+    leadership_transfer: bool = wire(default=False, optional=True)
     """Whether the leader requested this election, which overrides stickiness (dissertation §4.2.3).
     """
 
-    def fields(self) -> dict[str, Any]:
-        """Return all fields except the term, in wire format."""
-        fields = {
-            "candidateId": self.candidate_id,
-            "lastLogIndex": self.last_log_index,
-            "lastLogTerm": self.last_log_term,
-        }
-        return {**fields, "leadershipTransfer": True} if self.leadership_transfer else fields
 
-
-@immutable
-class RequestVoteReply:
+@message
+class RequestVoteReply(BaseMessage):
     """Reply to RequestVote. `reason` is for display: "granted", or why the vote was denied."""
 
-    TYPE: ClassVar[str] = "RequestVote"
-    REPLY: ClassVar[bool] = True
+    TYPE = "RequestVote"
+    REPLY = True
     term: Term
     vote_granted: bool
     reason: str = ""
 
-    def fields(self) -> dict[str, Any]:
-        """Return all fields except the term, in wire format."""
-        return {"voteGranted": self.vote_granted, "reason": self.reason}
 
-
-@immutable
-class AppendEntries:
+@message
+class AppendEntries(BaseMessage):
     """Invoked by the leader to replicate entries, and as a heartbeat (Raft §5.3; Fig. 2).
 
     `round` is the leader's latest read round (dissertation §6.4), which the reply echoes.
     """
 
-    TYPE: ClassVar[str] = "AppendEntries"
-    REPLY: ClassVar[bool] = False
+    TYPE = "AppendEntries"
     term: Term
     leader_id: NodeId
     prev_log_index: Index
     prev_log_term: Term
-    entries: tuple[LogEntry, ...]
+    entries: tuple[LogEntry, ...] = wire(convert=entry_views)
     leader_commit: Index
     round: int = 0
 
-    def fields(self) -> dict[str, Any]:
-        """Return all fields except the term, in wire format."""
-        return {
-            "leaderId": self.leader_id,
-            "prevLogIndex": self.prev_log_index,
-            "prevLogTerm": self.prev_log_term,
-            "entries": [entry.view() for entry in self.entries],
-            "leaderCommit": self.leader_commit,
-            "round": self.round,
-        }
 
-
-@immutable
-class AppendEntriesReply:
+@message
+class AppendEntriesReply(BaseMessage):
     """Reply to AppendEntries.
 
     `match_index` is the last index at which the follower's log is known to match (raft.tla,
@@ -93,8 +67,8 @@ class AppendEntriesReply:
     for display.
     """
 
-    TYPE: ClassVar[str] = "AppendEntries"
-    REPLY: ClassVar[bool] = True
+    TYPE = "AppendEntries"
+    REPLY = True
     term: Term
     success: bool
     match_index: Index
@@ -105,91 +79,59 @@ class AppendEntriesReply:
     conflict_term: Term | None = None
     reason: str = ""
 
-    def fields(self) -> dict[str, Any]:
-        """Return all fields except the term, in wire format."""
-        return {
-            "success": self.success,
-            "matchIndex": self.match_index,
-            "requestTerm": self.request_term,
-            "prevLogIndex": self.prev_log_index,
-            "round": self.round,
-            "conflictIndex": self.conflict_index,
-            "conflictTerm": self.conflict_term,
-            "reason": self.reason,
-        }
 
-
-@immutable
-class PreVote:
+@message
+class PreVote(BaseMessage):
     """Asks whether the receiver would vote for the sender in `term`, the sender's next term.
 
     Neither the request nor its reply changes any vote (dissertation §9.6).
     """
 
-    TYPE: ClassVar[str] = "PreVote"
-    REPLY: ClassVar[bool] = False
+    TYPE = "PreVote"
     term: Term
     candidate_id: NodeId
     last_log_index: Index
     last_log_term: Term
 
-    def fields(self) -> dict[str, Any]:
-        """Return all fields except the term, in wire format."""
-        return {
-            "candidateId": self.candidate_id,
-            "lastLogIndex": self.last_log_index,
-            "lastLogTerm": self.last_log_term,
-        }
 
-
-@immutable
-class PreVoteReply:
+@message
+class PreVoteReply(BaseMessage):
     """Reply to PreVote.
 
     A grant carries the proposed term, which has not started yet. A denial carries the receiver's
     own term, so that a lagging node learns it.
     """
 
-    TYPE: ClassVar[str] = "PreVote"
-    REPLY: ClassVar[bool] = True
+    TYPE = "PreVote"
+    REPLY = True
     term: Term
     vote_granted: bool
     reason: str = ""
 
-    def fields(self) -> dict[str, Any]:
-        """Return all fields except the term, in wire format."""
-        return {"voteGranted": self.vote_granted, "reason": self.reason}
 
-
-@immutable
-class TimeoutNow:
+@message
+class TimeoutNow(BaseMessage):
     """Makes the target of a leadership transfer start an election at once (dissertation §3.10)."""
 
-    TYPE: ClassVar[str] = "TimeoutNow"
-    REPLY: ClassVar[bool] = False
+    TYPE = "TimeoutNow"
     term: Term
     leader_id: NodeId
 
-    def fields(self) -> dict[str, Any]:
-        """Return all fields except the term, in wire format."""
-        return {"leaderId": self.leader_id}
 
-
-@immutable
-class InstallSnapshot:
+@message
+class InstallSnapshot(BaseMessage):
     """Sent by a leader to a follower that needs compacted entries.
 
     The whole snapshot is sent as a single chunk (Raft Fig. 13; dissertation Fig. 5.3).
     """
 
-    TYPE: ClassVar[str] = "InstallSnapshot"
-    REPLY: ClassVar[bool] = False
+    TYPE = "InstallSnapshot"
     term: Term
     leader_id: NodeId
     snapshot: Snapshot
     round: int = 0
 
-    def fields(self) -> dict[str, Any]:
+    def fields(self) -> ev.MessageFields:
         """Return all fields except the term, in wire format."""
         snapshot = self.snapshot
         configuration = snapshot.configuration
@@ -204,27 +146,19 @@ class InstallSnapshot:
         }
 
 
-@immutable
-class InstallSnapshotReply:
+@message
+class InstallSnapshotReply(BaseMessage):
     """Reply to InstallSnapshot. `last_included_index` and `request_term` identify the request."""
 
-    TYPE: ClassVar[str] = "InstallSnapshot"
-    REPLY: ClassVar[bool] = True
+    TYPE = "InstallSnapshot"
+    REPLY = True
     term: Term
     last_included_index: Index
     request_term: Term
     round: int = 0
 
-    def fields(self) -> dict[str, Any]:
-        """Return all fields except the term, in wire format."""
-        return {
-            "lastIncludedIndex": self.last_included_index,
-            "requestTerm": self.request_term,
-            "round": self.round,
-        }
 
-
-def sessions_view(sessions: Mapping[str, ClientSession]) -> dict[str, Any]:
+def sessions_view(sessions: Mapping[str, ClientSession]) -> dict[str, ev.Session]:
     """Return client sessions in wire format: {client: {"serial", "done", "value"}}."""
     return {
         client: {"serial": session.serial, "done": session.succeeded, "value": session.value}

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.raft import bugs, election, membership
 from raftviz.raft.core import Core
@@ -21,7 +22,7 @@ def start_pre_vote(node: Core) -> None:
     term = node.state.persistent.current_term + 1
     if role is not Role.PRECANDIDATE:
         node.note(
-            "role_changed",
+            ev.ROLE_CHANGED,
             {
                 "from": role.value,
                 "to": Role.PRECANDIDATE.value,
@@ -32,7 +33,7 @@ def start_pre_vote(node: Core) -> None:
         )
     node.forget_leader()
     node.note(
-        "pre_voted",
+        ev.PRE_VOTED,
         {"for": node.id, "granted": True, "term": term, "why": "self"},
         replace(node.state, candidate=CandidateState(votes_granted=(node.id,))),
     )
@@ -67,10 +68,15 @@ def receive_pre_vote(node: Core, source: NodeId, request: PreVote) -> None:
     else:
         why = "granted"
     granted = why == "granted"
-    data = {"for": request.candidate_id, "granted": granted, "term": request.term, "why": why}
+    data: ev.Voted = {
+        "for": request.candidate_id,
+        "granted": granted,
+        "term": request.term,
+        "why": why,
+    }
     if granted and not node.options.tracks_leader_contact:
         data["heeds_leader"] = False  # PreVote is off on this node, so it does not track contact
-    node.note("pre_voted", data, state)
+    node.note(ev.PRE_VOTED, data, state)
     term = request.term if granted else persistent.current_term
     node.send(source, PreVoteReply(term, granted, why))
 

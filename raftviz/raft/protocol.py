@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Change, ClientRequest, Effect, NodeId, Note, Persist
 from raftviz.protocols.fields import Field
 from raftviz.protocols.node import ELECTION, HEARTBEAT
@@ -20,6 +21,9 @@ from raftviz.raft.options import Options, Timing
 from raftviz.raft.state import NodeState, PersistentState, VolatileState, state_after_restart
 from raftviz.raft.types import Configuration, Configure, Role
 from raftviz.raft.view import FIELDS, Viewer
+
+GIVEN = "given"
+"""The reason in every event that sets up a lesson's initial state."""
 
 
 class RaftRules:
@@ -81,7 +85,7 @@ class RaftRules:
         consistent_states.check_consistent(states, has_bugs=bool(self._options.bugs))
         return {node_id: _effects_to_reach(state) for node_id, state in states.items()}
 
-    def disk_view(self, durable: PersistentState | None) -> dict[str, Any]:
+    def disk_view(self, durable: PersistentState | None) -> ev.Disk:
         """Return a summary of a node's disk contents, with the vote as a node name."""
         durable = durable or PersistentState()
         return {
@@ -167,20 +171,37 @@ def _effects_to_reach(target: NodeState) -> list[Effect]:
     log = Log(snapshot=snapshot)
     state = NodeState()
 
-    def note(kind: str, data: dict[str, Any], new: NodeState) -> None:
+    def note(kind: ev.Kind[ev.D], data: ev.Fields[ev.D], new: NodeState) -> None:
         nonlocal state
         state = new
-        effects.append(Note(kind, {**data, "why": "given"}, state))
+        effects.append(Note(kind, data, state))
+
+    def note_configuration(configuration: Configuration, index: int, new: NodeState) -> None:
+        members, old = list(configuration.members), list(configuration.old)
+        note(
+            ev.CONFIGURATION_CHANGED,
+            {"index": index, "members": members, "old": old, "why": GIVEN},
+            new,
+        )
 
     if persistent.current_term:
         term = persistent.current_term
         durable = PersistentState(term)
-        note("term_changed", {"from": 0, "to": term, "by": None}, NodeState(persistent=durable))
+        note(
+            ev.TERM_CHANGED,
+            {"from": 0, "to": term, "by": None, "why": GIVEN},
+            NodeState(persistent=durable),
+        )
     if persistent.voted_for is not None:
         durable = PersistentState(persistent.current_term, persistent.voted_for)
         note(
-            "voted",
-            {"for": persistent.voted_for, "granted": True, "term": persistent.current_term},
+            ev.VOTED,
+            {
+                "for": persistent.voted_for,
+                "granted": True,
+                "term": persistent.current_term,
+                "why": GIVEN,
+            },
             NodeState(persistent=durable),
         )
     base = VolatileState()
@@ -189,40 +210,48 @@ def _effects_to_reach(target: NodeState) -> list[Effect]:
         state = NodeState(persistent=replace(state.persistent, log=log), volatile=base)
     if snapshot.last_included_index:
         note(
-            "snapshot_taken",
-            {"index": snapshot.last_included_index, "term": snapshot.last_included_term},
+            ev.SNAPSHOT_TAKEN,
+            {
+                "index": snapshot.last_included_index,
+                "term": snapshot.last_included_term,
+                "why": GIVEN,
+            },
             state,
         )
     if snapshot.configuration is not None:
-        index = snapshot.last_included_index
-        note("configuration_changed", {"index": index, **snapshot.configuration.view()}, state)
+        note_configuration(snapshot.configuration, snapshot.last_included_index, state)
     for entry in persistent.log:
         log = log.append(entry)
         durable = PersistentState(persistent.current_term, persistent.voted_for, log)
         given = NodeState(persistent=durable, volatile=base)
-        data = {"index": entry.index, "term": entry.term, "entry": entry.view()}
-        note("log_appended", data, given)
+        data: ev.LogAppended = {
+            "index": entry.index,
+            "term": entry.term,
+            "entry": entry.view(),
+            "why": GIVEN,
+        }
+        note(ev.LOG_APPENDED, data, given)
         if isinstance(entry.command, Configure):
-            members = entry.command.configuration.view()
-            note("configuration_changed", {"index": entry.index, **members}, given)
+            note_configuration(entry.command.configuration, entry.index, given)
     if target.volatile.commit_index > base.commit_index:
         note(
-            "index_changed",
+            ev.INDEX_CHANGED,
             {
                 "what": "commitIndex",
                 "peer": None,
                 "from": base.commit_index,
                 "to": target.volatile.commit_index,
+                "why": GIVEN,
             },
             NodeState(state.role, persistent, target.volatile),
         )
     role = target.role.value
     if target.role is state.role and target != state:
-        note("leader_known", {"leader": target.volatile.leader_id}, target)
+        note(ev.LEADER_KNOWN, {"leader": target.volatile.leader_id, "why": GIVEN}, target)
     elif target != state:
         note(
-            "role_changed",
-            {"from": "follower", "to": role, "term": persistent.current_term},
+            ev.ROLE_CHANGED,
+            {"from": "follower", "to": role, "term": persistent.current_term, "why": GIVEN},
             target,
         )
     effects.append(Persist(persistent))

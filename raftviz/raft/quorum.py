@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
-from typing import Any
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.utils.immutable import immutable
 
@@ -77,6 +77,6 @@ class Configuration:
             index = min(index, replicated_index(old, len(self.old), missing))
         return index
 
-    def view(self) -> dict[str, Any]:
+    def view(self) -> ev.Configuration:
         """Return the configuration in wire format."""
         return {"members": list(self.members), "old": list(self.old)}

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.raft import (
     appending,
@@ -227,7 +228,7 @@ def advance_match_index(node: Core, leader: LeaderState, peer: NodeId, index: In
     if peer in leader.suspicions:
         leader = backtracking.clear_suspicion(leader, peer)
     node.note(
-        "index_changed",
+        ev.INDEX_CHANGED,
         {
             "what": "matchIndex",
             "peer": peer,

@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.raft import bugs
 from raftviz.raft.core import Core
@@ -157,7 +158,7 @@ def _advance_next_index(node: Core, peer: NodeId, next_index: Index) -> None:
     assert leader is not None
     old = leader.next_index[peer]
     node.note(
-        "index_changed",
+        ev.INDEX_CHANGED,
         {"what": "nextIndex", "peer": peer, "from": old, "to": next_index, "why": "sent"},
         node.state.with_leader(
             leader.with_indexes({**leader.next_index, peer: next_index}, leader.match_index)

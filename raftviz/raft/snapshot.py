@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from raftviz.errors import CommandError
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.raft import appending, backtracking, replication
 from raftviz.raft.core import Core
@@ -53,7 +54,7 @@ def take(node: Core, why: str) -> None:
         index, term, log.configuration_at(index), volatile.state_machine, volatile.sessions
     )
     node.note(
-        "snapshot_taken",
+        ev.SNAPSHOT_TAKEN,
         {"index": index, "term": term, "why": why},
         node.state.with_persistent(
             PersistentState(persistent.current_term, persistent.voted_for, log.compact(snapshot))
@@ -95,7 +96,7 @@ def install(node: Core, source: NodeId, snapshot: Snapshot) -> None:
     before = node.configuration
     log = persistent.log.compact(snapshot)
     node.note(
-        "snapshot_installed",
+        ev.SNAPSHOT_INSTALLED,
         {
             "index": index,
             "term": snapshot.last_included_term,

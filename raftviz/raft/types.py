@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from enum import Enum
-from typing import Any
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId, Value
 from raftviz.protocols.machine import (
     Cas,
@@ -37,7 +37,7 @@ class Configure:
 
     configuration: Configuration
 
-    def view(self) -> dict[str, Any]:
+    def view(self) -> ev.EntryBody:
         """Return the command in wire format."""
         return {"configuration": self.configuration.view()}
 
@@ -59,12 +59,12 @@ class LogEntry:
     client: str | None = None
     serial: int = 0
 
-    def view(self) -> dict[str, Any]:
+    def view(self) -> ev.Entry:
         """Return the entry in wire format, e.g. {"index", "term", "set": {key: value}}."""
-        view = {"index": self.index, "term": self.term, **self.command.view()}
-        return (
-            view if self.client is None else {**view, "client": self.client, "serial": self.serial}
-        )
+        view: ev.Entry = {"index": self.index, "term": self.term, **self.command.view()}
+        if self.client is not None:
+            view |= {"client": self.client, "serial": self.serial}
+        return view
 
 
 __all__ = [

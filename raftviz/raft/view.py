@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from operator import attrgetter
 from typing import Any
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Change, NodeId
 from raftviz.protocols.fields import MAPPING_TYPES, Field, Holds
 from raftviz.raft.log import Log, Snapshot
@@ -34,9 +35,9 @@ class Viewer:
         self.bootstrap = bootstrap
         self._paths: dict[NodeId, dict[str, Path]] = {}
 
-    def view(self, state: NodeState) -> dict[str, Any]:
+    def view(self, state: NodeState) -> dict[str, object]:
         """Return all visible fields of a node's state in wire format."""
-        result: dict[str, Any] = {}
+        result: dict[str, object] = {}
         for row, getter in zip(FIELDS, _GETTERS):
             value = getter(getattr(state, row.part) or _DEFAULT_PARTS[row.part])
             result[row.name] = value if row.to_wire is None else row.to_wire(value, self)
@@ -83,7 +84,7 @@ def _as_list(nodes: Sequence[NodeId], viewer: Viewer) -> list[NodeId]:
     return list(nodes)
 
 
-def _as_dict(values: Mapping[str, Any], viewer: Viewer) -> dict[str, Any]:
+def _as_dict(values: Mapping[str, object], viewer: Viewer) -> dict[str, object]:
     return dict(values)
 
 
@@ -91,11 +92,11 @@ def _vote(voted_for: NodeId | None, viewer: Viewer) -> int | str | None:
     return None if voted_for is None else viewer.ordinals.get(voted_for, voted_for)
 
 
-def _entries(log: Log, viewer: Viewer) -> list[dict[str, Any]]:
+def _entries(log: Log, viewer: Viewer) -> list[ev.Entry]:
     return [entry.view() for entry in log]
 
 
-def _snapshot(snapshot: Snapshot, viewer: Viewer) -> dict[str, Any] | None:
+def _snapshot(snapshot: Snapshot, viewer: Viewer) -> ev.Position | None:
     if not snapshot.last_included_index:
         return None
     return {"index": snapshot.last_included_index, "term": snapshot.last_included_term}
@@ -204,7 +205,7 @@ class Row(Field):
     part: str
     """The `NodeState` attribute that contains the field, and is replaced when the field changes."""
     attribute: str
-    to_wire: Callable[[Any, Viewer], Any] | None = None
+    to_wire: Callable[[Any, Viewer], object] | None = None
     """Function that converts the stored value to wire format, if it needs converting."""
     compare: Callable[[Path, NodeState, NodeState], list[Change]] | None = None
     """Function that finds changes within the field. If None, the field is compared as a whole."""

@@ -24,6 +24,7 @@ from raftviz.errors import (
     translatable_name,
 )
 from raftviz.paxos import MULTIPAXOS, PAXOS
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.description import Description, Timing
 from raftviz.protocols.fields import Field
@@ -118,7 +119,7 @@ class Simulation(SimulationQueries):
         self._halt_on_violation = False
         self._journal = Journal()
         rules = self._rules(node_ids, options or {})
-        cluster = Cluster(
+        cluster = Cluster.create(
             node_ids,
             PROTOCOLS[protocol],
             rules,
@@ -198,7 +199,7 @@ class Simulation(SimulationQueries):
             "message": violation.said or violation.message,
             "facts": list(violation.facts),
         }
-        seq = cluster.emit("invariant_violated", violation.node, cause, CheckResult(data))
+        seq = cluster.emit(ev.INVARIANT_VIOLATED, violation.node, cause, CheckResult(data))
         self._journal.verdicts[seq] = cluster.events[-1]
         if self._halt_on_violation:
             cluster.stop_at = seq
@@ -211,7 +212,7 @@ class Simulation(SimulationQueries):
             "ok": verdict.ok,
             "message": verdict.said,
         }
-        seq = self._cluster.emit("checked", None, cause, CheckResult(data))
+        seq = self._cluster.emit(ev.CHECKED, None, cause, CheckResult(data))
         self._journal.verdicts[seq] = self._cluster.events[-1]
         if verdict.violation is not None:
             self._report_violation(verdict.violation, seq)

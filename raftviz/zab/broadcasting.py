@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.zab import bugs
 from raftviz.zab.core import Core
@@ -66,10 +67,16 @@ def record_ack(node: Core, source: NodeId, reply: Stored) -> Leadership | None:
         return leadership
     match_index = {**leadership.match_index, source: stored}
     leadership = replace(leadership, match_index=match_index)
-    data = {"what": "matchIndex", "peer": source, "from": known, "to": stored, "why": "answer"}
+    data: ev.IndexChanged = {
+        "what": "matchIndex",
+        "peer": source,
+        "from": known,
+        "to": stored,
+        "why": "answer",
+    }
     if reply.bug:
         data["lacks"] = reply.bug
-    node.note("index_changed", data, replace(state, leadership=leadership))
+    node.note(ev.INDEX_CHANGED, data, replace(state, leadership=leadership))
     return leadership
 
 
@@ -157,8 +164,7 @@ def receive_proposal(node: Core, source: NodeId, message: Proposal) -> None:
     if message.entry.index > node.history.last_index:
         if not is_next_transaction(node, message):
             return
-        gap = {} if message.after == node.history.last_zxid else {"gap": True}
-        node.append(message.entry, "proposal", gap)
+        node.append(message.entry, "proposal", gap=message.after != node.history.last_zxid)
     node.send(source, node.build_ack(ProposalStored, message.term))
     node.restart_election_timer()
 

@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 from abc import abstractmethod
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import replace
 from typing import Any, TypeVar
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId, SetTimer
 from raftviz.protocols.description import Timing
 from raftviz.protocols.node import HEARTBEAT
 from raftviz.protocols.options import Options
 from raftviz.protocols.replica import Replica
 from raftviz.zab import bugs
-from raftviz.zab.history import Epoch, History, Index, Transaction, Zxid
+from raftviz.zab.history import Epoch, History, Index, Snapshot, Transaction, Zxid
 from raftviz.zab.messages import Stored, Vote
 from raftviz.zab.state import ElectionState, Leadership, NodeState, PersistentState, Phase, Role
 
@@ -22,7 +23,7 @@ CHECK_QUORUM = "check_quorum"
 MORE_VOTES = "more_votes"
 
 
-class Core(Replica[NodeState]):
+class Core(Replica[NodeState, Transaction]):
     """A ZAB node's state and basic operations. The handlers are functions that take a `Core`."""
 
     __slots__ = ("_check_quorum_timer", "_more_votes_timer")
@@ -90,6 +91,18 @@ class Core(Replica[NodeState]):
         """Return the transaction at `index`, or None if there is none."""
         return self.history.entry(index)
 
+    @property
+    def snapshot_index(self) -> Index:
+        """The last index that the node's snapshot covers."""
+        return self.history.snapshot.last_index
+
+    def compacted(self, last: Transaction) -> NodeState:
+        """Return the state in which a snapshot replaces the applied history, which ends with `last`."""
+        applied = self.state.volatile
+        index = applied.last_applied  # A bug that leaves a gap makes `last.index` differ.
+        snapshot = Snapshot(index, last.zxid, applied.state_machine, applied.sessions)
+        return self.with_persistent(history=self.history.with_snapshot(snapshot))
+
     def build_ack(self, ack_type: Callable[[Epoch, Zxid, Index, str], Ack], epoch: Epoch) -> Ack:
         """Build an acknowledgment of type `ack_type` that reports the end of the node's history."""
         history = self.history
@@ -124,14 +137,14 @@ class Core(Replica[NodeState]):
         if role is self.state.role:
             self.state = state
             return
-        data = {
+        data: ev.RoleChanged = {
             "from": self.state.role.value,
             "to": role.value,
             "term": state.persistent.current_epoch,
             "round": state.search.round,
             "why": why,
         }
-        self.note("role_changed", data, state)
+        self.note(ev.ROLE_CHANGED, data, state)
 
     def return_to_election(self, why: str, phase_why: str = "looks") -> None:
         """Stop leading or following, return to the election phase and release waiting clients."""
@@ -141,7 +154,9 @@ class Core(Replica[NodeState]):
         self.become(Role.LOOKING, why, None)
         self.set_leader(None)
         self.enter_phase(Phase.ELECTION, phase_why, agreed=(self.id,))
-        self._fail_pending_requests()
+        waiting = self.state.waiting
+        self.state = replace(self.state, waiting=())
+        self.fail_requests(waiting)
 
     def enter_phase(
         self,
@@ -158,22 +173,33 @@ class Core(Replica[NodeState]):
         if leadership is not None:
             state = replace(state, leadership=leadership)
         leader = search.vote.node if search.vote else None
-        data = {"from": search.phase.value, "to": phase.value, "why": why, "leader": leader}
-        self.note("phase_changed", data, state)
+        data: ev.PhaseChanged = {
+            "from": search.phase.value,
+            "to": phase.value,
+            "why": why,
+            "leader": leader,
+        }
+        self.note(ev.PHASE_CHANGED, data, state)
 
     def set_vote(self, vote: Vote, why: str, search: ElectionState) -> None:
         """Set the node's vote for the election round in `search`, and recount the matching votes."""
-        known = {name: part for name, part in vote.view().items() if name != "node"}
-        before = search.vote
-        if before is not None:
+        previous: ev.PreviousVote = {}
+        if (before := search.vote) is not None:
             tie = (before.epoch, before.zxid) == (vote.epoch, vote.zxid)
-            known |= {"before": before.node, "tie": tie}
+            previous = {"before": before.node, "tie": tie}
+        data: ev.VoteChanged = {
+            "to": vote.node,
+            "epoch": vote.epoch,
+            "index": vote.index,
+            "lastEpoch": vote.zxid.epoch,
+            "counter": vote.zxid.counter,
+            **previous,
+            "round": search.round,
+            "why": why,
+        }
         voters = (peer for peer, other in search.received_votes.items() if other.node == vote.node)
         search = replace(search, vote=vote, agreed=(self.id, *voters))
-        state = replace(self.state, search=search)
-        self.note(
-            "vote_changed", {"to": vote.node, **known, "round": search.round, "why": why}, state
-        )
+        self.note(ev.VOTE_CHANGED, data, replace(self.state, search=search))
 
     def accept_epoch(self, epoch: Epoch, by: NodeId) -> None:
         """Set acceptedEpoch, after which the node follows no leader of an older epoch."""
@@ -185,8 +211,8 @@ class Core(Replica[NodeState]):
             persistent=replace(persistent, accepted_epoch=epoch),
             search=replace(search, accepted_from=by, agreed=agreed),
         )
-        data = {"from": persistent.accepted_epoch, "to": epoch, "by": by}
-        self.note("epoch_accepted", data, state)
+        data: ev.EpochAccepted = {"from": persistent.accepted_epoch, "to": epoch, "by": by}
+        self.note(ev.EPOCH_ACCEPTED, data, state)
 
     def set_current_epoch(self, epoch: Epoch, by: NodeId) -> None:
         """Set currentEpoch, once the node's history matches that of the epoch's leader.
@@ -196,54 +222,32 @@ class Core(Replica[NodeState]):
         """
         self.persist()
         persistent = self.state.persistent
-        data = {"from": persistent.current_epoch, "to": epoch, "why": "new_leader", "by": by}
-        self.note("term_changed", data, self.with_persistent(current_epoch=epoch))
+        data: ev.TermChanged = {
+            "from": persistent.current_epoch,
+            "to": epoch,
+            "why": "new_leader",
+            "by": by,
+        }
+        self.note(ev.TERM_CHANGED, data, self.with_persistent(current_epoch=epoch))
 
     def with_persistent(self, **changes: Any) -> NodeState:
         """Return a copy of the node's state with the given persistent fields changed."""
         persistent: PersistentState = replace(self.state.persistent, **changes)
         return replace(self.state, persistent=persistent)
 
-    def add_to_tally(
-        self, kind: str, source: NodeId, state: NodeState, data: Mapping[str, Any]
-    ) -> None:
-        """Add `source` to the current phase's tally, and emit an event of `kind` with `data`."""
-        agreed = (*state.search.agreed, source)
-        count = "votes" if kind == "vote_seen" else "answers"
+    def append(self, transaction: Transaction, why: str, gap: bool = False) -> None:
+        """Append a transaction to the history. `gap` reports that a bug skipped earlier ones."""
+        data: ev.LogAppended = {
+            "index": transaction.index,
+            "term": transaction.zxid.epoch,
+            "entry": transaction.view(),
+            "why": why,
+        }
+        if gap:
+            data["gap"] = True
         self.note(
-            kind,
-            {**data, "from": source, count: len(agreed), "needed": self.majority},
-            replace(state, search=replace(state.search, agreed=agreed)),
+            ev.LOG_APPENDED, data, self.with_persistent(history=self.history.appended(transaction))
         )
-
-    def append(
-        self, transaction: Transaction, why: str, gap: Mapping[str, bool] | None = None
-    ) -> None:
-        """Append a transaction to the history. `gap` is event data for a gap caused by a bug."""
-        self.note(
-            "log_appended",
-            {
-                "index": transaction.index,
-                "term": transaction.zxid.epoch,
-                "entry": transaction.view(),
-                "why": why,
-                **(gap or {}),
-            },
-            self.with_persistent(history=self.history.appended(transaction)),
-        )
-
-    # Clients.
-
-    def _fail_pending_requests(self) -> None:
-        """Fail pending reads, and report an unknown outcome for pending writes, on stepping down.
-
-        A later leader may still commit those writes.
-        """
-        waiting = self.state.waiting
-        self.state = replace(self.state, waiting=())
-        for each in waiting:
-            outcome = "unknown" if each.key is None else "failed"
-            self.reply(each.client, each.serial, outcome, why="stepped_down")
 
     # Timers.
 

@@ -11,9 +11,9 @@ from raftviz.protocols.description import (
     RoleKind,
 )
 from raftviz.protocols.node import ELECTION, HEARTBEAT
+from raftviz.protocols.replica import ADMIN_COMMANDS
 from raftviz.zab import view
 from raftviz.zab.core import CHECK_QUORUM
-from raftviz.zab.node import ADMIN_COMMANDS
 from raftviz.zab.protocol import ZabRules
 from raftviz.zab.state import Role as ZabRole
 
@@ -36,7 +36,7 @@ ZAB = Description(
     },
     replies=("LeaderInfo", "NewLeader", "Proposal", "Ping"),
     timers=(ELECTION, HEARTBEAT, CHECK_QUORUM),
-    admin_commands=tuple(ADMIN_COMMANDS),
+    admin_commands=ADMIN_COMMANDS,
     read_modes=("linearizable", "local"),
     options=ZabRules.OPTIONS,
     fields=view.FIELDS,

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.zab import discovering
 from raftviz.zab.core import MORE_VOTES, Core
@@ -132,10 +133,16 @@ def _record_vote(node: Core, source: NodeId, vote: Vote) -> None:
         return
     agrees = vote.node == search.vote.node
     agreed = search.agreed if agrees else tuple(each for each in search.agreed if each != source)
-    search = replace(search, received_votes={**search.received_votes, source: vote}, agreed=agreed)
+    is_new = agrees and source not in agreed
+    search = replace(
+        search,
+        received_votes={**search.received_votes, source: vote},
+        agreed=(*agreed, source) if is_new else agreed,
+    )
     state = replace(node.state, search=search)
-    if agrees and source not in agreed:
-        node.add_to_tally("vote_seen", source, state, {})
+    if is_new:
+        data: ev.VoteSeen = {"from": source, "votes": len(search.agreed), "needed": node.majority}
+        node.note(ev.VOTE_SEEN, data, state)
     else:
         node.state = state
 

@@ -9,8 +9,9 @@ from __future__ import annotations
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import field
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Value
 from raftviz.protocols.machine import Cas, ClientSession, Delete, Noop, Set
 from raftviz.protocols.replica import AppliedState
@@ -41,17 +42,17 @@ class Transaction:
     client: str | None = None
     serial: int = 0
 
-    def view(self) -> dict[str, Any]:
+    def view(self) -> ev.Entry:
         """Return the transaction in wire format, where its epoch is called `term`."""
-        view = {
+        view: ev.Entry = {
             "index": self.index,
             "term": self.zxid.epoch,
             "counter": self.zxid.counter,
             **self.command.view(),
         }
-        return (
-            view if self.client is None else {**view, "client": self.client, "serial": self.serial}
-        )
+        if self.client is not None:
+            view |= {"client": self.client, "serial": self.serial}
+        return view
 
 
 @immutable
@@ -68,7 +69,7 @@ class Snapshot:
         """The volatile state of a node that has applied exactly this snapshot."""
         return AppliedState(self.last_index, self.last_index, self.state_machine, self.sessions)
 
-    def view(self) -> dict[str, Any]:
+    def view(self) -> ev.Position:
         """Return the snapshot's last index and epoch in wire format."""
         return {"index": self.last_index, "term": self.last_zxid.epoch}
 

@@ -6,9 +6,11 @@ carries its sender's epoch, and each proposal names the transaction before it.
 
 from __future__ import annotations
 
-from typing import Any, ClassVar, Literal
+from typing import Literal
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
+from raftviz.protocols.wire_fields import BaseMessage, entry_views, message, wire
 from raftviz.utils.immutable import immutable
 from raftviz.zab.history import Epoch, Index, Snapshot, Transaction, Zxid
 
@@ -17,12 +19,8 @@ SenderState = Literal["looking", "follower", "leader"]
 SyncMode = Literal["diff", "trunc", "snap"]
 
 
-def _last(zxid: Zxid) -> dict[str, int]:
+def _last(zxid: Zxid) -> ev.MessageFields:
     return {"lastEpoch": zxid.epoch, "lastCounter": zxid.counter}
-
-
-def _entries(entries: tuple[Transaction, ...]) -> dict[str, Any]:
-    return {"entries": [entry.view() for entry in entries]}
 
 
 @immutable
@@ -35,7 +33,7 @@ class Vote:
     zxid: Zxid = Zxid()
     index: Index = 0
 
-    def view(self) -> dict[str, Any]:
+    def view(self) -> ev.Vote:
         """Return the vote in wire format."""
         return {
             "node": self.node,
@@ -46,180 +44,143 @@ class Vote:
         }
 
 
-@immutable
-class Notification:
+@message
+class Notification(BaseMessage):
     """Phase 0: announces the sender's vote."""
 
-    TYPE: ClassVar[str] = "Notification"
-    REPLY: ClassVar[bool] = False
+    TYPE = "Notification"
     term: Epoch
     round: int
-    vote: Vote
+    vote: Vote = wire(convert=Vote.view)
     state: SenderState
 
-    def fields(self) -> dict[str, Any]:
-        """Return all fields except the epoch, in wire format."""
-        return {"round": self.round, "vote": self.vote.view(), "state": self.state}
 
-
-@immutable
-class FollowerInfo:
+@message
+class FollowerInfo(BaseMessage):
     """Phase 1: asks to follow the receiver, and reports the sender's accepted epoch."""
 
-    TYPE: ClassVar[str] = "FollowerInfo"
-    REPLY: ClassVar[bool] = False
+    TYPE = "FollowerInfo"
     term: Epoch
     round: int
     accepted_epoch: Epoch
 
-    def fields(self) -> dict[str, Any]:
-        """Return all fields except the epoch, in wire format."""
-        return {"round": self.round, "acceptedEpoch": self.accepted_epoch}
 
-
-@immutable
-class LeaderInfo:
+@message
+class LeaderInfo(BaseMessage):
     """Phase 1: the prospective leader proposes a new epoch."""
 
-    TYPE: ClassVar[str] = "LeaderInfo"
-    REPLY: ClassVar[bool] = False
+    TYPE = "LeaderInfo"
     term: Epoch
 
-    def fields(self) -> dict[str, Any]:
-        """Return an empty dict, because the epoch is the message's only field."""
-        return {}
 
-
-@immutable
-class EpochAccepted:
+@message
+class EpochAccepted(BaseMessage):
     """Phase 1: a follower accepts the new epoch and reports where its history ends."""
 
-    TYPE: ClassVar[str] = "LeaderInfo"
-    REPLY: ClassVar[bool] = True
+    TYPE = "LeaderInfo"
+    REPLY = True
     term: Epoch
     current_epoch: Epoch
     last: Zxid
     counts: bool
     """Whether the reply counts toward the quorum. Not if another leader may hold the same epoch."""
 
-    def fields(self) -> dict[str, Any]:
+    def fields(self) -> ev.MessageFields:
         """Return all fields except the epoch, in wire format."""
         return {"currentEpoch": self.current_epoch, **_last(self.last), "counts": self.counts}
 
 
-@immutable
-class NewLeader:
+@message
+class NewLeader(BaseMessage):
     """Phase 2: makes a follower keep its history up to index `keep` and append `entries`."""
 
-    TYPE: ClassVar[str] = "NewLeader"
-    REPLY: ClassVar[bool] = False
+    TYPE = "NewLeader"
     term: Epoch
     how: SyncMode
     keep: Index
-    entries: tuple[Transaction, ...] = ()
-    snapshot: Snapshot | None = None
-
-    def fields(self) -> dict[str, Any]:
-        """Return all fields except the epoch, in wire format."""
-        snapshot = {} if self.snapshot is None else {"snapshot": self.snapshot.view()}
-        return {"how": self.how, "keep": self.keep, **_entries(self.entries), **snapshot}
+    entries: tuple[Transaction, ...] = wire(default=(), convert=entry_views)
+    snapshot: Snapshot | None = wire(default=None, convert=Snapshot.view, optional=True)
 
 
-@immutable
-class UpToDate:
+@message
+class UpToDate(BaseMessage):
     """Phase 2: announces that a majority has the leader's history, which is thus committed."""
 
-    TYPE: ClassVar[str] = "UpToDate"
-    REPLY: ClassVar[bool] = False
+    TYPE = "UpToDate"
     term: Epoch
     commit_index: Index
 
-    def fields(self) -> dict[str, Any]:
-        """Return all fields except the epoch, in wire format."""
-        return {"commitIndex": self.commit_index}
 
-
-@immutable
-class Proposal:
+@message
+class Proposal(BaseMessage):
     """Phase 3: proposes a transaction that directly follows the one with zxid `after`."""
 
-    TYPE: ClassVar[str] = "Proposal"
-    REPLY: ClassVar[bool] = False
+    TYPE = "Proposal"
     term: Epoch
     after: Zxid
     entry: Transaction
 
-    def fields(self) -> dict[str, Any]:
+    def fields(self) -> ev.MessageFields:
         """Return all fields except the epoch, in wire format."""
-        before = {"prevEpoch": self.after.epoch, "prevCounter": self.after.counter}
-        return {**before, **_entries((self.entry,))}
+        epoch, counter = self.after.epoch, self.after.counter
+        return {"prevEpoch": epoch, "prevCounter": counter, "entries": [self.entry.view()]}
 
 
-@immutable
-class Commit:
+@message
+class Commit(BaseMessage):
     """Phase 3: announces that all transactions up to `commit_index` are committed."""
 
-    TYPE: ClassVar[str] = "Commit"
-    REPLY: ClassVar[bool] = False
+    TYPE = "Commit"
     term: Epoch
     commit_index: Index
 
-    def fields(self) -> dict[str, Any]:
-        """Return all fields except the epoch, in wire format."""
-        return {"commitIndex": self.commit_index}
 
-
-@immutable
-class Ping:
+@message
+class Ping(BaseMessage):
     """Phase 3: the leader's heartbeat, with the transactions the follower has not acknowledged."""
 
-    TYPE: ClassVar[str] = "Ping"
-    REPLY: ClassVar[bool] = False
+    TYPE = "Ping"
     term: Epoch
     commit_index: Index
-    entries: tuple[Transaction, ...] = ()
-
-    def fields(self) -> dict[str, Any]:
-        """Return all fields except the epoch, in wire format."""
-        return {"commitIndex": self.commit_index, **_entries(self.entries)}
+    entries: tuple[Transaction, ...] = wire(default=(), convert=entry_views)
 
 
-@immutable
-class Stored:
+@message
+class Stored(BaseMessage):
     """Acknowledges that all transactions up to `last` are on the sender's disk."""
 
-    REPLY: ClassVar[bool] = True
+    REPLY = True
     term: Epoch
     last: Zxid
     match_index: Index
     bug: str = ""
     """The name of the injected bug that makes this acknowledgment false, if any."""
 
-    def fields(self) -> dict[str, Any]:
+    def fields(self) -> ev.MessageFields:
         """Return all fields except the epoch, in wire format."""
-        lacks = {"lacks": self.bug} if self.bug else {}
+        lacks: ev.MessageFields = {"lacks": self.bug} if self.bug else {}
         return {**_last(self.last), "matchIndex": self.match_index, **lacks}
 
 
-@immutable
+@message
 class HistoryStored(Stored):
     """Phase 2: acknowledges NewLeader. The sender has stored the leader's whole history."""
 
-    TYPE: ClassVar[str] = "NewLeader"
+    TYPE = "NewLeader"
 
 
-@immutable
+@message
 class ProposalStored(Stored):
     """Phase 3: acknowledges a Proposal."""
 
-    TYPE: ClassVar[str] = "Proposal"
+    TYPE = "Proposal"
 
 
-@immutable
+@message
 class Pong(Stored):
     """Phase 3: the reply to a Ping. If it carries a later epoch, it is a rejection."""
 
-    TYPE: ClassVar[str] = "Ping"
+    TYPE = "Ping"
 
 
 ZabMessage = (

@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
 from dataclasses import replace
-from typing import Any
 
 from raftviz.protocols.base import ClientRequest, Effect, NodeId
 from raftviz.protocols.machine import Noop, to_command
 from raftviz.protocols.node import ELECTION, HEARTBEAT
-from raftviz.zab import broadcasting, bugs, compacting, discovering, electing, synchronizing
+from raftviz.zab import broadcasting, bugs, discovering, electing, synchronizing
 from raftviz.zab.core import CHECK_QUORUM, MORE_VOTES, Core
 from raftviz.zab.messages import (
     Commit,
@@ -27,8 +25,6 @@ from raftviz.zab.messages import (
     ZabMessage,
 )
 from raftviz.zab.state import PendingRequest, Role
-
-ADMIN_COMMANDS: Mapping[str, Callable[[Core], None]] = {"snapshot": compacting.take_snapshot}
 
 
 class ZabNode(Core):
@@ -128,8 +124,3 @@ class ZabNode(Core):
         """Register a pending request before proposing it, since a one-node cluster commits at once."""
         waiting = PendingRequest(client, serial, self.history.last_index + 1, key)
         self.state = replace(self.state, waiting=(*self.state.waiting, waiting))
-
-    def order(self, name: str, argument: Any) -> list[Effect]:
-        """Run an admin command from `ADMIN_COMMANDS`. Raises CommandError, changing nothing, if rejected."""
-        ADMIN_COMMANDS[name](self)
-        return self.take_effects()

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, ClassVar
+from typing import ClassVar
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.bugs import OPTION, BugTable
 from raftviz.protocols.default_rules import DefaultRules
@@ -39,7 +40,7 @@ class ZabRules(DefaultRules):
         """Create a node whose current state is `state`."""
         return ZabNode(node_id, self._members, self._options, self._timing, state)
 
-    def disk_view(self, durable: PersistentState | None) -> dict[str, Any]:
+    def disk_view(self, durable: PersistentState | None) -> ev.Disk:
         """Return a summary of a node's disk contents, in wire format."""
         return view.disk_view(durable or PersistentState())
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.node import ELECTION
 from raftviz.zab import broadcasting, bugs
@@ -98,7 +99,7 @@ def _discard_divergent(node: Core, source: NodeId, message: NewLeader) -> bool:
 def _truncate(node: Core, keep: Index) -> None:
     history = node.history
     node.note(
-        "log_truncated",
+        ev.LOG_TRUNCATED,
         {"from": keep + 1, "to": history.last_index, "why": "trunc"},
         node.with_persistent(history=history.truncated_after(keep)),
     )
@@ -112,7 +113,14 @@ def install_snapshot(node: Core, source: NodeId, snapshot: Snapshot) -> None:
 
 def count_reply(node: Core, source: NodeId) -> None:
     """Count a follower's reply toward the prospective leader's quorum in phase 1 or 2."""
-    node.add_to_tally("answer_counted", source, node.state, {"phase": node.phase.value})
+    search = replace(node.state.search, agreed=(*node.state.search.agreed, source))
+    data: ev.AnswerCounted = {
+        "phase": node.phase.value,
+        "from": source,
+        "answers": len(search.agreed),
+        "needed": node.majority,
+    }
+    node.note(ev.ANSWER_COUNTED, data, replace(node.state, search=search))
     node.restart_election_timer()  # a node that is making progress must not preempt itself
 
 

@@ -7,8 +7,8 @@ is the epoch of its zxid.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 
+from raftviz.protocols import event_data as ev
 from raftviz.protocols import replica
 from raftviz.protocols.base import Change, NodeId
 from raftviz.protocols.fields import Field, Holds
@@ -45,7 +45,7 @@ def _log_changes(path: Path, old_state: NodeState, new_state: NodeState) -> list
     ]
 
 
-def _snapshot(state: NodeState) -> dict[str, Any] | None:
+def _snapshot(state: NodeState) -> ev.Position | None:
     snapshot = state.persistent.history.snapshot
     return snapshot.view() if snapshot.last_index else None
 
@@ -114,15 +114,15 @@ DISK = (
 """The visible fields of a ZAB node's disk."""
 
 
-def disk_view(durable: PersistentState) -> dict[str, Any]:
+def disk_view(durable: PersistentState) -> ev.Disk:
     """Return a summary of a node's disk contents, in wire format."""
     history = durable.history
-    return {
+    disk: ev.Disk = {
         "term": durable.current_epoch,
         "acceptedEpoch": durable.accepted_epoch,
         "lastIndex": history.last_index,
         "lastTerm": history.last_zxid.epoch,
         "lastCounter": history.last_zxid.counter,
         "snapshotIndex": history.snapshot.last_index,
-        **({"leftOut": durable.omitted_by_bug} if durable.omitted_by_bug else {}),
     }
+    return {**disk, "leftOut": durable.omitted_by_bug} if durable.omitted_by_bug else disk

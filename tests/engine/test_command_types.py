@@ -5,6 +5,7 @@ from typing import Any, Literal, Union, get_args, get_origin, get_type_hints, is
 
 import pytest
 
+from raftviz.engine.actions import ACTIONS
 from raftviz.engine.core.commands import COMMANDS, MESSAGE_TYPES
 from raftviz.protocols.command_types import Command
 from raftviz.validation import Schema
@@ -53,10 +54,16 @@ def outline_of_schema(schema: Schema) -> set[Any]:
     return set(schema["type"]) if isinstance(schema["type"], list) else {schema["type"]}
 
 
-def test_every_command_has_a_type() -> None:
-    assert list(ARGUMENT_TYPES) == list(COMMANDS)
+def test_every_command_has_a_type_and_an_action() -> None:
+    assert list(ARGUMENT_TYPES) == list(COMMANDS) == list(ACTIONS)
 
 
 @pytest.mark.parametrize("name", COMMANDS)
 def test_argument_type_matches_schema(name: str) -> None:
     assert outline_of_type(ARGUMENT_TYPES[name]) == outline_of_schema(COMMANDS[name].argument)
+
+
+@pytest.mark.parametrize("name", COMMANDS)
+def test_action_declares_the_argument_type(name: str) -> None:
+    _, argument, *_ = get_type_hints(ACTIONS[name]).values()
+    assert argument == ARGUMENT_TYPES[name]

@@ -10,6 +10,7 @@ import ast
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
+from raftviz.protocols import event_data
 from tests.conventions.files import PACKAGE, nodes_of, python_files
 
 WHY = "why"
@@ -50,15 +51,15 @@ def stated(rule: Rule) -> Iterator[tuple[str, ast.AST]]:
     dicts = {
         target.id: node.value
         for node in ast.walk(rule.node)
-        if isinstance(node, ast.Assign) and isinstance(node.value, ast.Dict)
-        for target in node.targets
+        if isinstance(node, ast.Assign | ast.AnnAssign) and isinstance(node.value, ast.Dict)
+        for target in (node.targets if isinstance(node, ast.Assign) else [node.target])
         if isinstance(target, ast.Name)
     }
     for call in calls:
         name, arguments = name_of(call), call.args
-        if name in ("note", "Note") and isinstance(arguments[0], ast.Constant):
+        if name in ("note", "Note") and isinstance(arguments[0], ast.Attribute):
             told = facts(arguments[1], dicts)
-            kind = str(arguments[0].value)
+            kind = getattr(event_data, arguments[0].attr)
             if WHY in told:
                 yield f"{kind}.{_text(told['what'])}" if "what" in told else kind, told[WHY]
         elif name == "AppendEntriesReply" and len(arguments) > 8:

@@ -7,7 +7,7 @@ event, which is the cause of the events that the action emits.
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import Any
+from typing import Any, Literal
 
 from raftviz.engine.actions import clients, disks, duel, messages, network, options, timers
 from raftviz.engine.actions import nodes as node_actions
@@ -17,9 +17,8 @@ from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.cluster import Cluster
 from raftviz.errors import CommandError, Part, ScriptError, format_user_value, suggestion_params
 from raftviz.protocols.base import NodeId
+from raftviz.protocols.command_types import RunUntilArgs
 from raftviz.protocols.description import LEADER
-
-Action = Callable[[Cluster, Any, int], None]
 
 DEFAULT_WITHIN_MS = 60_000
 
@@ -27,7 +26,7 @@ DEFAULT_WITHIN_MS = 60_000
 # Advancing time.
 
 
-def settle(cluster: Cluster, _: bool, cause: int) -> None:
+def settle(cluster: Cluster, _: Literal[True], cause: int) -> None:
     """Deliver in-flight messages, and any that they trigger, without firing active timers."""
     while loop.run_next_message(cluster):
         pass
@@ -64,7 +63,7 @@ def advance(cluster: Cluster, ms: float, cause: int) -> None:
     run_to(cluster, cluster.now_us + from_ms(ms))
 
 
-def run_until(cluster: Cluster, conditions: dict[str, Any], cause: int) -> None:
+def run_until(cluster: Cluster, conditions: RunUntilArgs, cause: int) -> None:
     """Advance virtual time until all conditions in `conditions` hold.
 
     Raise ScriptError if the time limit is reached or nothing is left to run.
@@ -91,15 +90,15 @@ def run_until(cluster: Cluster, conditions: dict[str, Any], cause: int) -> None:
         loop.run_next(cluster)
 
 
-def _validate_conditions(cluster: Cluster, conditions: dict[str, Any]) -> None:
+def _validate_conditions(cluster: Cluster, conditions: RunUntilArgs) -> None:
     if conditions.keys() == {"within"}:
         raise CommandError(
             kind="until.nothing",
             where="run_until",
             known=["leader", "elected", "committed", "state", "quiet"],
         )
-    if isinstance(conditions.get("leader"), str):
-        require_node(cluster, conditions["leader"], "run_until.leader")
+    if isinstance(leader := conditions.get("leader"), str):
+        require_node(cluster, leader, "run_until.leader")
     for node_id, role in conditions.get("state", {}).items():
         require_node(cluster, node_id, "run_until.state")
         roles = cluster.protocol.role_names
@@ -112,7 +111,7 @@ def _validate_conditions(cluster: Cluster, conditions: dict[str, Any]) -> None:
             )
 
 
-def _describe_conditions(conditions: dict[str, Any]) -> list[Part]:
+def _describe_conditions(conditions: RunUntilArgs) -> list[Part]:
     roles = conditions.get("state", {})
     return [
         Part(f"wanted.{name}{'.any' if value is True else ''}", value=str(value))
@@ -132,7 +131,7 @@ def _current_leaders(cluster: Cluster) -> dict[NodeId, int]:
 
 
 def _conditions_hold(
-    cluster: Cluster, conditions: dict[str, Any], previous_leaders: dict[NodeId, int]
+    cluster: Cluster, conditions: RunUntilArgs, previous_leaders: dict[NodeId, int]
 ) -> bool:
     """Return whether all `run_until` conditions hold. `previous_leaders` has the leaders from before the command."""
     rules, nodes = cluster.rules, cluster.nodes
@@ -152,28 +151,58 @@ def _conditions_hold(
     return not (conditions.get("quiet") and loop.has_pending_traffic(cluster))
 
 
-def check(cluster: Cluster, name: str, cause: int) -> None:
+def check(cluster: Cluster, name: Literal["linearizability"], cause: int) -> None:
     """Run a check that needs the whole run, such as linearizability of the client history."""
     assert cluster.run_check is not None
     cluster.run_check(name, cause)
     cluster.boundary()
 
 
-ACTIONS: dict[str, Action] = {
-    "check": check,
+ACTIONS: dict[str, Callable[[Cluster, Any, int], None]] = {
+    "timeout": timers.timeout,
+    "heartbeat": timers.heartbeat,
+    "timer": timers.timer,
+    "duel": duel.duel,
+    "deliver": messages.deliver,
+    "drop": messages.drop,
+    "duplicate": messages.duplicate,
+    "delay": messages.delay,
+    "inject": messages.inject,
     "settle": settle,
     "step": step,
     "advance": advance,
     "run_until": run_until,
-    **timers.ACTIONS,
-    **duel.ACTIONS,
-    **messages.ACTIONS,
-    **network.ACTIONS,
-    **node_actions.ACTIONS,
-    **disks.ACTIONS,
-    **options.ACTIONS,
-    **clients.ACTIONS,
+    "partition": network.partition,
+    "split": network.split,
+    "isolate": network.isolate,
+    "cut": network.cut,
+    "heal": network.heal,
+    "link": network.link,
+    "network": network.network,
+    "crash": node_actions.crash,
+    "restart": node_actions.restart,
+    "wipe": node_actions.wipe,
+    "backup": disks.backup,
+    "restore": disks.restore,
+    "pause": node_actions.pause,
+    "resume": node_actions.resume,
+    "clock": node_actions.clock,
+    "write": clients.write,
+    "delete": clients.delete,
+    "cas": clients.cas,
+    "read": clients.read,
+    "retry": clients.retry,
+    "client": clients.client,
+    "check": check,
+    "snapshot": node_actions.snapshot,
+    "add_node": node_actions.add_node,
+    "remove_node": node_actions.remove_node,
+    "reconfigure": node_actions.reconfigure,
+    "force_new_cluster": node_actions.force_new_cluster,
+    "transfer": node_actions.transfer,
+    "option": options.option,
 }
+"""The action for each command. Its argument has the type that `Command` declares for that name."""
 
 RUNS_MESSAGES_ONLY = ("settle",)
 RUNS_ALL: Sequence[str] = ("step", "advance", "run_until")

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Any
-
 from raftviz.engine.actions.guards import require_node, require_supported
 from raftviz.engine.actions.leader import current_leader, serving_node
 from raftviz.engine.core import requests
@@ -13,6 +10,15 @@ from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.cluster import Cluster
 from raftviz.errors import CommandError, LimitError, format_user_value, suggestion_params
 from raftviz.protocols.base import ClientRequest, NodeId
+from raftviz.protocols.command_types import (
+    CasArgs,
+    ClientArgs,
+    KeyArgs,
+    ReadArgs,
+    RequestArgs,
+    WriteArgs,
+)
+from raftviz.protocols.event_data import Operation
 
 CLIENT_COMMANDS = ("write", "delete", "cas", "read", "retry")
 """Client request commands, which can name their target node with `to`."""
@@ -21,7 +27,7 @@ DEFAULT_TIMEOUT_MS = 500
 DEFAULT_TRIES = 10
 
 
-def target_node(cluster: Cluster, argument: dict[str, Any], where: str) -> NodeId:
+def target_node(cluster: Cluster, argument: RequestArgs, where: str) -> NodeId:
     """Return the target node of a command, or raise CommandError if there is none.
 
     The target is `to` if given. Otherwise it is a node that serves clients for a client request,
@@ -40,9 +46,8 @@ def target_node(cluster: Cluster, argument: dict[str, Any], where: str) -> NodeI
     return found
 
 
-def _client_name(cluster: Cluster, argument: dict[str, Any], where: str) -> str:
-    """Return the name of the command's client. Raise LimitError if there would be too many clients."""
-    name: str = argument.get("client", DEFAULT_CLIENT)
+def _client_name(cluster: Cluster, name: str, where: str) -> str:
+    """Return `name`, or raise LimitError if a client of that name would be one too many."""
     others = dict.fromkeys((*cluster.clients, *cluster.actors))
     if name not in others and len(others) >= MAX_CLIENTS:
         raise LimitError(
@@ -53,9 +58,7 @@ def _client_name(cluster: Cluster, argument: dict[str, Any], where: str) -> str:
     return name
 
 
-def _client_target(
-    cluster: Cluster, client_id: str, argument: dict[str, Any], where: str
-) -> NodeId:
+def _client_target(cluster: Cluster, client_id: str, argument: RequestArgs, where: str) -> NodeId:
     """Return the node to send a client's request to. An autonomous client guesses the leader."""
     actor = cluster.actors.get(client_id)
     if actor is None or "to" in argument:
@@ -63,37 +66,51 @@ def _client_target(
     return actor.leader or cluster.node_ids[0]
 
 
-def _operation(op: str) -> Callable[[Cluster, dict[str, Any], int], None]:
-    def act(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
-        where = "write" if op == "set" else op
-        client_id = _client_name(cluster, argument, where)
-        to = _client_target(cluster, client_id, argument, where)
-        old = cluster.clients.get(client_id)
-        operation = {"op": op, "key": argument["key"]}
-        if op in ("set", "cas"):
-            operation["value"] = argument["value"]
-        if op == "cas":
-            operation["expected"] = argument.get("expected")
-        if op == "read":
-            modes = cluster.protocol.read_modes
-            default = cluster.rules.options().get("read_mode", modes[0])
-            mode = require_supported(cluster, argument.get("mode") or default, modes, "read.mode")
-            if mode == "lease" and default != "lease":
-                raise CommandError(
-                    kind="read.lease",
-                    where="read.mode",
-                )
-            operation["mode"] = mode
-        serial = old.request.serial + 1 if old else 1
-        requests.send_request(
-            cluster, client_id, ClientRequest(client_id, serial, operation), to, cause
-        )
-        cluster.boundary()
-
-    return act
+def _route(cluster: Cluster, argument: RequestArgs, where: str) -> tuple[str, NodeId]:
+    """Return the client that sends a new request, and the node that receives it."""
+    client_id = _client_name(cluster, argument.get("client", DEFAULT_CLIENT), where)
+    return client_id, _client_target(cluster, client_id, argument, where)
 
 
-def retry(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
+def _send(cluster: Cluster, client_id: str, to: NodeId, operation: Operation, cause: int) -> None:
+    """Send a new request with the client's next serial number."""
+    old = cluster.clients.get(client_id)
+    request = ClientRequest(client_id, old.request.serial + 1 if old else 1, operation)
+    requests.send_request(cluster, client_id, request, to, cause)
+    cluster.boundary()
+
+
+def write(cluster: Cluster, argument: WriteArgs, cause: int) -> None:
+    """Send a request that sets a key."""
+    operation: Operation = {"op": "set", "key": argument["key"], "value": argument["value"]}
+    _send(cluster, *_route(cluster, argument, "write"), operation, cause)
+
+
+def delete(cluster: Cluster, argument: KeyArgs, cause: int) -> None:
+    """Send a request that deletes a key."""
+    operation: Operation = {"op": "delete", "key": argument["key"]}
+    _send(cluster, *_route(cluster, argument, "delete"), operation, cause)
+
+
+def cas(cluster: Cluster, argument: CasArgs, cause: int) -> None:
+    """Send a compare-and-set request."""
+    operation: Operation = {"op": "cas", "key": argument["key"], "value": argument["value"]}
+    operation["expected"] = argument.get("expected")
+    _send(cluster, *_route(cluster, argument, "cas"), operation, cause)
+
+
+def read(cluster: Cluster, argument: ReadArgs, cause: int) -> None:
+    """Send a read request, by default in the cluster's read mode."""
+    client_id, to = _route(cluster, argument, "read")
+    modes = cluster.protocol.read_modes
+    default = cluster.rules.options().get("read_mode", modes[0])
+    mode = require_supported(cluster, argument.get("mode") or default, modes, "read.mode")
+    if mode == "lease" and default != "lease":
+        raise CommandError(kind="read.lease", where="read.mode")
+    _send(cluster, client_id, to, {"op": "read", "key": argument["key"], "mode": mode}, cause)
+
+
+def retry(cluster: Cluster, argument: RequestArgs, cause: int) -> None:
     """Resend a client's last request with the same serial number."""
     client_id = argument.get("client", DEFAULT_CLIENT)
     client = cluster.clients.get(client_id)
@@ -114,13 +131,13 @@ def retry(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
     cluster.boundary()
 
 
-def client(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
+def client(cluster: Cluster, argument: ClientArgs, cause: int) -> None:
     """Make a client autonomous, starting with its next request (dissertation §6.2).
 
-    An autonomous client follows redirects, and tries another node after `timeout_key` ms without a
-    reply. A `timeout_key` of 0 turns this off.
+    An autonomous client follows redirects, and tries another node after `patience` ms without a
+    reply. A `patience` of 0 turns this off.
     """
-    name = _client_name(cluster, argument, "client")
+    name = _client_name(cluster, argument["client"], "client")
     timeout_us = from_ms(argument.get("patience", DEFAULT_TIMEOUT_MS))
     if timeout_us:
         cluster.actors[name] = Actor(timeout_us, argument.get("tries", DEFAULT_TRIES))
@@ -129,13 +146,3 @@ def client(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
         if name in cluster.clients:
             cluster.scheduler.cancel(cluster.clients[name].timeout_key)
             cluster.scheduler.cancel(cluster.clients[name].retry_key)
-
-
-ACTIONS: dict[str, Callable[[Cluster, Any, int], None]] = {
-    "write": _operation("set"),
-    "delete": _operation("delete"),
-    "cas": _operation("cas"),
-    "read": _operation("read"),
-    "retry": retry,
-    "client": client,
-}

@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Any
-
 from raftviz.engine.actions import nodes
 from raftviz.engine.actions.guards import require_node
 from raftviz.engine.core.cluster import Cluster
 from raftviz.errors import CommandError
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 
 
@@ -21,7 +19,7 @@ def backup(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     cluster.backups[node_id] = cluster.disks.get(node_id)
     copied = cluster.disk_views[node_id]
     change = (("nodes", node_id, "backup"), before, copied)
-    cluster.emit("disk_copied", node_id, cause, copied, (change,))
+    cluster.emit(ev.DISK_COPIED, node_id, cause, copied, (change,))
     cluster.boundary()
 
 
@@ -51,9 +49,6 @@ def restore(cluster: Cluster, node_id: NodeId, cause: int) -> None:
         (("nodes", node_id, "disk"), old_disk, disk),
         *cluster.rules.changes(node_id, old, node.state),
     )
-    cluster.emit("disk_restored", node_id, cause, disk, changes)
+    cluster.emit(ev.DISK_RESTORED, node_id, cause, disk, changes)
     nodes.start(cluster, node_id, cause)
     cluster.boundary()
-
-
-ACTIONS: dict[str, Callable[[Cluster, Any, int], None]] = {"backup": backup, "restore": restore}

@@ -5,9 +5,6 @@ The livelock is staged using only ordinary client requests, timeouts and message
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Any
-
 from raftviz.engine.actions import clients, messages
 from raftviz.engine.actions.guards import require_running
 from raftviz.engine.actions.timers import fire_timer
@@ -16,6 +13,7 @@ from raftviz.engine.core.events import InFlightMessage
 from raftviz.engine.core.loop import run_next_message
 from raftviz.errors import CommandError
 from raftviz.protocols.base import NodeId
+from raftviz.protocols.command_types import DelayArgs, WriteArgs
 from raftviz.protocols.description import LEADER, Purpose
 from raftviz.protocols.node import ELECTION
 
@@ -43,8 +41,8 @@ def duel(cluster: Cluster, nodes: list[NodeId], cause: int) -> None:
             fire_timer(cluster, node, ELECTION, cause, "duel")
         elif turn < len(CLIENTS) and not _is_leader(cluster, node):
             client = CLIENTS[turn]
-            request = {"key": "winner", "value": client, "to": node, "client": client}
-            clients.ACTIONS["write"](cluster, request, cause)
+            request: WriteArgs = {"key": "winner", "value": client, "to": node, "client": client}
+            clients.write(cluster, request, cause)
             if not _sent(cluster, node, Purpose.CAMPAIGN, last_turn):
                 raise CommandError(kind="duel.over", where="duel", node=node)
         while not _sent(cluster, node, Purpose.REPLICATE, last_turn) and run_next_message(cluster):
@@ -70,11 +68,8 @@ def _sent(cluster: Cluster, node: NodeId, purpose: Purpose, since: int) -> list[
 def _slow_down(cluster: Cluster, flights: list[InFlightMessage], cause: int) -> None:
     """Delay the given messages by the longest possible round-trip time."""
     for flight in flights:
-        argument = {
+        argument: DelayArgs = {
             "messages": {"id": flight.id},
             "by": cluster.network.max_latency_us() * 2 / 1000,
         }
         messages.delay(cluster, argument, cause)
-
-
-ACTIONS: dict[str, Callable[[Cluster, Any, int], None]] = {"duel": duel}

@@ -27,7 +27,7 @@ def serving_node(cluster: Cluster) -> NodeId | None:
     return _highest(cluster, cluster.rules.serves)
 
 
-def _highest(cluster: Cluster, predicate: Callable[[Any], bool]) -> NodeId | None:
+def _highest(cluster: Cluster, predicate: Callable[[object], bool]) -> NodeId | None:
     rules, nodes = cluster.rules, cluster.nodes
     found = [
         node_id

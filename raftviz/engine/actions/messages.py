@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import Any
 
 from raftviz.engine.actions.guards import require_node, require_running, require_supported
@@ -11,18 +10,18 @@ from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.events import InFlightMessage
 from raftviz.errors import CommandError, LimitError, Part
+from raftviz.protocols import event_data as ev
+from raftviz.protocols.command_types import DelayArgs, MessageFilter, Selector
 
 MAX_IN_FLIGHT = 1000
 
 
-def select_messages(
-    cluster: Cluster, selector: str | dict[str, Any], where: str
-) -> list[InFlightMessage]:
+def select_messages(cluster: Cluster, selector: Selector, where: str) -> list[InFlightMessage]:
     """Return the in-flight messages that match a selector, earliest due first.
 
     Raise CommandError if none match.
     """
-    criteria = {} if isinstance(selector, str) else selector
+    criteria: MessageFilter = {} if isinstance(selector, str) else selector
     for end in ("from", "to"):
         if end in criteria:
             require_node(cluster, criteria[end], f"{where}.{end}")
@@ -55,7 +54,7 @@ def _describe_with_id(flight: InFlightMessage) -> Part:
     return Part("flight.numbered", id=str(flight.id), what=what)
 
 
-def _matches(flight: InFlightMessage, criteria: dict[str, Any]) -> bool:
+def _matches(flight: InFlightMessage, criteria: MessageFilter) -> bool:
     message = flight.message
     fields = {
         "id": flight.id,
@@ -68,7 +67,7 @@ def _matches(flight: InFlightMessage, criteria: dict[str, Any]) -> bool:
     return all(fields[name] == value for name, value in criteria.items())
 
 
-def deliver(cluster: Cluster, selector: Any, cause: int) -> None:
+def deliver(cluster: Cluster, selector: Selector, cause: int) -> None:
     """Deliver the selected messages immediately. Those already marked as lost are dropped."""
     found = select_messages(cluster, selector, "deliver")
     for flight in found:
@@ -80,7 +79,7 @@ def deliver(cluster: Cluster, selector: Any, cause: int) -> None:
         cluster.boundary()
 
 
-def drop(cluster: Cluster, selector: Any, cause: int) -> None:
+def drop(cluster: Cluster, selector: Selector, cause: int) -> None:
     """Drop the selected in-flight messages."""
     for flight in select_messages(cluster, selector, "drop"):
         cluster.held[flight.target] = tuple(
@@ -90,7 +89,7 @@ def drop(cluster: Cluster, selector: Any, cause: int) -> None:
         cluster.boundary()
 
 
-def duplicate(cluster: Cluster, selector: Any, cause: int) -> None:
+def duplicate(cluster: Cluster, selector: Selector, cause: int) -> None:
     """Send a second copy of each selected in-flight message."""
     found = select_messages(cluster, selector, "duplicate")
     if len(cluster.flights) + len(found) > MAX_IN_FLIGHT:
@@ -105,13 +104,13 @@ def duplicate(cluster: Cluster, selector: Any, cause: int) -> None:
         cluster.boundary()
 
 
-def delay(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
+def delay(cluster: Cluster, argument: DelayArgs, cause: int) -> None:
     """Postpone the arrival of the selected in-flight messages."""
     by_us = from_ms(argument["by"])
     for flight in select_messages(cluster, argument["messages"], "delay"):
         change = messages.reschedule(cluster, flight, arrives_us=flight.arrives_us + by_us)
-        data = {**flight.data(), "by": by_us}
-        cluster.emit("message_delayed", flight.target, cause, data, (change,))
+        data: ev.MessageDelayed = {**flight.data(), "by": by_us}
+        cluster.emit(ev.MESSAGE_DELAYED, flight.target, cause, data, (change,))
         cluster.boundary()
 
 
@@ -136,15 +135,6 @@ def inject(cluster: Cluster, message: dict[str, Any], cause: int) -> None:
     now = cluster.now_us
     flight = InFlightMessage(number, message["from"], message["to"], parsed, now, now, None, seq)
     cluster.flights[number] = flight
-    cluster.emit("message_sent", flight.source, cause, flight)
+    cluster.emit(ev.MESSAGE_SENT, flight.source, cause, flight)
     loop.arrive(cluster, flight)
     cluster.boundary()
-
-
-ACTIONS: dict[str, Callable[[Cluster, Any, int], None]] = {
-    "deliver": deliver,
-    "drop": drop,
-    "duplicate": duplicate,
-    "delay": delay,
-    "inject": inject,
-}

@@ -2,20 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from typing import Any
+from collections.abc import Mapping
+from typing import Unpack
 
 from raftviz.engine.actions.guards import require_node
 from raftviz.engine.actions.leader import split_groups
 from raftviz.engine.core import messages
 from raftviz.engine.core.clock import from_ms
 from raftviz.engine.core.cluster import Cluster
-from raftviz.engine.core.network import PERFECT, LinkKey, link_name
+from raftviz.engine.core.network import PERFECT, LinkKey, LinkSettings, link_name
 from raftviz.errors import CommandError
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Change, NodeId
+from raftviz.protocols.command_types import LinkArgs, Links, NetworkArgs, OneWay
 
 
-def change_link(cluster: Cluster, key: LinkKey, cause: int, **settings: Any) -> bool:
+def change_link(
+    cluster: Cluster, key: LinkKey, cause: int, **settings: Unpack[LinkSettings]
+) -> bool:
     """Update a link and the messages in flight on it. Return whether anything changed."""
     changed = cluster.network.set(key, **settings)
     if changed is None:
@@ -36,8 +40,8 @@ def change_link(cluster: Cluster, key: LinkKey, cause: int, **settings: Any) -> 
             changes.append(messages.reschedule(cluster, flight, lost="cut"))
         elif not new.cut and flight.lost == "cut":
             changes.append(messages.reschedule(cluster, flight, lost=None))
-    data = {"from": key[0], "to": key[1], **new.view()}
-    seq = cluster.emit("link_changed", None, cause, data, tuple(changes))
+    data: ev.LinkChanged = {"from": key[0], "to": key[1], **new.view()}
+    seq = cluster.emit(ev.LINK_CHANGED, None, cause, data, tuple(changes))
     if new.cut and not old.cut:
         cluster.cut_by[key] = seq
     cluster.boundary()
@@ -50,7 +54,7 @@ def set_cuts(cluster: Cluster, cuts: Mapping[LinkKey, bool], cause: int) -> bool
     return any(changed)
 
 
-def links_of(cluster: Cluster, argument: Any, where: str) -> list[LinkKey]:
+def links_of(cluster: Cluster, argument: Links, where: str) -> list[LinkKey]:
     """Return the links that a command argument selects: all, one node's, a pair, or one direction."""
     if argument is True:
         return list(cluster.network.pairs())
@@ -98,53 +102,43 @@ def isolate(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     set_cuts(cluster, dict.fromkeys(links_of(cluster, node_id, "isolate"), True), cause)
 
 
-def cut(cluster: Cluster, argument: Any, cause: int) -> None:
+def cut(cluster: Cluster, argument: list[NodeId] | OneWay, cause: int) -> None:
     """Cut the link between two nodes, in one or both directions."""
     set_cuts(cluster, dict.fromkeys(links_of(cluster, argument, "cut"), True), cause)
 
 
-def heal(cluster: Cluster, argument: Any, cause: int) -> None:
+def heal(cluster: Cluster, argument: Links, cause: int) -> None:
     """Restore all cut links, those of one node, or a single link."""
     set_cuts(cluster, dict.fromkeys(links_of(cluster, argument, "heal"), False), cause)
 
 
-def link(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
+def link(cluster: Cluster, argument: LinkArgs, cause: int) -> None:
     """Set the latency, loss rate or duplication rate of a link in one direction."""
-    ends = {"from": argument["from"], "to": argument["to"]}
-    (key,) = links_of(cluster, ends, "link")
+    (key,) = links_of(cluster, argument, "link")
     change_link(cluster, key, cause, **_link_settings(argument, "link"))
 
 
-def network(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
+def network(cluster: Cluster, argument: NetworkArgs, cause: int) -> None:
     """Set the latency, loss rate or duplication rate of all links."""
     settings = _link_settings(argument, "network")
     for key in cluster.network.pairs():
         change_link(cluster, key, cause, **settings)
 
 
-def _link_settings(argument: dict[str, Any], where: str) -> dict[str, Any]:
+def _link_settings(argument: LinkArgs | NetworkArgs, where: str) -> LinkSettings:
     """Convert a command's latency, loss and duplication settings to `Link` fields."""
-    settings: dict[str, Any] = {
-        name: argument[name] for name in ("loss", "duplicate") if name in argument
-    }
-    if argument.get("latency") == "usual":
+    settings: LinkSettings = {}
+    for name in ("loss", "duplicate"):
+        if name in argument:
+            settings[name] = argument[name]
+    latency = argument.get("latency")
+    if latency == "usual":
         settings["latency_us"] = None
-    elif "latency" in argument:
-        low, high = argument["latency"]
+    elif latency is not None:
+        low, high = latency
         if low > high:
             raise CommandError(
                 kind="link.latency", where=f"{where}.latency", low=str(low), high=str(high)
             )
         settings["latency_us"] = (from_ms(low), from_ms(high))
     return settings
-
-
-ACTIONS: dict[str, Callable[[Cluster, Any, int], None]] = {
-    "partition": partition,
-    "split": split,
-    "isolate": isolate,
-    "cut": cut,
-    "heal": heal,
-    "link": link,
-    "network": network,
-}

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Any
-
 from raftviz.engine.actions import clients
 from raftviz.engine.actions.guards import require_admin_command, require_node, require_running
 from raftviz.engine.core import messages, replies, settings
@@ -14,7 +11,9 @@ from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.effects import perform, unblock
 from raftviz.engine.core.scheduler import Key
 from raftviz.errors import CommandError, LimitError, format_user_value
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Change, NodeId
+from raftviz.protocols.command_types import ClockArgs, DiskArgs, TransferArgs
 
 
 def crash(cluster: Cluster, node_id: NodeId, cause: int) -> None:
@@ -59,8 +58,8 @@ def stop_node(cluster: Cluster, node_id: NodeId, cause: int, wiped: bool = False
         if before != table[node_id]:
             changes.append((("nodes", node_id, field), before, table[node_id]))
     held, cluster.held[node_id] = cluster.held[node_id], ()
-    data = {"lost": lost, **({"wiped": True} if wiped else {})}
-    seq = cluster.emit("crashed", node_id, cause, data, tuple(changes))
+    data: ev.Crashed = {"lost": lost, "wiped": True} if wiped else {"lost": lost}
+    seq = cluster.emit(ev.CRASHED, node_id, cause, data, tuple(changes))
     for key in held:
         if isinstance(key, int):
             messages.drop(cluster, cluster.flights[key], "crash", seq)
@@ -84,11 +83,11 @@ def start(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     """Mark a crashed node as running and execute its startup effects."""
     cluster.crashed[node_id] = False
     change = (("nodes", node_id, "crashed"), True, False)
-    seq = cluster.emit("restarted", node_id, cause, {}, (change,))
+    seq = cluster.emit(ev.RESTARTED, node_id, cause, {}, (change,))
     perform(cluster, node_id, cluster.nodes[node_id].start(), seq)
 
 
-def pause(cluster: Cluster, argument: NodeId | dict[str, NodeId], cause: int) -> None:
+def pause(cluster: Cluster, argument: NodeId | DiskArgs, cause: int) -> None:
     """Pause a node, or stall its disk.
 
     A paused node queues its input, as in a long garbage collection pause. A node with a stalled
@@ -100,7 +99,7 @@ def pause(cluster: Cluster, argument: NodeId | dict[str, NodeId], cause: int) ->
     require_running(cluster, argument, "pause")
     cluster.paused[argument] = True
     change = (("nodes", argument, "paused"), False, True)
-    cluster.emit("paused", argument, cause, {}, (change,))
+    cluster.emit(ev.PAUSED, argument, cause, {}, (change,))
     cluster.boundary()
 
 
@@ -114,11 +113,11 @@ def _stall(cluster: Cluster, node_id: NodeId, cause: int) -> None:
         )
     cluster.stalled[node_id] = True
     change = (("nodes", node_id, "stalled"), False, True)
-    cluster.emit("paused", node_id, cause, {"disk": True}, (change,))
+    cluster.emit(ev.PAUSED, node_id, cause, {"disk": True}, (change,))
     cluster.boundary()
 
 
-def resume(cluster: Cluster, argument: NodeId | dict[str, NodeId], cause: int) -> None:
+def resume(cluster: Cluster, argument: NodeId | DiskArgs, cause: int) -> None:
     """Resume a paused node or a stalled disk, and schedule the queued input in arrival order."""
     if isinstance(argument, dict):
         _resume_disk(cluster, argument["disk"], cause)
@@ -128,7 +127,7 @@ def resume(cluster: Cluster, argument: NodeId | dict[str, NodeId], cause: int) -
         raise CommandError(kind="unpaused", where="resume", node=argument)
     cluster.paused[argument] = False
     change = (("nodes", argument, "paused"), True, False)
-    cluster.emit("resumed", argument, cause, {}, (change,))
+    cluster.emit(ev.RESUMED, argument, cause, {}, (change,))
     _release_queued_input(cluster, argument)
     cluster.boundary()
 
@@ -143,7 +142,7 @@ def _resume_disk(cluster: Cluster, node_id: NodeId, cause: int) -> None:
         )
     cluster.stalled[node_id] = False
     change = (("nodes", node_id, "stalled"), True, False)
-    cluster.emit("resumed", node_id, cause, {"disk": True}, (change,))
+    cluster.emit(ev.RESUMED, node_id, cause, {"disk": True}, (change,))
     unblock(cluster, node_id)
     _release_queued_input(cluster, node_id)
     cluster.boundary()
@@ -170,7 +169,7 @@ def _is_outdated_timer(cluster: Cluster, key: Key) -> bool:
     return key not in cluster.timers or key in cluster.scheduler
 
 
-def clock(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
+def clock(cluster: Cluster, argument: ClockArgs, cause: int) -> None:
     """Set a node's clock rate (above 1 is fast). Timers that are already set are not affected."""
     node_id = require_node(cluster, argument["node"], "clock.node")
     old, rate = cluster.clocks.get(node_id, 1), argument["rate"]
@@ -184,11 +183,11 @@ def clock(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
     if rate == 1:
         del cluster.clocks[node_id]
     change = (("nodes", node_id, "clock"), old, rate)
-    cluster.emit("clock_changed", node_id, cause, {"rate": rate}, (change,))
+    cluster.emit(ev.CLOCK_CHANGED, node_id, cause, {"rate": rate}, (change,))
     cluster.boundary()
 
 
-def command_leader(cluster: Cluster, name: str, argument: Any, cause: int) -> None:
+def command_leader(cluster: Cluster, name: str, argument: NodeId, cause: int) -> None:
     """Send an administrative command to the leader.
 
     Raise CommandError if there is no leader or it rejects the command.
@@ -200,7 +199,7 @@ def command_leader(cluster: Cluster, name: str, argument: Any, cause: int) -> No
     cluster.boundary()
 
 
-def transfer(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
+def transfer(cluster: Cluster, argument: TransferArgs, cause: int) -> None:
     """Make the leader transfer leadership to another node (dissertation §3.10)."""
     command_leader(cluster, "transfer", require_node(cluster, argument["to"], "transfer.to"), cause)
 
@@ -222,7 +221,7 @@ def add_node(cluster: Cluster, node_id: NodeId, cause: int) -> None:
 
 
 def _change_membership(
-    cluster: Cluster, name: str, argument: Any, members: list[NodeId], cause: int
+    cluster: Cluster, name: str, argument: NodeId | list[NodeId], members: list[NodeId], cause: int
 ) -> None:
     """Send a membership change to the leader, and start any of `members` that do not exist yet."""
     require_admin_command(cluster, name)
@@ -262,7 +261,7 @@ def _start_new_node(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     """Create and start a node that is not yet a member and waits to be contacted."""
     cluster.add(node_id)
     view = visible.node_view(cluster, node_id)
-    seq = cluster.emit("node_added", node_id, cause, {}, ((("nodes", node_id), None, view),))
+    seq = cluster.emit(ev.NODE_ADDED, node_id, cause, {}, ((("nodes", node_id), None, view),))
     perform(cluster, node_id, cluster.nodes[node_id].start(), seq)
 
 
@@ -300,27 +299,11 @@ def force_new_cluster(cluster: Cluster, node_id: NodeId, cause: int) -> None:
 
     up = [other for other in cluster.node_ids if not cluster.crashed[other]]
     best = max(up, key=log_end)
-    data = {
+    data: ev.ClusterForced = {
         "from": known_index,
         "to": cluster.disk_views[node_id]["lastIndex"],
         "others": len(up) - 1,
         "ahead": best if log_end(best) > log_end(node_id) else None,
     }
-    perform(cluster, node_id, effects, cluster.emit("cluster_forced", node_id, cause, data))
+    perform(cluster, node_id, effects, cluster.emit(ev.CLUSTER_FORCED, node_id, cause, data))
     cluster.boundary()
-
-
-ACTIONS: dict[str, Callable[[Cluster, Any, int], None]] = {
-    "crash": crash,
-    "restart": restart,
-    "wipe": wipe,
-    "pause": pause,
-    "resume": resume,
-    "clock": clock,
-    "transfer": transfer,
-    "snapshot": snapshot,
-    "add_node": add_node,
-    "remove_node": remove_node,
-    "reconfigure": reconfigure,
-    "force_new_cluster": force_new_cluster,
-}

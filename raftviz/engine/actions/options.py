@@ -6,12 +6,13 @@ rolling upgrade, it becomes the cluster's value.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Container, Mapping
 from typing import Any
 
 from raftviz.engine.actions.guards import require_node
 from raftviz.engine.core.cluster import Cluster
 from raftviz.errors import CommandError
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Change, NodeId
 from raftviz.protocols.bugs import OPTION, can_violate_invariants
 from raftviz.protocols.rules import Rules
@@ -52,8 +53,8 @@ def _set_for_cluster(cluster: Cluster, options: Mapping[str, Any], cause: int) -
         for node_id, overrides in shown.items():
             changes += _changes(node_id, overrides, _without(overrides, (name,)))
             shown[node_id] = _without(overrides, (name,))
-        data = {"name": name, "value": after[name]}
-        cluster.emit("option_changed", None, cause, data, tuple(changes))
+        data: ev.OptionChanged = {"name": name, "value": after[name]}
+        cluster.emit(ev.OPTION_CHANGED, None, cause, data, tuple(changes))
 
 
 def _set_for_node(
@@ -69,9 +70,9 @@ def _set_for_node(
         overrides = _without(shown, (name,))
         if value != general[name]:
             overrides[name] = value
-        data = {"name": name, "value": value}
+        data: ev.OptionChanged = {"name": name, "value": value}
         changes = tuple(_changes(node_id, shown, overrides))
-        cluster.emit("option_changed", node_id, cause, data, changes)
+        cluster.emit(ev.OPTION_CHANGED, node_id, cause, data, changes)
         shown = overrides
     all_options = [cluster.rules_of(each).options() for each in cluster.node_ids]
     everywhere = {
@@ -97,7 +98,7 @@ def _install(cluster: Cluster, rules: Rules, own: Mapping[NodeId, Rules]) -> Non
         cluster.nodes[node_id] = cluster.rules_of(node_id).resume(node_id, node.state)
 
 
-def _without(options: Mapping[str, Any], names: Any) -> dict[str, Any]:
+def _without(options: Mapping[str, Any], names: Container[str]) -> dict[str, Any]:
     return {name: value for name, value in options.items() if name not in names}
 
 
@@ -105,6 +106,3 @@ def _changes(node_id: NodeId, old: Mapping[str, Any], new: Mapping[str, Any]) ->
     """Return the view change for a node's option overrides. An empty mapping is shown as None."""
     path = ("nodes", node_id, "options")
     return [(path, dict(old) or None, dict(new) or None)] if old != new else []
-
-
-ACTIONS: dict[str, Callable[[Cluster, Any, int], None]] = {"option": option}

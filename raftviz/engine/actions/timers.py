@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Any
-
 from raftviz.engine.actions.guards import require_running
 from raftviz.engine.core import loop
 from raftviz.engine.core.cluster import Cluster
 from raftviz.errors import CommandError, translatable_name
 from raftviz.protocols.base import NodeId
+from raftviz.protocols.command_types import TimerArgs
 
 
 def fire_timer(cluster: Cluster, node_id: NodeId, name: str, cause: int, where: str) -> None:
@@ -40,13 +38,6 @@ def heartbeat(cluster: Cluster, node_id: NodeId, cause: int) -> None:
     fire_timer(cluster, node_id, "heartbeat", cause, "heartbeat")
 
 
-def timer(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
+def timer(cluster: Cluster, argument: TimerArgs, cause: int) -> None:
     """Fire the named timer of a node immediately."""
     fire_timer(cluster, argument["node"], argument["name"], cause, "timer")
-
-
-ACTIONS: dict[str, Callable[[Cluster, Any, int], None]] = {
-    "timeout": timeout,
-    "heartbeat": heartbeat,
-    "timer": timer,
-}

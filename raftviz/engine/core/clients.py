@@ -7,11 +7,10 @@ another node after a timeout (dissertation §6.2).
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
-from typing import Any
 
 from raftviz.engine.core.scheduler import Key
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import ClientRequest, NodeId, Reply, Value
 from raftviz.utils.immutable import immutable
 
@@ -76,7 +75,7 @@ class Client:
     redirected: bool = False
     seq: int = 0
 
-    def view(self) -> dict[str, Any]:
+    def view(self) -> dict[str, object]:
         """Serialize the client for the cluster view."""
         return {
             "id": self.id,
@@ -95,7 +94,7 @@ class Client:
     @property
     def is_read(self) -> bool:
         """Whether the request is a read, and so has no side effects."""
-        return bool(self.request.operation["op"] == "read")
+        return self.request.operation["op"] == "read"
 
     @property
     def is_waiting(self) -> bool:
@@ -133,12 +132,12 @@ class Client:
         )
 
 
-def request_data(client: Client) -> Mapping[str, Any]:
+def request_data(client: Client) -> ev.ClientRequest:
     """Return the payload of a `client_request` event."""
     return {
         "client": client.id,
         "serial": client.request.serial,
-        "request": dict(client.request.operation),
+        "request": client.request.operation.copy(),
         "to": client.to,
         "attempt": client.attempt,
     }

@@ -16,15 +16,17 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field, fields
+from operator import attrgetter
 from typing import Any
 
 from raftviz.engine.core.clients import Actor, Client
-from raftviz.engine.core.events import Changes, Event, InFlightMessage, Payload, Timer
+from raftviz.engine.core.events import Changes, Event, InFlightMessage, LazyPayload, Timer
 from raftviz.engine.core.network import LinkKey, Network
 from raftviz.engine.core.rng import Stream
 from raftviz.engine.core.scheduler import Key, Scheduler
 from raftviz.errors import LimitError
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Effect, Node, NodeId
 from raftviz.protocols.bugs import OPTION, can_violate_invariants
 from raftviz.protocols.description import Description
@@ -47,141 +49,85 @@ class Blocked:
     committed: int
 
 
+@dataclass(slots=True, eq=False, repr=False)
 class Cluster:
-    """All the state that determines how a run continues. Its history is in the journal."""
+    """All the state that determines how a run continues. Its history is in the journal.
 
-    __slots__ = (
-        "actors",
-        "backups",
-        "blocked",
-        "clients",
-        "clocks",
-        "crashed",
-        "cut_by",
-        "disk_views",
-        "disks",
-        "events",
-        "flights",
-        "has_bugs",
-        "held",
-        "last_seq",
-        "limit_at",
-        "manual",
-        "network",
-        "next_keyframe_at",
-        "next_message",
-        "node_ids",
-        "node_rules",
-        "nodes",
-        "now_us",
-        "observe",
-        "paused",
-        "protocol",
-        "rules",
-        "run_check",
-        "save_keyframe",
-        "scheduler",
-        "shown",
-        "stalled",
-        "steps",
-        "stop_at",
-        "timeouts",
-        "timers",
-    )
+    `copy` duplicates every constructor field, so each must be immutable or of a type in `_MUTABLE`.
+    A copy starts with the defaults of the other fields.
+    """
 
-    def __init__(
-        self,
+    node_ids: tuple[NodeId, ...]
+    protocol: Description
+    rules: Rules
+    network: Network
+    timeouts: Stream
+    manual: bool
+    has_bugs: bool
+    """Whether a harmful injected bug has been enabled at any point so far."""
+    node_rules: dict[NodeId, Rules] = field(default_factory=dict)
+    now_us: int = 0
+    steps: int = 0
+    scheduler: Scheduler = field(default_factory=Scheduler)
+    last_seq: int = 0
+    """The number of the latest event, which is also the total event count."""
+    nodes: dict[NodeId, Node] = field(default_factory=dict)
+    shown: dict[NodeId, object] = field(default_factory=dict)
+    """Each node's state as of its latest event."""
+    disks: dict[NodeId, object] = field(default_factory=dict)
+    disk_views: dict[NodeId, ev.Disk] = field(default_factory=dict)
+    backups: dict[NodeId, object] = field(default_factory=dict)
+    crashed: dict[NodeId, bool] = field(default_factory=dict)
+    paused: dict[NodeId, bool] = field(default_factory=dict)
+    held: dict[NodeId, tuple[Key, ...]] = field(default_factory=dict)
+    stalled: dict[NodeId, bool] = field(default_factory=dict)
+    blocked: dict[NodeId, Blocked] = field(default_factory=dict)
+    clocks: dict[NodeId, float] = field(default_factory=dict)
+    timers: dict[Key, Timer] = field(default_factory=dict)
+    flights: dict[int, InFlightMessage] = field(default_factory=dict)
+    next_message: int = 1
+    clients: dict[str, Client] = field(default_factory=dict)
+    actors: dict[str, Actor] = field(default_factory=dict)
+    cut_by: dict[LinkKey, int] = field(default_factory=dict)
+
+    events: list[Event] = field(init=False, default_factory=list)
+    """The events since the last keyframe. Earlier ones are in the journal."""
+    observe: Callable[[Event], None] | None = field(init=False, default=None)
+    run_check: Callable[[str, int], None] | None = field(init=False, default=None)
+    save_keyframe: Callable[[], None] | None = field(init=False, default=None)
+    next_keyframe_at: int = field(init=False, default=0)
+    stop_at: int = field(init=False, default=NEVER)
+    limit_at: int = field(init=False, default=NEVER)
+
+    @classmethod
+    def create(
+        cls,
         node_ids: tuple[NodeId, ...],
         protocol: Description,
         rules: Rules,
         network: Network,
         timeouts: Stream,
         manual: bool,
-    ) -> None:
-        self.node_ids = node_ids
-        self.protocol = protocol
-        self.rules = rules
-        self.node_rules: dict[NodeId, Rules] = {}
-        self.network = network
-        self.timeouts = timeouts
-        self.manual = manual
-        self.has_bugs = can_violate_invariants(rules.options().get(OPTION, ()))
-        """Whether a harmful injected bug has been enabled at any point so far."""
-        self.now_us = 0
-        self.steps = 0
-        self.scheduler = Scheduler()
-        self.events: list[Event] = []
-        """The events since the last keyframe. Earlier ones are in the journal."""
-        self.last_seq = 0
-        """The number of the latest event, which is also the total event count."""
-        self.nodes: dict[NodeId, Node] = {node: rules.node(node) for node in node_ids}
-        self.shown: dict[NodeId, Any] = {node: self.nodes[node].state for node in node_ids}
-        self.disks: dict[NodeId, Any] = {}
-        self.disk_views: dict[NodeId, dict[str, Any]] = {
-            node: rules.disk_view(None) for node in node_ids
-        }
-        self.backups: dict[NodeId, Any] = {}
-        self.crashed: dict[NodeId, bool] = dict.fromkeys(node_ids, False)
-        self.paused: dict[NodeId, bool] = dict.fromkeys(node_ids, False)
-        self.held: dict[NodeId, tuple[Key, ...]] = dict.fromkeys(node_ids, ())
-        self.stalled: dict[NodeId, bool] = dict.fromkeys(node_ids, False)
-        self.blocked: dict[NodeId, Blocked] = {}
-        self.clocks: dict[NodeId, float] = {}
-        self.timers: dict[Key, Timer] = {}
-        self.flights: dict[int, InFlightMessage] = {}
-        self.next_message = 1
-        self.clients: dict[str, Client] = {}
-        self.actors: dict[str, Actor] = {}
-        self.cut_by: dict[LinkKey, int] = {}
-        self.observe: Callable[[Event], None] | None = None
-        self.run_check: Callable[[str, int], None] | None = None
-        self.save_keyframe: Callable[[], None] | None = None
-        self.next_keyframe_at = 0
-        self.stop_at = NEVER
-        self.limit_at = NEVER
+    ) -> Cluster:
+        """Create a cluster of fresh nodes that have not started yet."""
+        has_bugs = can_violate_invariants(rules.options().get(OPTION, ()))
+        cluster = cls(node_ids, protocol, rules, network, timeouts, manual, has_bugs)
+        for node_id in node_ids:
+            cluster._create_node(node_id, None)
+        return cluster
+
+    def _create_node(self, node_id: NodeId, durable: object) -> None:
+        self.nodes[node_id] = self.rules.node(node_id, durable)
+        self.shown[node_id] = self.nodes[node_id].state
+        self.disk_views[node_id] = self.rules.disk_view(durable)
+        self.crashed[node_id] = self.paused[node_id] = self.stalled[node_id] = False
+        self.held[node_id] = ()
 
     def copy(self) -> Cluster:
         """Return an independent copy of the cluster, without its events and callbacks."""
-        other = Cluster.__new__(Cluster)
-        other.node_ids = self.node_ids
-        other.protocol = self.protocol
-        other.rules = self.rules
-        other.node_rules = self.node_rules.copy()
-        other.network = self.network.copy()
-        other.timeouts = self.timeouts.copy()
-        other.manual = self.manual
-        other.has_bugs = self.has_bugs
-        other.now_us = self.now_us
-        other.steps = self.steps
-        other.scheduler = self.scheduler.copy()
-        other.events = []
-        other.last_seq = self.last_seq
-        other.nodes = {
-            node_id: self.rules_of(node_id).resume(node_id, node.state)
-            for node_id, node in self.nodes.items()
-        }
-        other.shown = self.shown.copy()
-        other.disks = self.disks.copy()
-        other.disk_views = self.disk_views.copy()
-        other.backups = self.backups.copy()
-        other.crashed = self.crashed.copy()
-        other.paused = self.paused.copy()
-        other.held = self.held.copy()
-        other.stalled = self.stalled.copy()
-        other.blocked = self.blocked.copy()
-        other.clocks = self.clocks.copy()
-        other.timers = self.timers.copy()
-        other.flights = self.flights.copy()
-        other.next_message = self.next_message
-        other.clients = self.clients.copy()
-        other.actors = self.actors.copy()
-        other.cut_by = self.cut_by.copy()
-        other.observe = None
-        other.run_check = None
-        other.save_keyframe = None
-        other.next_keyframe_at = 0
-        other.stop_at = NEVER
-        other.limit_at = NEVER
+        other = Cluster(*[each.copy() if type(each) in _MUTABLE else each for each in _state(self)])
+        for node_id, node in self.nodes.items():
+            other.nodes[node_id] = self.rules_of(node_id).resume(node_id, node.state)
         return other
 
     def rules_of(self, node_id: NodeId) -> Rules:
@@ -197,22 +143,17 @@ class Cluster:
 
     def add(self, node_id: NodeId) -> None:
         """Create a node that is not yet a member of any configuration."""
-        durable = self.rules.newcomer()
         self.node_ids = (*self.node_ids, node_id)
         self.network.node_ids = self.node_ids
-        self.nodes[node_id] = self.rules.node(node_id, durable)
-        self.shown[node_id] = self.nodes[node_id].state
-        self.disks[node_id] = durable
-        self.disk_views[node_id] = self.rules.disk_view(durable)
-        self.crashed[node_id] = self.paused[node_id] = self.stalled[node_id] = False
-        self.held[node_id] = ()
+        self.disks[node_id] = self.rules.newcomer()
+        self._create_node(node_id, self.disks[node_id])
 
     def emit(
         self,
-        kind: str,
+        kind: ev.Kind[ev.D],
         node: NodeId | None,
         cause: int | None,
-        payload: Payload,
+        payload: ev.Fields[ev.D] | LazyPayload,
         changes: Changes = (),
     ) -> int:
         """Record an event, notify the observer, and return the event's number."""
@@ -242,3 +183,7 @@ class Cluster:
     def is_suspended(self, node_id: NodeId) -> bool:
         """Return whether a node cannot process input because it is paused or blocked on its disk."""
         return self.paused[node_id] or node_id in self.blocked
+
+
+_MUTABLE = frozenset({dict, Network, Scheduler, Stream})
+_state = attrgetter(*(each.name for each in fields(Cluster) if each.init))

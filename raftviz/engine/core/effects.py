@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import partial
-from typing import Any
 
 from raftviz.engine.core import messages, timers
 from raftviz.engine.core.cluster import Blocked, Cluster
 from raftviz.engine.core.replies import deliver_reply
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Effect, NodeId, Note, Persist, Reply, Send, SetTimer
 
 
@@ -47,9 +47,9 @@ def _run_effects(
         elif isinstance(effect, Note):
             changes = partial(cluster.rules.changes, node_id, cluster.shown[node_id], effect.state)
             cluster.shown[node_id] = effect.state
-            because = committed if effect.kind == "applied" else cause
+            because = committed if effect.kind == ev.APPLIED else cause
             noted = cluster.emit(effect.kind, node_id, because, effect.data, changes)
-            if effect.kind == "index_changed":
+            if effect.kind == ev.INDEX_CHANGED:
                 committed = noted
         elif isinstance(effect, Persist):
             if cluster.stalled[node_id]:
@@ -64,8 +64,8 @@ def _run_effects(
             timers.disarm(cluster, node_id, effect.name, noted)
 
 
-def _persist(cluster: Cluster, node_id: NodeId, durable: Any, cause: int) -> None:
+def _persist(cluster: Cluster, node_id: NodeId, durable: object, cause: int) -> None:
     old, new = cluster.disk_views[node_id], cluster.rules.disk_view(durable)
     cluster.disks[node_id] = durable
     cluster.disk_views[node_id] = new
-    cluster.emit("persisted", node_id, cause, new, ((("nodes", node_id, "disk"), old, new),))
+    cluster.emit(ev.PERSISTED, node_id, cause, new, ((("nodes", node_id, "disk"), old, new),))

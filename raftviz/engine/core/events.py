@@ -54,7 +54,7 @@ class InFlightMessage:
             "from": self.source,
             "to": self.target,
             "term": message.term,
-            **cast("ev.MessageFields", message.fields()),
+            **message.fields(),
         }
 
     def view(self) -> dict[str, Any]:

@@ -12,6 +12,7 @@ from raftviz.engine.core.events import InFlightMessage
 from raftviz.engine.core.messages import drop
 from raftviz.engine.core.requests import run_client_item
 from raftviz.engine.core.scheduler import Key
+from raftviz.protocols import event_data as ev
 
 
 def run_next(cluster: Cluster, latest_us: int = NEVER) -> bool:
@@ -88,7 +89,7 @@ def arrive(cluster: Cluster, flight: InFlightMessage) -> None:
         cluster.held[target] += (flight.id,)
     else:
         del cluster.flights[flight.id]
-        seq = cluster.emit("message_delivered", target, flight.cause, flight)
+        seq = cluster.emit(ev.MESSAGE_DELIVERED, target, flight.cause, flight)
         perform(cluster, target, cluster.nodes[target].receive(flight.source, flight.message), seq)
 
 
@@ -104,5 +105,5 @@ def fire(cluster: Cluster, key: Key, cause: int | None) -> None:
         return
     del cluster.timers[key]
     cluster.scheduler.cancel(key)
-    seq = cluster.emit("timer_fired", node_id, cause or timer.cause, timer)
+    seq = cluster.emit(ev.TIMER_FIRED, node_id, cause or timer.cause, timer)
     perform(cluster, node_id, cluster.nodes[node_id].timer(name), seq)

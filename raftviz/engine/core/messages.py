@@ -7,6 +7,7 @@ from typing import Any
 
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.events import Dropped, DropReason, InFlightMessage
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Change, Message, NodeId
 
 
@@ -20,7 +21,7 @@ def send(cluster: Cluster, source: NodeId, target: NodeId, message: Message, cau
     flight = InFlightMessage(number, source, target, message, now, now + latency, lost, seq)
     cluster.flights[number] = flight
     cluster.scheduler.schedule(now + latency if lost is None else flight.ends_us(), number)
-    cluster.emit("message_sent", source, cause, flight)
+    cluster.emit(ev.MESSAGE_SENT, source, cause, flight)
     if twice:
         duplicate(cluster, flight, seq)
 
@@ -29,7 +30,7 @@ def drop(cluster: Cluster, flight: InFlightMessage, why: DropReason, cause: int)
     """Remove an in-flight message and emit a `message_dropped` event."""
     del cluster.flights[flight.id]
     cluster.scheduler.cancel(flight.id)
-    cluster.emit("message_dropped", flight.target, cause, Dropped(flight, why))
+    cluster.emit(ev.MESSAGE_DROPPED, flight.target, cause, Dropped(flight, why))
 
 
 def duplicate(cluster: Cluster, flight: InFlightMessage, cause: int) -> None:
@@ -47,7 +48,7 @@ def duplicate(cluster: Cluster, flight: InFlightMessage, cause: int) -> None:
     cluster.flights[copy.id] = copy
     cluster.scheduler.schedule(copy.ends_us(), copy.id)
     cluster.emit(
-        "message_duplicated",
+        ev.MESSAGE_DUPLICATED,
         flight.source,
         cause,
         {**flight.data(), "copy": copy.id},

@@ -8,13 +8,23 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import TypedDict, Unpack
 
 from raftviz.engine.core.events import LossReason
 from raftviz.engine.core.rng import Stream
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 
 LinkKey = tuple[NodeId, NodeId]
+
+
+class LinkSettings(TypedDict, total=False):
+    """New values for some fields of a `Link`."""
+
+    cut: bool
+    latency_us: tuple[int, int] | None
+    loss: float
+    duplicate: float
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,7 +36,7 @@ class Link:
     loss: float = 0.0
     duplicate: float = 0.0
 
-    def view(self) -> dict[str, Any]:
+    def view(self) -> ev.Link:
         """Serialize the link for the cluster view. Latency is in microseconds."""
         latency = list(self.latency_us) if self.latency_us else None
         return {
@@ -91,7 +101,7 @@ class Network:
         ranges = [link.latency_us or self._latency_us for link in self.links.values()]
         return max(high for _, high in (self._latency_us, *ranges))
 
-    def set(self, key: LinkKey, **settings: Any) -> tuple[Link, Link] | None:
+    def set(self, key: LinkKey, **settings: Unpack[LinkSettings]) -> tuple[Link, Link] | None:
         """Update a link's settings. Return (old, new), or None if nothing changed."""
         old = self.link(key)
         new = replace(old, **settings)

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any
 
 from raftviz.engine.core.cluster import Cluster
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.fields import Field, Holds
 
@@ -15,10 +15,10 @@ from raftviz.protocols.fields import Field, Holds
 class Row(Field):
     """A node field and its getter. The getter returns None if an optional field is absent."""
 
-    read: Callable[[Cluster, NodeId], Any]
+    read: Callable[[Cluster, NodeId], object]
 
 
-def _timers(cluster: Cluster, node_id: NodeId) -> dict[str, Any]:
+def _timers(cluster: Cluster, node_id: NodeId) -> dict[str, object]:
     return {
         timer.name: timer.view()
         for key, timer in cluster.timers.items()
@@ -26,13 +26,13 @@ def _timers(cluster: Cluster, node_id: NodeId) -> dict[str, Any]:
     }
 
 
-def _backup(cluster: Cluster, node_id: NodeId) -> dict[str, Any] | None:
+def _backup(cluster: Cluster, node_id: NodeId) -> ev.Disk | None:
     if node_id not in cluster.backups:
         return None
     return cluster.rules.disk_view(cluster.backups[node_id])
 
 
-def _options(cluster: Cluster, node_id: NodeId) -> dict[str, Any] | None:
+def _options(cluster: Cluster, node_id: NodeId) -> dict[str, object] | None:
     return cluster.option_overrides(node_id) if node_id in cluster.node_rules else None
 
 
@@ -48,7 +48,7 @@ FIELDS = (
 )
 
 
-def read(cluster: Cluster, node_id: NodeId) -> dict[str, Any]:
+def read(cluster: Cluster, node_id: NodeId) -> dict[str, object]:
     """Return a node's protocol-independent fields, omitting absent optional ones."""
     found = {row.name: row.read(cluster, node_id) for row in FIELDS}
     return {

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from raftviz.engine.core.clients import Client
 from raftviz.engine.core.cluster import Cluster
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Change, NodeId, Reply
 
 BACKOFF_US = 50_000
@@ -28,7 +29,7 @@ def deliver_reply(cluster: Cluster, node_id: NodeId, reply: Reply, cause: int) -
         new = client.with_reply(reply, cluster.now_us)
         cluster.clients[client.id] = new
         changes = ((("clients", client.id), client.view(), new.view()),)
-    data = {
+    data: ev.ClientReply = {
         "client": reply.client,
         "serial": reply.serial,
         "outcome": reply.outcome,
@@ -37,7 +38,7 @@ def deliver_reply(cluster: Cluster, node_id: NodeId, reply: Reply, cause: int) -
         "hint": reply.hint,
         "index": reply.index,
     }
-    seq = cluster.emit("client_reply", node_id, cause, data, changes)
+    seq = cluster.emit(ev.CLIENT_REPLY, node_id, cause, data, changes)
     if actor is not None and final:
         cluster.scheduler.cancel(client.timeout_key)
         cluster.scheduler.cancel(client.retry_key)
@@ -49,8 +50,12 @@ def deliver_reply(cluster: Cluster, node_id: NodeId, reply: Reply, cause: int) -
 
 def time_out(cluster: Cluster, client: Client) -> None:
     """Time out a client's request, mark its outcome as uncertain, and retry or give up."""
-    data = {"client": client.id, "serial": client.request.serial, "attempt": client.attempt}
-    seq = cluster.emit("client_timed_out", client.to, client.seq, data)
+    data: ev.ClientTimedOut = {
+        "client": client.id,
+        "serial": client.request.serial,
+        "attempt": client.attempt,
+    }
+    seq = cluster.emit(ev.CLIENT_TIMED_OUT, client.to, client.seq, data)
     _retry_or_give_up(cluster, replace(client, uncertain=True), None, seq)
 
 
@@ -68,13 +73,13 @@ def _retry_or_give_up(cluster: Cluster, client: Client, hint: NodeId | None, cau
         new = replace(client, outcome=outcome, why="gave_up", done_us=cluster.now_us)
         change = (("clients", client.id), cluster.clients[client.id].view(), new.view())
         cluster.clients[client.id] = new
-        data = {
+        data: ev.ClientGaveUp = {
             "client": client.id,
             "serial": client.request.serial,
             "outcome": outcome,
             "attempts": client.attempt,
         }
-        cluster.emit("client_gave_up", None, cause, data, (change,))
+        cluster.emit(ev.CLIENT_GAVE_UP, None, cause, data, (change,))
         return
     has_hint = hint is not None and hint != client.to
     nodes = cluster.node_ids

@@ -15,6 +15,7 @@ from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.effects import perform
 from raftviz.engine.core.replies import deliver_reply, time_out
 from raftviz.engine.core.scheduler import Key
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import ClientRequest, NodeId, Reply
 
 
@@ -57,7 +58,7 @@ def send_request(
         effects = cluster.nodes[to].request(request)
         waits = cluster.rules.held_back(cluster.nodes[to].state, request)
         data = {**data, "waits": waits} if waits else data
-    seq = cluster.emit("client_request", to, cause, data, (change,))
+    seq = cluster.emit(ev.CLIENT_REQUEST, to, cause, data, (change,))
     if cluster.crashed[to]:
         reply = Reply(client_id, request.serial, "failed", why="unreachable")
         deliver_reply(cluster, to, reply, seq)

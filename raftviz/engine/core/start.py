@@ -8,6 +8,7 @@ from typing import Any
 from raftviz.engine.core import view as visible
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.effects import perform
+from raftviz.protocols import event_data as ev
 
 
 def start_cluster(
@@ -29,7 +30,7 @@ def start_cluster(
         (("nodes", node_id), None, {**visible.node_view(cluster, node_id), "timers": {}})
         for node_id in cluster.node_ids
     )
-    cause = cluster.emit("command", None, None, {"command": {"start": config}}, options + nodes)
+    cause = cluster.emit(ev.COMMAND, None, None, {"command": {"start": config}}, options + nodes)
     for node_id, states in effects.items():
         perform(cluster, node_id, states, cause)
         cluster.nodes[node_id] = cluster.rules.resume(node_id, cluster.shown[node_id])

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.events import Timer, TimerSet
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId, SetTimer
 
 
@@ -27,7 +28,7 @@ def arm(cluster: Cluster, node_id: NodeId, effect: SetTimer, cause: int) -> None
     timer = Timer(effect.name, cluster.now_us, due, low, high, seq, effect.awaited)
     old = cluster.timers.get(key)
     cluster.timers[key] = timer
-    cluster.emit("timer_set", node_id, cause, TimerSet(timer, old))
+    cluster.emit(ev.TIMER_SET, node_id, cause, TimerSet(timer, old))
 
 
 def disarm(cluster: Cluster, node_id: NodeId, name: str, cause: int) -> None:
@@ -37,4 +38,4 @@ def disarm(cluster: Cluster, node_id: NodeId, name: str, cause: int) -> None:
     if timer is not None:
         cluster.scheduler.cancel(key)
         change = (("nodes", node_id, "timers", name), timer.view(), None)
-        cluster.emit("timer_cancelled", node_id, cause, {"name": name}, (change,))
+        cluster.emit(ev.TIMER_CANCELLED, node_id, cause, {"name": name}, (change,))

@@ -12,30 +12,28 @@ from raftviz.paxos.slots import Index
 from raftviz.paxos.state import NodeState, Role
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.connections import (
-    Connections,
     count_with_status,
-    heartbeat_command,
     missing_members,
     peers_phrase,
     sent_messages,
+    timeout_command,
 )
+from raftviz.protocols.replica_view import ReplicaView
 from raftviz.protocols.waits import CommandSequence, Situation, Tally, WaitPhrase
 
 MAX_TIMEOUTS = 3
 """Maximum number of phase 1 attempts needed. A node may first have to learn of a higher ballot."""
 
 
-class ClusterView(Connections):
+class ClusterView(ReplicaView[PaxosNode]):
     """A `Situation` with a Paxos node for each state, and the queries that all diagnoses share."""
+
+    PHRASES = "paxos"
 
     def __init__(
         self, resume: Callable[[NodeId, NodeState], PaxosNode], situation: Situation
     ) -> None:
-        super().__init__(situation)
-        self.resume = resume
-        self.nodes = {
-            node_id: resume(node_id, state) for node_id, state in situation.states.items()
-        }
+        super().__init__(resume, situation)
         leaders = [
             node for node in self.nodes.values() if is_leader(node.state) and self.is_up(node.id)
         ]
@@ -66,17 +64,6 @@ class ClusterView(Connections):
         rejects = any(isinstance(each, Promise) and not each.promised for *_, each in replies)
         return "paxos.ballot" if rejects else "silent"
 
-    def explain_unreachable(self, node_id: NodeId) -> tuple[WaitPhrase, ...]:
-        """Return phrases that explain which peers a node cannot reach, and why.
-
-        If the node itself is stalled, they list all stalled nodes.
-        """
-        if node_id in self.situation.stalled:
-            return self.explain_obstacles("", self.situation.stalled)
-        return self.explain_obstacles(
-            node_id, [peer for peer in self.nodes if self.reconnect_commands(node_id, peer)]
-        )
-
     def explain_missing(
         self, sender_id: NodeId, tally: Tally, wanted: str
     ) -> tuple[WaitPhrase, ...]:
@@ -90,18 +77,6 @@ class ClusterView(Connections):
         lost = [peer for peer in asked if self.obstacle(sender_id, peer) == "silent"]
         phrases = self.explain_obstacles(sender_id, others)
         return (*phrases, peers_phrase("paxos.lost", lost, sender_id)) if lost else phrases
-
-    def explain_awaited(self, leader: NodeId, peers: list[NodeId]) -> tuple[WaitPhrase, ...]:
-        """Return phrases that explain why the leader is still waiting for each peer.
-
-        If some peers need only another heartbeat, also say when it is due.
-        """
-        others = [peer for peer in peers if peer != leader]
-        silent = any(self.obstacle(leader, peer) == "silent" for peer in others)
-        return (
-            *self.explain_obstacles(leader, others),
-            *(self.explain_next_heartbeat(leader) if silent else ()),
-        )
 
     def informed_nodes(self, index: Index) -> list[NodeId]:
         """Return the nodes that are up and know that all slots up to `index` are chosen."""
@@ -126,24 +101,9 @@ class ClusterView(Connections):
             for other in others
         )
 
-    def majority_commands(self, node_id: NodeId) -> CommandSequence:
-        """Return the commands that let a node communicate with a majority."""
-        return self.quorum_commands(
-            node_id, (quorum_tally(self.nodes[node_id], {node_id: "yes"}),), "yes"
-        )
-
-    def heal_all_commands(self) -> CommandSequence:
-        """Return the commands that revive every node and heal every link."""
-        revivals = (each for node_id in self.nodes for each in self.revive_commands(node_id))
-        return (*revivals, *(({"heal": True},) if self.situation.cuts else ()))
-
-    def catch_up_commands(self, leader: NodeId, peer: NodeId) -> CommandSequence:
-        """Return the commands that make a leader send a peer its commit index and missing values."""
-        return (
-            *self.reconnect_commands(leader, peer),
-            heartbeat_command(leader),
-            heartbeat_command(leader),
-        )
+    def serve_commands(self, node_id: NodeId) -> CommandSequence:
+        """Return the commands that let a stalled node serve its requests, if need be in a new ballot."""
+        return (*super().serve_commands(node_id), timeout_command(node_id))
 
 
 def ballot_of(node: PaxosNode) -> Ballot:

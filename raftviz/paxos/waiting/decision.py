@@ -21,7 +21,7 @@ from raftviz.paxos.waiting.cluster_view import (
     tally_params,
 )
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import heartbeat_command
+from raftviz.protocols.connections import heartbeat_command, timeout_command
 from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, WaitPhrase, phrase
 
 
@@ -130,7 +130,7 @@ def explain_unlearned(cluster: ClusterView, node: PaxosNode) -> Reason:
     read_commands: CommandSequence = (
         *cluster.majority_commands(node.id),
         cluster.read_command(node.id),
-        *({"timeout": node.id},) * MAX_TIMEOUTS,
+        *(timeout_command(node.id),) * MAX_TIMEOUTS,
     )
     explanation: tuple[WaitPhrase, ...]
     if announcers:

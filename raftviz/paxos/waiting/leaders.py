@@ -23,6 +23,7 @@ from raftviz.protocols.connections import (
     peers_phrase,
     sent_messages,
     simulate_exchange,
+    timeout_command,
 )
 from raftviz.protocols.node import ELECTION
 from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, phrase
@@ -77,7 +78,7 @@ def explain_no_leader(cluster: ClusterView) -> Reason:
 
 
 def _timeout_commands(node_id: NodeId, times: int) -> CommandSequence:
-    return ({"timeout": node_id},) * times
+    return (timeout_command(node_id),) * times
 
 
 def cluster_wait(cluster: ClusterView, no_leader: Reason | None) -> Wait:

@@ -8,9 +8,9 @@ handlers: to predict a vote, it sends the request to a copy of the voter.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import replace
 
 from raftviz.protocols.base import NodeId
+from raftviz.protocols.connections import with_last_resort
 from raftviz.protocols.waits import Situation, Wait
 from raftviz.raft.node import RaftNode
 from raftviz.raft.state import NodeState
@@ -19,12 +19,9 @@ from raftviz.raft.waiting.cluster_view import ClusterView
 
 
 def waits(resume: Callable[[NodeId, NodeState], RaftNode], situation: Situation) -> Iterator[Wait]:
-    """Yield everything that is blocked in a Raft cluster. `resume` creates a node from a state."""
+    """Return everything that is blocked in a Raft cluster. `resume` creates a node from a state."""
     cluster = ClusterView(resume, situation)
-    last_resort = cluster.last_resort_commands()
-    for wait in _all_waits(cluster):
-        ways = (*wait.reason.ways, last_resort) if wait.reason.ways else ()
-        yield replace(wait, reason=replace(wait.reason, ways=ways))
+    return with_last_resort(cluster.last_resort_commands(), _all_waits(cluster))
 
 
 def _all_waits(cluster: ClusterView) -> Iterator[Wait]:

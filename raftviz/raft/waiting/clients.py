@@ -46,7 +46,7 @@ def _explain_request(
         if (write.client, write.serial) == (name, request.serial):
             summary = phrase("waits.write", client=name, node=node_id, index=write.index)
             why = entries.explain_entry(cluster, node, write.index, no_leader)
-            return Reason((summary, *why.said), why.ways, why.counts, why.terms)
+            return why.with_summary(summary)
     return Reason((phrase("waits.client.arrived", client=name, node=node_id),))
 
 
@@ -66,7 +66,7 @@ def _explain_read(
         if first is not None:
             why = entries.explain_at_leader(cluster, node, first, node.id)
             entry = phrase("waits.read.entry", node=node.id, index=first)
-            return Reason((summary, entry, *why.said), why.ways, why.counts, why.terms)
+            return why.with_summary(summary, entry)
         alone = quorum_tallies(node, {node.id: "counted"})
         reconnect = cluster.quorum_commands(node.id, alone, "counted")
         return Reason(

@@ -11,6 +11,7 @@ from raftviz.protocols.connections import (
     peers_phrase,
     sent_messages,
     simulate_exchange,
+    timeout_command,
 )
 from raftviz.protocols.node import HEARTBEAT
 from raftviz.protocols.waits import CommandSequence, Situation, Tally, WaitPhrase
@@ -102,15 +103,13 @@ class ClusterView(Connections):
         best = max(self.nodes.values(), key=log_end, default=None)
         if best is None:
             return ()
-        revivals = (each for node_id in self.nodes for each in self.revive_commands(node_id))
-        heal: CommandSequence = ({"heal": True},) if self.situation.cuts else ()
-        elect: CommandSequence = (heartbeat_command(best.id), *({"timeout": best.id},) * 3)
+        elect = (heartbeat_command(best.id), *(timeout_command(best.id),) * 3)
         commit: CommandSequence = (
             self.write_command(),
             heartbeat_command(best.id),
             heartbeat_command(best.id),
         )
-        return (*revivals, *heal, *self.expire_contact_commands(), *elect, *commit)
+        return (*self.heal_all_commands(), *self.expire_contact_commands(), *elect, *commit)
 
 
 def log_end(node: Core) -> tuple[int, int]:

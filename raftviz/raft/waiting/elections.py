@@ -16,6 +16,7 @@ from raftviz.protocols.connections import (
     peers_phrase,
     sent_messages,
     simulate_exchange,
+    timeout_command,
 )
 from raftviz.protocols.node import ELECTION
 from raftviz.protocols.waits import (
@@ -103,7 +104,7 @@ def explain_no_leader(cluster: ClusterView) -> Reason:
     winners = sorted((each for each in found if each.wins), key=lambda each: each.timeouts)
     ways: tuple[CommandSequence, ...] = tuple(election_commands(cluster))
     if winners:
-        ways = (({"timeout": winners[0].node.id},) * winners[0].timeouts,)
+        ways = ((timeout_command(winners[0].node.id),) * winners[0].timeouts,)
     campaigning = [each.node.id for each in found if each.node.state.candidate is not None]
     if campaigning and cluster.has_in_flight:
         return Reason((peers_phrase("campaigns", campaigning, ""),), ways)
@@ -133,7 +134,7 @@ def election_commands(cluster: ClusterView) -> list[CommandSequence]:
             *cluster.quorum_commands(
                 node_id, quorum_tallies(node, {node_id: "granted"}), "granted"
             ),
-            *({"timeout": node_id},) * MAX_TIMEOUTS,
+            *(timeout_command(node_id),) * MAX_TIMEOUTS,
         )
         for node_id, node in cluster.nodes.items()
         if membership.may_campaign(node)

@@ -6,11 +6,11 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 
 from raftviz.protocols.base import Message, NodeId
+from raftviz.protocols.command_types import Command
 from raftviz.protocols.connections import count_with_status, heartbeat_command, missing_members
 from raftviz.protocols.waits import (
     CommandSequence,
     CommittedEntry,
-    RawCommand,
     Reason,
     Situation,
     Tally,
@@ -367,13 +367,11 @@ def _commit_commands(
     another heartbeat. The second holds an election first, in case other nodes are in a later term.
     """
     wanted = replicas if target is not None else quorum_tallies(leader, {leader.id: "counted"})
-    first: RawCommand = (
-        heartbeat_command(leader.id) if target is not None else cluster.write_command()
-    )
+    first: Command = heartbeat_command(leader.id) if target is not None else cluster.write_command()
     repairs = cluster.quorum_commands(leader.id, wanted, "counted", preferred="there")
     also = (each for each in cluster.reconnect_commands(leader.id, subject) if each not in repairs)
     reconnect = (*repairs, *also)
-    again: RawCommand = {"timeout": leader.id}
+    again: Command = {"timeout": leader.id}
     return (
         (*reconnect, first, heartbeat_command(leader.id)),
         (

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import all_delivered, heartbeat_command
+from raftviz.protocols.connections import all_delivered, heartbeat_command, timeout_command
 from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, phrase
 from raftviz.raft.core import TRANSFER, Core
 from raftviz.raft.types import Index, Term
@@ -105,7 +105,7 @@ def _not_following_wait(
         explanation = phrase(
             "waits.follower.other", node=node.id, other=follows, leader=leader.id, term=term
         )
-    again: CommandSequence = ({"timeout": leader.id},) * MAX_TIMEOUTS
+    again: CommandSequence = (timeout_command(leader.id),) * MAX_TIMEOUTS
     why = Reason(
         (explanation, *cluster.explain_awaited(leader.id, [node.id])),
         (way, (*way, *again, heartbeat_command(leader.id))),

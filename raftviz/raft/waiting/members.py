@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.connections import heartbeat_command
-from raftviz.protocols.waits import Reason, Situation, Wait, phrase
+from raftviz.protocols.waits import CommandSequence, Reason, Situation, Wait, phrase
 from raftviz.raft import membership
 from raftviz.raft.core import TRANSFER, Core
 from raftviz.raft.state import LeaderState, MembershipChange, NodeState
@@ -132,7 +132,7 @@ def transfer_waits(cluster: ClusterView) -> Iterator[Wait]:
     match = state.match_index.get(target, 0)
     key = "waits.transfer" if match == last else "waits.transfer.behind"
     summary = phrase(key, leader=leader.id, node=target, have=match, last=last)
-    ways = (
+    ways: tuple[CommandSequence, ...] = (
         (*cluster.reconnect_commands(leader.id, target), heartbeat_command(leader.id)),
         ({"timer": {"node": leader.id, "name": TRANSFER}},),
     )

@@ -5,23 +5,26 @@ from __future__ import annotations
 from collections.abc import Callable, Collection
 
 from raftviz.protocols.base import NodeId
-from raftviz.protocols.connections import Connections, heartbeat_command, missing_members
+from raftviz.protocols.connections import (
+    heartbeat_command,
+    missing_members,
+)
+from raftviz.protocols.replica_view import ReplicaView
 from raftviz.protocols.waits import CommandSequence, Situation, Tally, WaitPhrase
 from raftviz.zab.history import Index
 from raftviz.zab.node import ZabNode
 from raftviz.zab.state import NodeState, Phase, Role
 
 
-class ClusterView(Connections):
+class ClusterView(ReplicaView[ZabNode]):
     """A `Situation` with a ZAB node for each state, and the queries that all diagnoses share."""
+
+    PHRASES = "zab"
 
     def __init__(
         self, resume: Callable[[NodeId, NodeState], ZabNode], situation: Situation
     ) -> None:
-        super().__init__(situation)
-        self.nodes = {
-            node_id: resume(node_id, state) for node_id, state in situation.states.items()
-        }
+        super().__init__(resume, situation)
         up = [node for node in self.nodes.values() if self.is_up(node.id)]
         self.leader = max(
             (node for node in up if is_leader(node.state)), key=epoch_of, default=None
@@ -52,46 +55,9 @@ class ClusterView(Connections):
         )
         return "zab.epoch" if has_epoch and accepted > epoch_of(self.nodes[sender_id]) else "silent"
 
-    def explain_unreachable(self, node_id: NodeId) -> tuple[WaitPhrase, ...]:
-        """Return phrases that explain which peers a node cannot reach, and why.
-
-        If the node itself is stalled, they list all stalled nodes.
-        """
-        if node_id in self.situation.stalled:
-            return self.explain_obstacles("", self.situation.stalled)
-        return self.explain_obstacles(
-            node_id, [peer for peer in self.nodes if self.reconnect_commands(node_id, peer)]
-        )
-
-    def explain_awaited(self, leader: NodeId, peers: Collection[NodeId]) -> tuple[WaitPhrase, ...]:
-        """Return phrases that explain why the leader is still waiting for each peer.
-
-        If some peers need only another heartbeat, also say when it is due.
-        """
-        others = [peer for peer in peers if peer != leader]
-        silent = any(self.obstacle(leader, peer) == "silent" for peer in others)
-        return (
-            *self.explain_obstacles(leader, others),
-            *(self.explain_next_heartbeat(leader) if silent else ()),
-        )
-
     def explain_missing(self, node_id: NodeId, tally: Tally) -> tuple[WaitPhrase, ...]:
         """Return phrases that explain why a node has not heard from the uncounted members."""
         return self.explain_obstacles(node_id, missing_members((tally,), "counted"))
-
-    def majority_commands(self, node_id: NodeId) -> CommandSequence:
-        """Return the commands that let a node communicate with a majority."""
-        return self.quorum_commands(
-            node_id, (quorum_tally(self.nodes[node_id], (node_id,)),), "counted"
-        )
-
-    def catch_up_commands(self, leader: NodeId, peer: NodeId) -> CommandSequence:
-        """Return the commands that make a leader send a peer its commit index and missing history."""
-        return (
-            *self.reconnect_commands(leader, peer),
-            heartbeat_command(leader),
-            heartbeat_command(leader),
-        )
 
     def election_commands(self) -> CommandSequence:
         """Return the commands that make each node in turn start an election."""
@@ -99,12 +65,9 @@ class ClusterView(Connections):
 
     def last_resort_commands(self) -> CommandSequence:
         """Return last-resort commands that revive all nodes, heal all links and elect a leader."""
-        revivals = (each for node_id in self.nodes for each in self.revive_commands(node_id))
-        healed: CommandSequence = ({"heal": True},) if self.situation.cuts else ()
         heartbeats = tuple(heartbeat_command(node_id) for node_id in self.nodes)
         return (
-            *revivals,
-            *healed,
+            *self.heal_all_commands(),
             *heartbeats,
             *self.election_commands(),
             self.write_command(),

@@ -1,0 +1,42 @@
+"""A message's wire format is derived from its fields."""
+
+from dataclasses import fields
+from typing import get_args
+from unittest.mock import MagicMock
+
+import pytest
+
+from raftviz.paxos.messages import PaxosMessage
+from raftviz.protocols import event_data as ev
+from raftviz.protocols.wire_fields import BaseMessage, message, wire
+from raftviz.raft.messages import RaftMessage
+from raftviz.zab.messages import ZabMessage
+
+
+@message
+class Sample(BaseMessage):
+    TYPE = "Sample"
+    term: int
+    last_log_index: int
+    first: int | None = wire(default=None, name="firstSlot", optional=True)
+    slots: tuple[int, ...] = wire(default=(), convert=list)
+    reason: str = ""
+
+
+def test_fields_are_camel_case_in_order_and_without_the_term() -> None:
+    assert list(Sample(9, 4, 0, (1, 2)).fields().items()) == [
+        ("lastLogIndex", 4),
+        ("firstSlot", 0),
+        ("slots", [1, 2]),
+        ("reason", ""),
+    ]
+
+
+def test_only_an_optional_field_is_omitted_at_its_default() -> None:
+    assert Sample(9, 4).fields() == {"lastLogIndex": 4, "slots": [], "reason": ""}
+
+
+@pytest.mark.parametrize("cls", get_args(RaftMessage | PaxosMessage | ZabMessage))
+def test_wire_names_are_declared_as_event_data(cls: type[BaseMessage]) -> None:
+    sample = cls(*(MagicMock() for _ in fields(cls)))
+    assert sample.fields().keys() <= ev.MessageFields.__optional_keys__
