@@ -122,6 +122,7 @@ def without_the_mistake(lesson: Lesson) -> tuple[Simulation, int]:
     return sim, left_out
 
 
+@pytest.mark.integration
 def test_every_mistake_that_does_harm_has_a_story_and_every_story_a_mistake():
     assert sorted(name for name in BUGS if name not in FIXED_BUGS) == STORIES
     for name in STORIES:

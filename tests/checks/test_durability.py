@@ -436,6 +436,7 @@ STEPS = st.one_of(
 )
 
 
+@pytest.mark.integration
 @given(st.lists(STEPS, max_size=25))
 def test_what_is_on_disk_agrees_with_the_slow_check(steps: list[tuple[str, int | str]]) -> None:
     run = Stream()

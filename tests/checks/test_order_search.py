@@ -63,6 +63,7 @@ def small_history(steps: list[tuple[str, str, str, object, object]], most: int =
     return script
 
 
+@pytest.mark.integration
 @settings(max_examples=400)
 @given(STEPS)
 def test_the_verdict_agrees_with_trying_every_order(

@@ -309,6 +309,7 @@ def naive_log_matching(logs: list[list[tuple[int, str]]]) -> bool:
     return True
 
 
+@pytest.mark.integration
 @given(
     st.lists(
         st.tuples(

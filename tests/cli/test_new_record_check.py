@@ -91,6 +91,7 @@ def test_what_it_expects_is_what_came_of_it() -> None:
         assert expected[name]["log"] == [entry["term"] for entry in node["log"]]
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("lesson", LIBRARY, ids=lambda lesson: lesson.id)
 def test_the_run_of_every_lesson_can_be_recorded(lesson: lessons.Lesson) -> None:
     before = played_lesson(lesson.id).simulation

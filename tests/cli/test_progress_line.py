@@ -57,6 +57,7 @@ def one_long_command() -> dict[str, object]:
     return saved
 
 
+@pytest.mark.integration
 def test_progress_is_told_within_a_command(
     one_long_command: dict, tmp_path: Path, capsys: Capture, monkeypatch: pytest.MonkeyPatch
 ) -> None:

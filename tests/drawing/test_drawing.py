@@ -138,6 +138,7 @@ def test_the_name_of_a_message_leads_away_from_its_sender() -> None:
     assert sides == {(True, "end"), (False, "start")}, "the node would cover it"
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("width", [70, 120])
 @pytest.mark.parametrize("lang", ["en", "zh"])
 def test_a_lesson_on_a_terminal(width: int, lang: str) -> None:

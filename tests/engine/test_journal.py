@@ -112,6 +112,7 @@ def test_time_stands_still_where_a_property_falls():
 class TestForget:
     """Events that are let go of are made anew, the same as before."""
 
+    @pytest.mark.integration
     @pytest.mark.parametrize("run", [storm, upheaval, two_leaders_of_one_term])
     @pytest.mark.parametrize("keeping", [0, 12])
     def test_all_events_are_there_still(self, monkeypatch, run, keeping):
@@ -128,6 +129,7 @@ class TestForget:
             assert sim.view_at(seq) == other.view_at(seq)
             assert dump(sim.fork(at=seq)) == whole[:seq]
 
+    @pytest.mark.integration
     @pytest.mark.parametrize("run", [storm, upheaval])
     def test_they_are_the_same_events_and_can_be_used_as_a_list(self, run):
         sim = run()
@@ -157,6 +159,7 @@ class TestForget:
 
 
 class TestFork:
+    @pytest.mark.integration
     @pytest.mark.parametrize(("run", "upto", "every"), [(storm, 8, 5), (upheaval, None, 151)])
     def test_a_fork_at_any_event_stands_as_the_journal_says(self, run, upto, every):
         sim = run(upto=upto)

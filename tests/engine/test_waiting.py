@@ -523,6 +523,7 @@ MOMENTS = [
 ]  # fmt: skip
 
 
+@pytest.mark.integration
 def test_every_phrase_is_told_where_something_waits():
     moments = [
         (run(made, commands), None) for made, commands, *_ in (*SITUATIONS.values(), *MOMENTS)

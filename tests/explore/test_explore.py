@@ -111,6 +111,7 @@ def test_the_same_seed_finds_the_same_with_any_number_of_workers() -> None:
     assert other.finding.schedule != one.finding.schedule
 
 
+@pytest.mark.integration
 def test_a_budget_is_never_overdrawn() -> None:
     whole = search(SearchConfig(seed=3), 20_000)
     assert whole.events <= 20_000 < whole.events + 20_000
@@ -197,6 +198,7 @@ REPEATED = Schedule(
 )  # fmt: skip
 
 
+@pytest.mark.integration
 def test_sessions_stay_where_a_command_is_repeated() -> None:
     """Without sessions it may be executed twice, which is no mistake (dissertation §6.3)."""
     best = shrink(play(REPEATED, ("Linearizability",)), "Linearizability", ("bugs",)).schedule

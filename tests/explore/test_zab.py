@@ -95,6 +95,7 @@ FOUND = {
 """The number of a schedule that finds each mistake, and the first seed to try."""
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("bug", [slow(bug) if FOUND[bug][0] > 1 else bug for bug in STORIES])
 def test_a_mistake_is_found_and_made_short(bug: str) -> None:
     wanted, (number, first) = properties_violated_by(bug, "zab"), FOUND[bug]
@@ -108,6 +109,7 @@ def test_a_mistake_is_found_and_made_short(bug: str) -> None:
     hold_finding(best, without_the_mistake(best.schedule), wanted)
 
 
+@pytest.mark.integration
 def test_the_command_finds_a_mistake(tmp_path, capsys) -> None:
     file = tmp_path / "found.yaml"
     words = ["--protocol", "zab", "--bugs", "store-after-gap", "--workers", "1", "-o", str(file)]

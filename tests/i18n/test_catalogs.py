@@ -195,6 +195,7 @@ def is_written(node: ast.AST) -> bool:
     )
 
 
+@pytest.mark.integration
 def test_no_error_is_worded_in_the_code() -> None:
     errors = our_errors()
     hold(

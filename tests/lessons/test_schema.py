@@ -27,12 +27,14 @@ def test_it_is_complete_in_itself_and_knows_every_command() -> None:
     assert all(f"'{name}'" in told for name in COMMANDS)
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("lesson", lessons.library(), ids=lambda lesson: lesson.id)
 def test_the_library_fits_it(lesson: lessons.Lesson) -> None:
     errors = list(Draft202012Validator(PUBLISHED).iter_errors(lesson.tree.value))
     assert [error.message for error in errors] == []
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("case", CASES.values(), ids=list(CASES))
 def test_both_agree_on_what_is_wrong(case: Case) -> None:
     """Our explanations and an independent validator refuse the same files."""

@@ -189,6 +189,7 @@ def test_every_lesson_is_told_in_every_language(lesson: Lesson) -> None:
     )
 
 
+@pytest.mark.integration
 @EACH
 def test_a_lesson_is_the_same_in_every_language_that_tells_it(lesson: Lesson) -> None:
     run = played(lesson.id)

@@ -26,6 +26,7 @@ RIGHT = [name for name in STORIES if not mistaken(name)]
 WRONG = [name for name in STORIES if mistaken(name)]
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("name", RIGHT)
 def test_nobody_is_accused_who_keeps_to_the_rules(name: str) -> None:
     assert [words for words in texts(run(name)) if MISTAKE in words] == []

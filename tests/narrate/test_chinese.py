@@ -91,6 +91,7 @@ def words_of(value: Any) -> set[str]:
     return set(re.findall(r"[a-z]{2,}", str(value)))
 
 
+@pytest.mark.integration
 def test_every_story_is_told_in_chinese() -> None:
     """With nothing left over: no place unfilled, and no English but names, fields and values."""
     known = re.compile(

@@ -213,6 +213,7 @@ def test_what_is_rare_has_words(key: str) -> None:
     assert (said.key, text(said)) == (key, words)
 
 
+@pytest.mark.integration
 def test_every_phrase_is_told_by_a_story_or_a_lesson() -> None:
     keys = {key for _, said in everything_told() for key in keys_of(said)}
     keys |= RARE.keys() | set(OUT_OF_REACH.values()) | set(ELSEWHERE)

@@ -34,6 +34,7 @@ def test_why_node2_applied_leads_back_through_the_heartbeat() -> None:
     assert chain[-1] == "By command, node1's heartbeat timer runs out."
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("name", STORIES)
 def test_every_chain_ends_at_a_command(name: str) -> None:
     events = run(name).events

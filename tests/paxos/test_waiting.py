@@ -264,6 +264,7 @@ def is_true(said, about, sim):
     return True
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("seed", campaign(range(12), fast=2))
 def test_in_any_run_all_that_waits_is_told_and_what_helps_is_true(seed):
     chance = random.Random(seed)

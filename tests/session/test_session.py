@@ -36,6 +36,7 @@ def events(simulation: Simulation) -> list[dict[str, Any]]:
     return [event.to_json() for event in simulation.events]
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("lesson", LESSONS, ids=lambda lesson: lesson.id)
 def test_every_lesson_comes_back_event_by_event(lesson: lessons.Lesson) -> None:
     run = played(lesson.id)

@@ -136,6 +136,7 @@ def test_what_is_no_number_is_refused_as_before():
 # Where it can go.
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("run", [storm, upheaval, two_leaders_of_one_term])
 def test_a_pickled_simulation_goes_on_as_the_original(run):
     original = run()

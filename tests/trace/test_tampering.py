@@ -416,6 +416,7 @@ def laws_in(module: Any) -> set[str]:
     return {law.value for law in named if isinstance(law, ast.Constant)}
 
 
+@pytest.mark.integration
 def test_no_law_of_the_steps_goes_without_a_tampering() -> None:
     variables = set(transitions()[0].line["state"]["node1"])
     laws = set().union(*map(laws_in, (spec, beyond, checker, world)))

@@ -54,6 +54,7 @@ def told(line: Record) -> list[str]:
     ]
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("lesson", LESSONS)
 def test_the_specification_accepts_every_lesson_without_mistakes(lesson: str) -> None:
     """Read as another program would read it; and where a lesson shows a mistake, it is rejected for that."""
@@ -81,6 +82,7 @@ def makes_mistakes(simulation: Simulation) -> bool:
     return lost or any(name in commands for name in set(BUGS) - OUTSIDE)
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("options", OPTIONS, ids=lambda options: "+".join(options) or "paper")
 @pytest.mark.parametrize("seed", campaign(range(2)))
 def test_the_specification_accepts_busy_runs(seed: int, options: dict[str, Any]) -> None:
@@ -89,6 +91,7 @@ def test_the_specification_accepts_busy_runs(seed: int, options: dict[str, Any])
     assert {"Restart", "BecomeLeader", "AdvanceCommitIndex", "DropMessage"} <= names
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("options", WILD, ids="+".join)
 @pytest.mark.parametrize("seed", campaign(range(2)))
 def test_the_specification_accepts_wild_runs(seed: int, options: dict[str, Any]) -> None:

@@ -29,6 +29,7 @@ def partition() -> Simulation:
     return lessons.run(lessons.find("partition")).simulation
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("name", RUNS)
 def test_under_its_own_options_a_run_is_the_same_byte_for_byte(name: str) -> None:
     run = RUNS[name]()

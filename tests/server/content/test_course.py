@@ -85,6 +85,7 @@ def test_an_outcome_is_what_happens_if_the_lesson_goes_on_so(served: LessonLibra
     assert len(served.start("election").branch.simulation.events) == len(run.simulation.events)
 
 
+@pytest.mark.integration
 def test_an_outcome_is_there_for_each_prediction_of_the_library(served: LessonLibrary) -> None:
     for own in lessons.library():
         for step in told(served, own.id)["steps"]:

@@ -32,6 +32,7 @@ def classes(frame: ET.Element) -> list[str]:
     return [each.attrib["class"] for each in frame.iter() if "class" in each.attrib]
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("lesson", [lesson.id for lesson in lessons.library()])
 def test_a_lesson_has_a_picture_with_something_to_see(lesson: str) -> None:
     run = played(lesson)

@@ -93,6 +93,7 @@ def test_a_session_that_cannot_be_inflated_is_refused(
     assert words in join().error("open", {"protocol": 1, "deflated": text})["message"]
 
 
+@pytest.mark.integration
 def test_a_room_is_never_used_up() -> None:
     """Old events make way: what a room takes of the memory has an end, though what happened in it has none."""
     steered = sandbox()

@@ -167,6 +167,7 @@ def test_rooms_that_nobody_visits_are_deleted_after_a_while(kept: KeptRooms) -> 
     assert kept.disk.database.read("SELECT count(*) FROM beginnings") == [(1,)]
 
 
+@pytest.mark.integration
 def test_the_disk_is_used_within_a_limit(tmp_path: Path, served: LessonLibrary) -> None:
     kept = KeptRooms(tmp_path, served, most_bytes=MEGABYTES // 4)
     made = []
