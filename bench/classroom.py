@@ -38,12 +38,12 @@ def resident_bytes(process: int) -> float:
     return int(Path(f"/proc/{process}/statm").read_text().split()[1]) * 4096
 
 
-async def _sandbox(server: LocalServer, **options: Any) -> tuple[Viewer, dict[str, Any]]:
+async def _sandbox(server: LocalServer, **options: object) -> tuple[Viewer, dict[str, Any]]:
     (teacher,) = await connect_viewers(server.url, 1, lambda _: asyncio.sleep(0))
     room = await teacher.request(
         "open", {"protocol": 1, "sandbox": {"nodes": 5, "seed": 1, **options}}
     )
-    await teacher.request("do", {"command": {"run_until": {"leader": True, "within": 5000}}})
+    await teacher.do({"run_until": {"leader": True, "within": 5000}})
     return teacher, room
 
 
@@ -72,7 +72,7 @@ async def _large_class(server: LocalServer) -> list[Measurement]:
         for each in viewers:
             each.received.clear()
         sent_at = time.monotonic()
-        await teacher.request("do", {"command": {"write": {"key": "k", "value": number}}})
+        await teacher.do({"write": {"key": "k", "value": number}})
         while not all(each.received for each in viewers):
             await asyncio.sleep(0.002)
         delays.append(1000 * (max(each.received[0][0] for each in viewers) - sent_at))
@@ -131,10 +131,10 @@ async def _restart(folder: str) -> list[Measurement]:
     rooms = []
     for seed in range(ROOMS):
         teacher, room = await _sandbox(server, seed=seed)
-        await teacher.request("do", {"command": {"advance": 3000}})
+        await teacher.do({"advance": 3000})
         rooms.append(room)
     before = resident_bytes(server.process.pid)
-    while (await teacher.request("do", {"command": {"advance": 9000}}))["last"] < LONG_ROOM:
+    while (await teacher.do({"advance": 9000}))["last"] < LONG_ROOM:
         pass
     memory = resident_bytes(server.process.pid) - before
     server.process.send_signal(signal.SIGKILL)
@@ -179,9 +179,7 @@ async def _kills(folder: str) -> list[Measurement]:
         await teacher.request("play", {"rate": 1})
         acknowledged = []
         for number in range(rng.randint(1, 8)):
-            done = await teacher.request(
-                "do", {"command": {"write": {"key": "k", "value": number}}}
-            )
+            done = await teacher.do({"write": {"key": "k", "value": number}})
             acknowledged.append((done["branch"], done["first"]))
             await asyncio.sleep(rng.random() / 10)
         server.process.send_signal(signal.SIGKILL)
@@ -207,7 +205,7 @@ async def _kills(folder: str) -> list[Measurement]:
 def measure() -> Iterator[Measurement]:
     """Yield the measurements for a large class and for recovery from a server crash."""
 
-    def finish(work: Coroutine[Any, Any, list[Measurement]]) -> list[Measurement]:
+    def finish(work: Coroutine[object, None, list[Measurement]]) -> list[Measurement]:
         return asyncio.run(work)
 
     with tempfile.TemporaryDirectory() as folder:

@@ -7,10 +7,12 @@ import base64
 import json
 import os
 import time
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import urlsplit
+
+from raftviz.engine.core.command_types import Command
 
 BINARY, CLOSE = 2, 8
 
@@ -50,7 +52,7 @@ class Viewer:
         head = bytes((0x81, 0x80 | size)) if size < 126 else b"\x81\xfe" + size.to_bytes(2, "big")
         self.writer.write(head + mask + bytes(c ^ mask[i % 4] for i, c in enumerate(data)))
 
-    async def request(self, name: str, request: dict[str, Any]) -> Any:
+    async def request(self, name: str, request: Mapping[str, object]) -> Any:
         """Emit a Socket.IO event and return its acknowledgment, asserting that it reports success."""
         number = len(self.responses)
         self.responses[number] = asyncio.get_running_loop().create_future()
@@ -58,6 +60,10 @@ class Viewer:
         response = await self.responses[number]
         assert response["ok"], response
         return response
+
+    async def do(self, command: Command) -> Any:
+        """Run a cluster command in the viewer's room, and return the acknowledgment."""
+        return await self.request("do", {"command": command})
 
     async def listen(self) -> None:
         """Read and handle WebSocket frames until the connection closes."""
@@ -87,7 +93,9 @@ class Viewer:
             )
 
 
-async def connect_viewers(url: str, count: int, enter: Callable[[Viewer], Any]) -> list[Viewer]:
+async def connect_viewers(
+    url: str, count: int, enter: Callable[[Viewer], Awaitable[object]]
+) -> list[Viewer]:
     """Connect `count` viewers in batches of 20, await `enter` for each, and return them."""
     viewers: list[Viewer] = []
     for _ in range(0, count, 20):

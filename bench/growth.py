@@ -7,7 +7,6 @@ import time
 from collections.abc import Callable, Iterator
 from functools import partial
 from pathlib import Path
-from typing import Any
 
 from bench.report import Growth
 from raftviz import Simulation
@@ -28,7 +27,7 @@ SECONDS = 10
 RATE = 0.05  # The page's initial playback rate.
 
 
-def _milliseconds(work: Callable[[], Any], times: int = 1) -> float:
+def _milliseconds(work: Callable[[], object], times: int = 1) -> float:
     """Call `work` `times` times, and return the lowest CPU time in milliseconds."""
     durations = []
     for _ in range(times):

@@ -35,7 +35,7 @@ async def _sandbox(server: LocalServer) -> tuple[Viewer, dict[str, Any]]:
     return teacher, room
 
 
-async def _enter(server: LocalServer, room: dict[str, Any], **more: Any) -> Viewer:
+async def _enter(server: LocalServer, room: dict[str, Any], **more: object) -> Viewer:
     (viewer,) = await _viewers(server)
     request = {"protocol": 1, "room": room["room"], "packed": True, "frames": True}
     await viewer.request("open", {**request, **more})
@@ -49,7 +49,7 @@ async def _delay(teacher: Viewer, viewer: Viewer) -> float:
         await asyncio.sleep(0.3)
         viewer.received.clear()
         sent_at = time.monotonic()
-        await teacher.request("do", {"command": {"advance": 1}})
+        await teacher.do({"advance": 1})
         while not viewer.received:
             await asyncio.sleep(0.0005)
         delays.append(1000 * (viewer.received[0][0] - sent_at))
@@ -78,7 +78,7 @@ async def _failover_seconds(redis: LocalRedis, folder: str, minutes: int = 0) ->
     first, second = (LocalServer(folder, RAFTVIZ_REDIS_URL=redis.url) for _ in range(2))
     teacher, room = await _sandbox(first)
     for _ in range(6 * minutes):
-        await teacher.request("do", {"command": {"advance": 10_000}})
+        await teacher.do({"advance": 10_000})
     await teacher.request("play", {"rate": 1})
     first.process.kill()
     killed = time.monotonic()

@@ -82,7 +82,7 @@ async def _delay(teacher: Viewer, viewers: list[Viewer]) -> float:
     for each in viewers:
         each.received.clear()
     sent_at = time.monotonic()
-    await teacher.request("do", {"command": {"write": {"key": "k", "value": 1}}})
+    await teacher.do({"write": {"key": "k", "value": 1}})
     while not all(each.received for each in viewers):
         await asyncio.sleep(0.002)
     return 1000 * (max(each.received[0][0] for each in viewers) - sent_at)
@@ -188,11 +188,11 @@ async def _redis(folder: str) -> list[Measurement]:
     for teacher, seed in zip(teachers, seeds, strict=True):
         request = {"protocol": 1, "sandbox": {"nodes": 5, "seed": seed}}
         rooms.append(await teacher.request("open", request))
-        await teacher.request("do", {"command": {"run_until": {"leader": True, "within": 5000}}})
+        await teacher.do({"run_until": {"leader": True, "within": 5000}})
     fresh = (info("used_memory") - memory) / ROOMS
     for teacher in teachers[:10]:
         for number in range(COMMAND_COUNT):
-            await teacher.request("do", {"command": {"write": {"key": "k", "value": number}}})
+            await teacher.do({"write": {"key": "k", "value": number}})
     used = (info("used_memory") - memory - fresh * ROOMS) / 10
     for room in rooms[:10]:
         (viewer,) = await connect_viewers(second.url, 1, lambda _: asyncio.sleep(0))

@@ -9,7 +9,6 @@ from __future__ import annotations
 import json
 import sys
 from pathlib import Path
-from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
@@ -28,7 +27,7 @@ HEAD = """/**
 export const PROTOCOLS = """
 
 
-def _role(role: Role) -> dict[str, Any]:
+def _role(role: Role) -> dict[str, object]:
     data = {
         "kind": role.kind.value,
         "tentative": role.tentative,
@@ -38,7 +37,7 @@ def _role(role: Role) -> dict[str, Any]:
     return {name: value for name, value in data.items() if value}
 
 
-def protocol_to_json(protocol: Description) -> dict[str, Any]:
+def protocol_to_json(protocol: Description) -> dict[str, object]:
     """Convert a protocol description to the JSON object that the browser code uses."""
     counted = [role.tally_field for role in protocol.roles]
     term = next(field for field in protocol.fields if field.name == "term")

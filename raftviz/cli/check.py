@@ -5,17 +5,17 @@ from __future__ import annotations
 import argparse
 from collections.abc import Iterator, Sequence
 from pathlib import Path
-from typing import Any
 
 from raftviz import lessons
 from raftviz.cli.exit_codes import FAILED, OK
 from raftviz.cli.language import diagnostic_language
+from raftviz.cli.options import Subparsers
 from raftviz.errors import Error, LessonError, Part
 from raftviz.i18n.console import console_text
 from raftviz.utils import files
 
 
-def register(commands: Any) -> None:
+def register(commands: Subparsers) -> None:
     """Register the `check` subcommand."""
     check = commands.add_parser(
         "check", help="run lessons and check that everything they expect holds"
@@ -105,13 +105,13 @@ def _changes(paths: Sequence[str]) -> Iterator[None]:
 
     Files are watched through their folders, because editors save by replacing the file.
     """
-    from watchfiles import DefaultFilter, watch
+    from watchfiles import Change, DefaultFilter, watch
 
     watched = {Path(name).resolve() for name in paths}
     folders = {path if path.is_dir() else path.parent for path in watched}
 
     class Lessons(DefaultFilter):
-        def __call__(self, change: Any, path: str) -> bool:
+        def __call__(self, change: Change, path: str) -> bool:
             one = Path(path)
             is_sibling = lessons.is_lesson_file(one.name) and any(
                 file.is_dir() or one.name.startswith(f"{file.stem}.") for file in watched

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import argparse
-from typing import Any
 
 from raftviz.cli.exit_codes import OK
+from raftviz.cli.options import Subparsers
 from raftviz.engine.reference import reference
 from raftviz.utils import files
 
 
-def register(commands: Any) -> None:
+def register(commands: Subparsers) -> None:
     """Register the `commands` subcommand."""
     parser = commands.add_parser(
         "commands",

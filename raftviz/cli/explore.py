@@ -8,11 +8,11 @@ import textwrap
 import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
-from typing import Any
 
 import yaml
 
 from raftviz import explore, narrate
+from raftviz.cli.options import Subparsers
 from raftviz.cli.progress import ProgressLine
 from raftviz.errors import Error, OptionError, format_user_value, suggestion_params
 from raftviz.explore import Report, SearchConfig
@@ -29,7 +29,7 @@ MAX_BUDGET = 1_000_000_000
 MAX_WORKERS = 64
 
 
-def register(commands: Any) -> None:
+def register(commands: Subparsers) -> None:
     """Register the `explore` subcommand."""
     parser = commands.add_parser(
         "explore",
@@ -176,8 +176,8 @@ def _search_config(arguments: argparse.Namespace) -> SearchConfig:
     return SearchConfig(arguments.seed, arguments.nodes, options, properties, faults, protocol)
 
 
-def _options(text: str) -> dict[str, Any]:
-    options: dict[str, Any] = {}
+def _options(text: str) -> dict[str, object]:
+    options: dict[str, object] = {}
     for pair in filter(None, text.split(",")):
         name, equals, value = pair.partition("=")
         if not equals:

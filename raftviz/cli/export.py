@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import argparse
 from pathlib import Path
-from typing import Any
 
 from raftviz import lessons, narrate
 from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, output_language
-from raftviz.cli.options import add_output
+from raftviz.cli.options import Subparsers, add_output
 from raftviz.cli.saved_session import errors_in_file, read_session
 from raftviz.errors import SessionError
 from raftviz.i18n.console import console_text
@@ -17,7 +16,7 @@ from raftviz.i18n.locale import system_language
 from raftviz.utils import files
 
 
-def register(commands: Any) -> None:
+def register(commands: Subparsers) -> None:
     """Register the `export` subcommand."""
     export = commands.add_parser(
         "export", help="write a lesson or a saved session as one HTML file that plays offline"

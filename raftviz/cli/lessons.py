@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import argparse
-from typing import Any
 
 from raftviz import lessons
 from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, output_language
+from raftviz.cli.options import Subparsers
 
 
-def register(commands: Any) -> None:
+def register(commands: Subparsers) -> None:
     """Register the `lessons` subcommand."""
     listing = commands.add_parser("lessons", help="list the lessons, each with its id and title")
     add_lang(listing)

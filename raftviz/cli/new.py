@@ -5,12 +5,11 @@ from __future__ import annotations
 import argparse
 import re
 import sys
-from typing import Any
 
 from raftviz import lessons
 from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, output_language
-from raftviz.cli.options import add_output
+from raftviz.cli.options import Subparsers, add_output
 from raftviz.errors import LessonError
 from raftviz.i18n.console import console_text
 from raftviz.i18n.locale import system_language
@@ -18,7 +17,7 @@ from raftviz.utils import files
 from raftviz.utils.program_name import program_name
 
 
-def register(commands: Any) -> None:
+def register(commands: Subparsers) -> None:
     """Register the `new` subcommand."""
     new = commands.add_parser("new", help="start a lesson: write a small one that works")
     new.add_argument(

@@ -3,6 +3,10 @@
 from __future__ import annotations
 
 import argparse
+from typing import TypeAlias
+
+Subparsers: TypeAlias = "argparse._SubParsersAction[argparse.ArgumentParser]"
+"""The object that subcommands register their parsers with."""
 
 DEFAULT_MAX_EVENTS = 1_000_000
 """Default limit on the events in a replayed session, which `--max-events` overrides."""

@@ -5,12 +5,11 @@ from __future__ import annotations
 import argparse
 import sys
 from collections.abc import Callable
-from typing import Any
 
 from raftviz.cli.data_output import print_document, print_events, print_trace
 from raftviz.cli.exit_codes import FAILED, OK
 from raftviz.cli.language import add_lang, diagnostic_language, output_language
-from raftviz.cli.options import add_max_events
+from raftviz.cli.options import Subparsers, add_max_events
 from raftviz.cli.plain_output import print_narration
 from raftviz.cli.saved_session import errors_in_file, open_session
 from raftviz.i18n.console import console_text
@@ -25,7 +24,7 @@ FORMATS: dict[str, Callable[[Simulation, str], None]] = {
 }
 
 
-def register(commands: Any) -> None:
+def register(commands: Subparsers) -> None:
     """Register the `replay` subcommand."""
     replay = commands.add_parser(
         "replay", help="run a saved session again and check that the result is the same"

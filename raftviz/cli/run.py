@@ -5,20 +5,20 @@ from __future__ import annotations
 import argparse
 import json
 import sys
-from typing import Any
 
 from raftviz import lessons, session
 from raftviz.cli import export, plain_output
 from raftviz.cli.data_output import print_events, print_trace
 from raftviz.cli.exit_codes import FAILED, OK
 from raftviz.cli.language import add_lang, diagnostic_language, output_language
+from raftviz.cli.options import Subparsers
 from raftviz.cli.side_by_side import other_protocols, protocol_name
 from raftviz.i18n.console import console_text
 from raftviz.lessons import Run
 from raftviz.utils import files
 
 
-def register(commands: Any) -> None:
+def register(commands: Subparsers) -> None:
     """Register the `run` subcommand."""
     run = commands.add_parser("run", help="run a lesson and print what happens")
     run.add_argument("lesson", metavar="LESSON", help="the id of a lesson, or the path of a file")

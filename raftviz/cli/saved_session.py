@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Any
 
 from raftviz import lessons, session
 from raftviz.cli.options import DEFAULT_MAX_EVENTS
@@ -34,7 +33,7 @@ def open_session(name: str, lang: str, max_events: int = DEFAULT_MAX_EVENTS) -> 
         return _replay_with_progress(value, total, max_events, lang)
 
 
-def _replay_with_progress(value: Any, total: int, max_events: int, lang: str) -> session.Session:
+def _replay_with_progress(value: object, total: int, max_events: int, lang: str) -> session.Session:
     progress, done, within = ProgressLine(), 0, 0
 
     def progress_text() -> str:

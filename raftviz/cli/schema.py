@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import argparse
 import json
-from typing import Any
 
 from raftviz import lessons
 from raftviz.cli.exit_codes import OK
+from raftviz.cli.options import Subparsers
 from raftviz.session import schema as session_shape
 from raftviz.utils import files
 
 
-def register(commands: Any) -> None:
+def register(commands: Subparsers) -> None:
     """Register the `schema` subcommand."""
     schema = commands.add_parser("schema", help="print a JSON Schema, for editors and programs")
     schema.add_argument(

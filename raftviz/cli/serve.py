@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import argparse
 import sys
-from typing import Any
 
 from raftviz import lessons
 from raftviz.cli.language import diagnostic_language
+from raftviz.cli.options import Subparsers
 from raftviz.errors import Error, LessonError
 from raftviz.utils import files as text_files
 
@@ -15,7 +15,7 @@ OPTIONS = ("--host", "--port", "--lesson")
 """Options that imply `serve` when no command is given."""
 
 
-def register(commands: Any) -> None:
+def register(commands: Subparsers) -> None:
     """Register the `serve` subcommand."""
     serve = commands.add_parser("serve", help="start the server for browsers")
     serve.add_argument("--host", default=None, help="address to listen on (default: 127.0.0.1)")

@@ -4,20 +4,19 @@ from __future__ import annotations
 
 import argparse
 from collections.abc import Iterator
-from typing import Any
 
 from raftviz import lessons, narrate
 from raftviz.cli import plain_output
 from raftviz.cli.exit_codes import OK
 from raftviz.cli.language import add_lang, output_language
-from raftviz.cli.options import add_max_events
+from raftviz.cli.options import Subparsers, add_max_events
 from raftviz.cli.saved_session import open_session
 from raftviz.engine.diagnosis import WaitAnswer
 from raftviz.errors import Error
 from raftviz.simulation import Simulation
 
 
-def register(commands: Any) -> None:
+def register(commands: Subparsers) -> None:
     """Register the `why` subcommand."""
     why = commands.add_parser(
         "why", help="explain what waits in a lesson or a saved session, and for what"

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 from raftviz.explore import moves
 from raftviz.explore.moves import WeightedMoves
@@ -27,7 +26,7 @@ def supports(protocol: Description, group: WeightedMoves) -> bool:
 
 
 def supported_options(
-    protocol: Description, options: Mapping[str, Sequence[Any]]
-) -> dict[str, Sequence[Any]]:
+    protocol: Description, options: Mapping[str, Sequence[object]]
+) -> dict[str, Sequence[object]]:
     """Return the items of `options` that `protocol` supports."""
     return {name: values for name, values in options.items() if name in protocol.options}

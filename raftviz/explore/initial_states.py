@@ -7,7 +7,7 @@ any value is possible, although few runs from fresh nodes reach the unusual ones
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import Any
+from typing import TypedDict
 
 from raftviz.engine.core.rng import Stream
 from raftviz.explore.sampling import one_of
@@ -16,7 +16,18 @@ LEADER = "node1"
 TERM = 2
 
 
-def random_mid_term_state(rng: Stream, nodes: int) -> dict[str, dict[str, Any]]:
+class NodeState(TypedDict, total=False):
+    """The initial state of one node. `log` holds the term of each entry."""
+
+    state: str
+    term: int
+    votedFor: str
+    log: list[int]
+    commitIndex: int
+    nextIndex: dict[str, int]
+
+
+def random_mid_term_state(rng: Stream, nodes: int) -> dict[str, NodeState]:
     """Generate a random cluster state in which node1 is the leader for term 2.
 
     Its log has entries from term 1 and possibly no-op entries from term 2. The majority that
@@ -26,7 +37,7 @@ def random_mid_term_state(rng: Stream, nodes: int) -> dict[str, dict[str, Any]]:
     quorum = nodes // 2 + 1
     older, own = rng.between(1, 3), rng.between(0, 2)
     log = [1] * older + [TERM] * own
-    given: dict[str, dict[str, Any]] = {LEADER: {"state": "leader", "term": TERM, "log": log}}
+    given: dict[str, NodeState] = {LEADER: {"state": "leader", "term": TERM, "log": log}}
     non_voters = nodes - quorum
     for number in range(2, nodes + 1):
         if number > nodes - non_voters and rng.chance(0.7):
@@ -43,7 +54,7 @@ def random_mid_term_state(rng: Stream, nodes: int) -> dict[str, dict[str, Any]]:
     return given
 
 
-def is_reachable(given: Mapping[str, Mapping[str, Any]], nodes: int) -> bool:
+def is_reachable(given: Mapping[str, NodeState], nodes: int) -> bool:
     """Return whether a state from `random_mid_term_state`, possibly shrunk, is one that Raft can reach.
 
     The leader must have a majority of votes, each voter must hold a prefix of its log, the other
@@ -74,13 +85,13 @@ def is_reachable(given: Mapping[str, Mapping[str, Any]], nodes: int) -> bool:
     return voters >= quorum and leader.get("commitIndex", 0) in (0, _commit_index(given, quorum))
 
 
-GENERATORS: Mapping[str, Callable[[Stream, int], dict[str, dict[str, Any]]]] = {
+GENERATORS: Mapping[str, Callable[[Stream, int], dict[str, NodeState]]] = {
     "raft": random_mid_term_state
 }
 """Initial-state generators by protocol. Other protocols always start with fresh nodes."""
 
 
-def _commit_index(given: Mapping[str, Mapping[str, Any]], quorum: int) -> int:
+def _commit_index(given: Mapping[str, NodeState], quorum: int) -> int:
     """Return the highest index from the leader's term that is replicated on a majority, or 0."""
     log = given[LEADER].get("log", [])
     for index in range(len(log), 0, -1):

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 import yaml
 
 from raftviz import lessons
 from raftviz.explore.recovery import LIVENESS_PROPERTIES, Stall
 from raftviz.explore.search import Finding
 from raftviz.i18n import narration
+from raftviz.lessons.document import LessonDocument, StepDocument
 
 
 def text(finding: Finding, seed: int) -> str:
@@ -17,8 +16,9 @@ def text(finding: Finding, seed: int) -> str:
     schedule, violation = finding.schedule, finding.found
     options = schedule.cluster["options"]
     bugs = options.get("bugs", [])
-    cluster = {name: value for name, value in schedule.cluster.items() if name != "given"}
-    lesson: dict[str, Any] = {
+    cluster = schedule.cluster.copy()
+    given = cluster.pop("given", None)
+    lesson: LessonDocument = {
         "id": _id("found", *bugs, violation.property),
         "title": _catalog_text("stuck")
         if finding.ending
@@ -33,10 +33,10 @@ def text(finding: Finding, seed: int) -> str:
             )
         ),
         "level": "advanced",
-        "cluster": cluster,
+        "cluster": {**cluster},
     }
-    if schedule.cluster.get("given"):
-        lesson["given"] = schedule.cluster["given"]
+    if given:
+        lesson["given"] = given
     lesson["steps"] = _steps(finding)
     return yaml.dump(lesson, Dumper=_NoAliasDumper, sort_keys=False, allow_unicode=True, width=110)
 
@@ -44,7 +44,7 @@ def text(finding: Finding, seed: int) -> str:
 class _NoAliasDumper(yaml.SafeDumper):
     """YAML dumper that writes repeated values in full instead of using aliases."""
 
-    def ignore_aliases(self, data: Any) -> bool:
+    def ignore_aliases(self, data: object) -> bool:
         """Disable anchors and aliases for all values."""
         return True
 
@@ -57,12 +57,12 @@ def _id(*words: str) -> str:
     return "-".join("-".join(words).lower().split())[:60]
 
 
-def _steps(finding: Finding) -> list[dict[str, Any]]:
+def _steps(finding: Finding) -> list[StepDocument]:
     """Build one lesson step per command, with the expected violations on the steps that cause them."""
-    steps: list[dict[str, Any]] = []
+    steps: list[StepDocument] = []
     violated: list[str] = []
     for number, command in enumerate(finding.schedule.commands, 1):
-        step: dict[str, Any] = {"title": lessons.title_of(command), "do": [command]}
+        step: StepDocument = {"title": lessons.title_of(command), "do": [command]}
         new_violations = [
             violation
             for violation in finding.broken
@@ -80,11 +80,11 @@ def _steps(finding: Finding) -> list[dict[str, Any]]:
     return [*steps, *_stall_steps(finding.ending)] if finding.ending else steps
 
 
-def _stall_steps(ending: Stall) -> list[dict[str, Any]]:
+def _stall_steps(ending: Stall) -> list[StepDocument]:
     """Build the final lesson steps for a stalled cluster: healing, then the failing probe."""
     say = f"**{ending.property}**: {ending.message}."
     done = [ending.commands, ending.attempt] if ending.attempt else [ending.commands]
-    steps: list[dict[str, Any]] = [
+    steps: list[StepDocument] = [
         {"title": title, "do": list(commands)}
         for title, commands in zip(
             (_catalog_text("mended"), _catalog_text("stuck")), done, strict=False

@@ -8,14 +8,20 @@ their weights, which `swarm` draws separately for each schedule.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any
 
+from raftviz.engine.core.command_types import (
+    CasArgs,
+    Command,
+    LinkArgs,
+    MessageFilter,
+    ReadArgs,
+    RequestArgs,
+)
 from raftviz.engine.core.rng import Stream
 from raftviz.explore.observed import ObservedState
 from raftviz.explore.sampling import one_of, some_of, weighted
 
-WrittenCommand = dict[str, Any]
-Move = Callable[[ObservedState, Stream], list[WrittenCommand]]
+Move = Callable[[ObservedState, Stream], list[Command]]
 """A command generator. A move that issues a single kind of command is named after that command."""
 WeightedMoves = Sequence[tuple[Move, int]]
 """A group of related moves with their weights."""
@@ -29,19 +35,19 @@ MAX_NODES = 6
 # Timers and time.
 
 
-def timeout(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def timeout(state: ObservedState, rng: Stream) -> list[Command]:
     """Fire the election timer of a random running node."""
     armed = _with_timer(state, "election")
     return [{"timeout": one_of(rng, armed)}] if armed else []
 
 
-def heartbeat(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def heartbeat(state: ObservedState, rng: Stream) -> list[Command]:
     """Fire the heartbeat timer of a random running leader."""
     armed = _with_timer(state, "heartbeat")
     return [{"heartbeat": one_of(rng, armed)}] if armed else []
 
 
-def other_timer(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def other_timer(state: ObservedState, rng: Stream) -> list[Command]:
     """Fire a random armed timer other than an election or heartbeat timer."""
     armed = [key for key in state.timers if key[1] not in ("election", "heartbeat")]
     if not armed:
@@ -54,17 +60,17 @@ def _with_timer(state: ObservedState, name: str) -> list[str]:
     return [node for node in state.up if (node, name) in state.timers]
 
 
-def settle(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def settle(state: ObservedState, rng: Stream) -> list[Command]:
     """Deliver all in-flight messages."""
     return [{"settle": True}] if state.flights else []
 
 
-def advance_briefly(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def advance_briefly(state: ObservedState, rng: Stream) -> list[Command]:
     """Advance time by about one message latency."""
     return [{"advance": one_of(rng, (5, 10, 20, 50))}]
 
 
-def advance_time(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def advance_time(state: ObservedState, rng: Stream) -> list[Command]:
     """Advance time by enough for a few heartbeats or an election."""
     return [{"advance": one_of(rng, (20, 50, 100, 200, 400, 800))}]
 
@@ -72,12 +78,12 @@ def advance_time(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
 # Message manipulation.
 
 
-def _random_selector(state: ObservedState, rng: Stream) -> dict[str, Any] | None:
+def _random_selector(state: ObservedState, rng: Stream) -> MessageFilter | None:
     """Return a selector that matches a random in-flight message and possibly similar ones, or None."""
     if not state.flights:
         return None
     message = one_of(rng, list(state.flights.values()))
-    selector: dict[str, Any] = {"to": message.target}
+    selector: MessageFilter = {"to": message.target}
     if rng.chance(0.8):
         selector = {"type": message.type, **selector}
     if rng.chance(0.6):
@@ -89,30 +95,30 @@ def _random_selector(state: ObservedState, rng: Stream) -> dict[str, Any] | None
     return selector
 
 
-def deliver(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def deliver(state: ObservedState, rng: Stream) -> list[Command]:
     """Deliver randomly selected in-flight messages ahead of the others."""
     selector = _random_selector(state, rng)
     return [{"deliver": selector}] if selector else []
 
 
-def drop(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def drop(state: ObservedState, rng: Stream) -> list[Command]:
     """Drop randomly selected in-flight messages."""
     selector = _random_selector(state, rng)
     return [{"drop": selector}] if selector else []
 
 
-def duplicate(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def duplicate(state: ObservedState, rng: Stream) -> list[Command]:
     """Duplicate randomly selected in-flight messages, sometimes delaying one of the copies."""
     selector = _random_selector(state, rng)
     if selector is None or len(state.flights) > 40:
         return []
-    commands: list[WrittenCommand] = [{"duplicate": selector}]
+    commands: list[Command] = [{"duplicate": selector}]
     if rng.chance(0.5):
         commands = [{"delay": {"messages": selector, "by": _random_delay(rng)}}, *commands]
     return commands
 
 
-def delay(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def delay(state: ObservedState, rng: Stream) -> list[Command]:
     """Delay randomly selected in-flight messages."""
     selector = _random_selector(state, rng)
     return [{"delay": {"messages": selector, "by": _random_delay(rng)}}] if selector else []
@@ -125,14 +131,14 @@ def _random_delay(rng: Stream) -> int:
 # The network.
 
 
-def partition(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def partition(state: ObservedState, rng: Stream) -> list[Command]:
     """Partition the nodes into two random groups."""
     one = some_of(rng, state.nodes)
     other = [node for node in state.nodes if node not in one]
     return [{"partition": [one, other]}] if one and other else []
 
 
-def isolate(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def isolate(state: ObservedState, rng: Stream) -> list[Command]:
     """Isolate a random node, with a bias toward leaders."""
     return [{"isolate": _pick_node_favoring_leader(state, rng)}]
 
@@ -142,7 +148,7 @@ def _pick_node_favoring_leader(state: ObservedState, rng: Stream) -> str:
     return one_of(rng, leaders if leaders and rng.chance(0.5) else state.nodes)
 
 
-def cut(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def cut(state: ObservedState, rng: Stream) -> list[Command]:
     """Cut a random link in one or both directions."""
     ends = _random_pair(state, rng)
     if ends is None:
@@ -157,66 +163,67 @@ def _random_pair(state: ObservedState, rng: Stream) -> list[str] | None:
     return [one, one_of(rng, [node for node in state.nodes if node != one])]
 
 
-def heal(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def heal(state: ObservedState, rng: Stream) -> list[Command]:
     """Heal all links, or those of one random node."""
     return [{"heal": True if rng.chance(0.7) else one_of(rng, state.nodes)}]
 
 
-def degrade_link(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def degrade_link(state: ObservedState, rng: Stream) -> list[Command]:
     """Make a random link slow, lossy or duplicating, or reset its loss and duplication."""
     ends = _random_pair(state, rng)
     if ends is None:
         return []
-    slow = one_of(rng, ([10, 20], [1, 150], [100, 300]))
-    qualities: list[tuple[dict[str, Any], int]] = [
-        ({"loss": 0.3}, 1),
-        ({"duplicate": 0.5}, 1),
-        ({"latency": slow}, 2),
-        ({"loss": 0, "duplicate": 0}, 1),
+    slow: list[float] = one_of(rng, ([10, 20], [1, 150], [100, 300]))
+    link: LinkArgs = {"from": ends[0], "to": ends[1]}
+    qualities: list[tuple[LinkArgs, int]] = [
+        ({**link, "loss": 0.3}, 1),
+        ({**link, "duplicate": 0.5}, 1),
+        ({**link, "latency": slow}, 2),
+        ({**link, "loss": 0, "duplicate": 0}, 1),
     ]
-    return [{"link": {"from": ends[0], "to": ends[1], **weighted(rng, qualities)}}]
+    return [{"link": weighted(rng, qualities)}]
 
 
 # Nodes.
 
 
-def crash(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def crash(state: ObservedState, rng: Stream) -> list[Command]:
     """Crash a random node, with a bias toward leaders."""
     node = _pick_node_favoring_leader(state, rng)
     return [] if node in state.down else [{"crash": node}]
 
 
-def restart(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def restart(state: ObservedState, rng: Stream) -> list[Command]:
     """Restart a random crashed node."""
     return [{"restart": one_of(rng, list(state.down))}] if state.down else []
 
 
-def bounce(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def bounce(state: ObservedState, rng: Stream) -> list[Command]:
     """Crash a random node, unless it is already down, and restart it immediately."""
     node = one_of(rng, state.nodes)
     return [{"restart": node}] if node in state.down else [{"crash": node}, {"restart": node}]
 
 
-def halt(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def halt(state: ObservedState, rng: Stream) -> list[Command]:
     """Pause a random node or resume a paused one."""
     if state.paused and rng.chance(0.7):
         return [{"resume": one_of(rng, list(state.paused))}]
     return [{"pause": _pick_node_favoring_leader(state, rng)}]
 
 
-def stall(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def stall(state: ObservedState, rng: Stream) -> list[Command]:
     """Stall a random node's disk or resume a stalled one."""
     if state.stalled and rng.chance(0.7):
         return [{"resume": {"disk": one_of(rng, list(state.stalled))}}]
     return [{"pause": {"disk": _pick_node_favoring_leader(state, rng)}}]
 
 
-def snapshot(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def snapshot(state: ObservedState, rng: Stream) -> list[Command]:
     """Make a random node compact its log into a snapshot."""
     return [{"snapshot": one_of(rng, state.nodes)}]
 
 
-def transfer(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def transfer(state: ObservedState, rng: Stream) -> list[Command]:
     """Transfer leadership to a random node."""
     return [{"transfer": {"to": one_of(rng, state.nodes)}}] if state.leaders else []
 
@@ -224,7 +231,7 @@ def transfer(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
 # Membership changes.
 
 
-def add_node(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def add_node(state: ObservedState, rng: Stream) -> list[Command]:
     """Add a new or previously removed node to the cluster."""
     if not state.leaders:
         return []
@@ -232,7 +239,7 @@ def add_node(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     return [{"add_node": one_of(rng, [*new, *new, *state.nodes])}]
 
 
-def remove_node(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def remove_node(state: ObservedState, rng: Stream) -> list[Command]:
     """Remove a random member, with a bias toward nodes that the leader cannot reach."""
     if not state.leaders:
         return []
@@ -246,7 +253,7 @@ def remove_node(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
     ]
 
 
-def reconfigure(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def reconfigure(state: ObservedState, rng: Stream) -> list[Command]:
     """Change the membership to a random subset of the nodes."""
     members = some_of(rng, state.nodes)
     return [{"reconfigure": members}] if members and state.leaders else []
@@ -255,60 +262,64 @@ def reconfigure(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
 # Clients.
 
 
-def write(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def write(state: ObservedState, rng: Stream) -> list[Command]:
     """Issue a client write that sets a random key to a unique value."""
     route = _random_client_and_target(state, rng)
     return [{"write": {"key": one_of(rng, KEYS), "value": state.next_value(), **route}}]
 
 
-def lose_write(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def lose_write(state: ObservedState, rng: Stream) -> list[Command]:
     """Issue two writes to a leader, and drop all of its in-flight messages between them."""
     if not state.leaders:
         return []
     leader = one_of(rng, state.leaders)
-    writes = [{"write": {"key": key, "value": state.next_value(), "to": leader}} for key in KEYS]
+    writes: list[Command] = [
+        {"write": {"key": key, "value": state.next_value(), "to": leader}} for key in KEYS
+    ]
     return [writes[0], {"drop": {"from": leader}}, writes[1]]
 
 
-def cas(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def cas(state: ObservedState, rng: Stream) -> list[Command]:
     """Issue a compare-and-set on a random key, usually expecting a recently written value."""
-    found: dict[str, Any] = {"key": one_of(rng, KEYS)}
+    key = one_of(rng, KEYS)
     if state.written and rng.chance(0.8):
-        found["expected"] = rng.between(max(1, state.written - 2), state.written)
-    return [
-        {"cas": {**found, "value": state.next_value(), **_random_client_and_target(state, rng)}}
-    ]
+        expected = rng.between(max(1, state.written - 2), state.written)
+        args: CasArgs = {"key": key, "expected": expected, "value": state.next_value()}
+    else:
+        args = {"key": key, "value": state.next_value()}
+    return [{"cas": {**args, **_random_client_and_target(state, rng)}}]
 
 
-def delete(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def delete(state: ObservedState, rng: Stream) -> list[Command]:
     """Issue a client request that deletes a random key."""
     return [{"delete": {"key": one_of(rng, KEYS), **_random_client_and_target(state, rng)}}]
 
 
-def read(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def read(state: ObservedState, rng: Stream) -> list[Command]:
     """Issue a client request that reads a random key."""
-    return [{"read": {"key": one_of(rng, KEYS), **_random_client_and_target(state, rng)}}]
+    args: ReadArgs = {"key": one_of(rng, KEYS)}
+    return [{"read": {**args, **_random_client_and_target(state, rng)}}]
 
 
-def retry(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def retry(state: ObservedState, rng: Stream) -> list[Command]:
     """Make a random client retry its request, possibly on a different node."""
     if not state.clients:
         return []
     return [{"retry": {"client": one_of(rng, list(state.clients)), **_random_target(state, rng)}}]
 
 
-def _random_client_and_target(state: ObservedState, rng: Stream) -> dict[str, Any]:
+def _random_client_and_target(state: ObservedState, rng: Stream) -> RequestArgs:
     return {"client": one_of(rng, CLIENTS), **_random_target(state, rng)}
 
 
-def _random_target(state: ObservedState, rng: Stream) -> dict[str, str]:
+def _random_target(state: ObservedState, rng: Stream) -> RequestArgs:
     """Pick the target node of a client request, which is usually a leader."""
     if state.leaders and rng.chance(0.95):
         return {"to": one_of(rng, state.leaders)}
     return {"to": one_of(rng, state.nodes)}
 
 
-def enable_auto_retry(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def enable_auto_retry(state: ObservedState, rng: Stream) -> list[Command]:
     """Make a random client follow redirects and retry its requests automatically."""
     patience = one_of(rng, (0, 100, 300, 1000))
     return [{"client": {"client": one_of(rng, CLIENTS), "patience": patience, "tries": 5}}]
@@ -317,23 +328,23 @@ def enable_auto_retry(state: ObservedState, rng: Stream) -> list[WrittenCommand]
 # Faults that Raft does not tolerate. These moves are enabled only on request.
 
 
-def wipe(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def wipe(state: ObservedState, rng: Stream) -> list[Command]:
     """Restart a random node with an empty disk."""
     node = one_of(rng, state.nodes)
     return [{"wipe": node}, {"restart": node}]
 
 
-def backup(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def backup(state: ObservedState, rng: Stream) -> list[Command]:
     """Back up a random node's disk."""
     return [{"backup": one_of(rng, state.nodes)}]
 
 
-def restore(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def restore(state: ObservedState, rng: Stream) -> list[Command]:
     """Restore a random node's disk from its backup, if it has one."""
     return [{"restore": one_of(rng, state.nodes)}]
 
 
-def force_new_cluster(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+def force_new_cluster(state: ObservedState, rng: Stream) -> list[Command]:
     """Force a random running node to continue as a single-node cluster."""
     return [{"force_new_cluster": one_of(rng, state.up)}] if state.up else []
 
@@ -344,16 +355,16 @@ def force_new_cluster(state: ObservedState, rng: Stream) -> list[WrittenCommand]
 def clock(rates: Sequence[float]) -> Move:
     """Return a move that sets a random node's clock rate to one of `rates`."""
 
-    def move(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+    def move(state: ObservedState, rng: Stream) -> list[Command]:
         return [{"clock": {"node": one_of(rng, state.nodes), "rate": one_of(rng, rates)}}]
 
     return move
 
 
-def option(choices: Mapping[str, Sequence[Any]]) -> Move:
+def option(choices: Mapping[str, Sequence[object]]) -> Move:
     """Return a move that sets a random option from `choices` to one of its values."""
 
-    def move(state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+    def move(state: ObservedState, rng: Stream) -> list[Command]:
         name = one_of(rng, list(choices))
         return [{"option": {name: one_of(rng, choices[name])}}]
 

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 
 from raftviz.engine.core.events import Dropped, Event, InFlightMessage, Timer, TimerSet
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.description import LEADER
 
 MANUAL_TIMERS = ("election", "heartbeat", "check_quorum", "transfer", "catch_up")
@@ -79,14 +80,14 @@ class ObservedState:
 
 
 def _command(state: ObservedState, event: Event) -> None:
-    start = event.data["command"].get("start")
+    start = event.data_as(ev.COMMAND)["command"].get("start")
     if start is not None:
         state.nodes = list(start["nodes"])
         state.is_leader = dict.fromkeys(state.nodes, False)
 
 
 def _role_changed(state: ObservedState, event: Event) -> None:
-    state.is_leader[str(event.node)] = event.data["to"] == LEADER
+    state.is_leader[str(event.node)] = event.data_as(ev.ROLE_CHANGED)["to"] == LEADER
 
 
 def _crashed(state: ObservedState, event: Event) -> None:
@@ -103,12 +104,12 @@ def _restarted(state: ObservedState, event: Event) -> None:
 
 
 def _paused(state: ObservedState, event: Event) -> None:
-    halted = state.stalled if event.data.get("disk") else state.paused
+    halted = state.stalled if event.data_as(ev.PAUSED).get("disk") else state.paused
     halted[str(event.node)] = None
 
 
 def _resumed(state: ObservedState, event: Event) -> None:
-    halted = state.stalled if event.data.get("disk") else state.paused
+    halted = state.stalled if event.data_as(ev.RESUMED).get("disk") else state.paused
     halted.pop(str(event.node), None)
 
 
@@ -131,11 +132,11 @@ def _timer_fired(state: ObservedState, event: Event) -> None:
 
 
 def _timer_cancelled(state: ObservedState, event: Event) -> None:
-    state.timers.pop((str(event.node), event.data["name"]), None)
+    state.timers.pop((str(event.node), event.data_as(ev.TIMER_CANCELLED)["name"]), None)
 
 
 def _link_changed(state: ObservedState, event: Event) -> None:
-    data = event.data
+    data = event.data_as(ev.LINK_CHANGED)
     link = (data["from"], data["to"])
     if data["cut"]:
         state.cuts[link] = None
@@ -153,7 +154,7 @@ def _sent(state: ObservedState, event: Event) -> None:
 
 
 def _duplicated(state: ObservedState, event: Event) -> None:
-    data = event.data
+    data = event.data_as(ev.MESSAGE_DUPLICATED)
     state.flights[data["copy"]] = MessageSummary(
         data["type"], data["reply"], data["from"], data["to"], data["term"]
     )
@@ -167,7 +168,7 @@ def _delivered_or_dropped(state: ObservedState, event: Event) -> None:
 
 
 def _client_request(state: ObservedState, event: Event) -> None:
-    state.clients[event.data["client"]] = None
+    state.clients[event.data_as(ev.CLIENT_REQUEST)["client"]] = None
 
 
 def _invariant_violated(state: ObservedState, event: Event) -> None:
@@ -175,21 +176,21 @@ def _invariant_violated(state: ObservedState, event: Event) -> None:
 
 
 _HANDLERS: Mapping[str, Callable[[ObservedState, Event], None]] = {
-    "command": _command,
-    "role_changed": _role_changed,
-    "crashed": _crashed,
-    "restarted": _restarted,
-    "paused": _paused,
-    "resumed": _resumed,
-    "node_added": _node_added,
-    "timer_set": _timer_set,
-    "timer_fired": _timer_fired,
-    "timer_cancelled": _timer_cancelled,
-    "link_changed": _link_changed,
-    "message_sent": _sent,
-    "message_duplicated": _duplicated,
-    "message_delivered": _delivered_or_dropped,
-    "message_dropped": _delivered_or_dropped,
-    "client_request": _client_request,
-    "invariant_violated": _invariant_violated,
+    ev.COMMAND: _command,
+    ev.ROLE_CHANGED: _role_changed,
+    ev.CRASHED: _crashed,
+    ev.RESTARTED: _restarted,
+    ev.PAUSED: _paused,
+    ev.RESUMED: _resumed,
+    ev.NODE_ADDED: _node_added,
+    ev.TIMER_SET: _timer_set,
+    ev.TIMER_FIRED: _timer_fired,
+    ev.TIMER_CANCELLED: _timer_cancelled,
+    ev.LINK_CHANGED: _link_changed,
+    ev.MESSAGE_SENT: _sent,
+    ev.MESSAGE_DUPLICATED: _duplicated,
+    ev.MESSAGE_DELIVERED: _delivered_or_dropped,
+    ev.MESSAGE_DROPPED: _delivered_or_dropped,
+    ev.CLIENT_REQUEST: _client_request,
+    ev.INVARIANT_VIOLATED: _invariant_violated,
 }

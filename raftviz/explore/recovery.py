@@ -13,16 +13,18 @@ from typing import Any
 from raftviz.checks import PROGRESS, Property, eventually, uncounted_majority
 from raftviz.checks.liveness import EVERYONE_CATCHES_UP, ONE_LEADER, PROPERTIES
 from raftviz.checks.progress import A_MAJORITY_ELECTS, CHANGES_END, FEW_MESSAGES, WRITES_GO_THROUGH
+from raftviz.engine.core.command_types import Command, LinkArgs, WriteArgs
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error
-from raftviz.explore.moves import WrittenCommand
 from raftviz.i18n.narration import Sentence, sentence, text
+from raftviz.lessons.document import Expect, expect_nodes
+from raftviz.protocols import event_data as ev
 from raftviz.simulation import Simulation
 
 LIVENESS_PROPERTIES = tuple(prop.name for prop in (*PROPERTIES, *PROGRESS))
 """The names of the properties that are checked after all faults are healed."""
 
-SETTLE: WrittenCommand = {"settle": True}
+SETTLE: Command = {"settle": True}
 VOTE = "RequestVote"
 WRITES = 20
 """Number of writes in the throughput probe, issued at two per message latency."""
@@ -43,16 +45,16 @@ class Stall:
 
     property: str
     message: str
-    expect: dict[str, Any]
-    commands: tuple[WrittenCommand, ...] = ()
+    expect: Expect
+    commands: tuple[Command, ...] = ()
     """The commands that healed the cluster and elected a leader."""
-    attempt: tuple[WrittenCommand, ...] = ()
+    attempt: tuple[Command, ...] = ()
     """The commands of the probe that failed."""
     said: Sentence | None = None
     """The message in translatable form."""
 
 
-def _stall(name: str, phrase: Sentence, expect: dict[str, Any]) -> Stall:
+def _stall(name: str, phrase: Sentence, expect: Expect) -> Stall:
     return Stall(name, text(phrase), expect, said=phrase)
 
 
@@ -61,9 +63,9 @@ class Prober:
     """A simulation wrapper that records the commands used to heal and probe the cluster."""
 
     simulation: Simulation
-    done: list[WrittenCommand] = field(default_factory=list)
+    done: list[Command] = field(default_factory=list)
 
-    def do(self, command: WrittenCommand) -> list[Event]:
+    def do(self, command: Command) -> list[Event]:
         """Execute and record `command`, and return its events. Raise Error if it is rejected."""
         events = self.simulation.do(command)
         self.done.append(command)
@@ -111,17 +113,21 @@ def check_liveness(simulation: Simulation) -> tuple[Stall | None, int]:
     return None, events
 
 
-def _healing_commands(view: Mapping[str, Any]) -> Iterator[WrittenCommand]:
+def _healing_commands(view: Mapping[str, Any]) -> Iterator[Command]:
     """Yield commands that restore all links, disks and nodes, and then let the cluster settle."""
     if any(link["cut"] for link in view["links"].values()):
         yield {"heal": True}
     for name, link in view["links"].items():
-        changed: dict[str, Any] = {name: 0 for name in ("loss", "duplicate") if link.get(name)}
-        if link.get("latency"):
-            changed["latency"] = [10, 10]
-        if changed:
-            source, target = name.split(">")
-            yield {"link": {"from": source, "to": target, **changed}}
+        source, target = name.split(">")
+        reset: LinkArgs = {"from": source, "to": target}
+        if link["loss"]:
+            reset["loss"] = 0
+        if link["duplicate"]:
+            reset["duplicate"] = 0
+        if link["latency"]:
+            reset["latency"] = [10, 10]
+        if reset.keys() != {"from", "to"}:
+            yield {"link": reset}
     for name, node in view["nodes"].items():
         if node["stalled"]:
             yield {"resume": {"disk": name}}
@@ -155,7 +161,7 @@ def _elect(prober: Prober) -> str | None:
         leader = _leader(simulation)
         if leader is None:
             leads = simulation.state(name)["state"] == "leader"  # A stale leader.
-            prober.do({"heartbeat" if leads else "timeout": name})
+            prober.do({"heartbeat": name} if leads else {"timeout": name})
             prober.do(SETTLE)
             prober.do({"advance": QUIET_MS})
         else:
@@ -182,7 +188,7 @@ def _probe_join(prober: Prober, leader: str) -> Stall | None:
     if joining in members:
         return None
     phrase = sentence("broken.stuck.outside", node=joining)
-    return _stall(CHANGES_END.name, phrase, {leader: {"members": members}})
+    return _stall(CHANGES_END.name, phrase, expect_nodes({leader: {"members": members}}))
 
 
 def _probe_writes(prober: Prober, leader: str) -> Stall | None:
@@ -192,10 +198,10 @@ def _probe_writes(prober: Prober, leader: str) -> Stall | None:
     before = _last_index(simulation, leader)
     sent = 0
     for number in range(WRITES):
-        write = {"key": "mended", "value": number, "to": leader, "client": "mender"}
-        for command in ({"write": write}, {"advance": 5}):
-            sent += sum(event.kind == "message_sent" for event in prober.do(command))
-    sent += sum(event.kind == "message_sent" for event in prober.do(SETTLE))
+        write: WriteArgs = {"key": "mended", "value": number, "to": leader, "client": "mender"}
+        events = prober.do({"write": write}) + prober.do({"advance": 5})
+        sent += sum(event.kind == ev.MESSAGE_SENT for event in events)
+    sent += sum(event.kind == ev.MESSAGE_SENT for event in prober.do(SETTLE))
     budget = WRITES * peers * MESSAGES_PER_WRITE
     if sent > budget:
         phrase = sentence("broken.stuck.dear", writes=WRITES, sent=sent, most=budget)
@@ -274,7 +280,9 @@ def _check_committed(simulation: Simulation, leader: str, index: int) -> Stall |
     if committed >= index:
         return None
     phrase = sentence("broken.stuck.uncommitted", node=leader, index=committed + 1)
-    return _stall(WRITES_GO_THROUGH.name, phrase, {leader: {"commitIndex": committed}})
+    return _stall(
+        WRITES_GO_THROUGH.name, phrase, expect_nodes({leader: {"commitIndex": committed}})
+    )
 
 
 def _last_index(simulation: Simulation, node: str) -> int:
@@ -288,9 +296,10 @@ def _probe_wiped_follower(prober: Prober, leader: str) -> Stall | None:
     if not followers:
         return None
     follower = followers[0]
-    write = {"key": "mended", "value": "kept", "to": leader, "client": "mender"}
-    for command in ({"write": write}, SETTLE, {"wipe": follower}, {"restart": follower}):
-        prober.do(command)
+    prober.do({"write": {"key": "mended", "value": "kept", "to": leader, "client": "mender"}})
+    prober.do(SETTLE)
+    prober.do({"wipe": follower})
+    prober.do({"restart": follower})
     prober.send_heartbeats(leader)
     applied = simulation.state(follower)["lastApplied"]
     if applied >= simulation.state(leader)["commitIndex"]:
@@ -299,10 +308,10 @@ def _probe_wiped_follower(prober: Prober, leader: str) -> Stall | None:
     return _stall(EVERYONE_CATCHES_UP.name, phrase, _expected_state(simulation, follower))
 
 
-def _expected_state(simulation: Simulation, node: str) -> dict[str, Any]:
+def _expected_state(simulation: Simulation, node: str) -> Expect:
     """Return a lesson `expect` block with the current role, term and commit index of `node`."""
     state = simulation.state(node)
-    return {node: {name: state[name] for name in ("state", "term", "commitIndex")}}
+    return expect_nodes({node: {name: state[name] for name in ("state", "term", "commitIndex")}})
 
 
 PROBES: Mapping[str, Mapping[Callable[[Prober, str], Stall | None], Sequence[Property]]] = {

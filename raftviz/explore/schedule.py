@@ -4,23 +4,24 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any
 
 from raftviz.checks import LINEARIZABILITY
 from raftviz.engine.core import rng
+from raftviz.engine.core.command_types import Command
 from raftviz.engine.core.events import CheckResult, Event
 from raftviz.engine.core.rng import Stream
 from raftviz.errors import Error
 from raftviz.explore import recovery, swarm, tree
-from raftviz.explore.moves import WrittenCommand
 from raftviz.explore.observed import ObservedState
+from raftviz.explore.swarm import ScheduleCluster
 from raftviz.i18n.narration import Sentence
+from raftviz.protocols import event_data as ev
 from raftviz.simulation import DEFAULT_PROTOCOL, Simulation
 
 MAX_EVENTS = 20_000
 """Maximum number of events per command. A command that would exceed it is skipped."""
 
-CHECK_LINEARIZABILITY: WrittenCommand = {"check": "linearizability"}
+CHECK_LINEARIZABILITY: Command = {"check": "linearizability"}
 
 TREE_INTERVAL = 50
 """Every Nth schedule is a tree search, which costs as many events as 10 to 40 other schedules."""
@@ -40,7 +41,7 @@ class SearchConfig:
 
     seed: int = 1
     nodes: int | None = None
-    options: Mapping[str, Any] = field(default_factory=dict)
+    options: Mapping[str, object] = field(default_factory=dict)
     properties: tuple[str, ...] = ()
     faults: tuple[str, ...] = ()
     protocol: str = DEFAULT_PROTOCOL
@@ -50,8 +51,8 @@ class SearchConfig:
 class Schedule:
     """A sequence of commands, and the `Simulation` keyword arguments of the cluster to run them on."""
 
-    cluster: dict[str, Any]
-    commands: tuple[WrittenCommand, ...]
+    cluster: ScheduleCluster
+    commands: tuple[Command, ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,7 +95,7 @@ def explore(number: int, config: SearchConfig) -> Trial:
     )
     state = ObservedState()
 
-    def commands() -> Iterator[WrittenCommand]:
+    def commands() -> Iterator[Command]:
         for _ in range(swarm_config.length):
             yield from swarm_config.next(state, stream)
         if swarm_config.check_linearizability:
@@ -118,7 +119,7 @@ def _suits_tree_search(config: SearchConfig) -> bool:
 
 def _run_tree_search(number: int, config: SearchConfig, stream: Stream) -> Trial:
     """Run a tree search, and return its last branch with the event count of the whole tree."""
-    cluster: dict[str, Any] = {
+    cluster: ScheduleCluster = {
         "nodes": config.nodes or 3, "seed": number, "timers": "manual", "options": dict(config.options),
     }  # fmt: skip
     if config.protocol != DEFAULT_PROTOCOL:
@@ -141,15 +142,15 @@ def _includes_liveness(properties: Sequence[str]) -> bool:
 
 
 def _execute(
-    cluster: dict[str, Any],
-    commands: Iterable[WrittenCommand],
+    cluster: ScheduleCluster,
+    commands: Iterable[Command],
     state: ObservedState,
     properties: Sequence[str],
     with_liveness: bool,
 ) -> Trial:
     sim = Simulation(**cluster, max_events=MAX_EVENTS)
     state.observe(sim.events)
-    done: list[WrittenCommand] = []
+    done: list[Command] = []
     broken: list[ScheduleViolation] = []
     found: ScheduleViolation | None = None
     for command in commands:
@@ -182,7 +183,7 @@ def _execute(
 
 
 def _violation_from_event(event: Event, commands: int) -> ScheduleViolation:
-    data = event.data
+    data = event.data_as(ev.INVARIANT_VIOLATED)
     sentence = event.payload.fields["message"] if isinstance(event.payload, CheckResult) else None
     return ScheduleViolation(
         data["property"],

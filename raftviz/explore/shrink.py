@@ -9,8 +9,8 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Iterator
-from typing import Any
 
+from raftviz.engine.core.command_types import Command
 from raftviz.errors import Error
 from raftviz.explore import simplify
 from raftviz.explore.fairness import is_fair
@@ -113,5 +113,5 @@ def _without_pairs(schedule: Schedule) -> Iterator[Schedule]:
             yield _with_commands(schedule, rest)
 
 
-def _with_commands(schedule: Schedule, commands: tuple[dict[str, Any], ...]) -> Schedule:
+def _with_commands(schedule: Schedule, commands: tuple[Command, ...]) -> Schedule:
     return Schedule(schedule.cluster, commands)

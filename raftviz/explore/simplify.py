@@ -2,14 +2,20 @@
 
 from __future__ import annotations
 
+import copy
 import json
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import Any
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, TypeVar, cast
 
-from raftviz.explore.moves import WrittenCommand
+from raftviz.engine.actions.clients import CLIENT_COMMANDS
+from raftviz.engine.core.command_types import Command, MessageFilter, Scalar, Selector
+from raftviz.explore.initial_states import NodeState
 from raftviz.explore.schedule import Schedule
+from raftviz.explore.swarm import ScheduleCluster
 
-SETTLE: WrittenCommand = {"settle": True}
+SETTLE: Command = {"settle": True}
+
+_M = TypeVar("_M", bound=Mapping[str, object])
 
 
 def cluster_variants(schedule: Schedule, keep: Sequence[str]) -> Iterator[Schedule]:
@@ -43,21 +49,22 @@ def cluster_variants(schedule: Schedule, keep: Sequence[str]) -> Iterator[Schedu
         yield Schedule({**cluster, "seed": 1}, commands)
 
 
-def _without(mapping: Mapping[str, Any], name: str) -> dict[str, Any]:
-    return {key: value for key, value in mapping.items() if key != name}
+def _without(mapping: _M, name: str) -> _M:
+    return cast("_M", {key: value for key, value in mapping.items() if key != name})
 
 
-def _given_variants(given: Mapping[str, Mapping[str, Any]]) -> Iterator[dict[str, Any]]:
+def _given_variants(given: dict[str, NodeState]) -> Iterator[dict[str, NodeState]]:
     """Yield copies of an initial state with one node, field, log entry or nextIndex removed."""
     for node, fields in given.items():
         yield _without(given, node)
-        for name, value in fields.items():
+        for name in fields:
             yield {**given, node: _without(fields, name)}
-            if name == "log" and value:
-                yield {**given, node: {**fields, "log": value[:-1]}}
+            if name == "log" and fields["log"]:
+                yield {**given, node: {**fields, "log": fields["log"][:-1]}}
             if name == "nextIndex":
-                for peer in value:
-                    yield {**given, node: {**fields, "nextIndex": _without(value, peer)}}
+                for peer in fields["nextIndex"]:
+                    indexes = _without(fields["nextIndex"], peer)
+                    yield {**given, node: {**fields, "nextIndex": indexes}}
 
 
 def without_node(schedule: Schedule, number: int) -> Schedule:
@@ -76,14 +83,14 @@ def without_node(schedule: Schedule, number: int) -> Schedule:
             return [each for each in map(renumber, value) if each not in ("", [])]
         return value
 
-    cluster = {**schedule.cluster, "nodes": schedule.cluster["nodes"] - 1}
+    cluster: ScheduleCluster = {**schedule.cluster, "nodes": schedule.cluster["nodes"] - 1}
     if "given" in cluster:
         cluster["given"] = renumber(cluster["given"])
     remaining = [command for command in schedule.commands if "" not in _leaves(renumber(command))]
     return Schedule(cluster, tuple(renumber(command) for command in remaining))
 
 
-def _leaves(value: Any) -> list[Any]:
+def _leaves(value: object) -> list[object]:
     if isinstance(value, Mapping):
         return [leaf for each in value.values() for leaf in _leaves(each)]
     if isinstance(value, list):
@@ -95,62 +102,71 @@ def command_variants(schedule: Schedule) -> Iterator[Schedule]:
     """Yield variants of `schedule` with renumbered values, a single key or one simplified command."""
     done = schedule.commands
     yield _renumber_values(schedule)
-    yield Schedule(
-        schedule.cluster, tuple(_map_fields(command, {"key": lambda _: "x"}) for command in done)
-    )
+    yield _with_single_key(schedule)
     for index, command in enumerate(done):
         for variant in _variants(command):
             yield Schedule(schedule.cluster, (*done[:index], variant, *done[index + 1 :]))
 
 
-def _variants(command: WrittenCommand) -> Iterator[WrittenCommand]:
+def _variants(command: Command) -> Iterator[Command]:
     """Yield simpler or more general versions of `command`."""
-    ((name, argument),) = command.items()
-    if name in ("deliver", "advance"):
+    if "deliver" in command or "advance" in command:
         yield SETTLE
-    if name in ("deliver", "drop", "duplicate", "delay"):
-        selector = argument["messages"] if name == "delay" else argument
-        for field in ("term", "from", "reply"):
-            if field in selector and len(selector) > 1:
-                less = _without(selector, field)
-                yield {name: {**argument, "messages": less} if name == "delay" else less}
-    if name == "delay" and argument["by"] > 50:
-        yield {name: {**argument, "by": 50}}
-    if name == "partition":
-        for group in argument:
-            if len(group) == 1:
-                yield {"isolate": group[0]}
-    if name in ("cut", "heal") and isinstance(argument, Mapping):
-        yield {name: [argument["from"], argument["to"]]}
-    if name == "heal" and argument is not True:
-        yield {name: True}
-    if name in ("write", "read", "cas", "delete", "retry") and "client" in argument:
-        yield {name: _without(argument, "client")}
+    for kind in ("deliver", "drop", "duplicate"):
+        for selector in _broader(command[kind]) if kind in command else ():
+            variant = command.copy()
+            variant[kind] = selector
+            yield variant
+    if delay := command.get("delay"):
+        for selector in _broader(delay["messages"]):
+            yield {"delay": {**delay, "messages": selector}}
+        if delay["by"] > 50:
+            yield {"delay": {**delay, "by": 50}}
+    for group in command.get("partition", []):
+        if len(group) == 1:
+            yield {"isolate": group[0]}
+    if isinstance(cut := command.get("cut"), dict):
+        yield {"cut": [cut["from"], cut["to"]]}
+    if isinstance(heal := command.get("heal", True), dict):
+        yield {"heal": [heal["from"], heal["to"]]}
+    if heal is not True:
+        yield {"heal": True}
+    for name in CLIENT_COMMANDS:
+        if name in command and "client" in command[name]:
+            anonymous = copy.deepcopy(command)
+            del anonymous[name]["client"]
+            yield anonymous
+
+
+def _broader(selector: Selector) -> Iterator[MessageFilter]:
+    """Yield copies of a message selector with one criterion removed."""
+    if selector != "all" and len(selector) > 1:
+        yield from (
+            _without(selector, name) for name in ("term", "from", "reply") if name in selector
+        )
 
 
 def _renumber_values(schedule: Schedule) -> Schedule:
     """Return `schedule` with the values that clients write renumbered from 1."""
-    order: dict[str, int] = {}
+    numbers: dict[str, int] = {}
 
-    def counted(value: Any) -> Any:
-        return order.setdefault(json.dumps(value), len(order) + 1)
+    def renumber(value: Scalar) -> int:
+        return numbers.setdefault(json.dumps(value), len(numbers) + 1)
 
-    change = {"value": counted, "expected": counted}
-    return Schedule(
-        schedule.cluster, tuple(_map_fields(command, change) for command in schedule.commands)
-    )
+    commands = copy.deepcopy(schedule.commands)
+    for command in commands:
+        if "cas" in command and "expected" in command["cas"]:
+            command["cas"]["expected"] = renumber(command["cas"]["expected"])
+        if write := command.get("write") or command.get("cas"):
+            write["value"] = renumber(write["value"])
+    return Schedule(schedule.cluster, commands)
 
 
-def _map_fields(
-    command: WrittenCommand, change: Mapping[str, Callable[[Any], Any]]
-) -> WrittenCommand:
-    """Apply the functions in `change` to the fields of `command`, if it is a client command."""
-    ((name, argument),) = command.items()
-    if name not in ("write", "read", "cas", "delete"):
-        return command
-    return {
-        name: {
-            field: change[field](value) if field in change else value
-            for field, value in argument.items()
-        }
-    }
+def _with_single_key(schedule: Schedule) -> Schedule:
+    """Return `schedule` with every client request using the same key."""
+    commands = copy.deepcopy(schedule.commands)
+    for command in commands:
+        for name in ("write", "read", "cas", "delete"):
+            if name in command:
+                command[name]["key"] = "x"
+    return Schedule(schedule.cluster, commands)

@@ -9,16 +9,17 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
 
+from raftviz.engine.core.command_types import Command
 from raftviz.engine.core.rng import Stream
 from raftviz.explore import initial_states, moves
 from raftviz.explore.capabilities import supported_options, supports
-from raftviz.explore.moves import Move, WeightedMoves, WrittenCommand
+from raftviz.explore.moves import Move, WeightedMoves
 from raftviz.explore.observed import ObservedState
 from raftviz.explore.sampling import one_of, weighted
 from raftviz.protocols.description import Description
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
+from raftviz.simulation.inputs import BaseConfig
 
 PARTITIONS: WeightedMoves = ((moves.partition, 6), (moves.heal, 1))
 LINKS: WeightedMoves = ((moves.isolate, 3), (moves.cut, 3), (moves.heal, 3))
@@ -74,7 +75,7 @@ SMALL_EXTRAS: Sequence[tuple[tuple[WeightedMoves, ...], int]] = (
 )  # fmt: skip
 """Alternative sets of extra move groups for a small schedule, with their weights."""
 
-RUNTIME_OPTIONS: Mapping[str, Sequence[Any]] = {
+RUNTIME_OPTIONS: Mapping[str, Sequence[object]] = {
     "pre_vote": (True, False),
     "noop_on_election": (True, False),
     "conflict_hints": (True, False),
@@ -84,7 +85,7 @@ RUNTIME_OPTIONS: Mapping[str, Sequence[Any]] = {
 }
 """Options that may change during a run, with their possible values."""
 
-OPTIONS: Mapping[str, Sequence[Any]] = {
+OPTIONS: Mapping[str, Sequence[object]] = {
     "pre_vote": (True,),
     "check_quorum": (True,),
     "leader_stickiness": (True,),
@@ -122,6 +123,13 @@ SENDING_MOVES = (moves.timeout, moves.heartbeat, moves.write, moves.read, moves.
 """Moves that send messages, and may therefore be followed by `settle`."""
 
 
+class ScheduleCluster(BaseConfig, total=False):
+    """The `Simulation` keyword arguments of a schedule."""
+
+    nodes: int
+    given: dict[str, initial_states.NodeState]
+
+
 @dataclass(frozen=True, slots=True)
 class Swarm:
     """The configuration from which one schedule is generated.
@@ -130,14 +138,14 @@ class Swarm:
     is the percent chance that all messages are delivered after a move that sends any.
     """
 
-    cluster: dict[str, Any]
+    cluster: ScheduleCluster
     length: int
     settle_percent: int
     moves: tuple[tuple[Move, int], ...]
     check_linearizability: bool
     """Whether the schedule ends with a linearizability check."""
 
-    def next(self, state: ObservedState, rng: Stream) -> list[WrittenCommand]:
+    def next(self, state: ObservedState, rng: Stream) -> list[Command]:
         """Pick a move at random by weight, and return its commands."""
         move = weighted(rng, self.moves)
         commands = move(state, rng)
@@ -150,7 +158,7 @@ def draw(
     rng: Stream,
     seed: int,
     nodes: int | None,
-    fixed: Mapping[str, Any],
+    fixed: Mapping[str, object],
     faults: Sequence[str] = (),
     protocol: str = DEFAULT_PROTOCOL,
 ) -> Swarm:
@@ -171,12 +179,12 @@ def draw(
 
 
 def _draw_small(
-    rng: Stream, nodes: int | None, fixed: Mapping[str, Any], protocol: Description
+    rng: Stream, nodes: int | None, fixed: Mapping[str, object], protocol: Description
 ) -> Swarm:
     """Draw a small configuration: three fresh nodes, manual timers, and one or two fault groups."""
     choice = [each for each in SMALL_EXTRAS if all(supports(protocol, kind) for kind in each[0])]
     extras = weighted(rng, choice)
-    options: dict[str, Any] = {}
+    options: dict[str, object] = {}
     if RETRIES in extras:
         # Without sessions, a retried command may legitimately execute twice (dissertation §6.3).
         options["client_sessions"] = True
@@ -184,13 +192,13 @@ def _draw_small(
             extras = (READS,)
     fault_groups = (*MANUAL_TIMER_FAULTS, *PROTOCOL_FAULTS.get(protocol.name, ()))
     kinds = [*_draw_fault_groups(rng, fault_groups, [(1, 3), (2, 1)]), *extras]
-    cluster = {"nodes": nodes or 3, "options": {**options, **fixed}}
+    cluster: ScheduleCluster = {"nodes": nodes or 3, "options": {**options, **fixed}}
     enabled = [*_basic_manual_moves(rng), *_reweight(rng, kinds)]
     return _build_swarm(rng, cluster, enabled, True, (60, 100))
 
 
 def _draw_wide(
-    rng: Stream, nodes: int | None, fixed: Mapping[str, Any], protocol: Description
+    rng: Stream, nodes: int | None, fixed: Mapping[str, object], protocol: Description
 ) -> Swarm:
     """Draw a wide configuration with a random size, options, timer mode and initial state."""
     lease_allowed = all(
@@ -232,7 +240,7 @@ def _draw_wide(
     if altered and rng.chance(0.15):
         kinds.append(((moves.option(altered), 2),))
     size = nodes or weighted(rng, [(3, 5), (4, 1), (5, 4)])
-    cluster: dict[str, Any] = {"nodes": size, "options": {**options, **fixed}}
+    cluster: ScheduleCluster = {"nodes": size, "options": {**options, **fixed}}
     generate = initial_states.GENERATORS.get(protocol.name)
     if generate is not None and size >= 3 and rng.chance(0.3):
         cluster["given"] = generate(rng, size)
@@ -244,14 +252,15 @@ def _draw_wide(
 
 def _build_swarm(
     rng: Stream,
-    cluster: dict[str, Any],
+    cluster: ScheduleCluster,
     enabled: WeightedMoves,
     manual_timers: bool,
     lengths: Sequence[int],
 ) -> Swarm:
     """Build a schedule configuration from the enabled moves, drawing its remaining settings."""
     cluster["timers"] = "manual" if manual_timers else "auto"
-    cluster["timing"] = {"latency": [10, 10] if manual_timers else one_of(rng, ([10, 20], [1, 80]))}
+    latencies: tuple[list[float], ...] = ([10, 20], [1, 80])
+    cluster["timing"] = {"latency": [10, 10] if manual_timers else one_of(rng, latencies)}
     reads = any(move is moves.read for move, _ in enabled)
     return Swarm(
         cluster,
@@ -298,9 +307,9 @@ def _draw_fault_groups(
     return found
 
 
-def _draw_options(rng: Stream, choices: Mapping[str, Sequence[Any]]) -> dict[str, Any]:
+def _draw_options(rng: Stream, choices: Mapping[str, Sequence[object]]) -> dict[str, object]:
     """Draw up to three options from `choices`, each with a random value."""
-    found: dict[str, Any] = {}
+    found: dict[str, object] = {}
     if not choices:
         return found
     for _ in range(weighted(rng, [(0, 4), (1, 3), (2, 2), (3, 1)])):

@@ -14,15 +14,17 @@ implementations using communication closure").
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from raftviz.engine.core.command_types import Command, MessageFilter
 from raftviz.engine.core.events import Event, InFlightMessage
 from raftviz.engine.core.rng import Stream
 from raftviz.errors import Error
-from raftviz.explore.moves import WrittenCommand
 from raftviz.explore.sampling import one_of
+from raftviz.explore.swarm import ScheduleCluster
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.description import LEADER
 from raftviz.protocols.fields import Holds
 from raftviz.simulation import Simulation
@@ -42,7 +44,7 @@ LATE_MS = 3_000
 EXCHANGE_MS = 200
 """Long enough for one exchange, but too short for a delayed duplicate to arrive."""
 
-SETTLE: WrittenCommand = {"settle": True}
+SETTLE: Command = {"settle": True}
 
 MessageKind = tuple[str, bool]
 """The message type, and whether the message is a reply."""
@@ -50,7 +52,7 @@ MessageKind = tuple[str, bool]
 COMPARED_BY_VALUE = (Holds.ROLE, Holds.WORD, Holds.NODE, Holds.VOTE, Holds.NODES)
 """Field types whose values distinguish states. For numbers, only the relative order matters."""
 
-STEP_EVENTS = ("message_delivered", "message_dropped", "timer_fired")
+STEP_EVENTS = (ev.MESSAGE_DELIVERED, ev.MESSAGE_DROPPED, ev.TIMER_FIRED)
 """The events that start each scheduled item that the `step` command counts."""
 
 
@@ -69,7 +71,7 @@ class TreeConfig:
 class Action:
     """An action to try: commands, and optionally a message kind to fault after `steps` steps."""
 
-    commands: tuple[WrittenCommand, ...]
+    commands: tuple[Command, ...]
     steps: int = 0
     fault: MessageKind | None = None
 
@@ -79,7 +81,7 @@ class SearchState:
     """A state in the search tree, with the commands that reached it and its untried actions."""
 
     simulation: Simulation
-    done: tuple[WrittenCommand, ...]
+    done: tuple[Command, ...]
     actions: list[Action]
     faults: int = 0
     """The number of message faults on the path to this state."""
@@ -101,7 +103,7 @@ class SearchState:
 class Tree:
     """The result of a tree search: its last branch's commands, and whether it found a violation."""
 
-    done: tuple[WrittenCommand, ...] = ()
+    done: tuple[Command, ...] = ()
     found: bool = False
     events: int = 0
     reached: dict[str, None] = field(default_factory=dict)
@@ -115,7 +117,7 @@ def tree_config(number: int, nodes: Sequence[str]) -> TreeConfig:
     return TreeConfig(nodes[index], late, writes=late or rounds % 4 == 3)
 
 
-def grow(cluster: Mapping[str, Any], properties: Sequence[str], number: int, rng: Stream) -> Tree:
+def grow(cluster: ScheduleCluster, properties: Sequence[str], number: int, rng: Stream) -> Tree:
     """Run tree search number `number` until it finds a violation or uses up its event budget.
 
     Only violations of `properties` count, unless `properties` is empty.
@@ -161,8 +163,8 @@ def grow(cluster: Mapping[str, Any], properties: Sequence[str], number: int, rng
 
 
 def _is_target_violation(event: Event, properties: Sequence[str]) -> bool:
-    violated = event.kind == "invariant_violated"
-    return violated and (not properties or event.data["property"] in properties)
+    violation = event.data_if(ev.INVARIANT_VIOLATED)
+    return violation is not None and (not properties or violation["property"] in properties)
 
 
 def _is_quiet(simulation: Simulation) -> bool:
@@ -182,7 +184,7 @@ def _available_actions(simulation: Simulation, config: TreeConfig) -> list[Actio
         # If all nodes share an election round, it does not matter which one starts it.
         first = [config.swing] if protocol.shared_rounds else [config.swing, *near[:1]]
         for node in dict.fromkeys(first):
-            trigger = {"timeout": node} if protocol.has_leader else _write(node, value)
+            trigger: Command = {"timeout": node} if protocol.has_leader else _write(node, value)
             found.append(Action(({"partition": [away, near]}, trigger)))
     leaders = [node for node in nodes if simulation.state(node)["state"] == LEADER]
     if config.writes and leaders:
@@ -192,7 +194,7 @@ def _available_actions(simulation: Simulation, config: TreeConfig) -> list[Actio
     return found
 
 
-def _write(node: str, value: int) -> WrittenCommand:
+def _write(node: str, value: int) -> Command:
     return {"write": {"key": "x", "value": value, "to": node}}
 
 
@@ -201,11 +203,11 @@ def _faulty_variants(action: Action, events: Iterable[Event]) -> Iterator[Action
     seen: dict[MessageKind, None] = {}
     steps = 0
     for event in events:
-        if event.kind == "command":
+        if event.kind == ev.COMMAND:
             steps = 0  # A command's immediate effects do not count as a step.
         elif event.kind in STEP_EVENTS:
             steps += 1
-        elif event.kind == "message_sent":
+        elif event.kind == ev.MESSAGE_SENT:
             flight = event.payload
             assert isinstance(flight, InFlightMessage)
             kind = flight.message.TYPE, flight.message.REPLY
@@ -216,7 +218,7 @@ def _faulty_variants(action: Action, events: Iterable[Event]) -> Iterator[Action
 
 def _execute(
     simulation: Simulation, action: Action, late: bool
-) -> tuple[list[WrittenCommand], list[Event]]:
+) -> tuple[list[Command], list[Event]]:
     """Execute an action and deliver all messages but delayed duplicates.
 
     Return the accepted commands and their events.
@@ -225,14 +227,14 @@ def _execute(
     if action.steps:
         commands.append({"step": action.steps})
     if action.fault is not None:
-        chosen = {"type": action.fault[0], "reply": action.fault[1]}
+        chosen: MessageFilter = {"type": action.fault[0], "reply": action.fault[1]}
         if late:
             commands.append({"delay": {"messages": chosen, "by": LATE_MS}})
             commands.append({"duplicate": chosen})
         else:
             commands.append({"drop": chosen})
     commands.append({"advance": EXCHANGE_MS} if late else SETTLE)
-    done: list[WrittenCommand] = []
+    done: list[Command] = []
     events: list[Event] = []
     for command in commands:
         try:
@@ -247,7 +249,7 @@ def _fingerprint(simulation: Simulation) -> str:
     """Return a fingerprint of the cluster state: roles, relative progress and in-flight messages."""
     view = simulation.view()
     nodes = list(view["nodes"].values())
-    found: list[Any] = []
+    found: list[object] = []
     for each in simulation.description.fields:
         values = [node.get(each.name) for node in nodes]
         if each.type in COMPARED_BY_VALUE:

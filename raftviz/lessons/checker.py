@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from raftviz.engine.actions.leader import LEADER
 from raftviz.errors import Hint, LessonError, Part
 from raftviz.lessons import template, typos
+from raftviz.lessons.document import LessonDocument, QuestionDocument, StepDocument
 from raftviz.lessons.schema_parts import node_schema_for, protocol_of
 from raftviz.lessons.yaml_tree import Path, Tree
 from raftviz.validation import hint_with_suggestion
@@ -20,7 +21,7 @@ class Checker:
     `tree` is the file being checked, and `lesson` is the parsed YAML of the lesson itself.
     """
 
-    def __init__(self, tree: Tree, file: str, lesson: dict[str, Any]) -> None:
+    def __init__(self, tree: Tree, file: str, lesson: LessonDocument) -> None:
         self.tree = tree
         self.file = file
         self.known_nodes = known_nodes(lesson)
@@ -44,11 +45,11 @@ class Checker:
             raise self.error("lesson.answer", path, answer=repr(answer), known=choices)
 
     def check_placeholders(
-        self, mapping: dict[str, Any], keys: tuple[str, ...], path: Path
+        self, mapping: Mapping[str, object], keys: tuple[str, ...], path: Path
     ) -> None:
         """Raise LessonError if a placeholder in the text under `keys` is not a valid field."""
         for key in keys:
-            for placeholder in template.placeholders(mapping.get(key, "")):
+            for placeholder in template.placeholders(str(mapping.get(key, ""))):
                 self.check_field(placeholder, (*path, key))
 
     def check_field(self, field: str, path: Path) -> None:
@@ -89,17 +90,17 @@ class Checker:
             raise self.error("lesson.node.none", path, node=node, right=name_hint(node, known))
 
     def wrong_explanations(
-        self, mapping: dict[str, Any], choices: tuple[str, ...], answer: str | None, path: Path
+        self, question: QuestionDocument, choices: tuple[str, ...], answer: str | None, path: Path
     ) -> tuple[str, ...]:
         """Return a question's wrong-answer explanations, one per choice, or () if it has none.
 
         Raise LessonError if an explanation refers to the correct answer or to an unknown choice.
         """
-        if "wrong" not in mapping:
+        if "wrong" not in question:
             return ()
         explanations = {
             template.format_value(name): template.unwrap(text)
-            for name, text in mapping["wrong"].items()
+            for name, text in question["wrong"].items()
         }
         for name in explanations:
             if name not in choices or name == answer:
@@ -126,23 +127,23 @@ class Checker:
         return LessonError(kind=kind, file=self.file, line=self.tree.line(path), **params)
 
 
-def name_hint(word: Any, known: Sequence[str]) -> str:
+def name_hint(word: object, known: Sequence[str]) -> str:
     """Return a hint for an unknown name that gives the closest match and all valid names."""
     return hint_with_suggestion(word, known, Part("known", known=list(known)))
 
 
-def initial_nodes(lesson: dict[str, Any]) -> list[str]:
+def initial_nodes(lesson: LessonDocument) -> list[str]:
     """Return the names of the initial nodes of a parsed lesson file."""
     nodes = (lesson.get("cluster") or {}).get("nodes", 3)
     return [f"node{n + 1}" for n in range(nodes)] if isinstance(nodes, int) else nodes
 
 
-def known_nodes(lesson: dict[str, Any]) -> list[str]:
+def known_nodes(lesson: LessonDocument) -> list[str]:
     """Return the node names a lesson may refer to: its initial nodes and those it adds later."""
     return list(dict.fromkeys([*initial_nodes(lesson), *_added_nodes(lesson["steps"])]))
 
 
-def _added_nodes(steps: list[dict[str, Any]]) -> Iterator[str]:
+def _added_nodes(steps: list[StepDocument]) -> Iterator[str]:
     """Yield the names of the nodes that the commands in `steps` may add to the cluster."""
     for step in steps:
         for written in (step.get("do", []), step.get("predict", {}).get("after", [])):
@@ -151,10 +152,10 @@ def _added_nodes(steps: list[dict[str, Any]]) -> Iterator[str]:
                     yield name
 
 
-def joining_nodes(command: dict[str, Any]) -> Iterator[tuple[Path, str]]:
+def joining_nodes(command: Mapping[str, object]) -> Iterator[tuple[Path, str]]:
     """Yield the path and name of each node that `command` would create if it did not exist."""
-    if isinstance(command.get("add_node"), str):
-        yield ("add_node",), command["add_node"]
+    if isinstance(added := command.get("add_node"), str):
+        yield ("add_node",), added
     members = command.get("reconfigure")
     for i, name in enumerate(members if isinstance(members, list) else ()):
         if isinstance(name, str) and name != LEADER:

@@ -14,15 +14,14 @@ from typing import Any
 
 from raftviz import checks
 from raftviz.engine.state_lines import entry_text
+from raftviz.lessons.document import Expect, ExpectLinearizable, Fields, node_expectations
 from raftviz.lessons.schema_parts import GAP, LABELS, node_schema_for
 from raftviz.lessons.template import format_value
 from raftviz.lessons.yaml_tree import Path
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.description import LEADER, Description
 from raftviz.protocols.fields import Holds
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
-
-#: Keys of `expect` that are not node names.
-RESERVED_KEYS = ("leader", "messages", "event", "reply", "violations", "linearizable")
 
 #: Value types for which `expect` may list only some of the keys.
 _PARTIAL = (Holds.INDEXES, Holds.SNAPSHOT, Holds.DISK)
@@ -65,47 +64,48 @@ class Difference:
     got: str
 
 
-def differences(expected: Mapping[str, Any], actual: StepState) -> list[Difference]:
+def differences(expected: Expect, actual: StepState) -> list[Difference]:
     """Return every mismatch between `expected` and `actual`, in the order of the `expect` block.
 
     If the block has no `violations` key, an unexpected safety violation during the step also counts
     as a mismatch.
     """
     found: list[Difference] = []
-    for key, value in expected.items():
+    nodes = node_expectations(expected)
+    for key in expected:
         if key == "leader":
-            found += _compare_leader(value, actual)
+            found += _compare_leader(expected["leader"], actual)
         elif key == "messages":
-            found += _compare_messages(value, actual.messages, actual.term)
+            found += _compare_messages(expected["messages"], actual.messages, actual.term)
         elif key == "event":
-            found += _compare_events(value, actual.events)
+            found += _compare_events(expected["event"], actual.events)
         elif key == "reply":
-            found += _compare_reply(value, actual.events)
+            found += _compare_reply(expected["reply"], actual.events)
         elif key == "violations":
-            found += _compare_violations(value, actual.violations)
+            found += _compare_violations(expected["violations"], actual.violations)
         elif key == "linearizable":
-            found += _compare_linearizable(value, actual)
+            found += _compare_linearizable(expected["linearizable"], actual)
         else:
-            found += _compare_node(key, value, actual)
+            found += _compare_node(key, nodes[key], actual)
     unexpected = [name for name in actual.new_violations if not is_expected(expected, name)]
     if "violations" not in expected and unexpected:
         found.append(Difference((), None, "violations", "none", _format_names(unexpected)))
     return found
 
 
-def is_expected(expected: Mapping[str, Any], name: str) -> bool:
+def is_expected(expected: Expect, name: str) -> bool:
     """Return whether an `expect` block expects the property `name` to be violated."""
     if name == LINEARIZABILITY and expected.get("linearizable") is not None:
         return not expects_linearizable(expected["linearizable"])
     return normalize_property(name) in map(normalize_property, expected.get("violations", ()))
 
 
-def expects_linearizable(linearizable: bool | Mapping[str, bool]) -> bool:
+def expects_linearizable(linearizable: bool | ExpectLinearizable) -> bool:
     """Return whether the `linearizable` value of an `expect` block requires a linearizable history."""
     return linearizable if isinstance(linearizable, bool) else linearizable["holds"]
 
 
-def counts_local_reads(expected: Mapping[str, Any]) -> bool:
+def counts_local_reads(expected: Expect) -> bool:
     """Return whether an `expect` block includes local reads in the linearizability check.
 
     Local reads carry no guarantee, so they are excluded by default.
@@ -125,7 +125,7 @@ def normalize_property(name: str) -> str:
     return "".join(name.split()).lower()
 
 
-def _compare_node(node: str, expected: Mapping[str, Any], actual: StepState) -> list[Difference]:
+def _compare_node(node: str, expected: Fields, actual: StepState) -> list[Difference]:
     state = actual.nodes.get(node)
     if state is None:
         wanted = format_value(expected)
@@ -162,19 +162,19 @@ def _field_matches(field: str, expected: Any, got: Any, actual: StepState) -> bo
     return strictly_equal(expected, got)
 
 
-def _vote_as_name(voted_for: Any, nodes: list[str]) -> Any:
+def _vote_as_name(voted_for: object, nodes: list[str]) -> object:
     """Convert a vote given as the number N to the node name nodeN, leaving other values as is."""
     if isinstance(voted_for, int) and f"node{voted_for}" in nodes:
         return f"node{voted_for}"
     return voted_for
 
 
-def log_matches(expected: Sequence[Any], got: Sequence[Mapping[str, Any]]) -> bool:
+def log_matches(expected: Sequence[object], got: Sequence[Mapping[str, Any]]) -> bool:
     """Return whether a log matches `expected`, a list of mappings, "(set, k=v)" strings or terms."""
     return len(expected) == len(got) and all(map(_entry_matches, expected, got))
 
 
-def _entry_matches(expected: Any, got: Mapping[str, Any]) -> bool:
+def _entry_matches(expected: object, got: Mapping[str, Any]) -> bool:
     if isinstance(expected, int):
         return strictly_equal(expected, got.get("term"))
     if expected == GAP:
@@ -204,7 +204,7 @@ def to_wire_names(written: Any) -> Any:
     }
 
 
-def matches_partially(expected: Any, got: Any) -> bool:
+def matches_partially(expected: object, got: object) -> bool:
     """Return whether `got` matches `expected` recursively, allowing extra keys in mappings."""
     if isinstance(expected, Mapping):
         return isinstance(got, Mapping) and all(
@@ -220,7 +220,7 @@ def matches_partially(expected: Any, got: Any) -> bool:
     return strictly_equal(expected, got)
 
 
-def strictly_equal(left: Any, right: Any) -> bool:
+def strictly_equal(left: object, right: object) -> bool:
     """Return whether two values are deeply equal, treating booleans and numbers as different."""
     if isinstance(left, bool) != isinstance(right, bool):
         return False
@@ -254,7 +254,7 @@ def _compare_leader(expected: str | None, actual: StepState) -> list[Difference]
 
 
 def _compare_messages(
-    expected: Sequence[Any], got: Sequence[Mapping[str, Any]], term: str
+    expected: Sequence[Fields], got: Sequence[Mapping[str, Any]], term: str
 ) -> list[Difference]:
     """Pair expected and in-flight messages by augmenting paths, and return the mismatches."""
     owner: dict[int, int] = {}
@@ -291,10 +291,12 @@ def _message_text(message: Mapping[str, Any], term: str) -> str:
     return f"{message.get('type')}{reply} {way} of {term} {message.get('term')}"
 
 
-def _compare_events(expected: Any, events: Sequence[Mapping[str, Any]]) -> list[Difference]:
+def _compare_events(
+    expected: Fields | list[Fields], events: Sequence[Mapping[str, Any]]
+) -> list[Difference]:
     several = isinstance(expected, list)
     found = []
-    for i, wanted in enumerate(expected if several else [expected]):
+    for i, wanted in enumerate(expected if isinstance(expected, list) else [expected]):
         named = to_wire_names(wanted)
         if not any(matches_partially(named, {**event["data"], **event}) for event in events):
             path: Path = ("event", i) if several else ("event",)
@@ -322,10 +324,10 @@ def _event_list(same_kind: Sequence[Mapping[str, Any]], events: Sequence[Mapping
     )
 
 
-def _compare_reply(
-    expected: Mapping[str, Any], events: Sequence[Mapping[str, Any]]
-) -> list[Difference]:
-    replies = [event["data"] for event in events if event["kind"] == "client_reply"]
+def _compare_reply(expected: Fields, events: Sequence[Mapping[str, Any]]) -> list[Difference]:
+    replies: list[ev.ClientReply] = [
+        event["data"] for event in events if event["kind"] == ev.CLIENT_REPLY
+    ]
     wanted = {key: value for key, value in expected.items() if key != "ok"}
     for reply in replies:
         right_outcome = "ok" not in expected or expected["ok"] == (reply["outcome"] == "ok")
@@ -350,7 +352,7 @@ def _compare_violations(expected: Sequence[str], violated: Sequence[str]) -> lis
 
 
 def _compare_linearizable(
-    expected: bool | Mapping[str, bool], actual: StepState
+    expected: bool | ExpectLinearizable, actual: StepState
 ) -> list[Difference]:
     wanted = expects_linearizable(expected)
     if actual.linearizable is wanted:
@@ -374,7 +376,7 @@ def _format_field(field: str, value: Any, like: Any = None) -> str:
     return format_value(value)
 
 
-def _is_wire_entry(entry: Any, like: Any) -> bool:
+def _is_wire_entry(entry: object, like: Any) -> bool:
     return (
         isinstance(entry, Mapping)
         and "index" in entry

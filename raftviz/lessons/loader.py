@@ -11,15 +11,27 @@ import importlib.resources
 import pathlib
 import re
 import shlex
+from collections.abc import Mapping
 from typing import Any
 
 from raftviz.engine.core import commands
+from raftviz.engine.core.command_types import Command
 from raftviz.engine.core.events import KINDS
 from raftviz.engine.core.gc import pause_gc
 from raftviz.errors import Error, LessonError, Part
 from raftviz.lessons import expect, template, typos
 from raftviz.lessons.checker import Checker, initial_nodes, joining_nodes, name_hint
-from raftviz.lessons.model import Ask, Differs, Lesson, Predict, Screen, Step, WrittenCommand
+from raftviz.lessons.document import (
+    RESERVED_KEYS,
+    Expect,
+    Fields,
+    LessonDocument,
+    QuestionDocument,
+    StepDocument,
+    document_of,
+    node_expectations,
+)
+from raftviz.lessons.model import Ask, Differs, Lesson, Predict, Screen, Step
 from raftviz.lessons.schema import loader_schema
 from raftviz.lessons.schema_errors import schema_error
 from raftviz.lessons.schema_parts import protocol_of
@@ -28,9 +40,10 @@ from raftviz.lessons.translations import parse_translation_name, with_translatio
 from raftviz.lessons.warnings import find_warnings
 from raftviz.lessons.yaml_tree import MAX_BYTES, Path, Tree, parse
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
+from raftviz.simulation.inputs import ClusterConfig
 from raftviz.utils import files as text_files
 from raftviz.utils.program_name import program_name
-from raftviz.validation import find_problem, hint_with_suggestion
+from raftviz.validation import Schema, find_problem, hint_with_suggestion
 
 MAX_FILE_BYTES = 4 * MAX_BYTES
 """Maximum file size in bytes. Other encodings take up to four times as much space as UTF-8."""
@@ -182,7 +195,7 @@ _SESSION = re.compile(r'"format"\s*:\s*"raftviz-session"')
 
 
 @functools.cache
-def _schema(protocol: str) -> dict[str, Any]:
+def _schema(protocol: str) -> Schema:
     return loader_schema(protocol)
 
 
@@ -232,15 +245,16 @@ class _Reader(Checker):
     """Builder of a Lesson from parsed YAML, with the checks that a schema cannot express."""
 
     def __init__(self, tree: Tree, file: str) -> None:
-        super().__init__(tree, file, tree.value)
-        self.nodes = initial_nodes(tree.value)
+        self.document = document_of(tree)
+        super().__init__(tree, file, self.document)
+        self.nodes = initial_nodes(self.document)
         self.description = PROTOCOLS.get(protocol_of(tree.value), PROTOCOLS[DEFAULT_PROTOCOL])
 
     def lesson(self) -> Lesson:
         """Build the Lesson, and start its cluster once so that invalid options are reported early."""
-        value = self.tree.value
+        value = self.document
         for i, name in enumerate(self.nodes):
-            if name in expect.RESERVED_KEYS or name == "none":
+            if name in RESERVED_KEYS or name == "none":
                 raise self.error("lesson.name.taken", ("cluster", "nodes", i), name=name)
             if name in self.nodes[:i]:
                 raise self.error("lesson.name.twice", ("cluster", "nodes", i), name=name)
@@ -248,7 +262,12 @@ class _Reader(Checker):
             self.check_node(name, ("given", name), self.nodes)
             if any(field.given for field in self.description.fields):
                 self._check_members(given, ("given", name))
-        cluster = {"seed": 1, "timers": "manual", "nodes": 3, **(value.get("cluster") or {})}
+        cluster: ClusterConfig = {
+            "seed": 1,
+            "timers": "manual",
+            "nodes": 3,
+            **value.get("cluster", {}),
+        }
         if value.get("given"):
             cluster["given"] = value["given"]
         lesson = Lesson(
@@ -273,16 +292,16 @@ class _Reader(Checker):
         lesson.start()
         return lesson
 
-    def _thumbnail_step(self, value: dict[str, Any]) -> int | None:
+    def _thumbnail_step(self, value: LessonDocument) -> int | None:
         """Return the number of the lesson's thumbnail step, if set, and check that the step exists."""
-        number: int | None = value.get("picture")
+        number = value.get("picture")
         if number is not None and number > len(value["steps"]):
             raise self.error(
                 "lesson.picture.none", ("picture",), step=str(number), count=len(value["steps"])
             )
         return number
 
-    def _step(self, step: dict[str, Any], path: Path) -> Step:
+    def _step(self, step: StepDocument, path: Path) -> Step:
         comments = step.get("comments", {})
         for name in comments:
             self.check_node(name, (*path, "comments", name))
@@ -312,27 +331,27 @@ class _Reader(Checker):
             screen=self._screen(step, path),
         )
 
-    def _screen(self, step: dict[str, Any], path: Path) -> Screen:
+    def _screen(self, step: StepDocument, path: Path) -> Screen:
         """Build and validate a step's display settings."""
-        focus = step.get("focus", self.tree.value.get("focus"))
+        focus = step.get("focus", self.document.get("focus"))
         marked = _as_tuple(step.get("mark", []))
         for each in marked:
             self.check_node(each.split()[0], (*path, "mark"))
         beside = step.get("beside")
         if beside == self.description.name:
             raise self.error("lesson.beside.itself", (*path, "beside"), name=beside)
-        if beside and self.tree.value.get("given"):
+        if beside and self.document.get("given"):
             raise self.error("lesson.beside.given", (*path, "beside"))
         return Screen(
             shows=_as_tuple(step["shows"]) if "shows" in step else None,
-            hides=_as_tuple(self.tree.value.get("hides", [])),
+            hides=_as_tuple(self.document.get("hides", [])),
             focus=None if focus == "cluster" else focus,
-            panel=step.get("panel", self.tree.value.get("panel")),
+            panel=step.get("panel", self.document.get("panel")),
             mark=marked,
             beside=beside,
         )
 
-    def _check_members(self, given: dict[str, Any], path: Path) -> None:
+    def _check_members(self, given: Mapping[str, Any], path: Path) -> None:
         """Raise LessonError if a node's `given` state lists a member that is not in the cluster."""
         for name in given.get("members", ()):
             self.check_node(name, (*path, "members"), self.nodes)
@@ -341,9 +360,7 @@ class _Reader(Checker):
             for name in (*configuration.get("members", ()), *configuration.get("old", ())):
                 self.check_node(name, (*path, "log", i), self.nodes)
 
-    def _commands(
-        self, written: WrittenCommand | list[WrittenCommand], path: Path
-    ) -> tuple[WrittenCommand, ...]:
+    def _commands(self, written: Command | list[Command], path: Path) -> tuple[Command, ...]:
         if isinstance(written, dict):
             self._check_command(written, path)
             return (written,)
@@ -351,9 +368,9 @@ class _Reader(Checker):
             self._check_command(command, (*path, i))
         return tuple(written)
 
-    def _check_command(self, command: WrittenCommand, path: Path) -> None:
+    def _check_command(self, command: Command, path: Path) -> None:
         for location, name in joining_nodes(command):
-            if name in expect.RESERVED_KEYS or name == "none":
+            if name in RESERVED_KEYS or name == "none":
                 raise self.error("lesson.name.taken", (*path, *location), name=name)
         try:
             commands.validate(command)
@@ -364,19 +381,16 @@ class _Reader(Checker):
                 raise typo.error(self.file, typo.find_line(self.tree.text, line)) from None
             raise LessonError.of(error, error.where, file=self.file, line=line) from None
 
-    def _check_expect(self, expected: dict[str, Any], path: Path) -> None:
-        for key, value in expected.items():
-            if key in expect.RESERVED_KEYS:
-                continue
+    def _check_expect(self, expected: Expect, path: Path) -> None:
+        for key, value in node_expectations(expected).items():
             if key not in self.known_nodes:
-                names = [*self.known_nodes, *expect.RESERVED_KEYS]
+                names = [*self.known_nodes, *RESERVED_KEYS]
                 suggestion = hint_with_suggestion(key, names, Part("lesson.use", names=names))
                 raise self.error("lesson.expect.unknown", (*path, key), key=key, right=suggestion)
-            for name in ("leader",):
-                if value.get(name) is not None:
-                    self.check_node(value[name], (*path, key, name))
-        if expected.get("leader") not in (None, "none"):
-            self.check_node(expected["leader"], (*path, "leader"))
+            if isinstance(leader := value.get("leader"), str):
+                self.check_node(leader, (*path, key, "leader"))
+        if (leader := expected.get("leader")) is not None and leader != "none":
+            self.check_node(leader, (*path, "leader"))
         for i, name in enumerate(expected.get("violations", ())):
             known = expect.property_names(self.description)
             if expect.normalize_property(name) not in {
@@ -389,21 +403,21 @@ class _Reader(Checker):
                 raise self.error("lesson.property", location, name=repr(name), right=suggestion)
 
         events = expected.get("event") or []
-        for event in [events] if isinstance(events, dict) else events:
+        for event in events if isinstance(events, list) else [events]:
             self._check_known_name(event, "kind", KINDS, (*path, "event"))
         for i, message in enumerate(expected.get("messages") or []):
             types = tuple(self.description.requests)
             self._check_known_name(message, "type", types, (*path, "messages", i))
 
     def _check_known_name(
-        self, wanted: dict[str, Any], key: str, known: tuple[str, ...], path: Path
+        self, wanted: Fields, key: str, known: tuple[str, ...], path: Path
     ) -> None:
         """Raise LessonError if `wanted[key]` is not in `known`, because it could never match."""
         if key in wanted and wanted[key] not in known:
             suggestion = name_hint(wanted[key], known)
             raise self.error(f"lesson.no_{key}", path, name=repr(wanted[key]), right=suggestion)
 
-    def _ask(self, ask: dict[str, Any], path: Path) -> Ask:
+    def _ask(self, ask: QuestionDocument, path: Path) -> Ask:
         choices = tuple(template.format_value(choice) for choice in ask["choices"])
         answer = template.format_value(ask["answer"])
         self.check_answer(answer, choices, (*path, "answer"))
@@ -413,7 +427,7 @@ class _Reader(Checker):
             question, choices, answer, why, self.wrong_explanations(ask, choices, answer, path)
         )
 
-    def _predict(self, predict: dict[str, Any], path: Path) -> Predict:
+    def _predict(self, predict: QuestionDocument, path: Path) -> Predict:
         choices = tuple(template.format_value(choice) for choice in predict.get("choices", ()))
         self.check_distinct(choices, (*path, "choices"))
         field = predict["field"]

@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import Any
 
+from raftviz.engine.core.command_types import Command
 from raftviz.errors import CommandError, Error, LessonError
 from raftviz.lessons import typos
+from raftviz.lessons.document import Expect, document_of
 from raftviz.lessons.yaml_tree import Path, Tree
 from raftviz.simulation import Simulation
-
-WrittenCommand = dict[str, Any]
-"""A command as written in a lesson: a mapping from the command name to its argument."""
+from raftviz.simulation.inputs import ClusterConfig
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +42,7 @@ class Predict:
 
     question: str
     field: str
-    after: tuple[WrittenCommand, ...]
+    after: tuple[Command, ...]
     choices: tuple[str, ...]
     why: str
     wrong: tuple[str, ...] = ()
@@ -80,8 +79,8 @@ class Step:
     path: Path
     title: str
     say: str
-    do: tuple[WrittenCommand, ...]
-    expect: dict[str, Any]
+    do: tuple[Command, ...]
+    expect: Expect
     comments: dict[str, str]
     sources: tuple[str, ...]
     differs: Differs | None
@@ -146,7 +145,7 @@ class Lesson:
     summary: str
     level: str
     sources: tuple[str, ...]
-    cluster: dict[str, Any]
+    cluster: ClusterConfig
     steps: tuple[Step, ...]
     file: str
     tree: Tree = field(repr=False, compare=False)
@@ -188,7 +187,7 @@ class Lesson:
                 path = (*stem, *(int(part) if part.isdigit() else part for part in parts[:size]))
                 if path in self.tree.lines:
                     return path
-        return ("cluster",) if self.tree.value.get("cluster") else ()
+        return ("cluster",) if document_of(self.tree).get("cluster") else ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -224,7 +223,7 @@ class Prediction:
 
     question: str
     field: str
-    after: tuple[WrittenCommand, ...]
+    after: tuple[Command, ...]
     choices: tuple[str, ...]
     answer: str
     why: str

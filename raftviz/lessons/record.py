@@ -15,13 +15,17 @@ from typing import Any
 import yaml
 
 from raftviz import narrate
+from raftviz.engine.core.command_types import Command
 from raftviz.engine.core.events import Event
 from raftviz.errors import LessonError
+from raftviz.lessons.document import Expect, LessonDocument, StepDocument, expect_nodes
 from raftviz.lessons.model import Lesson, Translation
 from raftviz.lessons.schema_parts import GAP
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.description import LEADER
 from raftviz.protocols.fields import Holds
 from raftviz.simulation import Simulation
+from raftviz.simulation.inputs import CommandLogItem, initial_config
 from raftviz.utils.generators import finish
 
 #: Commands that only advance time. They extend the current step instead of starting one.
@@ -41,7 +45,7 @@ class _Step:
 
     title: str
     start: int
-    do: list[dict[str, Any]] = field(default_factory=list)
+    do: list[Command] = field(default_factory=list)
 
 
 def recorded(
@@ -76,14 +80,13 @@ def recording(
         raise LessonError(
             kind="record.nothing",
         )
-    start = dict(simulation.events[0].data["command"]["start"])
-    given = start.pop("given", None)
-    cluster = {name: value for name, value in start.items() if value is not None}
+    cluster = initial_config(simulation.events)
+    given = cluster.pop("given", None)
     defaults = Simulation(nodes=1, protocol=simulation.protocol).options
     cluster["options"] = {k: v for k, v in cluster["options"].items() if v != defaults[k]}
-    replay = Simulation(**{**cluster, "given": given or {}})
+    replay = Simulation(**(cluster | {"given": given or {}}))
     replay.max_events = simulation.max_events
-    lesson: dict[str, Any] = {
+    lesson: LessonDocument = {
         "id": lesson_id,
         "title": title or lesson_id,
         "summary": translation.summary
@@ -128,7 +131,7 @@ class _Recorder:
         self._milestones = milestones
         self._lang = lang
         self._titles = titles
-        self._steps: list[dict[str, Any]] = []
+        self._steps: list[StepDocument] = []
         self._before: Mapping[str, Any] = {}
         self._violation_count = 0
         self._fields = [
@@ -139,9 +142,7 @@ class _Recorder:
         first = titles.get(_START) or narrate.text(_narrate_event(simulation.events, 0), lang)
         self._step = _Step(first, 0)
 
-    def steps(
-        self, log: Sequence[Mapping[str, Any]]
-    ) -> Generator[None, None, list[dict[str, Any]]]:
+    def steps(self, log: Sequence[CommandLogItem]) -> Generator[None, None, list[StepDocument]]:
         """Replay the command log, yielding periodically, and return the lesson steps."""
         for position, item in enumerate(log):
             yield
@@ -150,14 +151,14 @@ class _Recorder:
                 title = self._titles[position]
                 if title is not None:
                     self._start_step(title)
-                self._execute(dict(command or {}))
+                self._execute(command or {})
             elif command is None:
-                yield from self._run_until(int(item["run_to"]))
+                yield from self._run_until(item["run_to"])
             elif next(iter(command)) in _TIME_COMMANDS:
-                self._execute(dict(command))
+                self._execute(command)
             else:
                 self._start_step(title_of(command, self._lang))
-                self._execute(dict(command))
+                self._execute(command)
         self._start_step("")
         expected = self._steps[-1].setdefault("expect", {})
         expected |= self._expect_full_state()
@@ -165,7 +166,7 @@ class _Recorder:
             expected["linearizable"] = False
         return self._steps
 
-    def _execute(self, command: dict[str, Any]) -> None:
+    def _execute(self, command: Command) -> None:
         self._simulation.redo(command)
         self._step.do.append(command)
 
@@ -205,16 +206,18 @@ class _Recorder:
             self._steps.append(self._finish_step())
         self._step = _Step(title[:_MAX_TITLE_LENGTH], len(self._simulation.events))
 
-    def _finish_step(self) -> dict[str, Any]:
+    def _finish_step(self) -> StepDocument:
         step, simulation = self._step, self._simulation
-        written: dict[str, Any] = {"title": step.title}
+        written: StepDocument = {"title": step.title}
         narration = self._narration(step.start)
         if narration and step.do:
             written["say"] = narration
         if step.do:
             written["do"] = step.do
         expected = self._expect_changes()
-        violated = [event.data["property"] for event in simulation.violations]
+        violated = [
+            event.data_as(ev.INVARIANT_VIOLATED)["property"] for event in simulation.violations
+        ]
         if len(violated) > self._violation_count:
             expected["violations"] = list(dict.fromkeys(violated))
             self._violation_count = len(violated)
@@ -232,9 +235,9 @@ class _Recorder:
         ]
         return " ".join(dict.fromkeys(sentences[:_MAX_SENTENCES]))
 
-    def _expect_changes(self) -> dict[str, Any]:
+    def _expect_changes(self) -> Expect:
         nodes = self._simulation.view()["nodes"]
-        expected: dict[str, Any] = (
+        expected: Expect = (
             {"leader": self._leader(nodes)} if self._has_at_most_one_leader(nodes) else {}
         )
         for name, node in nodes.items():
@@ -247,19 +250,24 @@ class _Recorder:
             if old.get("crashed") != node["crashed"]:
                 changes["crashed"] = node["crashed"]
             if changes and self._before:
-                expected[name] = changes
+                expected |= expect_nodes({name: changes})
         return expected
 
-    def _expect_full_state(self) -> dict[str, Any]:
+    def _expect_full_state(self) -> Expect:
         nodes = self._simulation.view()["nodes"]
-        return {
-            name: {
-                **{node_field.display_name: node[node_field.name] for node_field in self._fields},
-                "log": [entry.get("term", GAP) for entry in node["log"]],
-                **({"crashed": True} if node["crashed"] else {}),
+        return expect_nodes(
+            {
+                name: {
+                    **{
+                        node_field.display_name: node[node_field.name]
+                        for node_field in self._fields
+                    },
+                    "log": [entry.get("term", GAP) for entry in node["log"]],
+                    **({"crashed": True} if node["crashed"] else {}),
+                }
+                for name, node in nodes.items()
             }
-            for name, node in nodes.items()
-        }
+        )
 
     @staticmethod
     def _leader(nodes: Mapping[str, Any]) -> str:
@@ -270,7 +278,7 @@ class _Recorder:
         return sum(map(_is_leader, nodes.values())) <= 1
 
 
-def title_of(command: Mapping[str, Any], lang: str = "en") -> str:
+def title_of(command: Mapping[str, object], lang: str = "en") -> str:
     """Return a step title in `lang` that describes `command`."""
     title = narrate.text(narrate.say_command(command), lang)
     for prefix in ("By command, ", "按命令，"):
@@ -284,7 +292,7 @@ def _translation_of(script: Lesson, lang: str) -> Lesson | Translation:
     return script.texts.get(lang) or script
 
 
-def _titles(script: Lesson, lang: str, log: Sequence[Mapping[str, Any]]) -> dict[int, str | None]:
+def _titles(script: Lesson, lang: str, log: Sequence[CommandLogItem]) -> dict[int, str | None]:
     """Map command log positions to step titles of `script`, until the log diverges from the script.
 
     A step's first command maps to its title, and its other commands map to None. The title of a
@@ -304,7 +312,7 @@ def _titles(script: Lesson, lang: str, log: Sequence[Mapping[str, Any]]) -> dict
     return titles
 
 
-def _command_matches(written: Any, done: Any) -> bool:
+def _command_matches(written: object, done: object) -> bool:
     """Return whether a lesson command matches a logged one, where `leader` matches any node name."""
     if isinstance(written, Mapping) and isinstance(done, Mapping):
         return written.keys() == done.keys() and all(
@@ -321,19 +329,14 @@ def _is_leader(node: Mapping[str, Any]) -> bool:
 
 def _starts_step(event: Event) -> bool:
     """Return whether `event` gets its own step: it is a safety violation or a node becoming leader."""
-    return event.kind == "invariant_violated" or (
-        event.kind == "role_changed" and event.data["to"] == LEADER
+    return event.kind == ev.INVARIANT_VIOLATED or (
+        event.kind == ev.ROLE_CHANGED and event.data_as(ev.ROLE_CHANGED)["to"] == LEADER
     )
 
 
 def _notable_indexes(events: Sequence[Event], start: int) -> list[int]:
-    kinds = ("invariant_violated", "role_changed", "crashed", "restarted", "log_truncated")
-    return [
-        i
-        for i in range(start, len(events))
-        if events[i].kind in kinds
-        or (events[i].kind == "client_reply" and events[i].data.get("ok") is not None)
-    ]
+    kinds = (ev.INVARIANT_VIOLATED, ev.ROLE_CHANGED, ev.CRASHED, ev.RESTARTED, ev.LOG_TRUNCATED)
+    return [i for i in range(start, len(events)) if events[i].kind in kinds]
 
 
 def _narrate_event(events: Sequence[Event], index: int) -> narrate.Sentence:

@@ -7,6 +7,7 @@ from contextlib import suppress
 from typing import Any
 
 from raftviz.engine.actions.leader import LEADER
+from raftviz.engine.core.command_types import Command
 from raftviz.engine.state_lines import entry_text
 from raftviz.errors import Error, LessonError
 from raftviz.lessons import expect, template
@@ -20,10 +21,10 @@ from raftviz.lessons.model import (
     Run,
     Step,
     StepResult,
-    WrittenCommand,
 )
 from raftviz.lessons.schema_parts import LABELS, node_schema_for
 from raftviz.lessons.yaml_tree import Path
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.fields import Holds
 from raftviz.simulation import Simulation
 from raftviz.utils.generators import finish
@@ -126,14 +127,13 @@ def _run_step(
     verdict = (
         simulation.linearizability(local_reads=local_reads) if checks_linearizability else None
     )
+    violated = [event.data_as(ev.INVARIANT_VIOLATED)["property"] for event in simulation.violations]
     actual = expect.StepState(
         nodes=view["nodes"],
         messages=list(view["messages"].values()),
         events=[event.to_json() for event in simulation.events[start:]],
-        violations=[event.data["property"] for event in simulation.violations],
-        new_violations=[
-            event.data["property"] for event in simulation.violations[violations_before:]
-        ],
+        violations=violated,
+        new_violations=violated[violations_before:],
         linearizable=verdict.ok if verdict is not None else None,
         verdict=verdict.message if verdict is not None else "",
         holds=node_schema_for(simulation.protocol).holds,
@@ -213,14 +213,14 @@ def _check_linearizability(
 
 
 def _execute(
-    lesson: Lesson, simulation: Simulation, commands: tuple[WrittenCommand, ...], path: Path
+    lesson: Lesson, simulation: Simulation, commands: tuple[Command, ...], path: Path
 ) -> None:
     for _ in _execute_incrementally(lesson, simulation, commands, path):
         pass
 
 
 def _execute_incrementally(
-    lesson: Lesson, simulation: Simulation, commands: tuple[WrittenCommand, ...], path: Path
+    lesson: Lesson, simulation: Simulation, commands: tuple[Command, ...], path: Path
 ) -> Generator[None, None, None]:
     for number, command in enumerate(commands):
         try:

@@ -5,8 +5,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from raftviz.engine.core import commands
 from raftviz.errors import Part
 from raftviz.lessons.schema_parts import (
@@ -19,6 +17,7 @@ from raftviz.lessons.schema_parts import (
     node_schema_for,
 )
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
+from raftviz.validation import Schema
 
 _do = {
     "anyOf": [
@@ -100,7 +99,7 @@ _marked = {
 }
 
 
-def _step(expect: dict[str, Any]) -> dict[str, Any]:
+def _step(expect: Schema) -> Schema:
     """Return the schema of a step, given the schema of its `expect` block."""
     return {
         "type": "object",
@@ -158,7 +157,7 @@ def _step(expect: dict[str, Any]) -> dict[str, Any]:
     }
 
 
-def lesson_schema(protocol: str | None = None) -> dict[str, Any]:
+def lesson_schema(protocol: str | None = None) -> Schema:
     """Return the self-contained JSON Schema (2020-12) of a lesson file.
 
     Commands are defined in `$defs`. Node fields are those of `protocol`, or of all protocols if it
@@ -166,7 +165,7 @@ def lesson_schema(protocol: str | None = None) -> dict[str, Any]:
     """
     node_schema = node_schema_for(protocol)
     command = dict(commands.json_schema())
-    definitions: dict[str, Any] = command.pop("$defs", {})
+    definitions: Schema = command.pop("$defs", {})
     command.pop("$schema", None)
     return {
         "$schema": "https://json-schema.org/draft/2020-12/schema",
@@ -227,7 +226,7 @@ def lesson_schema(protocol: str | None = None) -> dict[str, Any]:
     }
 
 
-def loader_schema(protocol: str = DEFAULT_PROTOCOL) -> dict[str, Any]:
+def loader_schema(protocol: str = DEFAULT_PROTOCOL) -> Schema:
     """Return the lesson schema with commands relaxed to any object.
 
     The loader validates commands with `engine.core.commands`, which gives better error messages.

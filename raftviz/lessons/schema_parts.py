@@ -13,6 +13,7 @@ from typing import Any
 from raftviz.errors import Part
 from raftviz.protocols.fields import Holds
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS, VISIBLE
+from raftviz.validation import Schema
 
 NODE_NAME = "^[A-Za-z][A-Za-z0-9_-]{0,19}$"
 INDEX = {"type": "integer", "minimum": 0, "description": Part("lesson.index")}
@@ -127,7 +128,7 @@ CLUSTER = {
         },
     },
 }
-VALUE_SCHEMAS: dict[Holds, dict[str, Any]] = {
+VALUE_SCHEMAS: dict[Holds, Schema] = {
     Holds.WORD: {"type": "string"},
     Holds.NUMBER: INDEX,
     Holds.RATE: {"type": "number", "minimum": 0, "description": Part("lesson.expect.clock")},
@@ -226,9 +227,9 @@ class NodeSchema:
     """The names of the fields that a lesson may refer to."""
     parts: Mapping[Holds, str | tuple[str, ...]]
     """The subkeys that a placeholder may use, by value type: "nodes", "any" or a fixed tuple."""
-    given: dict[str, Any]
+    given: Schema
     """The schema of `given`."""
-    expect: dict[str, Any]
+    expect: Schema
     """The schema of `expect`."""
 
 
@@ -269,7 +270,7 @@ def node_schema_for(protocol: str | None = DEFAULT_PROTOCOL) -> NodeSchema:
     )
     roles = dict.fromkeys(role for name in protocols for role in PROTOCOLS[name].role_names)
     labels = _labels(protocols)
-    schemas: dict[Holds, dict[str, Any]] = {**VALUE_SCHEMAS, Holds.ROLE: {"enum": list(roles)}}
+    schemas: dict[Holds, Schema] = {**VALUE_SCHEMAS, Holds.ROLE: {"enum": list(roles)}}
     disk = {
         "type": "object",
         "title": Part("thing.expected.disk"),
@@ -343,7 +344,7 @@ def node_schema_for(protocol: str | None = DEFAULT_PROTOCOL) -> NodeSchema:
     )
 
 
-def protocol_of(lesson: Any) -> str:
+def protocol_of(lesson: object) -> str:
     """Return the protocol name from parsed, unvalidated lesson YAML, or the default protocol."""
     cluster = lesson.get("cluster") if isinstance(lesson, dict) else None
     protocol = cluster.get("protocol") if isinstance(cluster, dict) else None

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import TypeVar
 
 from raftviz.engine.core.commands import COMMANDS, MS, TRUE
 from raftviz.lessons.yaml_tree import Path, Tree
@@ -53,7 +53,7 @@ class _Normalizer:
         """Return `path` with each key replaced by its normalized name."""
         return tuple(self.names.get(path[: i + 1], part) for i, part in enumerate(path))
 
-    def normalize(self, value: Any, schema: Schema, path: Path) -> Any:
+    def normalize(self, value: object, schema: Schema, path: Path) -> object:
         """Return `value` with its spelling recursively normalized according to `schema`."""
         if schema.get("$ref") == "#/$defs/command":
             return self._command(value, path)
@@ -80,7 +80,7 @@ class _Normalizer:
             }
         return value
 
-    def _keys(self, value: dict[str, Any], known: Iterable[str], path: Path) -> dict[str, str]:
+    def _keys(self, value: dict[str, object], known: Iterable[str], path: Path) -> dict[str, str]:
         """Map each key of `value` to its normalized name, or to itself if any names collide."""
         names = {key: _match_case(key, known) for key in value}
         if len(set(names.values())) < len(names):
@@ -88,7 +88,7 @@ class _Normalizer:
         self.names |= {(*path, key): name for key, name in names.items() if name != key}
         return names
 
-    def _command(self, value: Any, path: Path) -> Any:
+    def _command(self, value: object, path: Path) -> object:
         if not isinstance(value, dict):
             return value
         names = self._keys(value, COMMANDS, path)
@@ -100,7 +100,7 @@ class _Normalizer:
         }
 
 
-def _normalize_argument(schema: Schema, value: Any) -> Any:
+def _normalize_argument(schema: Schema, value: object) -> object:
     """Normalize a command argument, converting durations to milliseconds and "yes" or "on" to true."""
     if "anyOf" in schema:
         schema = matching_alternative(value, schema)
@@ -119,7 +119,7 @@ def _normalize_argument(schema: Schema, value: Any) -> Any:
     return value
 
 
-def _match_case(word: str, known: Iterable[Any]) -> str:
+def _match_case(word: str, known: Iterable[object]) -> str:
     """Return the only item of `known` that matches `word` ignoring case, or else `word` itself."""
     if word in known:
         return word
@@ -127,7 +127,7 @@ def _match_case(word: str, known: Iterable[Any]) -> str:
     return same[0] if len(same) == 1 else word
 
 
-def _milliseconds(value: Any) -> Any:
+def _milliseconds(value: object) -> object:
     """Convert a duration such as "1s" or "50ms" to milliseconds, and return other values unchanged."""
     found = _DURATION.fullmatch(value) if isinstance(value, str) else None
     if not found:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping
-from typing import Any
 
 from markdown_it import MarkdownIt
 from markdown_it.rules_core import StateCore
@@ -12,6 +11,7 @@ from markdown_it.token import Token
 
 from raftviz import narrate
 from raftviz.engine.state_lines import value_text
+from raftviz.lessons.document import StepDocument
 
 _PLACEHOLDER = re.compile(
     r"\{([A-Za-z][A-Za-z0-9_-]*\.[A-Za-z][A-Za-z0-9_-]*(?:\.[A-Za-z0-9_-]+)?|leader)\}"
@@ -112,7 +112,7 @@ def _inline(token: Token) -> str:
     return "".join(words)
 
 
-def format_value(value: Any) -> str:
+def format_value(value: object) -> str:
     """Format a value in state notation, such as null, true, 1, [(set, k=v)] or {k: v}."""
     if isinstance(value, Mapping):
         return "{" + ", ".join(f"{key}: {format_value(item)}" for key, item in value.items()) + "}"
@@ -129,7 +129,7 @@ def default_question(field: str, lang: str = "en") -> str:
     return _catalog_text("predict.field", lang, node=node, field=rest)
 
 
-def step_kind(step: Mapping[str, Any]) -> str:
+def step_kind(step: StepDocument) -> str:
     """Classify a parsed lesson step as "question", "prediction", "acts" or "looks" (no commands)."""
     if "ask" in step:
         return "question"

@@ -5,13 +5,12 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from raftviz.errors import Part
 from raftviz.lessons.schema import lesson_schema
+from raftviz.validation import Schema
 
 
-def translation_file_schema() -> dict[str, Any]:
+def translation_file_schema() -> Schema:
     """Return the self-contained JSON Schema (2020-12) of a lesson translation file.
 
     Which fields are required depends on the lesson, so `translations.py` checks that.
@@ -55,7 +54,7 @@ def translation_file_schema() -> dict[str, Any]:
     }
 
 
-def _only(schema: dict[str, Any], *keys: str) -> dict[str, Any]:
+def _only(schema: Schema, *keys: str) -> Schema:
     """Return a copy of an object schema that allows only `keys` and requires none of them."""
     kept = {key: schema["properties"][key] for key in keys}
     hint = Part("give", wanted=", ".join(keys))

@@ -8,15 +8,15 @@ from __future__ import annotations
 
 import functools
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
-from typing import Any
 
 from raftviz import narrate
 from raftviz.errors import LessonError, Part
 from raftviz.lessons import template
 from raftviz.lessons.checker import Checker
 from raftviz.lessons.choices import choice_labels
+from raftviz.lessons.document import QuestionDocument, StepDocument, document_of
 from raftviz.lessons.model import (
     Ask,
     Differs,
@@ -34,7 +34,7 @@ from raftviz.lessons.spelling import normalize_spelling
 from raftviz.lessons.translation_schema import translation_file_schema
 from raftviz.lessons.warnings import find_warnings
 from raftviz.lessons.yaml_tree import Path, Tree, parse
-from raftviz.validation import find_problem
+from raftviz.validation import Schema, find_problem
 
 #: Matches a file name such as lesson.zh-CN.yaml, capturing the lesson, language and region.
 _NAME = re.compile(r"(.+)\.([A-Za-z]{2})([-_][A-Za-z]{2,4})?\.ya?ml", re.IGNORECASE)
@@ -105,7 +105,7 @@ def localize_sources(sources: Iterable[str], language: str) -> tuple[str, ...]:
 
 
 @functools.cache
-def _schema() -> dict[str, Any]:
+def _schema() -> Schema:
     return translation_file_schema()
 
 
@@ -121,14 +121,14 @@ class _Reader(Checker):
     """Reader that validates a translation file against its lesson."""
 
     def __init__(self, tree: Tree, file: str, lesson: Lesson, language: str) -> None:
-        super().__init__(tree, file, lesson.tree.value)
+        super().__init__(tree, file, document_of(lesson.tree))
         self.lesson = lesson
         self.language = language
 
     def read(self) -> Translation:
         """Validate the translation and return it as `Translation`."""
-        value, lesson = self.tree.value, self.lesson
-        written, wanted = value["steps"], lesson.tree.value["steps"]
+        value, lesson = document_of(self.tree), self.lesson
+        written, wanted = value["steps"], document_of(lesson.tree)["steps"]
         if len(written) != len(wanted):
             raise self.error(
                 "texts.steps",
@@ -137,7 +137,7 @@ class _Reader(Checker):
                 lesson=lesson.file,
                 steps=len(wanted),
             )
-        self._check_same_keys(value, lesson.tree.value, ("goal", "recap", "try"), ())
+        self._check_same_keys(value, document_of(lesson.tree), ("goal", "recap", "try"), ())
         steps = tuple(
             self._step(step, source_item, ("steps", i))
             for i, (step, source_item) in enumerate(zip(written, wanted, strict=True))
@@ -152,9 +152,7 @@ class _Reader(Checker):
             file=self.file,
         )
 
-    def _step(
-        self, step: dict[str, Any], source_item: dict[str, Any], path: Path
-    ) -> StepTranslation:
+    def _step(self, step: StepDocument, source_item: StepDocument, path: Path) -> StepTranslation:
         # Only the presenter reads notes, so translating them is optional.
         text_keys = ("say", "differs", "ask", "predict")
         self._check_same_keys(
@@ -183,7 +181,7 @@ class _Reader(Checker):
         )
 
     def _sources(
-        self, step: dict[str, Any], source_item: dict[str, Any], path: Path
+        self, step: StepDocument, source_item: StepDocument, path: Path
     ) -> tuple[str, ...]:
         """Return a step's translated or original sources, checking that their number matches."""
         wanted = source_item.get("sources", ())
@@ -195,7 +193,7 @@ class _Reader(Checker):
         return tuple(found)
 
     def _ask(
-        self, ask: dict[str, Any], source_item: dict[str, Any], path: Path
+        self, ask: QuestionDocument, source_item: QuestionDocument, path: Path
     ) -> QuestionTranslation:
         self._check_same_keys(ask, source_item, ("why", "wrong"), path)
         choices = self._choices(ask, source_item, path)
@@ -218,7 +216,7 @@ class _Reader(Checker):
         )
 
     def _predict(
-        self, predict: dict[str, Any], source_item: dict[str, Any], path: Path
+        self, predict: QuestionDocument, source_item: QuestionDocument, path: Path
     ) -> QuestionTranslation:
         self._check_same_keys(predict, source_item, ("why", "wrong"), path)
         if "question" in source_item:
@@ -238,8 +236,8 @@ class _Reader(Checker):
 
     def _wrong(
         self,
-        translated: dict[str, Any],
-        source_item: dict[str, Any],
+        translated: QuestionDocument,
+        source_item: QuestionDocument,
         choices: tuple[str, ...],
         answer: str | None,
         path: Path,
@@ -261,12 +259,12 @@ class _Reader(Checker):
         return explanations
 
     @staticmethod
-    def _original_choices(source_item: dict[str, Any]) -> tuple[str, ...]:
+    def _original_choices(source_item: QuestionDocument) -> tuple[str, ...]:
         """Return the choices of the original question as strings."""
         return tuple(template.format_value(choice) for choice in source_item.get("choices", ()))
 
     def _choices(
-        self, translated: dict[str, Any], source_item: dict[str, Any], path: Path
+        self, translated: QuestionDocument, source_item: QuestionDocument, path: Path
     ) -> tuple[str, ...]:
         choices = tuple(template.format_value(choice) for choice in translated["choices"])
         wanted = [template.format_value(choice) for choice in source_item["choices"]]
@@ -283,8 +281,8 @@ class _Reader(Checker):
 
     def _check_same_keys(
         self,
-        translated: dict[str, Any],
-        source_item: dict[str, Any],
+        translated: Mapping[str, object],
+        source_item: Mapping[str, object],
         keys: tuple[str, ...],
         path: Path,
     ) -> None:
@@ -296,7 +294,11 @@ class _Reader(Checker):
                 raise self._extra_key_error(source_item, (*path, key))
 
     def _require(
-        self, translated: dict[str, Any], source_item: dict[str, Any], key: str, path: Path
+        self,
+        translated: Mapping[str, object],
+        source_item: Mapping[str, object],
+        key: str,
+        path: Path,
     ) -> None:
         if key not in translated:
             line = self.lesson.line((*path, key))
@@ -309,7 +311,7 @@ class _Reader(Checker):
                 lesson=self.lesson.file,
             )
 
-    def _extra_key_error(self, source_item: dict[str, Any], path: Path) -> LessonError:
+    def _extra_key_error(self, source_item: Mapping[str, object], path: Path) -> LessonError:
         return self.error(
             "texts.too_much",
             path,
@@ -331,7 +333,7 @@ def _translate_step(
     if not step.whole:
         has_static_title = texts.title and not template.placeholders(texts.title)
         return replace(step, title=texts.title if has_static_title else step.title)
-    kind = template.step_kind(run.lesson.tree.value["steps"][step.index])
+    kind = template.step_kind(document_of(run.lesson.tree)["steps"][step.index])
 
     view = functools.cache(lambda: run.simulation.view_at(step.end_seq))
 

@@ -61,7 +61,7 @@ class Tree:
     have been intended as part of such a scalar.
     """
 
-    value: Any
+    value: object
     lines: dict[Path, int]
     text: str = ""
     plain: dict[Path, str] = field(default_factory=dict)
@@ -192,7 +192,7 @@ class _Builder:
         self.comments: dict[Path, str] = {}
         self.count = 0
 
-    def build(self, node: yaml.Node, path: Path, ancestors: tuple[yaml.Node, ...]) -> Any:
+    def build(self, node: yaml.Node, path: Path, ancestors: tuple[yaml.Node, ...]) -> object:
         """Convert the YAML `node` to a plain value, and record its line under `path`."""
         line = node.start_mark.line + 1
         self.lines.setdefault(path, line)
@@ -226,8 +226,8 @@ class _Builder:
 
     def _mapping(
         self, node: yaml.Node, path: Path, ancestors: tuple[yaml.Node, ...]
-    ) -> dict[str, Any]:
-        result: dict[str, Any] = {}
+    ) -> dict[str, object]:
+        result: dict[str, object] = {}
         for key_node, value_node in node.value:
             line = key_node.start_mark.line + 1
             if not isinstance(key_node, yaml.ScalarNode):

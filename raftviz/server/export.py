@@ -12,7 +12,7 @@ import re
 import time
 import zlib
 from pathlib import Path
-from typing import Any
+from typing import Any, cast
 
 import flask
 
@@ -31,6 +31,7 @@ from raftviz.server.room.room import Room
 from raftviz.server.room.start import RoomStart
 from raftviz.server.wire.lessons import LessonInfo, LessonTexts
 from raftviz.server.wire.serialize import Json
+from raftviz.session.schema import SessionDocument
 from raftviz.utils.generators import finish
 
 #: Generous limits: the export runs on the user's own machine, and the page gets all events at once.
@@ -74,20 +75,20 @@ def session_page(text: str, language: str, library: list[Lesson]) -> str:
     page_data = {
         "kind": "room",
         "title": served.title(start.session, language),
-        "event": _saved_event(value, start),
+        "event": _saved_event(cast("SessionDocument", value), start),
     }
     return _render_page(start, page_data, language, texts, served)
 
 
-def _saved_event(value: dict[str, Any], start: RoomStart) -> int | None:
+def _saved_event(value: SessionDocument, start: RoomStart) -> int | None:
     """Return the event at which the session was saved, capped at the last replayed event, or None."""
     if value.get("moment") is None:
         return None
     active = next(each for each in (start.branch, *start.others) if each.id == start.active)
-    return min(int(value["moment"]["event"]), active.last)
+    return min(value["moment"]["event"], active.last)
 
 
-def _replay(value: dict[str, Any], served: LessonLibrary) -> RoomStart:
+def _replay(value: object, served: LessonLibrary) -> RoomStart:
     return finish(start_saved(value, served, _LIMITS, _LIMITS.total_events))
 
 

@@ -11,11 +11,13 @@ import hashlib
 import json
 from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import cast
 
+from raftviz.engine.core.command_types import Command
 from raftviz.engine.core.commands import validate
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error, SessionError, format_user_value
+from raftviz.protocols import event_data as ev
 from raftviz.session import parsing
 from raftviz.session.migrations import fork_point, unfixed_bugs, with_bugs
 from raftviz.session.schema import (
@@ -25,8 +27,12 @@ from raftviz.session.schema import (
     READABLE,
     SESSION_SCHEMA,
     VERSION,
+    BranchDocument,
+    SavedCluster,
+    SessionDocument,
 )
 from raftviz.simulation import CORRECTED, Simulation
+from raftviz.simulation.inputs import ClusterConfig, CommandLogItem, initial_config
 from raftviz.utils.generators import finish
 from raftviz.validation import check
 
@@ -55,9 +61,9 @@ class SavedBranch:
     simulation: Simulation
     parent: str | None = None
     at: int | None = None
-    inherited: Sequence[Mapping[str, Any]] = ()
+    inherited: Sequence[CommandLogItem] = ()
 
-    def own_log(self) -> list[dict[str, Any]]:
+    def own_log(self) -> list[CommandLogItem]:
         """Return the command log entries added on this branch since it forked."""
         log = self.simulation.command_log
         count = len(self.inherited)
@@ -126,9 +132,9 @@ def digest(simulation: Simulation, unsaid: Sequence[str] = ()) -> str:
 # Saving.
 
 
-def save(session: Session) -> dict[str, Any]:
+def save(session: Session) -> SessionDocument:
     """Serialize a session to a JSON-compatible dict."""
-    saved: dict[str, Any] = {"format": FORMAT, "version": VERSION}
+    saved: SessionDocument = {"format": FORMAT, "version": VERSION}
     if session.title:
         saved["title"] = session.title
     if session.lesson is not None:
@@ -140,16 +146,14 @@ def save(session: Session) -> dict[str, Any]:
     return saved
 
 
-def cluster(simulation: Simulation) -> dict[str, Any]:
+def cluster(simulation: Simulation) -> SavedCluster:
     """Serialize a simulation's initial configuration and the list of rule fixes it includes."""
-    start = simulation.events[0].data["command"]["start"]
-    given: dict[str, Any] = {name: value for name, value in start.items() if value is not None}
-    plain: dict[str, Any] = json.loads(json.dumps(given))
-    return {**plain, "corrected": list(CORRECTED[plain["protocol"]])}
+    saved: SavedCluster = json.loads(json.dumps(initial_config(simulation.events)))
+    return {**saved, "corrected": list(CORRECTED[simulation.protocol])}
 
 
-def _serialize_branch(line: SavedBranch) -> dict[str, Any]:
-    saved: dict[str, Any] = {"id": line.id, "name": line.name}
+def _serialize_branch(line: SavedBranch) -> BranchDocument:
+    saved: BranchDocument = {"id": line.id, "name": line.name}
     if line.parent is not None:
         saved |= {"parent": line.parent, "at": line.at}
     return {
@@ -167,11 +171,11 @@ def dumps(session: Session) -> str:
 
 # Loading.
 
-Check = Callable[[dict[str, Any], str], None]
+Check = Callable[[Command, str], None]
 """Callback that receives a command and its path in the file, and raises Error to reject it."""
 
 
-def events_in(value: Any) -> int:
+def events_in(value: object) -> int:
     """Return the number of events that a parsed session file declares, without replaying it."""
     branches = value.get("branches") if isinstance(value, Mapping) else None
     spans = [
@@ -187,13 +191,13 @@ def loads(text: str) -> Session:
     return load(parse(text))
 
 
-def load(value: Any) -> Session:
+def load(value: object) -> Session:
     """Load a session from parsed JSON by replaying it. Raise SessionError if it is invalid."""
     return finish(replay(value))
 
 
 def replay(
-    value: Any,
+    value: object,
     check: Check | None = None,
     max_events: int = EVENTS_AT_ONCE,
     on_event: Callable[[Event], object] | None = None,
@@ -213,7 +217,7 @@ def replay(
 
 
 def redo(
-    saved: dict[str, Any],
+    saved: SessionDocument,
     check: Check | None = None,
     max_events: int = EVENTS_AT_ONCE,
     on_event: Callable[[Event], object] | None = None,
@@ -258,7 +262,7 @@ def redo(
     )
 
 
-def _validate_incrementally(value: Any) -> Generator[int, None, dict[str, Any]]:
+def _validate_incrementally(value: object) -> Generator[int, None, SessionDocument]:
     """Validate a parsed session file, yielding between batches of log entries.
 
     Raise SessionError if it is invalid.
@@ -268,7 +272,7 @@ def _validate_incrementally(value: Any) -> Generator[int, None, dict[str, Any]]:
         branch.get("log") if isinstance(branch, Mapping) else None
         for branch in (branches if isinstance(branches, list) else ())
     ]
-    if not any(
+    if not isinstance(value, Mapping) or not any(
         isinstance(log, list) and ENTRIES_AT_ONCE < len(log) <= MAX_COMMANDS for log in logs
     ):
         return _validate(value)
@@ -288,7 +292,7 @@ def _validate_incrementally(value: Any) -> Generator[int, None, dict[str, Any]]:
     return saved
 
 
-def _validate(value: Any) -> dict[str, Any]:
+def _validate(value: object) -> SessionDocument:
     """Return `value` if it matches the session schema. Raise SessionError otherwise."""
     if not isinstance(value, Mapping) or value.get("format") != FORMAT:
         raise SessionError(
@@ -304,13 +308,13 @@ def _validate(value: Any) -> dict[str, Any]:
             version=format_user_value(value.get("version")),
             ours=str(VERSION),
         )
-    saved: dict[str, Any] = check(value, SESSION_SCHEMA, "session", SessionError)
+    saved: SessionDocument = check(value, SESSION_SCHEMA, "session", SessionError)
     return saved
 
 
 def _start_branch(
-    cluster: dict[str, Any],
-    branch: dict[str, Any],
+    cluster: SavedCluster,
+    branch: BranchDocument,
     lines: dict[str, SavedBranch],
     where: str,
     max_events: int,
@@ -333,7 +337,9 @@ def _start_branch(
         )
     try:
         if parent is None:
-            config = {name: value for name, value in cluster.items() if name != "corrected"}
+            settings = cluster.copy()
+            settings.pop("corrected", None)
+            config: ClusterConfig = settings
             simulation = Simulation(**config, max_events=max_events)
         elif parent in lines:
             at = fork_point(cluster, lines[parent].simulation, at)
@@ -357,7 +363,7 @@ def _start_branch(
 
 
 def _replay_entry(
-    simulation: Simulation, entry: dict[str, Any], where: str, check: Check | None
+    simulation: Simulation, entry: CommandLogItem, where: str, check: Check | None
 ) -> Generator[int, None, None]:
     """Replay one command log entry, yielding event counts and advancing time in slices.
 
@@ -371,7 +377,7 @@ def _replay_entry(
     stop = entry.get("stop")
     try:
         if "command" in entry:
-            command = validate(entry["command"]).to_json()
+            command = cast("Command", validate(entry["command"]).to_json())
             if check is not None:
                 check(command, f"{where}.command")
             yield len(simulation.redo(command, stop))
@@ -395,12 +401,12 @@ def _replay_entry(
 
 def _has_stopped(simulation: Simulation, events: Sequence[Event], stop: int | None) -> bool:
     """Return whether the run reached event `stop` or was halted by a property violation."""
-    violated = any(event.kind == "invariant_violated" for event in events)
+    violated = any(event.kind == ev.INVARIANT_VIOLATED for event in events)
     return violated or (stop is not None and len(simulation.events) >= stop)
 
 
 def _moment(
-    saved: dict[str, Any], lines: Mapping[str, SavedBranch], differs: Sequence[str]
+    saved: SessionDocument, lines: Mapping[str, SavedBranch], differs: Sequence[str]
 ) -> Moment | None:
     """Return the saved viewing position, if any. Raise SessionError if it does not exist."""
     moment = saved.get("moment")

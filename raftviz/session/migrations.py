@@ -9,19 +9,20 @@ through the `bugs` option.
 from __future__ import annotations
 
 import copy
-from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
+from collections.abc import Iterable, Sequence
 
+from raftviz.engine.core.command_types import Command
+from raftviz.session.schema import SavedCluster, SessionDocument
 from raftviz.simulation import CORRECTED, Simulation
 
 
-def unfixed_bugs(cluster: Mapping[str, Any]) -> tuple[str, ...]:
+def unfixed_bugs(cluster: SavedCluster) -> tuple[str, ...]:
     """Return the bugs that were not yet fixed in the version that saved this cluster."""
     known = cluster.get("corrected", ())
     return tuple(name for name in CORRECTED[cluster["protocol"]] if name not in known)
 
 
-def fork_point(cluster: Mapping[str, Any], parent: Simulation, at: Any) -> Any:
+def fork_point(cluster: SavedCluster, parent: Simulation, at: int | None) -> int | None:
     """Return the event at which a saved branch actually forked from its parent.
 
     In format 1, a branch that was meant to fork within the startup events of a long run forked from
@@ -32,7 +33,7 @@ def fork_point(cluster: Mapping[str, Any], parent: Simulation, at: Any) -> Any:
     return later[-1] if misplaced else at
 
 
-def with_bugs(saved: dict[str, Any], bugs: Sequence[str]) -> dict[str, Any]:
+def with_bugs(saved: SessionDocument, bugs: Sequence[str]) -> SessionDocument:
     """Return a saved session with the given bugs enabled throughout. The input is not modified."""
     if not bugs:
         return saved
@@ -43,7 +44,7 @@ def with_bugs(saved: dict[str, Any], bugs: Sequence[str]) -> dict[str, Any]:
 
 
 def enable_bugs(
-    bugs: Sequence[str], options: dict[str, Any], commands: Iterable[Mapping[str, Any]]
+    bugs: Sequence[str], options: dict[str, object], commands: Iterable[Command]
 ) -> None:
     """Add bugs, in place, to a run's initial options and to every command that sets `bugs`."""
     _add(options, bugs, always=True)
@@ -53,7 +54,7 @@ def enable_bugs(
             _add(changed, bugs, always=False)
 
 
-def _add(options: dict[str, Any], bugs: Sequence[str], always: bool) -> None:
+def _add(options: dict[str, object], bugs: Sequence[str], always: bool) -> None:
     """Append bugs to `options["bugs"]`. A malformed value is left for validation to reject."""
     enabled = options.get("bugs", [] if always else None)
     if isinstance(enabled, list):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from typing import Any
+from typing import NoReturn
 
 from raftviz.errors import SessionError
 from raftviz.utils.files import strip_fences
@@ -14,7 +14,7 @@ from raftviz.utils.program_name import program_name
 _LESSON = re.compile(r"^(?:id|title|steps):", re.MULTILINE)
 
 
-def parse(text: str) -> Any:
+def parse(text: str) -> object:
     """Parse the text of a session file. Raise SessionError if it is not valid JSON."""
     text = strip_fences(text.removeprefix("\ufeff"))
     try:
@@ -32,7 +32,7 @@ def parse(text: str) -> Any:
         ) from None
 
 
-def _floats_to_ints(value: Any) -> Any:
+def _floats_to_ints(value: object) -> object:
     """Convert whole floats such as 12.0 to ints, recursively, except in user-supplied values."""
     if isinstance(value, dict):
         given = ("command", "given", "timing")
@@ -56,5 +56,5 @@ def _explain_error(text: str, error: Exception) -> str:
     return str(error)
 
 
-def _reject_constant(name: str) -> Any:
+def _reject_constant(name: str) -> NoReturn:
     raise ValueError(f"{name} is no number of JSON")

@@ -1,12 +1,14 @@
-"""The schema of a session file."""
+"""The schema of a session file, and the static types of a file that matches it."""
 
 from __future__ import annotations
 
 import copy
+from typing import TypedDict
 
 from raftviz.engine.core.commands import json_schema
 from raftviz.errors import Part
 from raftviz.simulation import PROTOCOLS
+from raftviz.simulation.inputs import ClusterConfig, CommandLogItem
 from raftviz.validation import (
     Schema,
     any_fields,
@@ -28,6 +30,44 @@ MAX_BRANCHES = 64
 MAX_COMMANDS = 250_000
 MAX_TIME_US = 10**12
 """Maximum virtual time in a file, in µs (over eleven days)."""
+
+
+class SavedCluster(ClusterConfig, total=False):
+    """The initial configuration, and the rule fixes that the run includes (since format 2)."""
+
+    corrected: list[str]
+
+
+class BranchDocument(TypedDict, total=False):
+    """A branch: its fork point, its own commands, and its final event count and state digest."""
+
+    id: str
+    name: str
+    parent: str | None
+    at: int | None
+    log: list[CommandLogItem]
+    events: int
+    digest: str
+
+
+class MomentDocument(TypedDict):
+    """The position that was being viewed."""
+
+    branch: str
+    event: int
+
+
+class SessionDocument(TypedDict, total=False):
+    """The top level of a session file."""
+
+    format: str
+    version: int
+    title: str
+    lesson: str
+    cluster: SavedCluster
+    branches: list[BranchDocument]
+    moment: MomentDocument
+
 
 _EVENT = integer(0, 2**53)
 _TIME = integer(0, MAX_TIME_US)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any
 
 from raftviz.checks import CHECK_SUITES, LINEARIZABILITY, Monitor, Violation
 from raftviz.engine.actions.leader import resolve_aliases
@@ -30,6 +29,7 @@ from raftviz.protocols.description import Description, Timing
 from raftviz.protocols.fields import Field
 from raftviz.protocols.rules import Rules
 from raftviz.raft import RAFT
+from raftviz.simulation.inputs import ClusterConfig, initial_config
 from raftviz.simulation.queries import SimulationQueries
 from raftviz.utils.coerce import to_builtin
 from raftviz.zab import ZAB
@@ -100,10 +100,10 @@ class Simulation(SimulationQueries):
         nodes: int | Sequence[str] = 3,
         seed: int = 1,
         protocol: str = "raft",
-        options: Mapping[str, Any] | None = None,
+        options: Mapping[str, object] | None = None,
         timers: str = "manual",
-        timing: Mapping[str, Any] | None = None,
-        given: Mapping[str, Mapping[str, Any]] | None = None,
+        timing: Mapping[str, object] | None = None,
+        given: Mapping[str, Mapping[str, object]] | None = None,
         max_events: int = 1_000_000,
     ) -> None:
         nodes, options, timing, given = map(to_builtin, (nodes, options, timing, given))
@@ -137,7 +137,7 @@ class Simulation(SimulationQueries):
         self._start(given or {})
         self._journal.save_keyframe(self._cluster, in_progress=False)
 
-    def _rules(self, node_ids: tuple[NodeId, ...], options: Mapping[str, Any]) -> Rules:
+    def _rules(self, node_ids: tuple[NodeId, ...], options: Mapping[str, object]) -> Rules:
         if not isinstance(options, Mapping):
             raise ClusterError(
                 kind="options.shape", where="options", value=format_user_value(options)
@@ -146,9 +146,9 @@ class Simulation(SimulationQueries):
         timing = Timing(low, high, from_ms(self.timing["heartbeat"]))
         return PROTOCOLS[self.protocol].rules(node_ids, settings.ORDINALS, options, timing)
 
-    def _start(self, given: Mapping[str, Mapping[str, Any]]) -> None:
+    def _start(self, given: Mapping[str, Mapping[str, object]]) -> None:
         cluster = self._cluster
-        start: dict[str, Any] = {
+        start: ClusterConfig = {
             "nodes": list(self.node_ids),
             "seed": self.seed,
             "protocol": self.protocol,
@@ -172,7 +172,7 @@ class Simulation(SimulationQueries):
             raise ClusterError(
                 kind="given.broken",
                 where=f"given.{violation.node}" if violation.node else "given",
-                property=violation.data["property"],
+                property=violation.data_as(ev.INVARIANT_VIOLATED)["property"],
             )
 
     def _attach_monitor(self, monitor: Monitor) -> None:
@@ -219,7 +219,7 @@ class Simulation(SimulationQueries):
 
     # Running commands.
 
-    def do(self, command: Mapping[str, Any], stop: int | None = None) -> list[Event]:
+    def do(self, command: Mapping[str, object], stop: int | None = None) -> list[Event]:
         """Run a command, such as `{"crash": "node1"}`, and return the events it caused.
 
         The first event records the command itself. Wherever a node name is expected, "leader"
@@ -231,11 +231,11 @@ class Simulation(SimulationQueries):
         entry = CommandLogEntry(resolve_aliases(self._cluster, validate(command)), stop=stop)
         return self._execute(entry, self.max_events)
 
-    def redo(self, command: Mapping[str, Any], stop: int | None = None) -> list[Event]:
+    def redo(self, command: Mapping[str, object], stop: int | None = None) -> list[Event]:
         """Replay a command from a command log. Like `do`, but "leader" is not treated as an alias."""
         return self._execute(CommandLogEntry(validate(command), stop=stop), self.max_events)
 
-    def inject(self, message: Mapping[str, Any]) -> list[Event]:
+    def inject(self, message: Mapping[str, object]) -> list[Event]:
         """Deliver a handcrafted message to its recipient. Shorthand for `do({"inject": message})`."""
         return self.do({"inject": message})
 
@@ -330,9 +330,9 @@ class Simulation(SimulationQueries):
     def __deepcopy__(self, _memo: object) -> Simulation:
         return self.fork()
 
-    def __reduce__(self) -> tuple[Callable[..., Simulation], tuple[Any, ...]]:
+    def __reduce__(self) -> tuple[Callable[..., Simulation], tuple[object, ...]]:
         """Pickle the configuration and command log. Unpickling replays them."""
-        start = self.events[0].data["command"]["start"]
+        start = initial_config(self.events)
         return _unpickle, (start, self.max_events, self._journal.entries, len(self.events))
 
     def forget(self, keeping: int = 0) -> None:
@@ -411,7 +411,7 @@ def _up_to(seq: int, verdicts: Mapping[int, Event]) -> dict[int, Event]:
 
 
 def _unpickle(
-    start: Mapping[str, Any], max_events: int, entries: Sequence[CommandLogEntry], last: int
+    start: ClusterConfig, max_events: int, entries: Sequence[CommandLogEntry], last: int
 ) -> Simulation:
     """Rebuild a pickled simulation by replaying `entries`, exposing events up to `last`."""
     simulation = Simulation(**start, max_events=max_events)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, cast
 
 from raftviz.checks import Monitor, Verdict, check_linearizability
 from raftviz.drawing import svg
@@ -20,9 +20,11 @@ from raftviz.engine.past import cluster_at, walk
 from raftviz.engine.state_lines import document_lines
 from raftviz.engine.stats import Counts, count
 from raftviz.errors import CommandError, format_user_value, suggestion_params, translatable_name
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.description import LEADER as LEADING
 from raftviz.protocols.description import Description
+from raftviz.simulation.inputs import CommandLogItem
 from raftviz.utils import files
 from raftviz.utils.coerce import to_builtin
 
@@ -75,7 +77,7 @@ class SimulationQueries:
         return [
             event
             for event in self._journal.verdicts.values()
-            if event.kind == "invariant_violated" and event.seq <= last
+            if event.kind == ev.INVARIANT_VIOLATED and event.seq <= last
         ]
 
     @property
@@ -119,14 +121,16 @@ class SimulationQueries:
         return not self._events.withheld and len(self._cluster.scheduler) == 0
 
     @property
-    def command_log(self) -> list[dict[str, Any]]:
+    def command_log(self) -> list[CommandLogItem]:
         """All commands and time advances so far. With the configuration and seed, they determine the run."""
         return self.log_after(0)
 
-    def log_after(self, count: int, most: int | None = None) -> list[dict[str, Any]]:
+    def log_after(self, count: int, most: int | None = None) -> list[CommandLogItem]:
         """Return up to `most` command log entries, skipping the first `count`."""
         end = None if most is None else count + most
-        return [entry.to_json() for entry in self._journal.entries[count:end]]
+        return [
+            cast("CommandLogItem", entry.to_json()) for entry in self._journal.entries[count:end]
+        ]
 
     def state(self, node: NodeId) -> dict[str, Any]:
         """Return a node's visible state as a dict. Pass "leader" for the current leader.

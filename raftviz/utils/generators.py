@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Generator
-from typing import Any, TypeVar
+from typing import TypeVar
 
 Piece = TypeVar("Piece")
 Result = TypeVar("Result")
 
 
 def finish(
-    work: Generator[Piece, Any, Result], on_yield: Callable[[Piece], object] | None = None
+    work: Generator[Piece, None, Result], on_yield: Callable[[Piece], object] | None = None
 ) -> Result:
     """Run a generator to completion and return its result, calling `on_yield` with every yielded value."""
     while True:

@@ -7,13 +7,12 @@ and recorded with the reason.
 
 from __future__ import annotations
 
-import copy
 import weakref
 from collections.abc import Generator, Mapping, Sequence
 from dataclasses import dataclass
 from types import MappingProxyType
-from typing import Any
 
+from raftviz.engine.core.command_types import Command
 from raftviz.engine.core.events import Event
 from raftviz.errors import (
     ClusterError,
@@ -25,8 +24,10 @@ from raftviz.errors import (
     suggestion_params,
     translatable_name,
 )
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.simulation import PROTOCOLS, Simulation, require_known_protocol
+from raftviz.simulation.inputs import ClusterConfig, CommandLogItem, initial_config
 from raftviz.utils.generators import finish
 from raftviz.variants.clients import ClientTranslator, Timed
 from raftviz.variants.node_mapping import NodeMapping
@@ -45,13 +46,13 @@ class RuleSet:
     """A named preset of protocol options, with a citation."""
 
     name: str
-    options: Mapping[str, Any]
+    options: Mapping[str, object]
     source: str
 
 
 def _rules(name: str, source: str, **on: bool) -> RuleSet:
     """Build a rule set from the defaults of Raft Figure 2 plus the given overrides, without bugs."""
-    figure_2: dict[str, Any] = {
+    figure_2: dict[str, object] = {
         "leader_stickiness": False,
         "pre_vote": False,
         "check_quorum": False,
@@ -108,7 +109,7 @@ class Skipped:
     """
 
     seq: int
-    command: Mapping[str, Any]
+    command: Command
     error: Error
     now_us: int
 
@@ -140,14 +141,14 @@ class Variant:
     """Changes to the node mapping, if the variant uses a different protocol."""
 
 
-NO_OPTIONS: Mapping[str, Any] = MappingProxyType({})
+NO_OPTIONS: Mapping[str, object] = MappingProxyType({})
 BUGS_OPTION = "bugs"
 """The option that injects bugs. Its values are specific to each protocol."""
 
 
 def under(
     simulation: Simulation,
-    options: Mapping[str, Any] = NO_OPTIONS,
+    options: Mapping[str, object] = NO_OPTIONS,
     *,
     protocol: str | None = None,
     hold: bool = False,
@@ -170,7 +171,7 @@ def under(
 
 def replay_commands(
     simulation: Simulation,
-    options: Mapping[str, Any] = NO_OPTIONS,
+    options: Mapping[str, object] = NO_OPTIONS,
     *,
     protocol: str | None = None,
     hold: bool = False,
@@ -192,13 +193,12 @@ class Rerun:
     def __init__(
         self,
         original: Simulation,
-        options: Mapping[str, Any] = NO_OPTIONS,
+        options: Mapping[str, object] = NO_OPTIONS,
         *,
         protocol: str | None = None,
         hold: bool = False,
     ) -> None:
-        start = original.events[0].data["command"]["start"]
-        config = {name: value for name, value in copy.deepcopy(start).items() if value is not None}
+        config = initial_config(original.events)
         inherited = config["options"]
         if not isinstance(options, Mapping):
             raise OptionError(
@@ -240,7 +240,7 @@ class Rerun:
         original, other = self._original, self.simulation
         log = original.log_after(self._replayed)
         last, now_us = len(original.events), original.now_us
-        commands = [e.seq for e in original.events[self._seen : last] if e.kind == "command"]
+        commands = [e.seq for e in original.events[self._seen : last] if e.kind == ev.COMMAND]
         self._seen = last
         ends = [_end_us(entry, original.events) for entry in log]
         yield len(other.events) if self._replayed == 0 else 0
@@ -262,8 +262,8 @@ class Rerun:
 
     def _do(
         self,
-        command: Mapping[str, Any],
-        replayed: dict[str, Any] | None,
+        command: Command,
+        replayed: CommandLogItem | None,
         seq: int,
         end_us: int | None,
         max_events: int,
@@ -294,7 +294,7 @@ class Rerun:
             other.max_events = saved_limit
 
     def _do_translated(
-        self, replayed: dict[str, Any], commands: Sequence[Timed], end_us: int | None
+        self, replayed: CommandLogItem, commands: Sequence[Timed], end_us: int | None
     ) -> None:
         """Run the commands that one original command translates to under a different protocol."""
         other = self.simulation
@@ -307,7 +307,7 @@ class Rerun:
                     try:
                         _do(other, {**replayed, "command": command}, end_us, same=False)
                     except ScriptError:
-                        other.do({"advance": 0})
+                        _advance(other, 0)
                         self._wait_failed = True
                     done.append(seq)
         except Error:
@@ -331,7 +331,7 @@ class _CommandTranslator:
         """The nodes that map to a different node in the variant."""
         return self._nodes.parts
 
-    def translate(self, command: Mapping[str, Any], seq: int) -> list[Timed]:
+    def translate(self, command: Command, seq: int) -> list[Timed]:
         """Translate the command at event `seq` for the variant. Raise Error if it has no equivalent."""
 
         def map_node(node: NodeId) -> NodeId:
@@ -346,7 +346,7 @@ class _CommandTranslator:
         ]
 
 
-def _switch_protocol(config: dict[str, Any], protocol: str) -> dict[str, Any]:
+def _switch_protocol(config: ClusterConfig, protocol: str) -> dict[str, object]:
     """Switch a configuration to `protocol` in place, and return the options that carry over.
 
     Raise ClusterError if the protocol is unknown or the run has a custom initial state.
@@ -360,7 +360,7 @@ def _switch_protocol(config: dict[str, Any], protocol: str) -> dict[str, Any]:
     return {name: value for name, value in config["options"].items() if name in both}
 
 
-def _without_held_options(entry: dict[str, Any], held: frozenset[str]) -> dict[str, Any] | None:
+def _without_held_options(entry: CommandLogItem, held: frozenset[str]) -> CommandLogItem | None:
     """Return a log entry without its changes to the `held` options, or None if nothing remains."""
     changes = entry.get("command", {}).get("option")
     if changes is None or held.isdisjoint(changes):
@@ -369,13 +369,13 @@ def _without_held_options(entry: dict[str, Any], held: frozenset[str]) -> dict[s
     return {**entry, "command": {"option": rest}} if rest.keys() - {"node"} else None
 
 
-def _end_us(entry: Mapping[str, Any], events: Sequence[Event]) -> int | None:
+def _end_us(entry: CommandLogItem, events: Sequence[Event]) -> int | None:
     """Return the virtual time at which a log entry was stopped early, or None if it was not."""
     stop = entry.get("stop")
     return None if stop is None else events[stop - 1].time
 
 
-def _do(other: Simulation, replayed: dict[str, Any] | None, end_us: int | None, same: bool) -> None:
+def _do(other: Simulation, replayed: CommandLogItem | None, end_us: int | None, same: bool) -> None:
     """Run one logged command in the variant.
 
     Event numbers do not carry over once the runs differ, so a time-advancing command that was
@@ -386,12 +386,17 @@ def _do(other: Simulation, replayed: dict[str, Any] | None, end_us: int | None, 
     if same or end_us is None or next(iter(command)) not in ("advance", "step", "run_until"):
         other.redo(command, replayed.get("stop") if same else None)
     elif end_us > other.now_us:
-        other.do({"advance": (end_us - other.now_us) / 1000})
+        _advance(other, (end_us - other.now_us) / 1000)
+
+
+def _advance(other: Simulation, ms: float) -> None:
+    command: Command = {"advance": ms}
+    other.do(command)
 
 
 def _pass_time(
     other: Simulation,
-    replayed: dict[str, Any] | None,
+    replayed: CommandLogItem | None,
     end_us: int | None,
     same: bool,
     max_events: int,
@@ -414,7 +419,7 @@ def _pass_time(
         except LimitError:
             raise _limit_error(max_events) from None
         yield len(events)
-        violated = any(event.kind == "invariant_violated" for event in events)
+        violated = any(event.kind == ev.INVARIANT_VIOLATED for event in events)
         ended = violated or (stop is not None and len(other.events) >= stop)
         if other.now_us >= until or (same and ended):
             return

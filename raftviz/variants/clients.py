@@ -7,19 +7,21 @@ succeeds.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any
+import copy
+from collections.abc import Iterator
 
 from raftviz.engine.actions.clients import CLIENT_COMMANDS
+from raftviz.engine.core.command_types import Command, RequestArgs
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error, translatable_name
+from raftviz.protocols import event_data as ev
 from raftviz.simulation import Simulation
 from raftviz.variants.node_mapping import NodeMapping
 
 TRIES = 100
 """Maximum attempts per request, enough to outlast an election."""
 
-Timed = tuple[int, Mapping[str, Any] | None]
+Timed = tuple[int, Command | None]
 """A delay in µs and the command, if any, to run after it."""
 
 
@@ -35,24 +37,24 @@ class ClientTranslator:
         original.
         """
 
-    def translate(self, command: Mapping[str, Any], seq: int) -> list[Timed]:
+    def translate(self, command: Command, seq: int) -> list[Timed]:
         """Return the timed commands that replace the command at event `seq` in the variant.
 
         Most commands are unchanged. Raise Error if the command has no equivalent.
         """
-        ((name, argument),) = command.items()
         has_leader = self._variant.description.has_leader
-        if name == "client":
-            self._autonomous.pop(argument["client"], None)
-            if argument.get("patience") != 0:
-                self._autonomous[argument["client"]] = True
-        if name == "duel" and has_leader and not self._original.description.has_leader:
+        if client := command.get("client"):
+            self._autonomous.pop(client["client"], None)
+            if client.get("patience") != 0:
+                self._autonomous[client["client"]] = True
+        if "duel" in command and has_leader and not self._original.description.has_leader:
             return self._writes(seq)
-        if name not in CLIENT_COMMANDS or not has_leader:
+        if command.keys().isdisjoint(CLIENT_COMMANDS) or not has_leader:
             return [(0, command)]
-        request = next(self._caused_events(seq, "client_request"))
-        if "to" in argument or self._variant.leader is None:
-            command = {name: {**argument, "to": self._nodes.counterpart(request.data["to"], seq)}}
+        request = next(self._caused_events(seq, ev.CLIENT_REQUEST)).data_as(ev.CLIENT_REQUEST)
+        if "to" in _request_args(command) or self._variant.leader is None:
+            command = copy.deepcopy(command)
+            _request_args(command)["to"] = self._nodes.counterpart(request["to"], seq)
         return [
             (0, each)
             for each in (
@@ -61,27 +63,32 @@ class ClientTranslator:
             )
         ]
 
-    def _election_commands(self, request: Event) -> list[Mapping[str, Any]]:
+    def _election_commands(self, request: ev.ClientRequest) -> list[Command]:
         """Return commands that elect the request's target, if manual timers leave the variant leaderless."""
         needed = self._variant.leader is None and not self._original.description.has_leader
         if not needed or self._variant.timers != "manual":
             return []
-        return [{"timeout": request.data["to"]}, {"run_until": {"leader": True}}]
+        return [{"timeout": request["to"]}, {"run_until": {"leader": True}}]
 
     def _writes(self, seq: int) -> list[Timed]:
         """Convert the client requests of a duel to writes, preserving their timing and its duration."""
         found: list[Timed] = []
         time = self._original.events[seq - 1].time
-        for request in self._caused_events(seq, "client_request"):
-            requested = request.data["request"]
-            key_value = {name: requested[name] for name in ("key", "value")}
-            write = {
-                "write": {**key_value, "to": request.data["to"], "client": request.data["client"]}
+        for event in self._caused_events(seq, ev.CLIENT_REQUEST):
+            request = event.data_as(ev.CLIENT_REQUEST)
+            key, value = request["request"]["key"], request["request"]["value"]
+            write: Command = {
+                "write": {
+                    "key": key,
+                    "value": value,
+                    "to": request["to"],
+                    "client": request["client"],
+                }
             }
             electing = [] if found else self._election_commands(request)
-            first, *others = [*electing, *self._request_commands(write, request, seq)]
-            found += [(request.time - time, first), *((0, each) for each in others)]
-            time = request.time
+            first, *others = electing + self._request_commands(write, request, seq)
+            found += [(event.time - time, first), *((0, each) for each in others)]
+            time = event.time
         if not found:
             raise Error(
                 kind="variant.duel", protocol=translatable_name("protocol", self._variant.protocol)
@@ -90,15 +97,15 @@ class ClientTranslator:
         return [*found, (last.time - time, None)]
 
     def _request_commands(
-        self, command: Mapping[str, Any], request: Event, seq: int
-    ) -> list[Mapping[str, Any]]:
+        self, command: Command, request: ev.ClientRequest, seq: int
+    ) -> list[Command]:
         """Return a client command, preceded if necessary by one that turns automatic retries on or off."""
-        ((_, argument),) = command.items()
-        client, requested = request.data["client"], request.data["to"]
+        client, requested = request["client"], request["to"]
         accepted = not self._original.description.has_leader or self._nodes.was_leader(
             requested, seq
         )
-        needs_retry = accepted and argument.get("to", self._variant.leader) != self._variant.leader
+        leader = self._variant.leader
+        needs_retry = accepted and _request_args(command).get("to", leader) != leader
         autonomous = self._autonomous.get(client)
         if autonomous or needs_retry == (autonomous is not None):
             return [command]
@@ -113,7 +120,12 @@ class ClientTranslator:
         events = self._original.events
         for position in range(seq, len(events)):
             event = events[position]
-            if event.kind == "command":
+            if event.kind == ev.COMMAND:
                 return
             if event.cause == seq and kind in (None, event.kind):
                 yield event
+
+
+def _request_args(command: Command) -> RequestArgs:
+    """Return the argument of a client request command."""
+    return next(command[name] for name in CLIENT_COMMANDS if name in command)

@@ -8,17 +8,28 @@ same node as the fault that it ends.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Final, Literal
 
+from raftviz.engine.core.command_types import Command
+from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.description import LEADER
 from raftviz.simulation import Simulation
 
-FAULT_COMMANDS = {"crash": "down", "wipe": "down", "isolate": "cut off", "pause": "paused"}
+FAULT_COMMANDS: Mapping[Literal["crash", "wipe", "isolate", "pause"], str] = {
+    "crash": "down",
+    "wipe": "down",
+    "isolate": "cut off",
+    "pause": "paused",
+}
 """Commands that make a node unavailable, and the resulting condition."""
-RECOVERY_COMMANDS = {"restart": "down", "heal": "cut off", "resume": "paused"}
+RECOVERY_COMMANDS: Mapping[Literal["restart", "heal", "resume"], str] = {
+    "restart": "down",
+    "heal": "cut off",
+    "resume": "paused",
+}
 """Commands that make a node available again, and the condition they end."""
-TIMER_COMMANDS = ("timeout", "heartbeat")
+TIMER_COMMANDS: Final = ("timeout", "heartbeat")
 """Commands that fire a timer on the named node."""
 
 
@@ -46,30 +57,27 @@ class NodeMapping:
         } | self._named
         return {source: mapped for source, mapped in parts.items() if source != mapped}
 
-    def translate(self, command: Mapping[str, Any], seq: int) -> Mapping[str, Any]:
+    def translate(self, command: Command, seq: int) -> Command:
         """Return the command at event `seq` with its node names mapped to the variant."""
-        ((name, argument),) = command.items()
-        if name == "partition" or (name == "heal" and argument is True):  # Resets every link.
+        if "partition" in command or command.get("heal") is True:  # Resets every link.
             self._named = {}
-            for node in list(self._unavailable):
-                self._end_fault(node, "cut off")
-        if name == "partition":
-            return {name: self._sides(argument, seq)}
-        if name in TIMER_COMMANDS:
-            return {name: self.counterpart(argument, seq)}
-        if not isinstance(argument, str) or name not in (*FAULT_COMMANDS, *RECOVERY_COMMANDS):
-            return command
-        mapped = (
-            self.counterpart(argument, seq)
-            if name in FAULT_COMMANDS
-            else self._map(argument, leads=False)
-        )
-        if name in FAULT_COMMANDS:
-            self._unavailable[argument] = mapped
-            self._faults.add((argument, FAULT_COMMANDS[name]))
-        else:
-            self._end_fault(argument, RECOVERY_COMMANDS[name])
-        return {name: mapped}
+            for each in list(self._unavailable):
+                self._end_fault(each, "cut off")
+        if "partition" in command:
+            return {"partition": self._sides(command["partition"], seq)}
+        mapped = command.copy()
+        for timer in TIMER_COMMANDS:
+            if timer in command:
+                mapped[timer] = self.counterpart(command[timer], seq)
+        for fault, condition in FAULT_COMMANDS.items():
+            if isinstance(node := command.get(fault), str):
+                mapped[fault] = self._unavailable[node] = self.counterpart(node, seq)
+                self._faults.add((node, condition))
+        for recovery, condition in RECOVERY_COMMANDS.items():
+            if isinstance(recovered := command.get(recovery), str):
+                mapped[recovery] = self._map(recovered, leads=False)
+                self._end_fault(recovered, condition)
+        return mapped
 
     def _sides(self, sides: list[list[NodeId]], seq: int) -> list[list[NodeId]]:
         """Map the groups of a partition so that both runs' leaders are in the same group.
@@ -130,9 +138,9 @@ class NodeMapping:
     def _leader_before(self, seq: int) -> NodeId | None:
         leaders = self._leaders
         for event in self._original.events[self._seen : seq - 1]:
-            if event.node is not None and event.kind in ("role_changed", "crashed"):
+            if event.node is not None and event.kind in (ev.ROLE_CHANGED, ev.CRASHED):
                 leaders.pop(event.node, None)
-                if event.data.get("to") == LEADER:
-                    leaders[event.node] = event.data["term"]
+                if (role := event.data_if(ev.ROLE_CHANGED)) and role["to"] == LEADER:
+                    leaders[event.node] = role["term"]
         self._seen = seq - 1
         return max(leaders, key=lambda node: leaders[node], default=None)

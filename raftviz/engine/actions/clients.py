@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 from raftviz.engine.actions.guards import require_node, require_supported
 from raftviz.engine.actions.leader import current_leader, serving_node
 from raftviz.engine.core import requests
@@ -20,7 +22,7 @@ from raftviz.protocols.command_types import (
 )
 from raftviz.protocols.event_data import Operation
 
-CLIENT_COMMANDS = ("write", "delete", "cas", "read", "retry")
+CLIENT_COMMANDS: Final = ("write", "delete", "cas", "read", "retry")
 """Client request commands, which can name their target node with `to`."""
 
 DEFAULT_TIMEOUT_MS = 500

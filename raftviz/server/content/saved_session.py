@@ -14,7 +14,7 @@ from raftviz.session import SavedBranch, Session, replay
 
 
 def start_saved(
-    value: Mapping[str, object], lesson_library: LessonLibrary, limits: Limits, free_events: int
+    value: object, lesson_library: LessonLibrary, limits: Limits, free_events: int
 ) -> Generator[None, None, RoomStart]:
     """Replay a saved session, yielding regularly, and return the initial room state.
 
@@ -28,7 +28,7 @@ def start_saved(
         except RequestError as error:
             raise RequestError.of(error, where, code=error.code) from None
 
-    branches = value.get("branches")
+    branches = value.get("branches") if isinstance(value, Mapping) else None
     if isinstance(branches, list) and len(branches) > limits.branches:
         raise RequestError(
             ErrorCode.LIMIT,

@@ -17,11 +17,12 @@ from raftviz.engine.core.events import Event
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.event_store import IN_MEMORY, EventStore
-from raftviz.server.wire.broadcasts import BranchInfo, LogEntry, LogUpdate
+from raftviz.server.wire.broadcasts import BranchInfo, LogUpdate
 from raftviz.server.wire.responses import CatchUp, EventPage, SessionInfo, Snapshot
 from raftviz.server.wire.serialize import Encoded, Say, WireEvent, encode_event
 from raftviz.session import Moment, SavedBranch, Session, save
 from raftviz.simulation import Simulation
+from raftviz.simulation.inputs import CommandLogItem
 
 _AUTO_NAME = re.compile(r"What if (\d+)")
 """Pattern of automatically generated branch names."""
@@ -65,8 +66,8 @@ class Branch:
     shared: bool = True
     encoded: EventStore = field(default_factory=EventStore)
     sent: int = 0
-    inherited: Sequence[LogEntry] = ()
-    log: list[LogEntry] = field(default_factory=list)
+    inherited: Sequence[CommandLogItem] = ()
+    log: list[CommandLogItem] = field(default_factory=list)
     first_command: Say | None = None
     first_command_seq: int = 0
     """Sequence number of the first command's event."""
@@ -159,7 +160,7 @@ class Branch:
         self.log[at:] = done
         return {"at": at, "done": done}
 
-    def commands_after(self, at: int) -> list[LogEntry]:
+    def commands_after(self, at: int) -> list[CommandLogItem]:
         """Return the branch's own command log, skipping the first `at` entries."""
         start = len(self.inherited)
         if start and self.simulation.log_after(start - 1, 1)[0] != self.inherited[-1]:

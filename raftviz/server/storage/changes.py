@@ -10,8 +10,8 @@ from typing import Literal, TypedDict
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.polls import Question
 from raftviz.server.room.room import Room
-from raftviz.server.wire.broadcasts import LogEntry
 from raftviz.server.wire.requests import PollDefinition, Position
+from raftviz.simulation.inputs import CommandLogItem
 
 Row = (
     tuple[Literal["begins"], str, bytes, bytes | None]
@@ -89,7 +89,7 @@ class Changes:
         )
         self.user_initiated = bool(self._removed) or saved.room != self._room_state
         self._entries: dict[str, int] = {}
-        self._logs: list[tuple[str, int, list[LogEntry]]] = []
+        self._logs: list[tuple[str, int, list[CommandLogItem]]] = []
         for branch in self._changed:
             self._diff_log(branch)
 

@@ -26,9 +26,10 @@ from raftviz.server.room.room import Room
 from raftviz.server.room.start import RoomStart
 from raftviz.server.storage.changes import Changes, Row, SavedPlayback, SavedQuestion, SavedState
 from raftviz.server.storage.sqlite import ROWS, Database
-from raftviz.server.wire.broadcasts import LogEntry
 from raftviz.server.wire.responses import SessionInfo
 from raftviz.session import SavedBranch, redo
+from raftviz.session.schema import BranchDocument
+from raftviz.simulation.inputs import CommandLogItem
 
 DIGEST_CACHE_SIZE = 200
 """Number of initial-state digests to cache."""
@@ -211,11 +212,12 @@ class RoomStore:
             "SELECT session, log FROM beginnings WHERE digest = ?", initial_digest
         )[0]
         session: SessionInfo = decompress_json(packed)
-        saved = [
+        saved: list[BranchDocument] = [
             {
                 "id": name,
                 "name": title,
-                **({} if parent is None else {"parent": parent, "at": at}),
+                "parent": parent,
+                "at": None if parent is None else at,
                 "log": self._log_of(room_id, name),
                 "events": events,
             }
@@ -285,7 +287,7 @@ class RoomStore:
         start = lesson_library.start(lesson["id"])
         return start if self._digest(start.session, start.branch) == initial_digest else None
 
-    def _log_of(self, room_id: str, branch: str) -> list[LogEntry]:
+    def _log_of(self, room_id: str, branch: str) -> list[CommandLogItem]:
         rows = self.database.read(
             "SELECT done FROM log WHERE room = ? AND branch = ? ORDER BY place", room_id, branch
         )

@@ -5,7 +5,7 @@ Virtual times are in microseconds. The browser's counterparts are in static/js/t
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from typing import Literal, NotRequired, Protocol, TypedDict
 
 from socketio import Server
@@ -14,9 +14,7 @@ from raftviz.errors import Error
 from raftviz.server.core.errors import SerializedError, serialize_error
 from raftviz.server.wire.requests import PollDefinition, Position
 from raftviz.server.wire.serialize import Encoded, Say, WireEvent
-
-LogEntry = Mapping[str, object]
-"""A command log entry, as `CommandLogEntry.to_json` returns it."""
+from raftviz.simulation.inputs import CommandLogItem
 
 StopReason = Literal["quiet", "violation", "limit"]
 NoticeLevel = Literal["info", "warn", "error"]
@@ -37,7 +35,7 @@ class LogUpdate(TypedDict):
     """A branch's command log from index `at` on."""
 
     at: int
-    done: list[LogEntry]
+    done: list[CommandLogItem]
 
 
 class Frame(TypedDict):
@@ -66,7 +64,7 @@ class BranchInfo(TypedDict):
     forked: int | None
     did: Say | None
     """Narration of the first command after the fork."""
-    log: list[LogEntry] | None
+    log: list[CommandLogItem] | None
     """The command log up to `last`, or None if it is too long."""
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import base64
 import zlib
 from collections.abc import Mapping
-from typing import Any, Literal, NotRequired, TypedDict
+from typing import Literal, NotRequired, TypedDict
 
 from raftviz.server.core.errors import ErrorResponse, SerializedError
 from raftviz.server.wire.broadcasts import (
@@ -19,6 +19,7 @@ from raftviz.server.wire.broadcasts import (
 from raftviz.server.wire.lessons import LessonInfo, StepNotes
 from raftviz.server.wire.requests import Position
 from raftviz.server.wire.serialize import Encoded, Json, Say
+from raftviz.session.schema import SavedCluster
 
 MIN_PACK_CHARACTERS = 8 * 1024
 """Responses are compressed if their events have at least this many characters."""
@@ -51,7 +52,7 @@ class SessionInfo(TypedDict):
     timers: str
     timing: dict[str, int | list[int]]
     options: Mapping[str, object]
-    cluster: dict[str, Any]
+    cluster: SavedCluster
     """The initial configuration, in the saved-session format."""
     properties: list[SafetyProperty]
     lesson: NotRequired[LessonInfo]

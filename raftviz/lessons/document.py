@@ -1,0 +1,119 @@
+"""Static types of a lesson or translation file that has passed schema validation.
+
+At run time, these are the plain dicts that the YAML parser returns. A translation has the same
+structure as its lesson, with only the text fields.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import NotRequired, TypedDict, cast
+
+from raftviz.engine.core.command_types import Command, Scalar
+from raftviz.lessons.yaml_tree import Tree
+from raftviz.simulation.inputs import ClusterConfig
+
+Fields = Mapping[str, object]
+"""Some of the fields of a node, message, event or client reply."""
+
+
+class ExpectLinearizable(TypedDict):
+    """The long form of `linearizable` in an `expect` block."""
+
+    holds: bool
+    local_reads: NotRequired[bool]
+
+
+class Expect(TypedDict, total=False):
+    """An `expect` block. Any other key is a node name: see `expect_nodes` and `node_expectations`."""
+
+    leader: str | None
+    messages: list[Fields]
+    event: Fields | list[Fields]
+    reply: Fields
+    violations: list[str]
+    linearizable: bool | ExpectLinearizable
+
+
+RESERVED_KEYS = tuple(Expect.__annotations__)
+"""The keys of `expect` that are not node names."""
+
+
+def expect_nodes(nodes: Mapping[str, Fields]) -> Expect:
+    """Return an `expect` block with the given fields for each node."""
+    return cast("Expect", dict(nodes))
+
+
+def node_expectations(expected: Expect) -> dict[str, Fields]:
+    """Return the expected fields of each node that an `expect` block names."""
+    return {key: cast("Fields", each) for key, each in expected.items() if key not in RESERVED_KEYS}
+
+
+class DiffersDocument(TypedDict):
+    """A step's `differs` block."""
+
+    document: str
+    paper: str
+
+
+class QuestionDocument(TypedDict, total=False):
+    """A step's `ask` block, which has `answer`, or `predict` block, which has `field` and `after`."""
+
+    question: str
+    choices: list[Scalar | None]
+    answer: Scalar | None
+    field: str
+    after: Command | list[Command]
+    why: str
+    wrong: dict[str, str]
+
+
+class StepDocument(TypedDict, total=False):
+    """An item of `steps`."""
+
+    title: str
+    say: str
+    do: Command | list[Command]
+    expect: Expect
+    comments: dict[str, str]
+    sources: list[str]
+    differs: DiffersDocument
+    ask: QuestionDocument
+    predict: QuestionDocument
+    shows: str | list[str]
+    focus: str
+    panel: str
+    mark: str | list[str]
+    beside: str
+    notes: str
+    seconds: int
+
+
+_Try = TypedDict("_Try", {"try": str}, total=False)  # `try` is a Python keyword.
+
+
+class LessonDocument(_Try, total=False):
+    """The top level of the file."""
+
+    id: str
+    title: str
+    summary: str
+    goal: str
+    level: str
+    minutes: int
+    picture: int
+    focus: str
+    panel: str
+    hides: str | list[str]
+    sources: list[str]
+    cluster: ClusterConfig
+    given: Mapping[str, Fields]
+    steps: list[StepDocument]
+    recap: str
+    needs: list[str]
+    next: list[str]
+
+
+def document_of(tree: Tree) -> LessonDocument:
+    """Return the content of a parsed file. The caller must have validated it against the schema."""
+    return cast("LessonDocument", tree.value)

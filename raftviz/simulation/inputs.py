@@ -1,0 +1,45 @@
+"""Static types of the inputs that determine a run: the cluster configuration and the command log."""
+
+from __future__ import annotations
+
+import copy
+from collections.abc import Mapping, Sequence
+from typing import Any, TypedDict
+
+from raftviz.engine.core.command_types import Command
+from raftviz.engine.core.events import Event
+from raftviz.protocols import event_data as ev
+
+
+class BaseConfig(TypedDict, total=False):
+    """The keyword arguments of `Simulation` other than the nodes and their initial state."""
+
+    seed: int
+    protocol: str
+    timers: str
+    timing: Mapping[str, float | list[float]]
+    options: dict[str, Any]  # The option names and types depend on the protocol.
+
+
+class ClusterConfig(BaseConfig, total=False):
+    """The keyword arguments of `Simulation` that describe the cluster."""
+
+    nodes: int | list[str]
+    given: Mapping[str, Mapping[str, object]]
+
+
+class CommandLogItem(TypedDict, total=False):
+    """A serialized command log entry: either a `command`, or a time in µs to `run_to`.
+
+    `stop` is the event after which the entry was cut short, if it was.
+    """
+
+    command: Command
+    run_to: int
+    stop: int
+
+
+def initial_config(events: Sequence[Event]) -> ClusterConfig:
+    """Return a copy of the configuration that a run's first event records."""
+    config: ClusterConfig = events[0].data_as(ev.COMMAND)["command"]["start"]
+    return copy.deepcopy(config)
