@@ -229,8 +229,7 @@
 
 /**
  * @typedef {{command?: Record<string, any>, run_to?: number, stop?: number}} CommandLogItem A command log item: a
- *   command, or an
- *   advance of time to `run_to` (µs) that ended at event `stop` if it was interrupted.
+ *   command, or an advance of time to `run_to` (µs) that ended at event `stop` if it was interrupted.
  */
 
 /** @typedef {{at: number, done: CommandLogItem[]}} LogPart A branch's command log from the 0-based index `at` on. */
@@ -374,15 +373,15 @@
  *   text: string,
  *   tone: 'info'|'good'|'warn'|'bad',
  *   sources: string[],
- *   places?: Record<string, string>,
- * }} Sentence A rendered narration sentence. `places` holds the text of each placeholder.
+ *   placeholders?: Record<string, string>,
+ * }} Sentence A rendered narration sentence. `placeholders` holds the text of each placeholder.
  */
 
 /** A command's specification, from /api/commands.json. @typedef {Record<string, any>} CommandSpec */
 
 /**
  * @typedef {object} ParallelRun A run that receives the same commands as the displayed run.
- * @property {boolean} goesOn Whether that run has pending events.
+ * @property {boolean} pending Whether that run has pending events.
  * @property {(model: Model) => Model} at Returns that run's model at the corresponding moment.
  */
 
@@ -399,8 +398,8 @@
  * @property {number} first The first stored event of the branch; 1 unless earlier events are not loaded.
  * @property {number} last The last event of the branch.
  * @property {Flight[]} flights
- * @property {WireEvent[]} events All stored events of the branch, including those after the cursor, indexed by `seq -
- *   first`.
+ * @property {WireEvent[]} events All stored events of the branch, including those after the cursor, indexed by
+ *   `seq - first`.
  * @property {Arrow[]} arrows All messages of the branch, sorted by p0. The array grows in place, so also compare `last`
  *   to detect changes.
  * @property {number} flight The longest flight time of any message, µs.
@@ -438,8 +437,8 @@
  *   otherwise 0.
  * @property {Connection} connection
  * @property {string|null} reason The server's message about the connection state, if any.
- * @property {'own'|'copy'|null} kept If the room no longer exists, the run that this page still has: the presenter's
- *   own or a viewer's copy.
+ * @property {'own'|'copy'|null} savedRunKind If the room no longer exists, the run that this page still has: the
+ *   presenter's own or a viewer's copy.
  * @property {'presenter'|'viewer'} role
  * @property {(command: string) => boolean} may Returns whether the user may send the named command.
  * @property {Branch[]} branches
@@ -447,21 +446,21 @@
  * @property {string|null} room The room id, for links; null until the room is open.
  * @property {string|null} error The latest error message for the user.
  * @property {string|null} notice An informational message for the user.
- * @property {string|null} trouble The reason that all rooms have stalled, while that lasts.
+ * @property {string|null} stallReason The reason that all rooms have stalled, while that lasts.
  * @property {Mark[]} marks The timeline marks, sorted by p. The array grows in place, so also compare `last` to detect
  *   changes.
  * @property {number} reveal The furthest event shown so far.
  * @property {[number, number]} span The first and last presentation time of the branch.
  * @property {string|null} compare The comparison target in URL form: the name of a rule set, "branch:" and an id, or
  *   "protocol:" and a name.
- * @property {((model: Model) => Model)|null} beside Maps this run's model to the other run's while the panels show the
- *   other run; otherwise null.
- * @property {ParallelRun|null} along The run under another protocol or rule set, while it is compared with this one.
+ * @property {((model: Model) => Model)|null} toOtherModel Maps this run's model to the other run's while the panels
+ *   show the other run; otherwise null.
+ * @property {ParallelRun|null} parallelRun The run under another protocol or rule set, while it is compared with this
+ *   one.
  * @property {Record<string, number>} answers The index of the chosen answer, by step index.
  * @property {'light'|'dark'} theme
- * @property {TimeWindow} stretch The time window of the space-time diagram and the scrub bar. It keeps its identity
- *   while
- *   unchanged.
+ * @property {TimeWindow} timeWindow The time window of the space-time diagram and the scrub bar. It keeps its identity
+ *   while unchanged.
  * @property {TimeWindow} whole The time window of the whole branch, with some headroom if it is growing.
  * @property {boolean} partial Whether the branch extends beyond the visible window, so that an overview is needed.
  * @property {readonly Moment[]} moments The kinds of moments that "next moment" jumps to.
@@ -499,7 +498,7 @@
  *   | {type: 'seekSeq', seq: number}
  *   | {type: 'zoom', factor: number, p?: number}
  *   | {type: 'pan', share: number}
- *   | {type: 'stretch', stretch: TimeWindow}
+ *   | {type: 'timeWindow', timeWindow: TimeWindow}
  *   | {type: 'point', message: number|null}
  *   | {type: 'moment', direction: 1|-1}
  *   | {type: 'moments', moments: Moment[]}
@@ -510,7 +509,7 @@
  *   | {type: 'why', question: Question}
  *   | {type: 'ask', about: string|null}
  *   | {type: 'askAgain'}
- *   | {type: 'remedy', commands: Array<Record<string, any>>}
+ *   | {type: 'applyHint', commands: Array<Record<string, any>>}
  *   | {type: 'observe', id: NodeId|null}
  *   | {type: 'undo'}
  *   | {type: 'tool', tool: Tool}
@@ -519,7 +518,7 @@
  *   | {type: 'theme'}
  *   | {type: 'help'}
  *   | {type: 'share'}
- *   | {type: 'takeAway'}
+ *   | {type: 'openExport'}
  *   | {type: 'earlier'}
  *   | {type: 'compare'}
  *   | {type: 'leaveCompare'}
@@ -539,13 +538,13 @@
  *   | {type: 'slides'}
  *   | {type: 'notes'}
  *   | {type: 'guess', guess: import('./store/prediction.js').Guess|null}
- *   | {type: 'weigh', guess: import('./store/prediction.js').Guess|null}
+ *   | {type: 'draftGuess', guess: import('./store/prediction.js').Guess|null}
  *   | {type: 'tour'}
  *   | {type: 'print'}
  *   | {type: 'retry'}
- *   | {type: 'carryOn'}
+ *   | {type: 'resumeRun'}
  *   | {type: 'saveRun'}
- *   | {type: 'anew'}
+ *   | {type: 'discardRun'}
  *   | {type: 'tab', id: string}
  *   | {type: 'teach'}
  *   | {type: 'endClass'}

@@ -25,9 +25,9 @@ STEPS = (
     ("C", "c", "model.p > was.p && at(['commit'])"),
     ("N", "n", "model.p > was.p && at()"),
     ("Shift N", "Shift+N", "model.p < was.p && at()"),
-    ("+", "+", "model.stretch.p1 - model.stretch.p0 < was.long"),
-    ("−", "-", "model.stretch.p1 - model.stretch.p0 > was.long"),
-    ("0", "0", "model.stretch === model.whole"),
+    ("+", "+", "model.timeWindow.p1 - model.timeWindow.p0 < was.long"),
+    ("−", "-", "model.timeWindow.p1 - model.timeWindow.p0 > was.long"),
+    ("0", "0", "model.timeWindow === model.whole"),
     ("]", "]", "model.rate > was.rate"),
     ("[", "[", "model.rate < was.rate"),
     ("W", "w", "model.question !== null"),
@@ -61,8 +61,8 @@ def test_each_key_of_the_help_does_what_it_says(open_room: Open) -> None:
     done = set()
     for shown, key, comes in STEPS:
         page.evaluate(
-            "(({ seq, step, p, rate, theme, stretch }) => {"
-            " window.was = { seq, step, p, rate, theme, long: stretch.p1 - stretch.p0 }; })(raftviz.model())"
+            "(({ seq, step, p, rate, theme, timeWindow }) => {"
+            " window.was = { seq, step, p, rate, theme, long: timeWindow.p1 - timeWindow.p0 }; })(raftviz.model())"
         )
         page.keyboard.press(key)
         room.wait_for(comes)
@@ -79,7 +79,7 @@ def test_each_key_of_the_help_does_what_it_says(open_room: Open) -> None:
     page.evaluate("window.print = () => { window.printed = true; }; window.open = () => null;")
     room.wait_for("model.compare !== null")
     page.keyboard.press("o")
-    room.wait_for("model.beside !== null")
+    room.wait_for("model.toOtherModel !== null")
     page.keyboard.press("Shift+O")
     room.wait_for("model.notice?.includes('no branch')")
     page.keyboard.press("Escape")

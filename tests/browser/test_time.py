@@ -48,7 +48,7 @@ CLOSEST = """
 
 def length(room: Room) -> float:
     """Return how much time the diagram shows, µs."""
-    return float(room.model("stretch.p1 - raftviz.model().stretch.p0"))
+    return float(room.model("timeWindow.p1 - raftviz.model().timeWindow.p0"))
 
 
 def test_a_lesson_from_moment_to_moment(open_room: Open) -> None:
@@ -96,26 +96,26 @@ def test_the_diagram_zooms_moves_and_points(open_room: Open) -> None:
     expect(room.button("Show everything")).to_be_disabled()
 
     page.mouse.move(box["x"] + box["width"] * 0.25, box["y"] + box["height"] / 2)
-    about = room.model("stretch.p1 * 0.25")
+    about = room.model("timeWindow.p1 * 0.25")
     keys.down("Control")
     page.mouse.wheel(0, -400)
     keys.up("Control")
-    room.wait_for(f"model.stretch.p1 - model.stretch.p0 < {whole * 0.8}")
-    shown = room.model("stretch")
+    room.wait_for(f"model.timeWindow.p1 - model.timeWindow.p0 < {whole * 0.8}")
+    shown = room.model("timeWindow")
     share = (about - shown["p0"]) / (shown["p1"] - shown["p0"])
     assert abs(share - 0.25) < 0.01, "what is under the pointer stays there"
 
     page.mouse.down()
     page.mouse.move(box["x"] + box["width"] * 0.15, box["y"] + box["height"] / 2, steps=3)
     page.mouse.up()
-    moved = room.model("stretch")
+    moved = room.model("timeWindow")
     step = (moved["p0"] - shown["p0"]) / (shown["p1"] - shown["p0"])
     assert abs(step - 0.1) < 0.02, "it is dragged with the pointer"
     assert room.model("seq") == room.model("lesson.steps[8].end"), "dragging does not seek"
 
     diagram.focus()
     keys.press("ArrowLeft")
-    assert room.model("stretch.p0") < moved["p0"]
+    assert room.model("timeWindow.p0") < moved["p0"]
     keys.press("0")
     assert length(room) == whole
     keys.press("+")
@@ -286,15 +286,15 @@ def test_the_bar_and_the_diagram_show_the_same_time(open_room: Open) -> None:
 
     track.focus()
     keys.press("Home")
-    room.wait_for("model.p === 0 && model.stretch.p0 === 0")
-    shown = room.model("stretch")
+    room.wait_for("model.p === 0 && model.timeWindow.p0 === 0")
+    shown = room.model("timeWindow")
     for _ in range(13):
         keys.press("PageUp")
         room.drawn()
-    room.wait_for(f"model.p > {shown['p1']} && model.stretch.p0 > 0")
+    room.wait_for(f"model.p > {shown['p1']} && model.timeWindow.p0 > 0")
     expect_one_axis()
     keys.press("End")
-    room.wait_for("model.p === model.span[1] && model.stretch.p1 >= model.p")
+    room.wait_for("model.p === model.span[1] && model.timeWindow.p1 >= model.p")
     expect_one_axis()
 
 
@@ -306,24 +306,24 @@ def test_a_drag_to_an_end_of_the_bar_moves_on_into_the_time_beyond(open_room: Op
     room.drawn()
     track = box_of(page.get_by_role("slider", name="Time", exact=True))
     y = track["y"] + track["height"] * 0.75
-    first = room.model("stretch")
+    first = room.model("timeWindow")
     page.mouse.move(track["x"] + track["width"] / 2, y)
     page.mouse.down()
     page.mouse.move(track["x"] + track["width"] + 9, y, steps=3)
-    room.wait_for(f"model.stretch.p0 > {first['p1']}")
+    room.wait_for(f"model.timeWindow.p0 > {first['p1']}")
     assert abs(length(room) - (first["p1"] - first["p0"])) < 1, "at the same scale"
-    room.wait_for("model.p > model.stretch.p1 - 5000")
-    room.wait_for("model.stretch.p1 > model.span[1]")
+    room.wait_for("model.p > model.timeWindow.p1 - 5000")
+    room.wait_for("model.timeWindow.p1 > model.span[1]")
     page.mouse.move(track["x"] - 9, y, steps=3)
-    room.wait_for("model.stretch.p0 === 0")
+    room.wait_for("model.timeWindow.p0 === 0")
     page.mouse.move(track["x"] + track["width"] / 2, y)
     room.wait_for(f"Math.abs(model.p - {(first['p1'] - first['p0']) / 2}) < 5000")
     page.mouse.up()
 
-    shown = room.model("stretch")
+    shown = room.model("timeWindow")
     page.mouse.click(track["x"] + track["width"] - 1, y)
     room.drawn()
-    assert room.model("stretch") == shown, "a press at the end is no drag"
+    assert room.model("timeWindow") == shown, "a press at the end is no drag"
 
 
 def test_heartbeats_are_small_and_no_message_covers_another(open_room: Open) -> None:
@@ -401,10 +401,10 @@ def test_the_overview_of_a_session_has_a_window(open_room: Open) -> None:
     expect(window).to_be_visible()
 
     begin = page.get_by_role("slider", name="Begin of the part that is shown")
-    keys_before = room.model("stretch")
+    keys_before = room.model("timeWindow")
     begin.focus()
     keys.press("ArrowRight")
-    shown = room.model("stretch")
+    shown = room.model("timeWindow")
     assert shown["p0"] > keys_before["p0"], "an end is moved"
     assert abs(shown["p1"] - keys_before["p1"]) < 1, "and the other stays"
 
@@ -416,13 +416,13 @@ def test_the_overview_of_a_session_has_a_window(open_room: Open) -> None:
     page.mouse.down()
     page.mouse.move(everything["x"] + 3, held["y"] + 4, steps=4)
     page.mouse.up()
-    room.wait_for("model.stretch.p0 === 0")
+    room.wait_for("model.timeWindow.p0 === 0")
     assert abs(length(room) - (shown["p1"] - shown["p0"])) < 1, "dragging does not resize it"
 
     page.mouse.click(everything["x"] + everything["width"] * 0.6, everything["y"] + 10)
-    room.wait_for("model.stretch.p0 < model.p && model.p < model.stretch.p1 && model.p > 5e6")
+    room.wait_for("model.timeWindow.p0 < model.p && model.p < model.timeWindow.p1 && model.p > 5e6")
     room.seek(0.5)
-    middle = room.model("stretch.p0 / 2 + raftviz.model().stretch.p1 / 2")
+    middle = room.model("timeWindow.p0 / 2 + raftviz.model().timeWindow.p1 / 2")
     assert abs(room.model("p") - middle) < length(room) * 0.02, "the bar shows the same stretch"
     marks = page.get_by_role("list", name="Marks on the time line").get_by_role("listitem")
     assert marks.count() <= 150

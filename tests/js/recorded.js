@@ -38,15 +38,15 @@ export function replayNaively(events, seq) {
   for (const event of events) {
     if (event.seq > seq) break;
     for (const [path, value] of event.changes) {
-      let place = state;
-      for (const part of path.slice(0, -1)) place = place[part];
+      let parent = state;
+      for (const part of path.slice(0, -1)) parent = parent[part];
       const key = /** @type {string|number} */ (path.at(-1));
       const copy = structuredClone(value);
-      if (path[0] === 'nodes' && path.length === 3) place[key] = copy;
+      if (path[0] === 'nodes' && path.length === 3) parent[key] = copy;
       else if (value !== null) {
-        Object.defineProperty(place, key, { value: copy, enumerable: true, configurable: true, writable: true });
-      } else if (Array.isArray(place)) place.length -= 1;
-      else delete place[key];
+        Object.defineProperty(parent, key, { value: copy, enumerable: true, configurable: true, writable: true });
+      } else if (Array.isArray(parent)) parent.length -= 1;
+      else delete parent[key];
     }
     state.time = event.time;
     state.seq = event.seq;

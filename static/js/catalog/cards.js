@@ -78,9 +78,9 @@ function renderCardProgress(card, progress) {
  * @param {object} parts
  * @param {Element} parts.walked The element that shows the number of completed lessons.
  * @param {HTMLAnchorElement|null} parts.resume The link to the lesson to resume.
- * @param {(line: string) => void} parts.say Announces a message to screen readers.
+ * @param {(line: string) => void} parts.announce Announces a message to screen readers.
  */
-export function createCards(cards, { walked, resume, say }) {
+export function createCards(cards, { walked, resume, announce }) {
   const path = cards.map(listedLessonOf);
   const introText = walked.textContent;
   const first = resume?.textContent ?? '';
@@ -94,7 +94,7 @@ export function createCards(cards, { walked, resume, say }) {
     resetBackup = readStored(PROGRESS_KEY);
     writeStored(PROGRESS_KEY, null);
     show();
-    say(t('catalogue.forgotten'));
+    announce(t('catalogue.forgotten'));
     focusOn('[data-undo]');
   }
 
@@ -102,7 +102,7 @@ export function createCards(cards, { walked, resume, say }) {
     writeStored(PROGRESS_KEY, resetBackup);
     resetBackup = null;
     show();
-    say(summaryText(readProgress()));
+    announce(summaryText(readProgress()));
     focusOn('[data-forget]');
   }
 
@@ -170,7 +170,7 @@ export function createCards(cards, { walked, resume, say }) {
       if (!worked) return;
       for (const each of document.querySelectorAll('.card-copy[data-copied]')) each.removeAttribute('data-copied');
       button.setAttribute('data-copied', t('catalogue.copied'));
-      say(t('catalogue.copied'));
+      announce(t('catalogue.copied'));
     });
   }
   addEventListener('storage', ({ key }) => (key === PROGRESS_KEY || key === null) && show());

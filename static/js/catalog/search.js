@@ -30,7 +30,7 @@ export function wordsOf(typed) {
 
 /**
  * @param {Entry} entry A lesson whose text is already normalized.
- * @param {Query} wish
+ * @param {Query} query
  * @param {Suggestion} [suggestions] Spelling suggestions for words that no lesson contains.
  * @returns {boolean} Whether the lesson contains every search word and has the requested level.
  */
@@ -45,7 +45,7 @@ export function matches(entry, { q, level }, suggestions = {}) {
 
 /**
  * @param {Entry[]} entries
- * @param {Query} wish
+ * @param {Query} query
  * @param {(typed: string) => string[]} suggest
  * @returns {Suggestion} Spelling suggestions for each search word that no lesson contains.
  */

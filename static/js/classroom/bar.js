@@ -23,7 +23,7 @@ export function classStatus({ classroom, role, connection }) {
   if (connection === 'gone') return classroom.over ? 'ended' : 'gone';
   if (role === 'presenter') return 'teacher';
   if (classroom.away) return 'away';
-  if (classroom.place && !classroom.following) return 'alone';
+  if (classroom.teacherPosition && !classroom.following) return 'alone';
   return classroom.acts.length > 0 ? 'acts' : 'with';
 }
 

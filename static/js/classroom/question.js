@@ -30,15 +30,15 @@ function lessonQuestion({ session }, { kind, step, choices }) {
  * @param {Pick<Model, 'session'|'classroom'>} model
  * @param {ClassQuestion} question
  * @param {number} index The index of a choice.
- * @returns {{mark: 'right'|'wrong'|null, said: string}} The mark and explanation of the choice. Once the answer is
- *   revealed, every choice shows its explanation, and the correct choice and the student's own are marked.
+ * @returns {{mark: 'right'|'wrong'|null, explanation: string}} The mark and explanation of the choice. Once the answer
+ *   is revealed, every choice shows its explanation, and the correct choice and the student's own are marked.
  */
 export function choiceFeedback(model, question, index) {
   const { id, open, right, choices } = question;
-  if (open || right === undefined) return { mark: null, said: '' };
+  if (open || right === undefined) return { mark: null, explanation: '' };
   const source = lessonQuestion(model, question) ?? { choices, answer: choices[right] };
-  const { mark, said } = gradeChoice(source, index, model.classroom.votes[id] ?? -1);
-  return { mark: mark === 'other' ? null : mark, said };
+  const { mark, explanation } = gradeChoice(source, index, model.classroom.votes[id] ?? -1);
+  return { mark: mark === 'other' ? null : mark, explanation };
 }
 
 /**
@@ -118,12 +118,16 @@ export function createQuestionCard(dispatch, save, richText) {
   let renderedHtml = '';
   const draw = keyed(
     list,
-    (/** @type {{place: number}} */ { place }) => place,
-    ({ place }) =>
+    (/** @type {{choiceIndex: number}} */ { choiceIndex }) => choiceIndex,
+    ({ choiceIndex }) =>
       html('li', {}, [
         html(
           'button',
-          { class: 'class-choice', type: 'button', onclick: () => dispatch({ type: 'replyClass', choice: place }) },
+          {
+            class: 'class-choice',
+            type: 'button',
+            onclick: () => dispatch({ type: 'replyClass', choice: choiceIndex }),
+          },
           [
             html('span', { class: 'class-bar-of' }),
             html('span', { class: 'class-choice-words' }),
@@ -132,22 +136,22 @@ export function createQuestionCard(dispatch, save, richText) {
         ),
         html('p', { class: 'class-reason' }),
       ]),
-    (item, { place }) => {
+    (item, { choiceIndex }) => {
       const question = latest?.classroom.question;
       if (!latest || !question) return;
       const [button, reason] = item.children;
       const [bar, choice, count] = button.children;
       const { counts, open } = question;
-      const { mark, said } = choiceFeedback(latest, question, place);
-      const mine = latest.classroom.votes[question.id] === place;
+      const { mark, explanation } = choiceFeedback(latest, question, choiceIndex);
+      const mine = latest.classroom.votes[question.id] === choiceIndex;
       const isViewer = latest.role === 'viewer';
       const maxCount = Math.max(1, ...(counts ?? []));
-      text(choice, (lessonQuestion(latest, question) ?? question).choices[place]);
-      text(count, counts ? counts[place] : '');
-      style(bar, 'width', counts ? `${(100 * counts[place]) / maxCount}%` : '0');
+      text(choice, (lessonQuestion(latest, question) ?? question).choices[choiceIndex]);
+      text(count, counts ? counts[choiceIndex] : '');
+      style(bar, 'width', counts ? `${(100 * counts[choiceIndex]) / maxCount}%` : '0');
       attr(button, 'aria-pressed', isViewer ? String(mine) : null);
       attr(button, 'data-mark', mark);
-      text(reason, said);
+      text(reason, explanation);
       attr(button, 'data-mine', mine);
       /** @type {HTMLButtonElement} */ (button).disabled = !open || !isViewer;
     },
@@ -164,7 +168,9 @@ export function createQuestionCard(dispatch, save, richText) {
       const isViewer = model.role === 'viewer';
       const own = lessonQuestion(model, question);
       const order = displayOrder(model, question);
-      const hasExplanations = order.some((place) => choiceFeedback(model, question, place).said !== '');
+      const hasExplanations = order.some(
+        (choiceIndex) => choiceFeedback(model, question, choiceIndex).explanation !== '',
+      );
       text(title, own?.question ?? question.text);
       // Repeat the step's text, because the card covers it and the question may refer to it.
       const stepHtml =
@@ -174,7 +180,7 @@ export function createQuestionCard(dispatch, save, richText) {
       hide(before, !stepHtml);
       if (hasExplanations && !root.hasAttribute('data-reasoned')) root.scrollTop = 0;
       attr(root, 'data-reasoned', hasExplanations);
-      draw(order.map((place) => ({ place })));
+      draw(order.map((choiceIndex) => ({ choiceIndex })));
       const answered = (question.counts ?? []).reduce((sum, each) => sum + each, 0);
       const people = model.classroom.people ?? 0;
       const mine = question.id in votes;

@@ -138,7 +138,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
           first: () => jump(-1),
           next: () => jump(model().p),
           choose: () => choose(document.getElementById('compare-button')),
-          showSide: (right) => right !== (uiState.beside !== null) && togglePanelSide(),
+          showSide: (right) => right !== (uiState.toOtherModel !== null) && togglePanelSide(),
           swap,
           leave,
           go: (seq) => dispatch({ type: 'seekSeq', seq }),
@@ -187,7 +187,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
     if (!stages) return;
     stages.close();
     stages = null;
-    updateUi({ compare: null, beside: null });
+    updateUi({ compare: null, toOtherModel: null });
   }
 
   function leave() {
@@ -225,7 +225,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
   }
 
   function togglePanelSide() {
-    if (other) updateUi({ beside: uiState.beside ? null : otherModel });
+    if (other) updateUi({ toOtherModel: uiState.toOtherModel ? null : otherModel });
   }
 
   /**
@@ -293,9 +293,9 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
    * @param {Model} now
    */
   function syncPendingEvents(now) {
-    const goesOn = other && hasPendingEvents(other);
-    if ((uiState.along?.goesOn ?? null) === goesOn) return;
-    updateUi({ along: goesOn === null ? null : { goesOn, at: otherModel } });
+    const pending = other && hasPendingEvents(other);
+    if ((uiState.parallelRun?.pending ?? null) === pending) return;
+    updateUi({ parallelRun: pending === null ? null : { pending, at: otherModel } });
     if (now.live) dispatch({ type: 'rate', value: now.rate }); // Setting the rate resends the play request.
   }
 
@@ -364,7 +364,7 @@ export function createCompare({ model, journal, ask, dispatch, uiState, changed,
         ],
         ...changesUpTo(other, now.seq),
         stale: pendingTarget !== null,
-        right: uiState.beside !== null,
+        right: uiState.toOtherModel !== null,
         branch: id !== null,
       });
     },

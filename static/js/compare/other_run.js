@@ -193,17 +193,18 @@ export const changesUpTo = ({ skipped, parts }, shown) => ({
  *   caches the alignment until either run grows.
  */
 export function createAligner() {
-  /** @type {{journal: Journal, other: OtherRun, last: number, tied: boolean, made: Alignment}|null} */
+  /** @type {{journal: Journal, other: OtherRun, last: number, tied: boolean, alignment: Alignment}|null} */
   let cached = null;
   return (journal, other, model) => {
     const last = journal.last();
     // The ends of the runs do not correspond during live playback.
     const tied = !model.live && other.upto === last && hasCaughtUp(other, last, journal.now());
     if (cached?.journal === journal && cached.other === other && cached.last === last && cached.tied === tied)
-      return cached.made;
+      return cached.alignment;
     const id = parseBranchTarget(other.what);
-    const known = cached && cached.journal === journal && cached.other.journal === other.journal ? cached.made.same : 0;
-    const made =
+    const known =
+      cached && cached.journal === journal && cached.other.journal === other.journal ? cached.alignment.same : 0;
+    const alignment =
       id === null
         ? alignRuns(journal, other.journal, {
             pairs: pairsOfVariant(journal, other.journal, other.skipped, other.added),
@@ -220,7 +221,7 @@ export function createAligner() {
             tied: false,
             known,
           });
-    cached = { journal, other, last, tied, made };
-    return made;
+    cached = { journal, other, last, tied, alignment };
+    return alignment;
   };
 }

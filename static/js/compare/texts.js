@@ -122,13 +122,13 @@ function fieldText({ field, a, b }, protocol) {
 /**
  * @param {Difference[]} found
  * @param {Protocol} protocol
- * @returns {Array<{node: string, words: string}>} One line for each node that differs.
+ * @returns {Array<{node: string, summary: string}>} One line for each node that differs.
  */
 export function differenceTexts(found, protocol) {
   /** @type {Map<string, string[]>} */
   const lines = new Map();
   for (const each of found) lines.set(each.node, [...(lines.get(each.node) ?? []), fieldText(each, protocol)]);
-  return [...lines].map(([node, words]) => ({ node, words: words.join(t('comma.list')) }));
+  return [...lines].map(([node, parts]) => ({ node, summary: parts.join(t('comma.list')) }));
 }
 
 /**

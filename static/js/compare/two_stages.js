@@ -187,7 +187,7 @@ export function createTwoStages(stage, actions) {
   attr(page, 'data-compare', true);
   setPanelsVisible(stage.closest('[data-narration="sandbox"]') === null);
 
-  let size = { width: 0, height: 0, scale: 1, least: 0 };
+  let size = { width: 0, height: 0, scale: 1, minFontSize: 0 };
   /** @type {Shown|null} */
   let latest = null;
   // The main stage's observer was registered first, so its layout is up to date when this one fires.
@@ -209,9 +209,9 @@ export function createTwoStages(stage, actions) {
 
   const drawLines = keyed(
     lines,
-    (/** @type {{node: string, words: string}} */ line) => line.node,
+    (/** @type {{node: string, summary: string}} */ line) => line.node,
     ({ node }) => html('li', {}, [html('strong', { text: node }), ' ', html('span')]),
-    (item, line) => text(item.children[1], line.words),
+    (item, line) => text(item.children[1], line.summary),
   );
   const drawSkipped = keyed(
     list,

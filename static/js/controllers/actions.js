@@ -11,7 +11,7 @@ import { kindsOf } from '../lib/moment_kinds.js';
 import { hasLeaders, supportsAction, protocolNamed } from '../lib/protocol.js';
 import { t } from '../lib/i18n.js';
 import { RequestError } from '../net/protocol.js';
-import { explainNoMoment, untilNext } from './next_moment.js';
+import { explainNoMoment, advanceCommand } from './next_moment.js';
 import { adjacentEvent, nextMark, previousMark } from '../store/queries.js';
 import { gestureText } from '../ui/gesture_text.js';
 import { createUndo } from './undo.js';
@@ -51,7 +51,7 @@ const EVENT_TIMEOUT = 2000;
  * @property {() => void} theme
  * @property {() => void} help
  * @property {() => void} share
- * @property {() => void} takeAway
+ * @property {() => void} openExport
  * @property {Pick<Handlers, 'compare'|'leaveCompare'|'otherSide'|'swapSides'>} comparison
  * @property {() => void} tour
  * @property {() => void} print
@@ -63,14 +63,13 @@ const IDLE_SKIP_FRACTION = 0.9;
 
 /**
  * @typedef {{branch: string, first: number, last: number}} CommandResult The result of a command: events `first` to
- *   `last` of a
- *   branch.
+ *   `last` of a branch.
  */
 
 /**
  * @param {Context} context
- * @returns {{handlers: Handlers, noticed: () => void, longest: () => number|undefined}} Call `noticed` whenever events
- *   or branches arrive. `longest` returns the maximum time for animating those events, ms.
+ * @returns {{handlers: Handlers, onRunChanged: () => void, maxDuration: () => number|undefined}} Call `onRunChanged`
+ *   whenever events or branches arrive. `maxDuration` returns the maximum time for animating those events, ms.
  */
 export function createHandlers({
   store,
@@ -83,7 +82,7 @@ export function createHandlers({
   theme,
   help,
   share,
-  takeAway,
+  openExport,
   tour,
   print,
   comparison,
@@ -92,7 +91,7 @@ export function createHandlers({
   /** The number of commands awaiting a response. */
   let pendingCommands = 0;
   /** @type {number} */
-  let longest = MAX_ANIMATION_TIME.command;
+  let maxDuration = MAX_ANIMATION_TIME.command;
   /** The result of the latest command. @type {Promise<CommandResult|null>} */
   let latest = Promise.resolve(null);
   /** @type {Array<{done: Pick<CommandResult, 'branch'|'last'>, resolve: () => void}>} */
@@ -140,15 +139,14 @@ export function createHandlers({
    * Sends a command after all earlier ones. Commands sent together all apply to the branch that the first one created.
    * @param {Record<string, any>} command
    * @param {() => string} [timeoutNotice] Returns a notice to show instead of the server's error if the awaited event
-   *   never
-   *   occurs.
+   *   never occurs.
    * @returns {Promise<CommandResult|null>} The result, or null if the server rejected the command.
    */
   async function sendCommand(command, timeoutNotice) {
     const first = pendingCommands === 0;
     const before = latest;
     pendingCommands += 1;
-    longest = 'step' in command ? MAX_ANIMATION_TIME.step : MAX_ANIMATION_TIME.command;
+    maxDuration = 'step' in command ? MAX_ANIMATION_TIME.step : MAX_ANIMATION_TIME.command;
     uiState.error = null;
     uiState.notice = null;
     undoHistory.forget();
@@ -194,7 +192,7 @@ export function createHandlers({
     });
   }
 
-  function noticed() {
+  function onRunChanged() {
     awaited = awaited.filter(({ done, resolve }) => {
       if (hasArrived(done)) resolve();
       return !hasArrived(done);
@@ -218,8 +216,8 @@ export function createHandlers({
 
   function requestPlay() {
     if (rejectIfViewer()) return;
-    const beside = uiState.along?.goesOn ? { beside: true } : {};
-    room.ask('play', { rate: player.rate(), ...beside }).catch(showError);
+    const comparison = uiState.parallelRun?.pending ? { beside: true } : {};
+    room.ask('play', { rate: player.rate(), ...comparison }).catch(showError);
   }
 
   function play() {
@@ -262,11 +260,11 @@ export function createHandlers({
     const target = adjacentEvent(player.journal(), player.seq(), direction);
     if (target === null) {
       if (direction > 0 && !store.lesson() && !rejectIfViewer())
-        void sendCommand({ step: 1 }, uiState.along?.goesOn ? () => t('note.step.beside') : undefined);
+        void sendCommand({ step: 1 }, uiState.parallelRun?.pending ? () => t('note.step.beside') : undefined);
       return;
     }
     if (direction > 0)
-      player.moveTo(target, now(), { longest: MAX_ANIMATION_TIME.step, arrived: () => lessonPlayer.locate() });
+      player.moveTo(target, now(), { maxDuration: MAX_ANIMATION_TIME.step, arrived: () => lessonPlayer.locate() });
     else player.seekSeq(target);
     lessonPlayer.locate();
   }
@@ -282,7 +280,7 @@ export function createHandlers({
   function runUntilNext(kind) {
     jump(() => player.seekSeq(player.journal().last()));
     const protocol = protocolNamed(store.session()?.cluster?.protocol);
-    void sendCommand(untilNext(kind, player.journal().head()), () =>
+    void sendCommand(advanceCommand(kind, player.journal().head()), () =>
       explainNoMoment(kind, player.journal().head(), protocol),
     );
   }
@@ -398,9 +396,9 @@ export function createHandlers({
     moment: ({ direction }) => toMoment(direction),
     earlier: () => jump(() => void fetchAndSeek({ store, player, uiState, room, changed }, store.journal().first - 1)),
     moments: ({ moments }) => void (uiState.moments = moments),
-    zoom: ({ factor, p }) => uiState.stretches.zoom(factor, p),
-    pan: ({ share }) => uiState.stretches.pan(share),
-    stretch: ({ stretch }) => uiState.stretches.show(stretch),
+    zoom: ({ factor, p }) => uiState.timeWindows.zoom(factor, p),
+    pan: ({ share }) => uiState.timeWindows.pan(share),
+    timeWindow: ({ timeWindow }) => uiState.timeWindows.show(timeWindow),
     point: ({ message }) => void (uiState.pointed = message),
     lessonStep: ({ index }) => inLesson(() => lessonPlayer.go(index)),
     next() {
@@ -431,7 +429,7 @@ export function createHandlers({
     theme,
     help,
     share,
-    takeAway,
+    openExport,
     ...comparison,
     tour,
     print,
@@ -448,10 +446,10 @@ export function createHandlers({
       lessonPlayer.answered(step, now());
     },
     dismissError() {
-      if (!uiState.error && !uiState.notice) uiState.trouble = null;
+      if (!uiState.error && !uiState.notice) uiState.stallReason = null;
       uiState.error = null;
       uiState.notice = null;
     },
   };
-  return { handlers, noticed, longest: () => (pendingCommands > 0 ? longest : undefined) };
+  return { handlers, onRunChanged, maxDuration: () => (pendingCommands > 0 ? maxDuration : undefined) };
 }

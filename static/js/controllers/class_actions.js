@@ -62,7 +62,7 @@ const MAX_CATCH_UP_TIME = 900;
 
 /**
  * @param {Pick<import('./actions.js').Context, 'store'|'player'|'lessonPlayer'|'uiState'|'room'|'now'|'changed'> & {
- *   keepToken: (room: string, token: string) => void,
+ *   saveToken: (room: string, token: string) => void,
  *   compareWith: (what: string|null) => void,
  *   showTeaching: () => void,
  *   leave?: (address: string) => void,
@@ -120,8 +120,8 @@ export function withClassActions(context, handlers) {
   }
 
   function broadcastPosition() {
-    const place = currentPosition();
-    const text = JSON.stringify(place);
+    const position = currentPosition();
+    const text = JSON.stringify(position);
     if (
       throttled ||
       text === lastBroadcast ||
@@ -138,7 +138,7 @@ export function withClassActions(context, handlers) {
       throttled = false;
       broadcastPosition();
     }, BROADCAST_INTERVAL);
-    room.ask('show', { place }).catch(() => {
+    room.ask('show', { place: position }).catch(() => {
       lastBroadcast = ''; // Retry on the next frame.
     });
   }
@@ -160,29 +160,29 @@ export function withClassActions(context, handlers) {
     if (following) updateClassroom({ following: false });
   }
 
-  /** @param {TeacherPosition} place */
-  function followInLesson(place) {
+  /** @param {TeacherPosition} position */
+  function followInLesson(position) {
     const lesson = store.lesson();
-    const step = place.step ?? 0;
+    const step = position.step ?? 0;
     if (!lesson) return;
     const end = lesson.steps[step]?.end;
-    if (place.outcome !== null) {
-      if (lessonPlayer.aside()?.step === place.outcome) return;
-      lessonPlayer.go(place.outcome);
-      handlers.outcome({ type: 'outcome', step: place.outcome });
+    if (position.outcome !== null) {
+      if (lessonPlayer.aside()?.step === position.outcome) return;
+      lessonPlayer.go(position.outcome);
+      handlers.outcome({ type: 'outcome', step: position.outcome });
       return;
     }
     if (lessonPlayer.aside()) lessonPlayer.rejoin();
-    if (place.ended) {
+    if (position.ended) {
       if (lessonPlayer.ended()) return;
       lessonPlayer.go(lesson.steps.length - 1);
       lessonPlayer.next(now());
-    } else if (place.seq !== end) {
-      player.seekSeq(place.seq ?? lesson.steps[step].end);
+    } else if (position.seq !== end) {
+      player.seekSeq(position.seq ?? lesson.steps[step].end);
       lessonPlayer.locate(step);
     } else if (lessonPlayer.step() === step && (player.target() === end || player.seq() === end)) {
       if (lessonPlayer.ended()) lessonPlayer.go(step);
-    } else if (place.goes && lessonPlayer.step() === step - 1 && !player.moving()) {
+    } else if (position.goes && lessonPlayer.step() === step - 1 && !player.moving()) {
       lessonPlayer.next(now());
     } else {
       lessonPlayer.go(step);
@@ -191,38 +191,38 @@ export function withClassActions(context, handlers) {
 
   /** Moves to the teacher's position. */
   async function follow() {
-    const { place } = classroom();
-    if (!place) return;
-    if (place.branch !== store.active()) {
+    const { teacherPosition: position } = classroom();
+    if (!position) return;
+    if (position.branch !== store.active()) {
       // The branch has not arrived yet, or was deleted.
-      if (!store.branches().some(({ id }) => id === place.branch)) return;
-      await room.visit(place.branch);
-      if (classroom().place !== place) {
+      if (!store.branches().some(({ id }) => id === position.branch)) return;
+      await room.visit(position.branch);
+      if (classroom().teacherPosition !== position) {
         await follow(); // The teacher moved in the meantime.
         return;
       }
     }
-    if (place.rate !== player.rate()) player.setRate(place.rate, now());
-    if (store.lesson()) followInLesson(place);
-    else if (place.seq !== null) void fetchAndSeek(context, place.seq);
+    if (position.rate !== player.rate()) player.setRate(position.rate, now());
+    if (store.lesson()) followInLesson(position);
+    else if (position.seq !== null) void fetchAndSeek(context, position.seq);
     else if (store.playing().on) player.live(now());
     else if (player.seq() < player.journal().last())
-      player.moveTo(player.journal().last(), now(), { longest: MAX_CATCH_UP_TIME });
-    uiState.selection = place.selection;
-    if (JSON.stringify(place.why) !== JSON.stringify(uiState.question)) {
-      if (place.why) handlers.why({ type: 'why', question: place.why });
+      player.moveTo(player.journal().last(), now(), { maxDuration: MAX_CATCH_UP_TIME });
+    uiState.selection = position.selection;
+    if (JSON.stringify(position.why) !== JSON.stringify(uiState.question)) {
+      if (position.why) handlers.why({ type: 'why', question: position.why });
       else uiState.question = null;
     }
-    if (place.tab) uiState.tab = place.tab;
-    uiState.swapped = place.swapped ?? null;
-    if (place.compare !== uiState.compare) context.compareWith(place.compare);
+    if (position.tab) uiState.tab = position.tab;
+    uiState.swapped = position.swapped ?? null;
+    if (position.compare !== uiState.compare) context.compareWith(position.compare);
     changed();
   }
 
-  /** @param {TeacherPosition} place */
-  function placed(place) {
-    updateClassroom({ place, dismissed: Math.max(classroom().dismissed, place.dismissed ?? 0) });
-    if (self !== null && place.by === self) return;
+  /** @param {TeacherPosition} position */
+  function onTeacherMoved(position) {
+    updateClassroom({ teacherPosition: position, dismissed: Math.max(classroom().dismissed, position.dismissed ?? 0) });
+    if (self !== null && position.by === self) return;
     if (store.role() === 'presenter') {
       isLeading = false;
       lastBroadcast = '';
@@ -295,7 +295,7 @@ export function withClassActions(context, handlers) {
       room
         .ask('copy', { at: { branch: store.active(), seq: Math.max(1, seq) } })
         .then(({ room: copy, token }) => {
-          context.keepToken(copy, token);
+          context.saveToken(copy, token);
           navigate(urlOf(`/room/${encodeURIComponent(copy)}?class=${encodeURIComponent(String(uiState.room))}`));
         })
         .catch(showError);
@@ -441,7 +441,7 @@ export function withClassActions(context, handlers) {
       updateClassroom({
         ...before,
         ...(answer.class ?? {}),
-        place: answer.place ?? null,
+        teacherPosition: answer.place ?? null,
         dismissed: Math.max(before.dismissed, answer.place?.dismissed ?? 0),
         helper: answer.helper ?? false,
         following: isViewer && (rejoined ? before.following : !urlHasMoment),
@@ -452,18 +452,18 @@ export function withClassActions(context, handlers) {
       if (isViewer && classroom().following) follow().catch(showError);
       else if (!isViewer && answer.place && !rejoined) follow().catch(showError);
     },
-    /** @param {ClassState} told */
-    told(told) {
+    /** @param {ClassState} state */
+    onClassChanged(state) {
       const { people: before = 0, votes } = classroom();
       const alone = before === 0;
-      const { question: latest } = told;
+      const { question: latest } = state;
       if (latest && !latest.open && latest.step !== undefined && latest.id in votes) {
         uiState.answers = { ...uiState.answers, [latest.step]: votes[latest.id] };
       }
-      updateClassroom(told);
+      updateClassroom(state);
       if (alone) lastBroadcast = ''; // Students who just joined do not have the teacher's position yet.
     },
-    placed,
+    onTeacherMoved,
     /** Records that the teacher ended the class. */
     ended: () => updateClassroom({ over: true }),
     /** Makes this page a viewer after its co-presenter link is revoked. */

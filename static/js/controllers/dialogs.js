@@ -57,16 +57,16 @@ export function createDialogs(source, dispatch, store) {
   }
 
   /** Returns the other run of the comparison, for export and printing. */
-  const beside = () => comparison.get()?.comparedRun() ?? null;
+  const comparedRun = () => comparison.get()?.comparedRun() ?? null;
 
   const exportDialog = createLazyPart(
     () => import('../export/dialog.js'),
-    ({ createExportDialog }) => createExportDialog({ ...source, print, beside }),
+    ({ createExportDialog }) => createExportDialog({ ...source, print, comparedRun }),
     showError,
   );
   const sharePanel = createLazyPart(
     () => import('../export/share.js'),
-    ({ createShare }) => createShare({ ...source, takeAway, teach: () => dispatch({ type: 'teach' }) }),
+    ({ createShare }) => createShare({ ...source, openExport, teach: () => dispatch({ type: 'teach' }) }),
     showError,
   );
   const comparison = createLazyPart(
@@ -76,7 +76,7 @@ export function createDialogs(source, dispatch, store) {
   );
   const tourCard = createLazyPart(
     () => Promise.all([import('../ui/tour.js'), import('../geometry/card_position.js')]),
-    ([{ createTour }, { cardPosition }]) => createTour({ place: cardPosition }),
+    ([{ createTour }, { cardPosition }]) => createTour({ cardPosition }),
     showError,
   );
   const helpDialog = createLazyPart(
@@ -86,11 +86,11 @@ export function createDialogs(source, dispatch, store) {
   );
   const printer = createLazyPart(
     () => import('../export/print.js'),
-    ({ createPrint }) => createPrint({ ...source, beside }),
+    ({ createPrint }) => createPrint({ ...source, comparedRun }),
     showError,
   );
 
-  function takeAway() {
+  function openExport() {
     if (uiState.room) exportDialog.use((dialog) => dialog.show());
   }
 
@@ -124,7 +124,7 @@ export function createDialogs(source, dispatch, store) {
   const lessonComparison = createLessonComparison(uiState, compareWith, () => withComparison(({ close }) => close()));
 
   return {
-    takeAway,
+    openExport,
     share,
     print,
     tour,

@@ -26,14 +26,13 @@ const STOP_NOTICES = Object.freeze({ quiet: 'stopped.quiet', violation: 'stopped
  * @property {number|null} event The event specified in the URL.
  * @property {() => import('../net/room.js').Room} room Returns the room connection, once it exists.
  * @property {ReturnType<typeof import('../store/cursors.js').createCursors>} cursors
- * @property {ReturnType<typeof import('./run_autosave.js').createRunAutosave>} runKeeper
+ * @property {ReturnType<typeof import('./run_autosave.js').createRunAutosave>} autosave
  * @property {(answer: Opened) => SavedPosition|null} entered Called when the page first joins a room. Returns the
- *   position to
- *   restore.
+ *   position to restore.
  * @property {(answer: Opened) => void} welcome Called when the page first displays the room.
  * @property {(playing: Playing) => string} reason Returns a description of why the server stopped playback.
- * @property {() => void} noticed Called after events or branches arrive.
- * @property {() => number|undefined} longest Returns the maximum time for animating new events, ms.
+ * @property {() => void} onRunChanged Called after events or branches arrive.
+ * @property {() => number|undefined} maxDuration Returns the maximum time for animating new events, ms.
  */
 
 /**
@@ -42,7 +41,7 @@ const STOP_NOTICES = Object.freeze({ quiet: 'stopped.quiet', violation: 'stopped
  * @returns {Listeners}
  */
 export function followRoom({ store, player, lessonPlayer, uiState, now, changed }, page) {
-  const { asked, cursors, runKeeper } = page;
+  const { asked, cursors, autosave } = page;
   let wasPlaying = false;
   /** The last event received before the connection was lost. */
   let lastBeforeDisconnect = 0;
@@ -57,7 +56,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     } else if (!playing.on) {
       player.drain();
       const why = /** @type {keyof typeof STOP_NOTICES} */ (playing.why);
-      const both = why === 'quiet' && uiState.along?.goesOn === false;
+      const both = why === 'quiet' && uiState.parallelRun?.pending === false;
       if (why && STOP_NOTICES[why])
         uiState.notice = t(both ? 'stopped.both' : STOP_NOTICES[why], { why: page.reason(playing) });
     }
@@ -166,15 +165,15 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
   }
 
   function onEvents() {
-    page.noticed();
-    runKeeper.soon();
+    page.onRunChanged();
+    autosave.scheduleSave();
     changed();
   }
 
   return {
     opened(response, rejoined) {
       uiState.room = response.room;
-      uiState.trouble = null;
+      uiState.stallReason = null;
       if (rejoined && !store.lesson()) catchUp(isInSync(lastBeforeDisconnect));
       if (rejoined) onPlaybackChange(response.playing);
       else onFirstOpen(response);
@@ -186,16 +185,16 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
         player.drain();
         wasPlaying = false;
         lastBeforeDisconnect = player.journal().last();
-        runKeeper.keep();
+        autosave.save();
       }
       uiState.reason = message;
-      if (connection === 'gone') runKeeper.gone(message);
+      if (connection === 'gone') autosave.onRoomGone(message);
       uiState.error = connection === 'error' ? message : null;
       changed();
     },
     grew(oldLast) {
       if (!store.lesson()) {
-        if (player.journal() === store.journal()) player.onGrowth(oldLast, now(), page.longest());
+        if (player.journal() === store.journal()) player.onGrowth(oldLast, now(), page.maxDuration());
         else catchUp(isInSync(oldLast));
         store.journal().evictOldest(player.seq());
       }
@@ -209,7 +208,7 @@ export function followRoom({ store, player, lessonPlayer, uiState, now, changed 
     },
     playing: onPlaybackChange,
     notice(message, lasts) {
-      if (lasts !== undefined) uiState.trouble = lasts ? message : null;
+      if (lasts !== undefined) uiState.stallReason = lasts ? message : null;
       if (!lasts) uiState.notice = message;
       changed();
     },

@@ -34,18 +34,18 @@ const MAX_TURN_TIME = 1500;
 
 /**
  * @param {Context} context
- * @param {ReturnType<typeof import('./actions.js').createHandlers>} made The handlers and functions to extend.
+ * @param {ReturnType<typeof import('./actions.js').createHandlers>} base The handlers and functions to extend.
  * @param {(url: string) => Promise<Response>} [get]
  * @returns {{
  *   handlers: Handlers,
- *   noticed: () => void,
- *   longest: () => number|undefined,
+ *   onRunChanged: () => void,
+ *   maxDuration: () => number|undefined,
  *   part: import('../types.js').ViewPart,
  * }} The same members with the lesson handlers added, and a view that updates the slideshow.
  */
 export function withLessonActions(
   { store, player, lessonPlayer, uiState, room, now, changed, dispatch: pageDispatch },
-  { handlers, noticed, longest },
+  { handlers, onRunChanged, maxDuration },
   get = fetchOrExplain,
 ) {
   /** Cached outcome requests, by URL. @type {Map<string, Promise<{events: WireEvent[], now: number}>>} */
@@ -143,7 +143,7 @@ export function withLessonActions(
     const to = nextTurn(player.journal(), from);
     if (to !== null) {
       recordTurn({ guess: made, branch, from, to });
-      player.moveTo(to, now(), { longest: MAX_TURN_TIME, arrived: () => lessonPlayer.locate() });
+      player.moveTo(to, now(), { maxDuration: MAX_TURN_TIME, arrived: () => lessonPlayer.locate() });
     } else if (store.lesson() || store.role() === 'viewer') {
       uiState.notice = t('guess.end');
     } else {
@@ -200,8 +200,8 @@ export function withLessonActions(
       uiState.round = uiState.round ? null : newRound();
     },
     guess,
-    weigh({ guess: made }) {
-      if (uiState.round) uiState.round = { ...uiState.round, weighed: made };
+    draftGuess({ guess: draft }) {
+      if (uiState.round) uiState.round = { ...uiState.round, draft };
     },
     step,
     next,
@@ -219,10 +219,10 @@ export function withLessonActions(
   };
   return {
     handlers: all,
-    longest,
+    maxDuration,
     part: { update: (model) => slideshow?.update(model) },
-    noticed() {
-      noticed();
+    onRunChanged() {
+      onRunChanged();
       scorePendingTurn();
     },
   };

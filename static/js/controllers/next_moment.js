@@ -26,7 +26,7 @@ const maxCommitIndex = (view) => Math.max(0, ...runningNodes(view).map(([, node]
  * @returns {Record<string, any>} The command that advances time to the next such event. If none occurs, the server
  *   rejects the command and time does not advance.
  */
-export function untilNext(kind, head) {
+export function advanceCommand(kind, head) {
   const condition = kind === 'election' ? { elected: true } : { committed: maxCommitIndex(head) + 1 };
   return { run_until: { within: MAX_LOOKAHEAD, ...condition } };
 }

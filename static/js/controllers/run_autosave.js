@@ -43,7 +43,7 @@ function runAt(run, position) {
  * @param {{
  *   room: () => Room,
  *   memory: () => ReturnType<typeof import('../net/reload_memory.js').createReloadStorage>,
- * }} way Getters for the room connection and the reload storage.
+ * }} getters Getters for the room connection and the reload storage.
  */
 export function createRunAutosave({ store, player, lessonPlayer, uiState, changed }, before, { room, memory }) {
   const loadSessionFile = fetchWhenIdle(() => import('../export/session_file.js'));
@@ -58,19 +58,19 @@ export function createRunAutosave({ store, player, lessonPlayer, uiState, change
     return store.session() ? store.saved(lessonPlayer.aside()?.from ?? player.seq()) : found && runAt(found, before);
   }
 
-  function keep() {
+  function save() {
     clearTimeout(timer);
     timer = 0;
     const now = uiState.room !== null && store.role() === 'presenter' ? run() : null;
     if (uiState.room !== null && now && hasUserCommands(now)) storeRun(uiState.room, now);
   }
 
-  addEventListener('pagehide', keep);
+  addEventListener('pagehide', save);
   document.addEventListener('visibilitychange', () => {
-    if (document.hidden) keep();
+    if (document.hidden) save();
   });
 
-  function carryOn() {
+  function resumeRun() {
     const all = run();
     const fittedRun = all && fitToServer(all);
     const old = uiState.room ?? before?.room ?? '';
@@ -99,7 +99,7 @@ export function createRunAutosave({ store, player, lessonPlayer, uiState, change
         };
     // If another page in this browser has already resumed the run, join its room.
     const successor = store.session() && store.role() !== 'presenter' ? null : successorOf(old);
-    room().carryOn({ room: successor, token: successor && memory().token(successor), fresh: { session: fittedRun } });
+    room().resumeRun({ room: successor, token: successor && memory().token(successor), fresh: { session: fittedRun } });
   }
 
   function saveRun() {
@@ -115,39 +115,39 @@ export function createRunAutosave({ store, player, lessonPlayer, uiState, change
 
   return {
     handlers: {
-      carryOn,
+      resumeRun,
       saveRun,
-      anew() {
-        uiState.kept = null;
+      discardRun() {
+        uiState.savedRunKind = null;
         memory().forget();
       },
     },
     /** Whether a run was saved for the room that the page is returning to. */
-    kept: found !== null,
-    keep,
+    hasSavedRun: found !== null,
+    save,
     /** Schedules an autosave. */
-    soon() {
-      timer ||= window.setTimeout(keep, AUTOSAVE_DELAY);
+    scheduleSave() {
+      timer ||= window.setTimeout(save, AUTOSAVE_DELAY);
     },
     /**
      * Handles the loss of the room, or a failure to open its replacement.
      * @param {string|null} message
      */
-    gone(message) {
-      keep();
+    onRoomGone(message) {
+      save();
       uiState.reason = positionToRestore && t('carry.failed', { why: message ?? '' });
       positionToRestore = null;
-      uiState.kept = run() && (store.session() && store.role() === 'viewer' ? 'copy' : 'own');
-      if (!uiState.kept) memory().forget();
+      uiState.savedRunKind = run() && (store.session() && store.role() === 'viewer' ? 'copy' : 'own');
+      if (!uiState.savedRunKind) memory().forget();
     },
     /**
      * @param {Opened} answer
      * @returns {SavedPosition|null} The position to restore in the joined room.
      */
-    arrived(answer) {
+    onJoined(answer) {
       const from = positionToRestore;
       positionToRestore = null;
-      uiState.kept = null;
+      uiState.savedRunKind = null;
       if (from) {
         recordSuccessor(from.room, answer.room);
         const { dataset } = document.body;

@@ -8,7 +8,7 @@
 import { topicOfSelection } from '../lib/why_topic.js';
 import { t } from '../lib/i18n.js';
 import { questionOf } from '../store/question.js';
-import { momentOf, waitsFor } from '../store/waits.js';
+import { questionSeq, waitsFor } from '../store/waits.js';
 
 /** @typedef {import('../types.js').Question} Question */
 /** @typedef {import('../store/waits.js').Wait} Wait */
@@ -20,7 +20,7 @@ import { momentOf, waitsFor } from '../store/waits.js';
 /**
  * @param {Context} context
  * @param {(commands: Array<Record<string, any>>) => Promise<void>} gesture Runs commands as one action.
- * @returns {Pick<import('../lib/dispatch.js').Handlers, 'why'|'ask'|'askAgain'|'remedy'>}
+ * @returns {Pick<import('../lib/dispatch.js').Handlers, 'why'|'ask'|'askAgain'|'applyHint'>}
  */
 export function createWhyActions({ store, player, lessonPlayer, uiState, room, changed }, gesture) {
   /** Cached diagnosis requests, by moment. @type {Map<string, Promise<Wait[]>>} */
@@ -29,7 +29,7 @@ export function createWhyActions({ store, player, lessonPlayer, uiState, room, c
   /** @param {Question} question The question. Its answer is discarded if another question is asked in the meantime. */
   function fetchDiagnosis(question) {
     uiState.waits = null;
-    const seq = momentOf(question);
+    const seq = questionSeq(question);
     if (!seq || lessonPlayer.aside()) return;
     const branch = store.active();
     if (uiState.connection === 'reconnecting') {
@@ -41,13 +41,13 @@ export function createWhyActions({ store, player, lessonPlayer, uiState, room, c
     cache.set(key, response);
     response
       .then((waits) => {
-        if (uiState.question !== question || momentOf(question) !== seq) return;
+        if (uiState.question !== question || questionSeq(question) !== seq) return;
         uiState.waits = { branch, found: waitsFor(question, waits, player.journal().viewAt(seq)), problem: null };
         changed();
       })
       .catch((error) => {
         cache.delete(key);
-        if (uiState.question !== question || momentOf(question) !== seq) return;
+        if (uiState.question !== question || questionSeq(question) !== seq) return;
         uiState.waits = { branch, found: [], problem: error.message, offline: uiState.connection === 'reconnecting' };
         changed();
       });
@@ -78,10 +78,10 @@ export function createWhyActions({ store, player, lessonPlayer, uiState, room, c
       if (question.kind === 'all') question.at = player.seq();
       fetchDiagnosis(question);
     },
-    remedy({ commands }) {
+    applyHint({ commands }) {
       const { question } = uiState;
       // A fix suggested for another moment could be harmful at this one.
-      if (!question || momentOf(question) !== player.seq()) return;
+      if (!question || questionSeq(question) !== player.seq()) return;
       const manualTimers = store.session()?.timers === 'manual';
       void gesture(manualTimers ? commands.flatMap((command) => [command, { settle: true }]) : commands).then(() => {
         if (uiState.question === question) {

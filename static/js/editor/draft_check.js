@@ -59,10 +59,10 @@ export function outcomeOf(response) {
 }
 
 /**
- * @param {{told: (outcome: Outcome) => void}} face
+ * @param {{onOutcome: (outcome: Outcome) => void}} listener
  * @returns {{take: (text: string) => void}}
  */
-export function createDraftCheck({ told }) {
+export function createDraftCheck({ onOutcome }) {
   let timer = 0;
   let latestText = '';
   let busy = false;
@@ -97,7 +97,7 @@ export function createDraftCheck({ told }) {
       void next();
       return;
     }
-    told(outcome);
+    onOutcome(outcome);
     if (outcome.state === 'away' || outcome.state === 'crowded')
       timer = window.setTimeout(() => void next(), RETRY_DELAY);
   }

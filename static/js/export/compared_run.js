@@ -20,17 +20,17 @@
 
 /**
  * @param {Run} run
- * @param {ComparedRun} beside
+ * @param {ComparedRun} comparedRun
  * @returns {[here: Run, there: Run]} Both runs, named and set to corresponding time windows.
  */
-export function bothRuns({ model, journal, sheet }, beside) {
-  const [p0, p1] = [sheet.span.p0, sheet.span.p1].map(beside.at);
+export function bothRuns({ model, journal, sheet }, comparedRun) {
+  const [p0, p1] = [sheet.span.p0, sheet.span.p1].map(comparedRun.at);
   const beyond = Math.max(0, sheet.span.p1 - journal.end()); // Room for in-flight messages to arrive.
   const span = { p0, p1: Math.max(p0 + 1000, p1 + beyond) };
-  const seen = Math.max(beside.model.seq, beside.journal.seqAt(beside.at(journal.pOf(sheet.seen))));
-  const [name, other] = beside.names;
+  const seen = Math.max(comparedRun.model.seq, comparedRun.journal.seqAt(comparedRun.at(journal.pOf(sheet.seen))));
+  const [name, other] = comparedRun.names;
   return [
     { model, journal, sheet: { ...sheet, name } },
-    { model: beside.model, journal: beside.journal, sheet: { ...sheet, name: other, span, seen } },
+    { model: comparedRun.model, journal: comparedRun.journal, sheet: { ...sheet, name: other, span, seen } },
   ];
 }

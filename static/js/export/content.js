@@ -31,7 +31,7 @@ import { encodeWebm } from './webm.js';
  * @property {() => Span|null} window Returns the displayed time window of the space-time diagram.
  * @property {(name: 'save'|'record', request: Record<string, any>) => Promise<any>} ask
  * @property {() => void} print
- * @property {() => import('./compared_run.js').ComparedRun|null} beside
+ * @property {() => import('./compared_run.js').ComparedRun|null} comparedRun
  */
 
 /**
@@ -46,7 +46,7 @@ import { encodeWebm } from './webm.js';
  */
 export function createExportContent(source, model, typedRange) {
   const journal = source.journal();
-  const beside = source.beside();
+  const comparedRun = source.comparedRun();
 
   /** @param {Span|null} span The video's time window; null if the video has a fixed duration. */
   const rateOf = (span) => videoRate(chosen.speed, chosen.take === 'here' ? null : span, model.rate);
@@ -59,8 +59,8 @@ export function createExportContent(source, model, typedRange) {
     const typed = typedRange();
     const [p0, p1] = typed ? typed.map((ms) => pOfTime(journal, ms * 1000)) : [0, 0];
     if (p1 > p0) return until({ p0, p1 });
-    const [least, most] = [journal.timeAt(model.span[0]), journal.now()].map((time) => Math.floor(time / 1000));
-    return t('takeaway.wrong.between', { least, most });
+    const [min, max] = [journal.timeAt(model.span[0]), journal.now()].map((time) => Math.floor(time / 1000));
+    return t('takeaway.wrong.between', { least: min, most: max });
   }
 
   /** @returns {Range|string} The range that covers a few seconds of video from the cursor, or an error message. */
@@ -124,11 +124,11 @@ export function createExportContent(source, model, typedRange) {
       /** @type {Set<string>} */
       const symbols = new Set();
       for (let index = 0; index < frames; index += 1) {
-        for (const each of maker.signs(at(index))) symbols.add(each);
+        for (const each of maker.symbolsOf(at(index))) symbols.add(each);
       }
       const write = chosen.as === 'gif' ? encodeGif : encodeWebm;
       const figure = (/** @type {number} */ index) => maker.draw(at(index), symbols);
-      return await write({ frames, figure, scale: Number(chosen.film), progress, signal });
+      return await write({ frames, figure, scale: Number(chosen.videoScale), progress, signal });
     } finally {
       maker.close();
     }
@@ -137,7 +137,7 @@ export function createExportContent(source, model, typedRange) {
   /** @param {Range} range @param {import('../types.js').Model} moment */
   function figureOf(range, moment) {
     const sheet = sheetOf(range);
-    if (beside && !isVideo()) return drawSideBySide(bothRuns({ model: moment, journal, sheet }, beside));
+    if (comparedRun && !isVideo()) return drawSideBySide(bothRuns({ model: moment, journal, sheet }, comparedRun));
     const maker = createFigureRenderer(journal, sheet);
     try {
       return maker.draw(moment);
@@ -162,19 +162,19 @@ export function createExportContent(source, model, typedRange) {
       const rate = rateOf(span);
       const seconds = Number(((frameCount({ span, rate }) - 1) / FRAMES_PER_SECOND).toFixed(1));
       const length = t('takeaway.length', { seconds, rate: speedText(rate), last: LAST_FRAME_DURATION / 1000 });
-      return beside ? `${length} ${t('takeaway.length.left', { name: beside.names[0] })}` : length;
+      return comparedRun ? `${length} ${t('takeaway.length.left', { name: comparedRun.names[0] })}` : length;
     },
     /**
      * @param {Range} range
-     * @returns {{figure: import('./figure.js').Figure, words: string}} The preview and its alt text. A video's preview
-     *   is its last frame.
+     * @returns {{figure: import('./figure.js').Figure, altText: string}} The preview and its alt text. A video's
+     *   preview is its last frame.
      */
     preview(range) {
       const moment = isVideo() ? frame(range.span.p1, range.seen) : currentMoment();
       const sheet = { what: /** @type {any} */ (chosen.what), theme: /** @type {const} */ ('light'), legend: false };
-      const shown = beside && !isVideo() ? [moment, beside.model] : [moment];
-      const words = shown.map((each) => describeFigure(each, { ...sheet, ...range })).join(' | ');
-      return { figure: figureOf(range, moment), words };
+      const shown = comparedRun && !isVideo() ? [moment, comparedRun.model] : [moment];
+      const altText = shown.map((each) => describeFigure(each, { ...sheet, ...range })).join(' | ');
+      return { figure: figureOf(range, moment), altText };
     },
     /**
      * @param {AbortSignal} signal

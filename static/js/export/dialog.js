@@ -90,10 +90,10 @@ export function createExportDialog(source) {
   });
   document.body.append(dialog);
 
-  /** @param {string} words */
-  function showError(words) {
-    text(errorMessage, words);
-    saveButton.disabled = words !== '' || abortController !== null;
+  /** @param {string} message */
+  function showError(message) {
+    text(errorMessage, message);
+    saveButton.disabled = message !== '' || abortController !== null;
   }
 
   async function refresh() {
@@ -114,10 +114,10 @@ export function createExportDialog(source) {
     const range = content.range();
     const problem = typeof range === 'string' ? range : content.tooLong(range);
     showError(problem);
-    options.sayLength(problem !== '' || typeof range === 'string' ? '' : content.length(range));
+    options.showLength(problem !== '' || typeof range === 'string' ? '' : content.length(range));
     if (typeof range === 'string') return;
-    const { figure, words } = content.preview(range);
-    attr(preview, 'alt', words);
+    const { figure, altText } = content.preview(range);
+    attr(preview, 'alt', altText);
     attr(preview, 'width', figure.width);
     attr(preview, 'height', figure.height);
     const svg = figure.svg.replace('<title', `${await fontStyle()}<title`);

@@ -126,16 +126,16 @@ export function axisTicks(journal, span, width) {
 }
 
 /** The ratio of presentation time to virtual time above which the legend notes that the axis is stretched. */
-const STRETCH_THRESHOLD = 1.02;
+const NONLINEAR_THRESHOLD = 1.02;
 
 /**
  * @param {Journal} journal
  * @param {Span} span
  * @returns {boolean} Whether the time axis is noticeably nonlinear within the window.
  */
-export function isStretched(journal, { p0, p1 }) {
+export function isNonlinear(journal, { p0, p1 }) {
   const end = Math.min(p1, journal.end());
-  return end - p0 > (journal.timeAt(end) - journal.timeAt(p0)) * STRETCH_THRESHOLD;
+  return end - p0 > (journal.timeAt(end) - journal.timeAt(p0)) * NONLINEAR_THRESHOLD;
 }
 
 /**
@@ -176,7 +176,7 @@ function headlineOf(model, name) {
 }
 
 /**
- * @param {ReturnType<typeof headline>} said
+ * @param {ReturnType<typeof headline>} label
  * @param {Colors} colors
  * @returns {Part[]}
  */
@@ -222,9 +222,9 @@ function diagram(model, journal, sheet, colors) {
   });
   const bottom = size.height + 4;
   const clip = `window-${ids.length}`; // Two diagrams of as many nodes have the same one.
-  const axis = axisTicks(journal, sheet.span, size.width).flatMap(({ x, label: said, anchor }) => [
+  const axis = axisTicks(journal, sheet.span, size.width).flatMap(({ x, label, anchor }) => [
     svgElement('path', { d: `M${Math.round(x)} ${bottom}v5`, stroke: colors['ink-3'], 'stroke-width': 1 }),
-    text(said, x, bottom + 18, AXIS_FONT_SIZE, colors['ink-3'], { 'text-anchor': anchor }),
+    text(label, x, bottom + 18, AXIS_FONT_SIZE, colors['ink-3'], { 'text-anchor': anchor }),
   ]);
   const x = toX(sheet.span, model.p, size.width);
   const here =
@@ -275,7 +275,7 @@ export function describeFigure(model, sheet) {
  * @param {Colors} colors
  * @returns {Figure}
  */
-function assembleSvg({ parts, height: high, title, description: says }, width, symbols, colors) {
+function assembleSvg({ parts, height: high, title, description }, width, symbols, colors) {
   const children = [...parts];
   let y = high;
   const rows = symbols && legend(symbols, width - 2 * MARGIN, colors);
@@ -300,7 +300,7 @@ function assembleSvg({ parts, height: high, title, description: says }, width, s
     },
     [
       svgElement('title', { id: 'title' }, [title]),
-      svgElement('desc', { id: 'desc' }, [says]),
+      svgElement('desc', { id: 'desc' }, [description]),
       svgElement('rect', { width, height, fill: colors.card }),
       ...children,
     ],
@@ -312,15 +312,15 @@ function assembleSvg({ parts, height: high, title, description: says }, width, s
  * @param {Journal} journal
  * @param {FigureOptions} sheet
  * @returns {{
- *   draw: (model: Model, signs?: Set<string>) => Figure,
+ *   draw: (model: Model, symbols?: Set<string>) => Figure,
  *   contents: (model: Model) => Contents,
- *   colours: Colors,
- *   signs: (model: Model) => Set<string>,
+ *   colors: Colors,
+ *   symbolsOf: (model: Model) => Set<string>,
  *   size: (model: Model) => {width: number, height: number},
  *   close: () => void,
  * }}
- *   `draw` renders the figure for one moment. If `signs` is given, the legend lists exactly those symbols, so that all
- *   frames of a video share one legend.
+ *   `draw` renders the figure for one moment. If `symbols` is given, the legend lists exactly those symbols, so that
+ *   all frames of a video share one legend.
  */
 export function createFigureRenderer(journal, sheet) {
   const stage = createOffscreenStage(sheet.theme);
@@ -328,11 +328,11 @@ export function createFigureRenderer(journal, sheet) {
   const hasStage = sheet.what !== 'diagram';
 
   /** @param {Model} model */
-  function signs(model) {
+  function symbolsOf(model) {
     return new Set([
       ...(hasStage ? symbolsOnStage(model) : []),
       ...(sheet.what !== 'stage' ? symbolsInDiagram(model, sheet.span, sheet.seen) : []),
-      ...(sheet.what !== 'stage' && isStretched(journal, sheet.span) ? ['stretched'] : []),
+      ...(sheet.what !== 'stage' && isNonlinear(journal, sheet.span) ? ['stretched'] : []),
     ]);
   }
 
@@ -360,10 +360,10 @@ export function createFigureRenderer(journal, sheet) {
    * @param {Set<string>} [shown]
    * @returns {Figure}
    */
-  const draw = (model, shown = signs(model)) =>
+  const draw = (model, shown = symbolsOf(model)) =>
     assembleSvg(contents(model), WIDTH, sheet.legend ? shown : null, colors);
 
-  return { draw, contents, colours: colors, signs, size: (model) => draw(model), close: stage.close };
+  return { draw, contents, colors, symbolsOf, size: (model) => draw(model), close: stage.close };
 }
 
 /**
@@ -375,15 +375,15 @@ export function drawSideBySide(runs) {
   try {
     const columns = renderers.map((renderer, i) => renderer.contents(runs[i].model));
     const symbols = runs[0].sheet.legend
-      ? renderers.flatMap((renderer, i) => [...renderer.signs(runs[i].model)])
+      ? renderers.flatMap((renderer, i) => [...renderer.symbolsOf(runs[i].model)])
       : null;
     const whole = {
       parts: columns.map(({ parts }, i) => svgElement('g', { transform: `translate(${i * WIDTH} 0)` }, parts)),
       height: Math.max(...columns.map(({ height }) => height)),
       title: columns.map(({ title }) => title).join(' | '),
-      description: columns.map(({ description: says }) => says).join(' | '),
+      description: columns.map(({ description }) => description).join(' | '),
     };
-    return assembleSvg(whole, runs.length * WIDTH, symbols && new Set(symbols), renderers[0].colours);
+    return assembleSvg(whole, runs.length * WIDTH, symbols && new Set(symbols), renderers[0].colors);
   } finally {
     for (const renderer of renderers) renderer.close();
   }

@@ -98,7 +98,7 @@ export function parseRunFragment(fragment) {
  */
 const compareParam = (compare, separator) => (compare ? `${separator}compare=${encodeURIComponent(compare)}` : '');
 
-/** @param {LinkTarget} place @returns {string|null} A link to watch the room live; null if there is no room. */
+/** @param {LinkTarget} target @returns {string|null} A link to watch the room live; null if there is no room. */
 export function liveLink({ origin, room, compare }) {
   return room === null ? null : `${origin}/room/${encodeURIComponent(room)}${compareParam(compare, '?')}`;
 }

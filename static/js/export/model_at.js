@@ -90,7 +90,7 @@ export function trimEmptyEnd(model, journal, { p0, p1 }, last) {
 const MIN_VIDEO_WINDOW = 80_000;
 
 /**
- * @param {Span} filmed
+ * @param {Span} videoSpan
  * @returns {Span} The diagram's time window for a video. It starts slightly early to show where arriving messages came
  *   from.
  */

@@ -16,8 +16,8 @@ import { createWallStops } from '../views/stage/wall.js';
 
 /** @typedef {import('../types.js').Model} Model */
 /**
- * @typedef {{width: number, height: number, scale?: number, least?: number}} Size The stage size, px. `scale`
- *   multiplies font sizes and line widths (default 1); `least` is the minimum font size.
+ * @typedef {{width: number, height: number, scale?: number, minFontSize?: number}} Size The stage size, px. `scale`
+ *   multiplies font sizes and line widths (default 1); `minFontSize` is the minimum font size.
  */
 
 /**
@@ -59,7 +59,7 @@ export function createStaticStage(root) {
     layers.walls,
     layers.marks,
     layers.names,
-    layers.signs,
+    layers.wallLabels,
     layers.nodes,
     layers.clients,
   ]);
@@ -80,8 +80,8 @@ export function createStaticStage(root) {
     dials,
     picture,
     air,
-    draw(model, { width, height, scale = 1, least }) {
-      const layout = layouts(model, { width, height, scale, least });
+    draw(model, { width, height, scale = 1, minFontSize }) {
+      const layout = layouts(model, { width, height, scale, minFontSize });
       for (const each of [picture, dials]) attr(each, 'viewBox', `0 0 ${width} ${height}`);
       clients.update(model, layout);
       const { wall, boxes, wallAreas: standing } = sides(model, layout, clients.boxes());

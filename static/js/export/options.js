@@ -16,7 +16,7 @@ import { VIDEO_RATES } from './video_speed.js';
 export const CLIP_SECONDS = 2;
 
 /** The available scale factors for images and videos. */
-const SCALES = Object.freeze({ png: ['1', '2', '3'], film: ['0.75', '1', '1.5'] });
+const SCALES = Object.freeze({ png: ['1', '2', '3'], video: ['0.75', '1', '1.5'] });
 
 /** The selected options, which are retained when the dialog is reopened. */
 export const chosen = {
@@ -25,7 +25,7 @@ export const chosen = {
   theme: 'screen',
   legend: true,
   png: '2',
-  film: '1',
+  videoScale: '1',
   span: 'screen',
   take: 'step',
   speed: 'follow',
@@ -95,7 +95,7 @@ export function createOptions(changed) {
     ['between', t('takeaway.span.between')],
   ]);
   const pngScale = choices('png', t('takeaway.scale'), scaleOptions(SCALES.png));
-  const videoScale = choices('film', t('takeaway.scale'), scaleOptions(SCALES.film));
+  const videoScale = choices('videoScale', t('takeaway.scale'), scaleOptions(SCALES.video));
   const theme = choices('theme', t('takeaway.theme'), [
     ['screen', t('takeaway.theme.screen')],
     ['light', t('takeaway.theme.light')],
@@ -180,7 +180,7 @@ export function createOptions(changed) {
       return low >= 0 && high > low ? [low, high] : null;
     },
     /** @param {string} message */
-    sayLength: (message) => text(length, message),
+    showLength: (message) => text(length, message),
     /** @param {boolean} disabled */
     disable(disabled) {
       for (const each of [as, what, span, take, pngScale, videoScale, theme]) each.disabled = disabled;

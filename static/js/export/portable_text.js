@@ -75,7 +75,7 @@ export function withFixedWidths(tree, measureText = measure) {
  * @param {string} text
  * @param {string} color
  * @param {number} radius How far the halo extends around each glyph, px.
- * @returns {{halo: Part, letters: Part}} The halo and the text, in drawing order.
+ * @returns {{halo: Part, foreground: Part}} The halo and the text, in drawing order.
  */
 export function withHalo(attributes, text, color, radius) {
   return {
@@ -84,6 +84,6 @@ export function withHalo(attributes, text, color, radius) {
       { ...attributes, fill: color, stroke: color, 'stroke-width': 2 * radius, 'stroke-linejoin': 'round' },
       [text],
     ),
-    letters: svgElement('text', attributes, [text]),
+    foreground: svgElement('text', attributes, [text]),
   };
 }

@@ -25,7 +25,7 @@ import { modelAt, trimEmptyEnd } from './model_at.js';
  * @property {() => import('./model_at.js').Span|null} window Returns the displayed time window of the space-time
  *   diagram.
  * @property {() => string[]} lines Returns the cluster state as lines of text.
- * @property {() => import('./compared_run.js').ComparedRun|null} beside
+ * @property {() => import('./compared_run.js').ComparedRun|null} comparedRun
  */
 
 /**
@@ -79,12 +79,12 @@ function sheetOf(source) {
       seen,
     },
   };
-  const beside = source.beside();
+  const comparedRun = source.comparedRun();
   const { title } = headline(model);
   return html('article', { class: 'print-sheet', 'aria-hidden': 'true' }, [
     html('h1', { text: title }),
     narration(model),
-    ...(beside ? bothRuns(run, beside) : [run]).flatMap((each) => [
+    ...(comparedRun ? bothRuns(run, comparedRun) : [run]).flatMap((each) => [
       html('div', { class: 'print-figure' }, [figureOf(each)]),
       html('section', { class: 'print-state' }, [
         html('h2', { text: t('state.title') }),

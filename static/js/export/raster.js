@@ -55,9 +55,9 @@ export function fontStyle() {
     .then(async (rules) => {
       const style = `<style>${rules.join('')}</style>`;
       // Safari draws the first image before its fonts are ready, so load a dummy image first.
-      const letters = FONTS.map(([name]) => `<text y="9" font-family="${name}">a</text>`);
+      const samples = FONTS.map(([name]) => `<text y="9" font-family="${name}">a</text>`);
       await loadSvgImage(
-        `<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9">${style}${letters.join('')}</svg>`,
+        `<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9">${style}${samples.join('')}</svg>`,
       );
       return style;
     })

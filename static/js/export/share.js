@@ -20,12 +20,12 @@ const COPIED_DURATION = 2500;
  * @param {{
  *   model: () => Model,
  *   ask: (name: 'save', request: Record<string, any>) => Promise<any>,
- *   takeAway: () => void,
+ *   openExport: () => void,
  *   teach: () => void,
  * }} source
  * @returns {{show: (anchor: Element|null) => void}}
  */
-export function createShare({ model, ask, takeAway, teach }) {
+export function createShare({ model, ask, openExport, teach }) {
   const root = html('div', {
     class: 'share',
     id: 'share',
@@ -46,7 +46,7 @@ export function createShare({ model, ask, takeAway, teach }) {
       text: t('share.copy'),
       'aria-label': t('share.copy.what', { what: title }),
     });
-    const words = html('p', { class: 'share-hint', text: hint });
+    const hintElement = html('p', { class: 'share-hint', text: hint });
     button.addEventListener('click', async () => {
       text(button, t((await copy(link.value)) ? 'share.copied' : 'share.by-hand'));
       link.select();
@@ -54,10 +54,10 @@ export function createShare({ model, ask, takeAway, teach }) {
     });
     const root = html('section', { class: 'share-row', 'data-link': name }, [
       html('h3', { text: title }),
-      words,
+      hintElement,
       html('div', { class: 'share-line' }, [link, button]),
     ]);
-    return { root, link, button, words };
+    return { root, link, button, hintElement };
   }
   const live = row('live', t('share.live'), t('share.live.hint'));
   const moment = row('moment', t('share.moment'), '');
@@ -70,7 +70,7 @@ export function createShare({ model, ask, takeAway, teach }) {
     text: t('share.more'),
     onclick: () => {
       root.hidePopover();
-      takeAway();
+      openExport();
     },
   });
   const teachButton = html('button', {
@@ -109,16 +109,16 @@ export function createShare({ model, ask, takeAway, teach }) {
     const { branch, seq } = model();
     fill(run, null);
     file.hidden = true;
-    text(run.words, t('share.run.making'));
+    text(run.hintElement, t('share.run.making'));
     try {
       saved = (await ask('save', { moment: { branch, seq } })).session;
       const url = runLink(sharedBaseUrl(), await pack(saved));
       const short = url.length <= MAX_LINK_LENGTH;
       fill(run, short ? url : null);
       file.hidden = short;
-      text(run.words, short ? t('share.run.hint') : t('share.run.long'));
+      text(run.hintElement, short ? t('share.run.hint') : t('share.run.long'));
     } catch (error) {
-      text(run.words, error instanceof Error ? error.message : String(error));
+      text(run.hintElement, error instanceof Error ? error.message : String(error));
     }
   }
 
@@ -140,7 +140,7 @@ export function createShare({ model, ask, takeAway, teach }) {
       };
       fill(live, liveLink(target));
       fill(moment, momentLink(target));
-      text(moment.words, t(now.lesson ? 'share.moment.lesson' : 'share.moment.room', { event: now.seq }));
+      text(moment.hintElement, t(now.lesson ? 'share.moment.lesson' : 'share.moment.room', { event: now.seq }));
       void fillRun();
       root.showPopover();
       live.button.focus();

@@ -149,7 +149,7 @@ function shape(element, paint, css) {
   if (!stroke || !css.paintOrder.startsWith('stroke')) {
     return svgElement('text', { ...look, ...paint, transform, opacity }, [text]);
   }
-  const { halo, letters: over } = withHalo({ ...look, ...plain }, text, stroke, Math.max(HALO, wide / 2));
+  const { halo, foreground: over } = withHalo({ ...look, ...plain }, text, stroke, Math.max(HALO, wide / 2));
   return svgElement('g', { transform, opacity }, [halo, over]);
 }
 
@@ -303,7 +303,7 @@ function copyMessages(layer, card) {
       svgElement(
         'g',
         faded,
-        lines.map((each) => each.letters),
+        lines.map((each) => each.foreground),
       ),
     );
   }

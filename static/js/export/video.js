@@ -30,7 +30,7 @@ const PALETTE_SIZE = 256;
  */
 
 /**
- * @param {Clip} take
+ * @param {Clip} clip
  * @returns {number} The number of frames, including both ends.
  */
 export function frameCount({ span, rate }) {
@@ -76,7 +76,7 @@ function pixels(canvas) {
 
 /**
  * Builds one palette from a sample of the frames, because per-frame palettes would flicker.
- * @param {EncodeJob} making
+ * @param {EncodeJob} job
  */
 async function buildPalette({ frames, figure, scale, signal }) {
   const chosen = [...new Set([0, 1, 2, 3, 4].map((each) => Math.round(((frames - 1) * each) / 4)))];

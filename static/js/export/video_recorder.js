@@ -43,7 +43,7 @@ async function waitUntil(due) {
 }
 
 /**
- * @param {EncodeJob} making
+ * @param {EncodeJob} job
  * @param {HTMLCanvasElement} canvas A canvas that already shows the first frame.
  * @returns {Promise<Blob>} The WebM file. Rejects with an AbortError if canceled.
  */

@@ -51,9 +51,9 @@ export async function encodeWebm(job) {
 }
 
 /**
- * @param {EncodeJob} making
+ * @param {EncodeJob} job
  * @param {HTMLCanvasElement} canvas
- * @param {NonNullable<Awaited<ReturnType<typeof findEncoderConfig>>>} how
+ * @param {NonNullable<Awaited<ReturnType<typeof findEncoderConfig>>>} encoder
  */
 async function encodeFrames({ frames, figure, scale, progress, signal }, canvas, { config, codec }) {
   /** @type {Packet[]} */

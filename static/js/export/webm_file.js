@@ -111,8 +111,8 @@ function cluster(packets) {
 }
 
 /**
- * @param {{codec: 'V_VP8'|'V_VP9', width: number, height: number, duration: number, packets: Packet[]}} film The video,
- *   with its duration in ms. Keyframes must be at most 30 seconds apart.
+ * @param {{codec: 'V_VP8'|'V_VP9', width: number, height: number, duration: number, packets: Packet[]}} video The
+ *   video, with its duration in ms. Keyframes must be at most 30 seconds apart.
  * @returns {Blob}
  */
 export function webmFile({ codec, width, height, duration, packets }) {

@@ -14,7 +14,7 @@ import { clientBox } from './node_labels.js';
  *   space is tight, px.
  */
 /** @typedef {Middle & {id: string, client: ClientView|null}} PlacedClient */
-/** @typedef {Omit<import('../views/stage/layout.js').Layout, 'least'|'gap'|'lane'|'outlines'>} Stage */
+/** @typedef {Omit<import('../views/stage/layout.js').Layout, 'minFontSize'|'gap'|'lane'|'outlines'>} Stage */
 
 /** Maximum number of clients drawn. */
 const MAX_CLIENTS = 4;
@@ -23,17 +23,20 @@ const MAX_CLIENTS = 4;
 const MAX_LABEL_OVERLAP = 0.4;
 
 /** Center-to-center distance between clients, px. */
-const SPACING = Object.freeze({ across: 132, least: 92, down: 78, up: 72 });
+const SPACING = Object.freeze({ across: 132, min: 92, down: 78, up: 72 });
 
 /**
  * @param {Box} box
  * @param {Pick<Stage, 'ids'|'ring'|'radius'|'scale'>} stage
  * @returns {boolean} Whether the box overlaps a node. A client's label is hidden if it would cover a node.
  */
-function touchesNode({ x, y, width, height }, { ids, ring: { places }, radius, scale }) {
+function touchesNode({ x, y, width, height }, { ids, ring: { positions }, radius, scale }) {
   return ids.some((id) => {
-    const near = [Math.max(x, Math.min(places[id].x, x + width)), Math.max(y, Math.min(places[id].y, y + height))];
-    return Math.hypot(near[0] - places[id].x, near[1] - places[id].y) < radius + 7 * scale;
+    const near = [
+      Math.max(x, Math.min(positions[id].x, x + width)),
+      Math.max(y, Math.min(positions[id].y, y + height)),
+    ];
+    return Math.hypot(near[0] - positions[id].x, near[1] - positions[id].y) < radius + 7 * scale;
   });
 }
 
@@ -51,7 +54,7 @@ function clientPosition(index, count, { ring: { client, narrow, slim }, width, s
   if (!slim) return { x: client.x, y: client.y + middle * SPACING.down * scale };
   const right = client.x > width / 2;
   const room = count > 1 ? (width - 2 * (right ? width - client.x : client.x)) / (count - 1) : 0;
-  const spacing = Math.min(SPACING.across * scale, Math.max(SPACING.least * scale, room));
+  const spacing = Math.min(SPACING.across * scale, Math.max(SPACING.min * scale, room));
   return { x: client.x + (right ? -index : index) * spacing, y: client.y };
 }
 
@@ -107,29 +110,29 @@ function labelCandidates(item, width, height, row, stage) {
   const gap = (stage.ring.corners.length > 0 ? 3 : 8) * scale;
   const [above, below] = [-own.height / 2 - height - gap, own.height / 2 + gap];
   const line = height + 4 * scale;
-  const beside = own.width / 2 + 6 * scale + width / 2;
+  const sideOffset = own.width / 2 + 6 * scale + width / 2;
   const middle = Math.max(width / 2 + 6 - item.x, Math.min(stage.width - item.x - width / 2 - 6, 0));
   /** @type {Array<[number, number]>} */
-  const places = [
+  const offsets = [
     [middle, above],
     [middle, below],
-    [beside, -height / 2],
+    [sideOffset, -height / 2],
     [middle, above - line],
     [middle, below + line],
-    [-beside, -height / 2],
+    [-sideOffset, -height / 2],
     [middle, above - 2 * line],
     ...(row
       ? []
       : /** @type {Array<[number, number]>} */ ([
-          [beside, above],
-          [beside, above - line],
+          [sideOffset, above],
+          [sideOffset, above - line],
         ])),
     // Aligned with either end of the client's box, above or below it.
     ...[1, -1].flatMap((way) =>
       [above, below].map((top) => /** @type {[number, number]} */ ([(way * (width - own.width)) / 2, top])),
     ),
   ];
-  return places.map(([x, top]) => ({ x: item.x + x - width / 2, y: item.y + top, width, height }));
+  return offsets.map(([x, top]) => ({ x: item.x + x - width / 2, y: item.y + top, width, height }));
 }
 
 /**
@@ -138,7 +141,7 @@ function labelCandidates(item, width, height, row, stage) {
  * @param {PlacedClient[]} clients All visible clients.
  * @param {Box[]} otherLabels The other clients' labels.
  * @param {Stage} stage
- * @returns {{said: string, box: Box}|null} The longest text that leaves the nodes and their labels readable, and its
+ * @returns {{text: string, box: Box}|null} The longest text that leaves the nodes and their labels readable, and its
  *   box; null if none fits.
  */
 export function placeClientLabel(item, texts, clients, otherLabels, stage) {
@@ -152,13 +155,13 @@ export function placeClientLabel(item, texts, clients, otherLabels, stage) {
   const covered = (/** @type {Box} */ box) => stage.obstacles.reduce((sum, each) => sum + sharedArea(each, box), 0);
   const hides = (/** @type {Box} */ box) =>
     stage.labels.texts.some((label) => sharedArea(label, box) > MAX_LABEL_OVERLAP * label.width * label.height);
-  for (const said of texts.filter(Boolean)) {
-    const width = textWidth(said, 12 * stage.scale, true) + 20 * stage.scale;
+  for (const text of texts.filter(Boolean)) {
+    const width = textWidth(text, 12 * stage.scale, true) + 20 * stage.scale;
     const open = labelCandidates(item, width, 24 * stage.scale, row, stage)
       .filter((box) => inside(box) && !touchesNode(box, stage) && !taken.some((each) => overlap(each, box)))
       .map((box) => ({ box, covered: covered(box) }));
     const { box } = open.reduce((best, each) => (each.covered < best.covered ? each : best), open[0]) ?? {};
-    if (box && !hides(box)) return { said, box };
+    if (box && !hides(box)) return { text, box };
   }
   return null;
 }

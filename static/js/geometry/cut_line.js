@@ -20,12 +20,14 @@ import { linesCross } from './message_path.js';
  * @param {Point} from
  * @param {Point} to
  * @param {string[]} ids The nodes in ring order.
- * @param {Record<string, Point>} places
+ * @param {Record<string, Point>} positions
  * @returns {Pair[]} The links that the line crosses.
  */
-export function crossedLinks(from, to, ids, places) {
+export function crossedLinks(from, to, ids, positions) {
   return ids.flatMap((a, i) =>
-    ids.slice(i + 1).flatMap((b) => (linesCross(from, to, places[a], places[b]) ? [/** @type {Pair} */ ([a, b])] : [])),
+    ids
+      .slice(i + 1)
+      .flatMap((b) => (linesCross(from, to, positions[a], positions[b]) ? [/** @type {Pair} */ ([a, b])] : [])),
   );
 }
 

@@ -11,7 +11,7 @@
  * @typedef {object} Label
  * @property {string|number} id
  * @property {number} weight Priority. Higher weights are placed first, and list order breaks ties.
- * @property {Box[]} places Candidate positions, best first.
+ * @property {Box[]} candidates Candidate positions, best first.
  * @property {number} [previous] Index of the position used in the previous frame. It is reused if still free, to avoid
  *   flicker.
  */
@@ -51,9 +51,11 @@ export function placeLabels(labels, taken, bounds) {
   for (const { label } of order) {
     const previous = label.previous ?? -1;
     const tries =
-      previous >= 0 && previous < label.places.length ? [previous, ...label.places.keys()] : label.places.keys();
+      previous >= 0 && previous < label.candidates.length
+        ? [previous, ...label.candidates.keys()]
+        : label.candidates.keys();
     for (const index of tries) {
-      const box = label.places[index];
+      const box = label.candidates[index];
       if (bounds && !isInside(box, bounds)) continue;
       if (covered.some((each) => overlap(box, each))) continue;
       covered.push(box);

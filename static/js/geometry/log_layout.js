@@ -75,13 +75,13 @@ const SPACING = Object.freeze([
 ]);
 
 /** The limits of a row's height, px at the normal font size. */
-const ROW_HEIGHT = Object.freeze({ least: 15, most: 56 });
+const ROW_HEIGHT = Object.freeze({ min: 15, max: 56 });
 
 /**
  * Extra height of the leader's row for the replica indicators: a fraction of the row height, and a minimum in px at
  * normal font size.
  */
-const REPLICA_ROW = Object.freeze({ share: 0.3, least: 8 });
+const REPLICA_ROW = Object.freeze({ share: 0.3, min: 8 });
 
 /**
  * @typedef {{head: number, gap: number, row: number, counted: number}} Rows Heights, px; `counted` is the height of the
@@ -100,16 +100,16 @@ export function rowHeights(count, height, scale) {
   const all = Math.max(1, count);
   const fitted = SPACING.map(({ head, gap }) => {
     const room = height - head * scale - (all - 1) * gap;
-    const row = Math.floor(Math.min(room / (all + REPLICA_ROW.share), (room - REPLICA_ROW.least * scale) / all));
+    const row = Math.floor(Math.min(room / (all + REPLICA_ROW.share), (room - REPLICA_ROW.min * scale) / all));
     return { head: head * scale, gap, row };
   });
-  const { head, gap, row } = fitted.find((each) => each.row >= ROW_HEIGHT.least * scale) ?? fitted[1];
-  const clamped = Math.max(ROW_HEIGHT.least * scale, Math.min(ROW_HEIGHT.most * scale, row));
+  const { head, gap, row } = fitted.find((each) => each.row >= ROW_HEIGHT.min * scale) ?? fitted[1];
+  const clamped = Math.max(ROW_HEIGHT.min * scale, Math.min(ROW_HEIGHT.max * scale, row));
   return {
     head,
     gap,
     row: clamped,
-    counted: clamped + Math.max(REPLICA_ROW.least * scale, Math.round(clamped * REPLICA_ROW.share)),
+    counted: clamped + Math.max(REPLICA_ROW.min * scale, Math.round(clamped * REPLICA_ROW.share)),
   };
 }
 
@@ -117,7 +117,7 @@ export function rowHeights(count, height, scale) {
  * Entry font size: the default and maximum (px at normal font size), and its ratio to the height of short and tall
  * rows.
  */
-const FONT_SIZE = Object.freeze({ usual: 11, most: 17, low: 0.66, high: 0.36 });
+const FONT_SIZE = Object.freeze({ normal: 11, max: 17, low: 0.66, high: 0.36 });
 
 /**
  * @param {number} row The height of a row, px.
@@ -126,29 +126,29 @@ const FONT_SIZE = Object.freeze({ usual: 11, most: 17, low: 0.66, high: 0.36 });
  */
 export function entryFontSize(row, scale) {
   return Math.max(
-    Math.min(FONT_SIZE.usual * scale, row * FONT_SIZE.low),
-    Math.min(FONT_SIZE.most * scale, row * FONT_SIZE.high),
+    Math.min(FONT_SIZE.normal * scale, row * FONT_SIZE.low),
+    Math.min(FONT_SIZE.max * scale, row * FONT_SIZE.high),
   );
 }
 
 /**
  * Chooses the width of the log columns. Columns widen to show entries in full while there is space, and shrink before
  * the logs overflow.
- * @param {object} facts All widths in px.
- * @param {number} facts.width The visible width.
- * @param {number} facts.usual The default column width.
- * @param {number} facts.wanted The width needed to show every entry in full.
- * @param {number} facts.least The minimum width at which every entry is legible.
- * @param {number} facts.columns How many columns the logs need.
- * @param {boolean} facts.whole Whether columns may shrink. Shrinking while entries are appended would shift every
+ * @param {object} options All widths in px.
+ * @param {number} options.width The visible width.
+ * @param {number} options.defaultWidth The default column width.
+ * @param {number} options.wanted The width needed to show every entry in full.
+ * @param {number} options.minWidth The minimum width at which every entry is legible.
+ * @param {number} options.columns How many columns the logs need.
+ * @param {boolean} options.whole Whether columns may shrink. Shrinking while entries are appended would shift every
  *   entry.
  * @returns {number} The width of a column.
  */
-export function columnWidth({ width, usual, wanted, least, columns, whole }) {
+export function columnWidth({ width, defaultWidth, wanted, minWidth, columns, whole }) {
   // The result is an integer, so round the required widths up.
-  const fits = Math.max(1, Math.floor(width / usual));
+  const fits = Math.max(1, Math.floor(width / defaultWidth));
   const full = Math.max(1, Math.min(fits, Math.floor(width / Math.ceil(wanted))));
-  const most = whole ? Math.floor(width / Math.ceil(least)) : fits;
-  const shown = columns <= fits ? Math.max(columns, full) : Math.max(fits, Math.min(columns, most));
+  const maxColumns = whole ? Math.floor(width / Math.ceil(minWidth)) : fits;
+  const shown = columns <= fits ? Math.max(columns, full) : Math.max(fits, Math.min(columns, maxColumns));
   return Math.floor(width / shown);
 }

@@ -70,8 +70,8 @@ export function lateralOffsets(messages) {
       return Math.sqrt(Math.max(0, minDistance ** 2 - (one.at - other.at) ** 2));
     });
     const free = (/** @type {number} */ y) => needs.every((need, j) => Math.abs(y - offsets[j]) >= need - 1e-6);
-    const places = [0, ...needs.flatMap((need, j) => [offsets[j] + need, offsets[j] - need])];
-    offsets.push(places.filter(free).reduce((best, y) => (Math.abs(y) < Math.abs(best) ? y : best), Infinity));
+    const candidates = [0, ...needs.flatMap((need, j) => [offsets[j] + need, offsets[j] - need])];
+    offsets.push(candidates.filter(free).reduce((best, y) => (Math.abs(y) < Math.abs(best) ? y : best), Infinity));
   });
   return offsets;
 }

@@ -21,7 +21,7 @@ export function isQuiet(message) {
 const SPARSE_DENSITY = 0.04;
 
 /** Maximum and minimum opacity of quiet arrows. */
-const OPACITY = Object.freeze({ most: 0.62, least: 0.05 });
+const OPACITY = Object.freeze({ max: 0.62, min: 0.05 });
 
 /**
  * @param {number} count The number of quiet arrows.
@@ -30,7 +30,7 @@ const OPACITY = Object.freeze({ most: 0.62, least: 0.05 });
  */
 export function quietOpacity(count, width) {
   const density = count / Math.max(1, width);
-  return Math.max(OPACITY.least, OPACITY.most * Math.min(1, (SPARSE_DENSITY / density) ** 0.75));
+  return Math.max(OPACITY.min, OPACITY.max * Math.min(1, (SPARSE_DENSITY / density) ** 0.75));
 }
 
 /** Density of crosses, per px, above which they start to shrink. */

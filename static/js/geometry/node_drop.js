@@ -16,7 +16,7 @@ import { convexHull, distanceToSegment, distanceOutside } from './sides.js';
 
 /**
  * @typedef {object} DropContext The stage geometry needed to resolve a drop.
- * @property {Record<string, Point>} places
+ * @property {Record<string, Point>} positions
  * @property {Point} center
  * @property {number} radius The radius of a node, px.
  * @property {number} margin How far the area of a side extends beyond its nodes, px.
@@ -26,18 +26,18 @@ import { convexHull, distanceToSegment, distanceOutside } from './sides.js';
  * @param {Point} at Where the node was dropped.
  * @param {string} id
  * @param {string[][]} groups The current sides; one group if there is no partition.
- * @param {DropContext} ground
+ * @param {DropContext} context
  * @returns {Target}
  */
-export function dropTarget(at, id, groups, { places, center, radius, margin }) {
+export function dropTarget(at, id, groups, { positions, center, radius, margin }) {
   const distanceTo = (/** @type {Point} */ point) => Math.hypot(point.x - at.x, point.y - at.y);
-  if (distanceTo(places[id]) < radius * 1.25) return { kind: 'stay' };
+  if (distanceTo(positions[id]) < radius * 1.25) return { kind: 'stay' };
   if (groups.length > 1 && distanceTo(center) < radius) return { kind: 'all' };
   const near = groupsWithout(id, groups)
     .map((ids) => ({
       ids,
-      far: distanceOutside(convexHull(ids.map((each) => places[each])), at),
-      nearest: Math.min(...ids.map((each) => distanceTo(places[each]))),
+      far: distanceOutside(convexHull(ids.map((each) => positions[each])), at),
+      nearest: Math.min(...ids.map((each) => distanceTo(positions[each]))),
     }))
     .filter(({ far }) => far <= margin)
     .sort((a, b) => a.far - b.far || a.nearest - b.nearest);
@@ -73,13 +73,13 @@ export function regroup(id, groups, target) {
  * @param {Point} from The start of the drag.
  * @param {Point} to
  * @param {[string[], string[]]} between The nodes on both sides of the wall.
- * @param {Record<string, Point>} places
+ * @param {Record<string, Point>} positions
  * @param {number} radius The radius of a node, px.
  * @returns {{moved: string[], side: string[]}} The nodes that change sides, and the nodes of the side that they join.
  */
-export function sweptNodes(from, to, between, places, radius) {
-  const distanceTo = (/** @type {string} */ id) => Math.hypot(places[id].x - from.x, places[id].y - from.y);
-  const touched = between.flat().filter((id) => distanceToSegment(places[id], from, to) < radius);
+export function sweptNodes(from, to, between, positions, radius) {
+  const distanceTo = (/** @type {string} */ id) => Math.hypot(positions[id].x - from.x, positions[id].y - from.y);
+  const touched = between.flat().filter((id) => distanceToSegment(positions[id], from, to) < radius);
   if (touched.length === 0) return { moved: [], side: [] };
   const first = touched.reduce((best, each) => (distanceTo(each) < distanceTo(best) ? each : best));
   const [home, side] = between[0].includes(first) ? between : [between[1], between[0]];

@@ -59,7 +59,7 @@ const RESPONSE_SPACE = 32;
 const LINE_HEIGHT = 17;
 
 /**
- * @param {Pick<NodePosition, 'x'|'side'>} place
+ * @param {Pick<NodePosition, 'x'|'side'>} position
  * @param {number} center The x coordinate of the ring's center.
  * @returns {1|-1}
  */
@@ -68,7 +68,7 @@ function outwardDirection({ x, side }, center) {
 }
 
 /**
- * @param {NodePosition} place
+ * @param {NodePosition} position
  * @param {number} edge Distance from the node's center to the outside of its rings, px.
  * @param {number} width
  * @param {number} height
@@ -83,7 +83,7 @@ function pillCandidates({ x, y, side }, edge, width, height, center) {
     width,
     height,
   });
-  const beside = edge * 0.72 + width / 2;
+  const sideOffset = edge * 0.72 + width / 2;
   if (side === 'below') {
     const over = edge * 0.78;
     return [
@@ -95,17 +95,17 @@ function pillCandidates({ x, y, side }, edge, width, height, center) {
     ];
   }
   return [
-    box(out * beside, -edge * 0.9),
-    box(out * beside, edge * 0.78),
+    box(out * sideOffset, -edge * 0.9),
+    box(out * sideOffset, edge * 0.78),
     box(0, -edge - height * 0.4),
-    box(-out * beside, -edge * 0.9),
-    box(-out * beside, edge * 0.78),
+    box(-out * sideOffset, -edge * 0.9),
+    box(-out * sideOffset, edge * 0.78),
     box(0, edge + height * 0.4),
   ];
 }
 
 /**
- * @param {NodePosition} place
+ * @param {NodePosition} position
  * @param {number} edge
  * @param {number} width
  * @param {number} line The height of a line.
@@ -139,9 +139,9 @@ function lineCandidates({ x, y, side }, edge, width, line, center) {
  * @returns {LabelLayout}
  */
 export function layoutNodeLabels(ring, width, height, scale = 1) {
-  const places = Object.values(ring.places);
+  const positions = Object.values(ring.positions);
   const edge = ring.radius + RIM * scale;
-  const discs = places.map(({ x, y }) => ({ x: x - edge, y: y - edge, width: edge * 2, height: edge * 2 }));
+  const discs = positions.map(({ x, y }) => ({ x: x - edge, y: y - edge, width: edge * 2, height: edge * 2 }));
   const bounds = { x: 2, y: 2, width: width - 4, height: height - 4 };
   const pillHeight = 24 * scale;
 
@@ -160,10 +160,10 @@ export function layoutNodeLabels(ring, width, height, scale = 1) {
     const pillWidth =
       textWidth(short ? t('fact.term.short', { term: 88 }) : t('fact.term', { term: 8 }), 12.5 * scale, true) +
       18 * scale;
-    const labels = places.map((place, i) => ({
-      id: place.id,
+    const labels = positions.map((position, i) => ({
+      id: position.id,
       weight: -i,
-      places: pillCandidates(place, edge, pillWidth, pillHeight, ring.center.x),
+      candidates: pillCandidates(position, edge, pillWidth, pillHeight, ring.center.x),
     }));
     // The term may overlap its own node, but never another one.
     const shown = new Map();
@@ -176,34 +176,34 @@ export function layoutNodeLabels(ring, width, height, scale = 1) {
     const order = [...labels.entries()];
     for (const [i, label] of lastFirst ? order.reverse() : order) {
       const obstacles = [...clientBoxes, ...discs.filter((_, at) => at !== i), ...taken];
-      const outward = { ...label, places: label.places.slice(0, 2) };
+      const outward = { ...label, candidates: label.candidates.slice(0, 2) };
       const at =
         placeLabels([outward], [...obstacles, ...responseBoxes], bounds).get(label.id) ??
         placeLabels([label], obstacles, bounds).get(label.id);
       if (at === undefined) continue;
       shown.set(label.id, at);
-      taken.push(label.places[at]);
+      taken.push(label.candidates[at]);
     }
     return { labels, shown, taken };
   };
 
   let short = ring.bare;
   let found = pills(short, RESPONSE_SPACE);
-  if (found.shown.size < places.length) found = pills(short);
-  if (found.shown.size < places.length) {
+  if (found.shown.size < positions.length) found = pills(short);
+  if (found.shown.size < positions.length) {
     short = true;
     found = pills(short);
   }
-  if (found.shown.size < places.length) {
+  if (found.shown.size < positions.length) {
     const reversed = pills(short, 0, true);
     if (reversed.shown.size > found.shown.size) found = reversed;
   }
   const lineWidth = textWidth('votedFor 8', 12 * scale, true);
   // Three lines next to each node; two if there is no space for three.
-  const wanted = (ring.bare ? [] : places).map((place) => ({
-    id: place.id,
+  const wanted = (ring.bare ? [] : positions).map((position) => ({
+    id: position.id,
     weight: 0,
-    places: lineCandidates(place, edge, lineWidth, LINE_HEIGHT * scale, ring.center.x).flatMap((box) =>
+    candidates: lineCandidates(position, edge, lineWidth, LINE_HEIGHT * scale, ring.center.x).flatMap((box) =>
       [ROWS, ROWS - 1].map((rows) => ({ ...box, height: rows * LINE_HEIGHT * scale, rows })),
     ),
   }));
@@ -211,27 +211,27 @@ export function layoutNodeLabels(ring, width, height, scale = 1) {
   const boxes = [...discs, ...found.taken];
   /** @type {Record<string, NodeLabels>} */
   const of = {};
-  places.forEach((place, i) => {
-    const pill = found.labels[i].places[found.shown.get(place.id) ?? 0];
-    const at = shown.get(place.id);
-    const line = at === undefined ? null : wanted[i].places[at];
+  positions.forEach((position, i) => {
+    const pill = found.labels[i].candidates[found.shown.get(position.id) ?? 0];
+    const at = shown.get(position.id);
+    const line = at === undefined ? null : wanted[i].candidates[at];
     if (line) boxes.push(line);
     const x =
       line &&
       (line.anchor === 'end' ? line.x + line.width : line.anchor === 'start' ? line.x : line.x + line.width / 2);
-    of[place.id] = {
+    of[position.id] = {
       pill: {
-        x: pill.x + pill.width / 2 - place.x,
-        y: pill.y + pill.height / 2 - place.y,
+        x: pill.x + pill.width / 2 - position.x,
+        y: pill.y + pill.height / 2 - position.y,
         width: pill.width,
         height: pill.height,
       },
       lines:
         line && x !== null
-          ? { x: x - place.x, y: line.y - place.y + 13 * scale, anchor: line.anchor, rows: line.rows }
+          ? { x: x - position.x, y: line.y - position.y + 13 * scale, anchor: line.anchor, rows: line.rows }
           : null,
-      out: outwardDirection(place, ring.center.x),
+      out: outwardDirection(position, ring.center.x),
     };
   });
-  return { of, short, boxes, texts: boxes.slice(places.length) };
+  return { of, short, boxes, texts: boxes.slice(positions.length) };
 }

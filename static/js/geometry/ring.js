@@ -22,7 +22,7 @@ import { linesCross } from './message_path.js';
 
 /**
  * @typedef {object} Ring
- * @property {Record<string, NodePosition>} places
+ * @property {Record<string, NodePosition>} positions
  * @property {number} radius The radius of a node, px.
  * @property {{x: number, y: number}} center
  * @property {{x: number, y: number}} client The position of the first client.
@@ -67,7 +67,7 @@ const RESPONSE_HEIGHT = 30;
 const RADIUS_DIVISOR = 6.8;
 
 /** Minimum gap between nodes on a small stage, with many nodes, and on the smallest stages, px. */
-const MIN_NODE_GAP = Object.freeze({ usual: 40, crowd: 26, tiny: 10 });
+const MIN_NODE_GAP = Object.freeze({ normal: 40, crowd: 26, tiny: 10 });
 
 /**
  * Crowding thresholds. With more than `nodes` nodes on a stage shorter than `height` px, only term labels are shown.
@@ -172,7 +172,7 @@ export function ringLayout(ids, width, height, scale = 1) {
     isSmall(width, height, scale) && height >= MIN_COMPACT_HEIGHT * scale
       ? shrinkToFit(Math.round(Math.min(height, width) / RADIUS_DIVISOR), (radius) => {
           const ring = compactLayout(ids, width, height, scale, radius);
-          return minNodeGap(ring) >= (ids.length > CROWD.nodes ? MIN_NODE_GAP.crowd : MIN_NODE_GAP.usual) * scale &&
+          return minNodeGap(ring) >= (ids.length > CROWD.nodes ? MIN_NODE_GAP.crowd : MIN_NODE_GAP.normal) * scale &&
             ring.corners.length > 0
             ? ring
             : null;
@@ -234,7 +234,7 @@ function shrinkToFit(maxRadius, make, minRadius = MIN_RADIUS) {
 }
 
 /** @param {Ring} ring @returns {number} The smallest distance between the edges of two nodes. */
-const minNodeGap = ({ places, radius }) => minCenterDistance(Object.values(places)) - radius * 2;
+const minNodeGap = ({ positions, radius }) => minCenterDistance(Object.values(positions)) - radius * 2;
 
 /**
  * @param {number} width
@@ -256,13 +256,13 @@ const MIN_RADIUS = 18;
 const TINY_RADIUS = 14;
 
 /**
- * @param {NodePosition[]} places
+ * @param {NodePosition[]} positions
  * @returns {number} The smallest center-to-center distance between two nodes.
  */
-function minCenterDistance(places) {
+function minCenterDistance(positions) {
   let min = Infinity;
-  places.forEach((a, i) => {
-    for (const b of places.slice(i + 1)) min = Math.min(min, Math.hypot(a.x - b.x, a.y - b.y));
+  positions.forEach((a, i) => {
+    for (const b of positions.slice(i + 1)) min = Math.min(min, Math.hypot(a.x - b.x, a.y - b.y));
   });
   return min;
 }
@@ -292,11 +292,11 @@ function standardLayout(ids, width, height, scale, radius) {
         top: reach + (low ? 14 : 30) * scale,
         bottom: height - reach - (low ? 14 * scale : flat ? 52 * scale : bare ? 28 * scale : slim ? 88 * scale : 48),
       };
-  const { places, center } = placeOnRing(ids, box, low ? 3 : bare ? 2.2 : 1.7, narrow);
+  const { positions, center } = placeOnRing(ids, box, low ? 3 : bare ? 2.2 : 1.7, narrow);
   const middle = round((box.top + Math.max(box.top, box.bottom)) / 2);
   const corner = { x: (slim ? 58 : 64) * scale, y: slim ? height - 26 * scale : middle };
   const client = narrow ? { x: round(width / 2), y: height - 30 * scale } : corner;
-  return { places, radius, center, client, corners: [], bare, narrow, slim };
+  return { positions, radius, center, client, corners: [], bare, narrow, slim };
 }
 
 /**
@@ -305,27 +305,32 @@ function standardLayout(ids, width, height, scale, radius) {
  * @param {{left: number, right: number, top: number, bottom: number}} box
  * @param {number} maxAspectRatio The largest allowed ratio of width to height.
  * @param {boolean} narrow
- * @returns {Pick<Ring, 'places'|'center'>}
+ * @returns {Pick<Ring, 'positions'|'center'>}
  */
 function placeOnRing(ids, { left, right, top, bottom }, maxAspectRatio, narrow) {
   const units = ringAngles(ids.length).map((angle) => ({ x: Math.cos(angle), y: Math.sin(angle) }));
   // Keep the box's size nonnegative, even on a tiny stage.
-  const place = fit(units, { left, top, right: Math.max(left, right), bottom: Math.max(top, bottom) }, maxAspectRatio);
+  const fitted = fit(units, { left, top, right: Math.max(left, right), bottom: Math.max(top, bottom) }, maxAspectRatio);
   /** @type {Record<string, NodePosition>} */
-  const places = {};
+  const positions = {};
   ids.forEach((id, i) => {
     const unit = units[i];
     const side = narrow ? 'below' : unit.x < -0.1 ? 'left' : 'right';
-    places[id] = { id, x: round(place.x + unit.x * place.scaleX), y: round(place.y + unit.y * place.scaleY), side };
+    positions[id] = {
+      id,
+      x: round(fitted.x + unit.x * fitted.scaleX),
+      y: round(fitted.y + unit.y * fitted.scaleY),
+      side,
+    };
   });
-  return { places, center: { x: round(place.x), y: round(place.y) } };
+  return { positions, center: { x: round(fitted.x), y: round(fitted.y) } };
 }
 
 /**
  * Places the nodes on an ellipse that fills a box, evenly spaced by arc length.
  * @param {string[]} ids
  * @param {{left: number, right: number, top: number, bottom: number}} box
- * @returns {Pick<Ring, 'places'|'center'>}
+ * @returns {Pick<Ring, 'positions'|'center'>}
  */
 function placeOnEllipse(ids, { left, right, top, bottom }) {
   const center = { x: round((left + right) / 2), y: round((top + bottom) / 2) };
@@ -340,13 +345,13 @@ function placeOnEllipse(ids, { left, right, top, bottom }) {
     arcLengths.push(arcLengths[i - 1] + Math.hypot(b.x - a.x, b.y - a.y));
   }
   /** @type {Record<string, NodePosition>} */
-  const places = {};
+  const positions = {};
   ringAngles(ids.length).forEach((angle, i) => {
     const fraction = (angle / (2 * Math.PI) + 1.25) % 1; // From the top.
     const { x, y } = at(arcLengths.findIndex((far) => far >= fraction * arcLengths[STEPS]) / STEPS);
-    places[ids[i]] = { id: ids[i], x: round(x), y: round(y), side: x < center.x - 1 ? 'left' : 'right' };
+    positions[ids[i]] = { id: ids[i], x: round(x), y: round(y), side: x < center.x - 1 ? 'left' : 'right' };
   });
-  return { places, center };
+  return { positions, center };
 }
 
 /**
@@ -362,16 +367,16 @@ function placeOnEllipse(ids, { left, right, top, bottom }) {
  */
 function compactLayout(ids, width, height, scale, radius, spare = 12, even = false) {
   const reach = radius + 10 * scale;
-  const beside = reach + Math.max(8, TERM.width * scale - TERM.covers * reach);
+  const sideMargin = reach + Math.max(8, TERM.width * scale - TERM.covers * reach);
   const box = {
-    left: beside,
-    right: width - beside,
+    left: sideMargin,
+    right: width - sideMargin,
     top: reach + spare * scale,
     bottom: height - reach - spare * scale,
   };
-  const { places, center } = even ? placeOnEllipse(ids, box) : placeOnRing(ids, box, 2.6, false);
+  const { positions, center } = even ? placeOnEllipse(ids, box) : placeOnRing(ids, box, 2.6, false);
   const [high, margin] = [(CLIENT_BOX.height / 2) * scale, CLIENT_BOX.margin * scale];
-  const ends = Object.values(places);
+  const ends = Object.values(positions);
   /** @param {Corner} at @param {number} wide Half the width. @param {number} more The space above or below it. */
   const free = (at, wide, more) =>
     ends.every(({ x, y }) => {
@@ -422,7 +427,7 @@ function compactLayout(ids, width, height, scale, radius, spare = 12, even = fal
   for (const each of corners) [each.x, each.y] = [round(each.x), round(each.y)];
   // With no free corner, clients sit below the stage and only their lines are visible.
   const client = corners[0] ?? { x: round(center.x), y: round(height + 2 * high) };
-  return { places, radius, center, client, corners, bare: true, narrow: false, slim: true };
+  return { positions, radius, center, client, corners, bare: true, narrow: false, slim: true };
 }
 
 /**
@@ -440,12 +445,12 @@ export function interpolateRing(from, to, fraction) {
   });
   const nearer = fraction < 0.5 ? from : to;
   /** @type {Record<string, NodePosition>} */
-  const places = {};
-  for (const [id, place] of Object.entries(from.places)) {
-    places[id] = { id, side: nearer.places[id].side, ...point(place, to.places[id]) };
+  const positions = {};
+  for (const [id, position] of Object.entries(from.positions)) {
+    positions[id] = { id, side: nearer.positions[id].side, ...point(position, to.positions[id]) };
   }
   return {
-    places,
+    positions,
     radius: lerp(from.radius, to.radius),
     center: point(from.center, to.center),
     client: point(from.client, to.client),

@@ -8,7 +8,7 @@
  */
 
 /** Maximum and minimum dot radius, and maximum spacing, px at normal font size. */
-const DOT = Object.freeze({ most: 3.2, least: 1.6, apart: 10.5 });
+const DOT = Object.freeze({ max: 3.2, min: 1.6, spacing: 10.5 });
 
 /** Spacing below which dots are hard to count at a glance, px at normal font size. */
 const MIN_READABLE_SPACING = 8.5;
@@ -39,14 +39,14 @@ const MAJORITY_LINE = Object.freeze({ alone: 2.2, between: 1.5 });
  * @returns {Votes}
  */
 export function voteDots(count, radius, top, scale) {
-  const single = Math.min(DOT.apart * scale, (radius * 1.5) / count);
+  const single = Math.min(DOT.spacing * scale, (radius * 1.5) / count);
   if (single >= MIN_READABLE_SPACING * scale) {
-    return placeDots([count], single, Math.min(DOT.most * scale, single * 0.36), radius * 0.66, 0);
+    return placeDots([count], single, Math.min(DOT.max * scale, single * 0.36), radius * 0.66, 0);
   }
   const rows = [majorityOf(count), count - majorityOf(count)];
-  let r = DOT.most * scale;
+  let r = DOT.max * scale;
   let fitted = fit(rows, r, radius, top, scale);
-  while (fitted.gap < 2 * r + MIN_GAP * scale && r > DOT.least * scale) {
+  while (fitted.gap < 2 * r + MIN_GAP * scale && r > DOT.min * scale) {
     r -= 0.1 * scale;
     fitted = fit(rows, r, radius, top, scale);
   }
@@ -75,7 +75,7 @@ function fit(rows, r, radius, top, scale) {
       (2 * Math.sqrt(Math.max(0, reach ** 2 - (y + row * down) ** 2))) /
       Math.max(1, row === 0 ? rowCount : rowCount - 1),
   );
-  return { gap: Math.min(DOT.apart * scale, ...gaps), y, down };
+  return { gap: Math.min(DOT.spacing * scale, ...gaps), y, down };
 }
 
 /**

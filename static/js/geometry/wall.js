@@ -31,7 +31,7 @@
 /**
  * @typedef {object} StageGeometry The positions of the nodes and their labels.
  * @property {string[]} ids The nodes in ring order.
- * @property {Record<string, Point>} places
+ * @property {Record<string, Point>} positions
  * @property {Point} center
  * @property {number} radius The radius of a node, px.
  * @property {number} gap Distance from a node's center to the start of its links, px.
@@ -98,14 +98,14 @@ function curve([a, b, c, d]) {
 
 /**
  * @param {Point} at
- * @param {StageGeometry} ground
+ * @param {StageGeometry} geometry
  * @returns {number} How far the point intrudes into the clearance around a node, a label or the stage's edge, px.
  */
-function clearanceViolation(at, { ids, places, radius, scale, texts, width, height }) {
+function clearanceViolation(at, { ids, positions, radius, scale, texts, width, height }) {
   let worst = Math.max(0, 5 - at.x, 5 - at.y, at.x + 5 - width, at.y + 5 - height);
   const clear = radius + NODE_CLEARANCE * scale;
   for (const id of ids) {
-    const [dx, dy] = [places[id].x - at.x, places[id].y - at.y];
+    const [dx, dy] = [positions[id].x - at.x, positions[id].y - at.y];
     const square = dx * dx + dy * dy;
     if (square < clear * clear) worst = Math.max(worst, clear - Math.sqrt(square));
   }
@@ -131,8 +131,8 @@ function clearanceViolation(at, { ids, places, radius, scale, texts, width, heig
  * @returns {Gap}
  */
 function gapBetween(before, after, geometry) {
-  const { places, center, scale } = geometry;
-  const [a, b] = [places[before], places[after]];
+  const { positions, center, scale } = geometry;
+  const [a, b] = [positions[before], positions[after]];
   const length = distance(a, b) || 1;
   const up = { x: (b.y - a.y) / length, y: (a.x - b.x) / length };
   const away = (a.x / 2 + b.x / 2 - center.x) * up.x + (a.y / 2 + b.y / 2 - center.y) * up.y;
@@ -255,11 +255,11 @@ const isBlocked = (from, to, links) => from.every((a) => to.every((b) => links[`
 /**
  * @param {string} lane "from>to".
  * @param {Arm[]} arms
- * @param {StageGeometry} ground
+ * @param {StageGeometry} geometry
  * @returns {number} Where a message on this lane stops at the wall: 0 at the sender, 1 at the receiver.
  */
-function stopFraction(lane, arms, { places, gap }) {
-  const [a, b] = lane.split('>').map((id) => places[id]);
+function stopFraction(lane, arms, { positions, gap }) {
+  const [a, b] = lane.split('>').map((id) => positions[id]);
   const found = arms.flatMap(({ points }) => intersections(points, a, b));
   if (found.length === 0) return 0.5;
   const length = distance(a, b);
@@ -276,7 +276,7 @@ function stopFraction(lane, arms, { places, gap }) {
  */
 export function wallBetween(sides, links, geometry) {
   if (sides.length < 2) return null;
-  const { ids, places } = geometry;
+  const { ids, positions } = geometry;
   const home = new Map(sides.flatMap((side) => side.map((id) => /** @type {[string, string[]]} */ ([id, side]))));
   const sideOf = (/** @type {string} */ id) => /** @type {string[]} */ (home.get(id));
   /** @type {string[]} */
@@ -296,7 +296,7 @@ export function wallBetween(sides, links, geometry) {
   /** @param {Gap} gap @param {Point[]} points The points, starting outside the ring. @returns {Arm} */
   const arm = ({ before, after, at, out }, points) => {
     const [a, b] = [sideOf(before), sideOf(after)];
-    const right = out.y * (places[before].x - at.x) - out.x * (places[before].y - at.y) > 0 ? 1 : -1;
+    const right = out.y * (positions[before].x - at.x) - out.x * (positions[before].y - at.y) > 0 ? 1 : -1;
     const open = !isBlocked(b, a, links) ? right : !isBlocked(a, b, links) ? /** @type {1|-1} */ (-right) : 0;
     return { points, between: [a, b], open };
   };
@@ -310,7 +310,9 @@ export function wallBetween(sides, links, geometry) {
     const working = ids.flatMap((a, i) =>
       ids
         .slice(i + 1)
-        .flatMap((b) => (sideOf(a) === sideOf(b) ? [/** @type {[Point, Point]} */ ([places[a], places[b]])] : [])),
+        .flatMap((b) =>
+          sideOf(a) === sideOf(b) ? [/** @type {[Point, Point]} */ ([positions[a], positions[b]])] : [],
+        ),
     );
     const [from, to] = gaps;
     arms = [arm(from, smooth([...ends[0], ...innerCurve(from, to, geometry, working), ...ends[1].reverse()]))];

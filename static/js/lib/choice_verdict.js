@@ -10,7 +10,7 @@ import { t } from './i18n.js';
  * @param {Pick<import('../types.js').Ask, 'choices'|'answer'|'why'|'wrong'>} question
  * @param {number} index The index of a choice in the lesson.
  * @param {number} chosenIndex The index of the user's answer; -1 if there is none.
- * @returns {{mark: 'right'|'wrong'|'other', said: string}} The choice's mark and explanation once the answer is
+ * @returns {{mark: 'right'|'wrong'|'other', explanation: string}} The choice's mark and explanation once the answer is
  *   revealed.
  */
 export function gradeChoice({ choices, answer, why, wrong }, index, chosenIndex) {
@@ -19,6 +19,6 @@ export function gradeChoice({ choices, answer, why, wrong }, index, chosenIndex)
   const verdict = isChosen ? t(right ? 'lesson.right' : 'lesson.wrong') : '';
   return {
     mark: right ? 'right' : isChosen ? 'wrong' : 'other',
-    said: [verdict, right ? why : wrong?.[index]].filter(Boolean).join(' '),
+    explanation: [verdict, right ? why : wrong?.[index]].filter(Boolean).join(' '),
   };
 }

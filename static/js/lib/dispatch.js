@@ -12,10 +12,10 @@
  *   of action, so that the type checker reports a missing one.
  */
 
-/** @typedef {'carryOn'|'saveRun'|'anew'} RunAction The actions handled in controllers/run_autosave.js. */
+/** @typedef {'resumeRun'|'saveRun'|'discardRun'} RunAction The actions handled in controllers/run_autosave.js. */
 
 /**
- * @typedef {'outcome'|'rejoin'|'tryOut'|'predict'|'guess'|'weigh'|'slides'|'notes'|'swap'|'everything'}
+ * @typedef {'outcome'|'rejoin'|'tryOut'|'predict'|'guess'|'draftGuess'|'slides'|'notes'|'swap'|'everything'}
  *   LessonAction The actions handled in controllers/lesson_actions.js.
  */
 

@@ -153,11 +153,11 @@ export function html(tag, attributes = {}, children = []) {
  * @param {(item: Item) => string|number} keyOf
  * @param {(item: Item) => Child} create
  * @param {(child: Child, item: Item, index: number) => void} update
- * @param {{anew?: boolean}} [how] Set `anew` if `update` fully rewrites a child. Children are then recycled when all
- *   items are replaced.
+ * @param {{recycle?: boolean}} [options] Set `recycle` if `update` fully rewrites a child. Children are then recycled
+ *   when all items are replaced.
  * @returns {(items: Iterable<Item>) => void}
  */
-export function keyed(parent, keyOf, create, update, { anew = false } = {}) {
+export function keyed(parent, keyOf, create, update, { recycle = false } = {}) {
   /** @type {Map<string|number, Child>} */
   let children = new Map();
   return (items) => {
@@ -172,7 +172,7 @@ export function keyed(parent, keyOf, create, update, { anew = false } = {}) {
       removed.push(child);
       children.delete(key);
     }
-    const spare = anew && removed.length === before ? removed.splice(0, keys.size).reverse() : [];
+    const spare = recycle && removed.length === before ? removed.splice(0, keys.size).reverse() : [];
     for (const child of removed) child.remove();
     /** @type {Map<string|number, Child>} */
     const next = new Map();

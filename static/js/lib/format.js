@@ -121,9 +121,9 @@ function members(ids, runs) {
  * @returns {string} A short label for the entry's command: "key=value", "k…=value", "del key", "cas key: 1→2",
  *   "[1,2,3]" for a configuration, "[1,2]→[1,3]" for a joint configuration, or "no-op".
  */
-export function entryLabel(entry, { keyLength: letters, ranges: runs } = NO_ABBREVIATION) {
+export function entryLabel(entry, { keyLength, ranges: runs } = NO_ABBREVIATION) {
   // Replacing a single character with an ellipsis would save no space.
-  const shortenKey = (/** @type {string} */ key) => (key.length > letters + 1 ? `${key.slice(0, letters)}…` : key);
+  const shortenKey = (/** @type {string} */ key) => (key.length > keyLength + 1 ? `${key.slice(0, keyLength)}…` : key);
   if (entry.set) {
     return Object.entries(entry.set)
       .map(([key, each]) => `${shortenKey(key)}=${value(each)}`)

@@ -19,7 +19,7 @@ export function propertyName(name) {
 }
 
 /**
- * @param {{name: string, text: string}} promise
+ * @param {{name: string, text: string}} property
  * @returns {string} The translated statement of the property, or the server's text if there is no translation.
  */
 export function propertyText({ name, text }) {

@@ -143,7 +143,7 @@ export const ROLE_NAMES = /** @type {import('../types.js').Role[]} */ (
 );
 export const MESSAGE_TYPES = Object.values(PROTOCOLS)
   .flatMap(({ messages }) => Object.keys(messages))
-  .filter((type, place, all) => all.indexOf(type) === place);
+  .filter((type, index, all) => all.indexOf(type) === index);
 
 /** The protocol of each message type. No two protocols share a type. @type {Record<string, Protocol>} */
 const PROTOCOL_BY_MESSAGE = Object.fromEntries(

@@ -13,8 +13,7 @@ import { unpack } from './socket.js';
 /** @typedef {import('./socket.js').Link} Link */
 /**
  * @typedef {{open: any, branches: Record<string, any>, save: any, why: Record<string, RecordedWaits>}} Recorded The
- *   recorded
- *   responses, by request.
+ *   recorded responses, by request.
  */
 
 /**
@@ -30,7 +29,7 @@ import { unpack } from './socket.js';
 const RECORDING_URL = 'recording';
 
 /**
- * @param {RecordedWaits} baked
+ * @param {RecordedWaits} recorded
  * @param {number} seq
  * @returns {{ok: true, waits: import('../store/waits.js').Wait[]}} The response to a `why` request at event `seq`.
  *   Throws a RequestError if the recording does not cover that event.

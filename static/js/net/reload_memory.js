@@ -52,12 +52,14 @@ export function createReloadStorage(page, edition = '') {
      * @returns {SavedPosition|null} The saved position. Its room is cleared if it was saved for another edition of the
      *   lesson.
      */
-    place() {
-      const place = readStoredValue(key, tabStorage);
-      return place?.branch === LESSON_BRANCH && (place.edition ?? '') !== edition ? { ...place, room: '' } : place;
+    load() {
+      const position = readStoredValue(key, tabStorage);
+      return position?.branch === LESSON_BRANCH && (position.edition ?? '') !== edition
+        ? { ...position, room: '' }
+        : position;
     },
-    /** @param {SavedPosition} place */
-    keep: (place) => writeStoredValue(key, { ...place, ...(edition && { edition }) }, tabStorage),
+    /** @param {SavedPosition} position */
+    save: (position) => writeStoredValue(key, { ...position, ...(edition && { edition }) }, tabStorage),
     forget: () => writeStoredValue(key, null, tabStorage),
     /**
      * @param {string} room
@@ -72,7 +74,7 @@ export function createReloadStorage(page, edition = '') {
      * @param {string} room
      * @param {string} token
      */
-    keepToken(room, token) {
+    saveToken(room, token) {
       /** @type {Array<[string, string]>} */
       const tokens = readStoredValue(TOKENS_KEY, browserStorage) ?? [];
       const others = tokens.filter(([each]) => each !== room);

@@ -31,8 +31,7 @@ import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
  *   | null
  * )} fresh What to create if the room does not exist; null to create nothing.
  * @property {boolean} [hasSavedRun] Whether the browser has a saved run for this room. If so, no new room is created
- *   until the
- *   user asks for one.
+ *   until the user asks for one.
  */
 
 /**
@@ -51,9 +50,9 @@ import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
 /**
  * Callbacks for classroom updates.
  * @typedef {object} ClassListeners
- * @property {(told: import('../store/classroom.js').ClassState) => void} classChanged
- * @property {(place: import('../store/classroom.js').TeacherPosition) => void} teacherMoved Called when the teacher's
- *   position changes.
+ * @property {(state: import('../store/classroom.js').ClassState) => void} classChanged
+ * @property {(position: import('../store/classroom.js').TeacherPosition) => void} teacherMoved Called when the
+ *   teacher's position changes.
  * @property {() => void} dismissed Called when this page's co-presenter access is revoked.
  * @property {() => void} ended Called when the teacher ends the class.
  * @property {() => void} slow Called when the server skipped updates because the connection is too slow.
@@ -66,7 +65,7 @@ import { PROTOCOL, PUSH, REQUEST, RequestError } from './protocol.js';
  * @property {(id: string) => Promise<void>} visit Shows a branch on this page only.
  * @property {() => void} start
  * @property {() => void} again Retries a busy server immediately.
- * @property {(next: JoinOptions) => void} carryOn Joins a replacement for a room that no longer exists.
+ * @property {(next: JoinOptions) => void} resumeRun Joins a replacement for a room that no longer exists.
  */
 
 /** How long a request waits for the room to be joined before it fails as offline, ms. */
@@ -317,7 +316,7 @@ export function createRoom(
   );
   link.on(
     PUSH.place,
-    afterJoin((place) => listeners.teacherMoved?.(place)),
+    afterJoin((position) => listeners.teacherMoved?.(position)),
   );
   link.on(
     PUSH.role,
@@ -359,7 +358,7 @@ export function createRoom(
       link.start();
     },
     again: () => retry?.(),
-    carryOn(next) {
+    resumeRun(next) {
       options = next;
       ({ room, token } = next);
       hasJoined = closed = false;

@@ -63,7 +63,7 @@ addEventListener('message', ({ origin, source, data }) => {
 frame.contentWindow?.postMessage({ raftviz: 'ready?' }, location.origin);
 
 const draftCheck = createDraftCheck({
-  told(outcome) {
+  onOutcome(outcome) {
     const { problems } = outcome;
     code.mark(problems);
     const solved = outcome.state === 'good' && exercise !== null && isSolved(exercise.text, code.text());

@@ -19,7 +19,7 @@ import { createStore } from '../store/store.js';
 import { createStaticStage } from '../export/offscreen_stage.js';
 import { icon } from '../views/parts/icons.js';
 import { comparisonText } from '../views/parts/narration.js';
-import { prefersLessMotion } from '../views/parts/when_visible.js';
+import { prefersReducedMotion } from '../views/parts/when_visible.js';
 import { describeNode } from '../views/stage/node_description.js';
 
 /** @typedef {import('../types.js').Opened} Opened */
@@ -83,7 +83,7 @@ byId('transport').append(back, play, next, bar);
 
 let store = createStore(texts);
 const stage = createStaticStage(byId('stage'));
-let player = createPlayer(store.journal(), RATE, prefersLessMotion);
+let player = createPlayer(store.journal(), RATE, prefersReducedMotion);
 /** Questions are treated as answered, because there is no space to show them. */
 let lessonPlayer = createLessonPlayer(player, store.lesson, () => true);
 const uiState = createUiState();
@@ -147,7 +147,7 @@ function draw(now) {
 
 const loop = createFrameLoop(draw);
 
-/** @param {Pick<Opened, 'session'|'events'>} told */
+/** @param {Pick<Opened, 'session'|'events'>} data */
 function loadRun({ session, events }) {
   store = createStore(texts);
   store.opened({
@@ -160,7 +160,7 @@ function loadRun({ session, events }) {
     playing: { on: false, rate: RATE },
     branches: [{ id: 'main', name: '', parent: null, at: null, last: events.length, now: 0, lesson: true }],
   });
-  player = createPlayer(store.journal(), RATE, prefersLessMotion);
+  player = createPlayer(store.journal(), RATE, prefersReducedMotion);
   lessonPlayer = createLessonPlayer(player, store.lesson, () => true);
   drawnStep = -2;
   loop.request();
@@ -226,8 +226,8 @@ if (page.draft) {
 } else {
   fetch(urlOf(`/api/lessons/${encodeURIComponent(page.lesson ?? '')}/run.json`))
     .then((answer) => (answer.ok ? answer.json() : Promise.reject(new Error(String(answer.status)))))
-    .then((told) => {
-      loadRun(told);
+    .then((data) => {
+      loadRun(data);
       goToUrlPosition();
       fitStage();
     })

@@ -34,7 +34,7 @@ if (finder instanceof HTMLFormElement && found && walked && nothing && liveRegio
   createCards(cards, {
     walked,
     resume: resume instanceof HTMLAnchorElement ? resume : null,
-    say: (line) => {
+    announce: (line) => {
       liveRegion.textContent = line;
     },
   });

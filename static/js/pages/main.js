@@ -34,10 +34,10 @@ import { createModel, createUiState } from '../store/model.js';
 import { createObserverModel } from '../store/observer.js';
 import { createPlayer } from '../store/player.js';
 import { createStore } from '../store/store.js';
-import { createAnnounce } from '../ui/announce.js';
+import { createAnnouncer } from '../ui/announce.js';
 import { listenToQuestions } from '../ui/ask_why.js';
 import { copy } from '../ui/clipboard.js';
-import { firstTime } from '../ui/first_time.js';
+import { isFirstUse } from '../ui/first_time.js';
 import { listenToKeys } from '../ui/keys.js';
 import { createPhrases, fetchCatalog } from '../ui/phrases.js';
 import { createTheme } from '../ui/theme.js';
@@ -92,7 +92,7 @@ function openMemory() {
   );
 }
 let memory = openMemory();
-const before = memory.place();
+const before = memory.load();
 
 const store = createStore(texts);
 const uiState = createUiState();
@@ -187,7 +187,7 @@ function newRoom() {
 /** Returns whether no virtual time has passed in the room yet. */
 const isUntouched = () => store.journal().timeAt(store.journal().end()) === 0;
 
-const runKeeper = createRunAutosave({ store, player, lessonPlayer, uiState, changed }, before, {
+const autosave = createRunAutosave({ store, player, lessonPlayer, uiState, changed }, before, {
   room: () => room,
   memory: () => memory,
 });
@@ -197,11 +197,11 @@ const listeners = followRoom(context, {
   event: packed?.session?.moment?.event ?? (page.event ? Number(page.event) : null),
   room: () => room,
   cursors,
-  runKeeper,
+  autosave,
   entered(answer) {
-    const place = runKeeper.arrived(answer);
+    const position = autosave.onJoined(answer);
     memory = openMemory();
-    return place;
+    return position;
   },
   welcome({ playing, role, branches }) {
     const compared = comparisonToRestore(before, queryParam('compare'), branches);
@@ -211,28 +211,28 @@ const listeners = followRoom(context, {
     }
   },
   reason: (playing) => explain(/** @type {any} */ ({ ...playing, kind: '' }))?.text ?? '',
-  noticed: () => noticed(),
-  longest: () => longest(),
+  onRunChanged: () => onRunChanged(),
+  maxDuration: () => maxDuration(),
 });
 const roomId = page.room || before?.room || null;
 const presenterKey = /^#steer=([\w-]+)$/.exec(location.hash)?.[1];
 if (roomId && presenterKey) {
-  memory.keepToken(roomId, presenterKey);
+  memory.saveToken(roomId, presenterKey);
   history.replaceState(null, '', location.pathname + location.search); // Remove the secret key from the address bar.
 }
 const room = createRoom(
   link,
   store,
-  { room: roomId, token: roomId && memory.token(roomId), fresh: newRoom(), hasSavedRun: runKeeper.kept },
+  { room: roomId, token: roomId && memory.token(roomId), fresh: newRoom(), hasSavedRun: autosave.hasSavedRun },
   {
     ...listeners,
     opened(answer, again) {
-      if (answer.token) memory.keepToken(answer.room, answer.token);
+      if (answer.token) memory.saveToken(answer.room, answer.token);
       listeners.opened(answer, again);
       classroom.opened(answer, again, Boolean(page.event || page.branch), queryParam('class'));
     },
-    classChanged: (told) => classroom.told(told),
-    teacherMoved: (place) => classroom.placed(place),
+    classChanged: (state) => classroom.onClassChanged(state),
+    teacherMoved: (position) => classroom.onTeacherMoved(position),
     dismissed: () => classroom.dismissed(),
     ended: () => classroom.ended(),
     slow() {
@@ -273,7 +273,7 @@ const dialogs = createDialogs(
     journal: () => player.journal(),
     window: diagramWindow,
     lines: stateLines,
-    ask: runKeeper.ask,
+    ask: autosave.ask,
     uiState,
     changed,
     stayBehind: player.stayBehind,
@@ -287,8 +287,8 @@ const theme = createTheme((value) => {
 });
 const {
   handlers: lessonHandlers,
-  noticed,
-  longest,
+  onRunChanged,
+  maxDuration,
   part,
 } = withLessonActions(
   { ...context, room, dispatch: (action) => dispatch(action) },
@@ -299,11 +299,11 @@ const classroom = withClassActions(
   {
     ...context,
     room,
-    keepToken: (id, token) => memory.keepToken(id, token),
+    saveToken: (id, token) => memory.saveToken(id, token),
     compareWith: (what) => (what ? dialogs.compareWith(what) : dialogs.comparison.leaveCompare()),
     showTeaching: classView.showTeaching,
   },
-  { ...lessonHandlers, ...runKeeper.handlers, composeQuestion: classView.composeQuestion },
+  { ...lessonHandlers, ...autosave.handlers, composeQuestion: classView.composeQuestion },
 );
 const { handlers } = classroom;
 const dispatch = createDispatch(handlers, (action) => {
@@ -312,7 +312,7 @@ const dispatch = createDispatch(handlers, (action) => {
   // comparison, it would be an interruption.
   const pauses = action.type === 'pause' || (action.type === 'toggle' && shown?.playing);
   const welcome = performance.now() < TOUR_DEADLINE && uiState.compare === null;
-  if (pauses && welcome && store.role() === 'presenter' && firstTime('tour')) whenIdle(dialogs.tour);
+  if (pauses && welcome && store.role() === 'presenter' && isFirstUse('tour')) whenIdle(dialogs.tour);
 });
 const region = document.getElementById('announce');
 const parts = [
@@ -329,17 +329,17 @@ const parts = [
         }),
       ]
     : []),
-  ...(region ? [createAnnounce(region)] : []),
+  ...(region ? [createAnnouncer(region)] : []),
 ];
 
 listenToKeys(dispatch);
 listenToQuestions(dispatch);
 addEventListener('pagehide', () => {
-  if (!uiState.room || (uiState.connection === 'gone' && !uiState.kept)) return;
+  if (!uiState.room || (uiState.connection === 'gone' && !uiState.savedRunKind)) return;
   lessonPlayer.rejoin();
   // After a reload, resume at the end of the step.
   const onItsWay = store.lesson() && player.moving() ? player.target() : null;
-  memory.keep({
+  memory.save({
     room: uiState.room,
     branch: store.active(),
     seq: onItsWay ?? player.seq(),
@@ -349,8 +349,8 @@ addEventListener('pagehide', () => {
     compare: uiState.compare,
   });
 });
-fetchCatalog(urlOf(`/api/phrases/${language()}.json`)).then((catalogue) => {
-  explain = createPhrases(catalogue);
+fetchCatalog(urlOf(`/api/phrases/${language()}.json`)).then((catalog) => {
+  explain = createPhrases(catalog);
   changed();
 });
 if (page.kind === 'run') addEventListener('hashchange', () => location.reload());

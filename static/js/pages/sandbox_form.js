@@ -38,7 +38,7 @@ export function fillSandboxForm(form) {
         return control ? [{ rule, control, label: control, value: () => control.checked }] : [];
       }),
     ]);
-    const mistakes = bugFields(protocol);
+    const bugs = bugFields(protocol);
     more?.replaceChildren(
       html(
         'div',
@@ -50,18 +50,18 @@ export function fillSandboxForm(form) {
             html('details', { class: 'mistakes' }, [
               html('summary', { text: t('mistake.title') }),
               html('p', { class: 'tick-hint', text: t('mistake.about') }),
-              mistakes.root,
+              bugs.root,
             ]),
           ]
         : []),
     );
-    return { fields, mistakes };
+    return { fields, bugs };
   }
 
-  let { fields, mistakes } = renderFields();
+  let { fields, bugs } = renderFields();
   for (const each of radios) {
     each.addEventListener('change', () => {
-      ({ fields, mistakes } = renderFields());
+      ({ fields, bugs } = renderFields());
     });
   }
   form.addEventListener('formdata', ({ formData }) => {
@@ -71,6 +71,6 @@ export function fillSandboxForm(form) {
     }
     if (chosen() === protocolNamed(undefined)) formData.delete('protocol');
     formData.delete('bugs');
-    if (mistakes.chosen().length > 0) formData.set('bugs', mistakes.chosen().join(','));
+    if (bugs.chosen().length > 0) formData.set('bugs', bugs.chosen().join(','));
   });
 }

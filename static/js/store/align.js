@@ -232,8 +232,8 @@ function anchorsOf(a, b, pairs, tied) {
 /**
  * @param {Journal} a The run under playback control.
  * @param {Journal} b
- * @param {{pairs: Pair[], tied: boolean, known?: number}} held The matching commands. `known` is the number of leading
- *   events already known to be identical.
+ * @param {{pairs: Pair[], tied: boolean, known?: number}} matching The matching commands. `known` is the number of
+ *   leading events already known to be identical.
  * @returns {Alignment}
  */
 export function alignRuns(a, b, { pairs, tied, known = 0 }) {

@@ -78,8 +78,7 @@ function applyChange(view, change, owned) {
  * @param {number} [from] The start index in `events`.
  * @param {number} [to] The end index, exclusive.
  * @param {(event: WireEvent, view: View) => void} [onEvent] Called after each event with the current state, which it
- *   must
- *   not retain.
+ *   must not retain.
  * @returns {View}
  */
 export function applyEvents(view, events, from = 0, to = events.length, onEvent) {

@@ -53,7 +53,7 @@
 
 /**
  * @typedef {ClassState & {
- *   place: TeacherPosition|null,
+ *   teacherPosition: TeacherPosition|null,
  *   following: boolean,
  *   helper: boolean,
  *   votes: Record<number, number>,
@@ -72,7 +72,7 @@ export const emptyClassroom = () => ({
   away: false,
   acts: [],
   question: null,
-  place: null,
+  teacherPosition: null,
   following: false,
   helper: false,
   votes: {},

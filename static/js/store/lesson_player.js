@@ -29,7 +29,7 @@ const MAX_OUTCOME_TIME = 8000;
  * The reading time before autoplay advances, ms: the minimum, the time per character and per CJK character, and the
  * maximum.
  */
-const READING = Object.freeze({ least: 1500, perCharacter: 40, perWide: 120, most: 15000 });
+const READING = Object.freeze({ min: 1500, perCharacter: 40, perWide: 120, max: 15000 });
 
 /**
  * @param {LessonStep} step
@@ -38,7 +38,7 @@ const READING = Object.freeze({ least: 1500, perCharacter: 40, perWide: 120, mos
 export function readingTime(step) {
   const text = `${step.title} ${step.html.replace(/<[^>]*>/g, '')}`;
   const wide = text.match(/[\u2e80-\u9fff]/g)?.length ?? 0;
-  return Math.min(READING.most, READING.least + READING.perCharacter * (text.length - wide) + READING.perWide * wide);
+  return Math.min(READING.max, READING.min + READING.perCharacter * (text.length - wide) + READING.perWide * wide);
 }
 
 /**
@@ -143,7 +143,7 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
     ended = false;
     player.use(other);
     player.seekSeq(target.end);
-    player.moveTo(other.last(), now, { longest: MAX_OUTCOME_TIME });
+    player.moveTo(other.last(), now, { maxDuration: MAX_OUTCOME_TIME });
   }
 
   /** @param {number} index */
@@ -174,7 +174,7 @@ export function createLessonPlayer(player, lessonOf, isAnswered) {
     resumeAt = null;
     pausedAtStep = -1;
     const target = steps()[index];
-    player.moveTo(target.end, now, { longest: MAX_STEP_TIME, arrived: () => arrived(index, now) });
+    player.moveTo(target.end, now, { maxDuration: MAX_STEP_TIME, arrived: () => arrived(index, now) });
   }
 
   /**

@@ -52,7 +52,7 @@ const NONE = [];
  * @returns {string[]} The features not introduced up to this step; empty if the lesson does not introduce features
  *   gradually.
  */
-export function notYetShown(steps, at) {
+export function hiddenFeatures(steps, at) {
   if (steps.every(({ shows }) => !shows)) return NONE;
   const shown = steps.slice(0, at + 1).flatMap(({ shows }) => shows ?? []);
   return shown.includes('everything') ? NONE : ALL_FEATURES.filter((each) => !shown.includes(each));
@@ -77,7 +77,7 @@ export function focusOf(step, phone) {
  * @returns {(lesson: {steps: LessonStep[]}|null, at: number, reader: Reader) => Screen} A function that computes the
  *   layout, and returns the same object while its inputs are unchanged.
  */
-export function createScreens() {
+export function createScreenCache() {
   /** @type {(Reader & {steps: LessonStep[]|null, at: number, screen: Screen})|null} */
   let cached = null;
   return (lesson, at, { phone, everything, swapped }) => {
@@ -93,7 +93,7 @@ export function createScreens() {
     }
     const step = steps?.[Math.max(0, at)];
     const focus = focusOf(step, phone);
-    const upcoming = steps ? notYetShown(steps, Math.max(0, at)) : NONE;
+    const upcoming = steps ? hiddenFeatures(steps, Math.max(0, at)) : NONE;
     const unseen = everything ? NONE : [...new Set([...upcoming, ...(step?.hides ?? NONE)])];
     const screen = {
       hidden: unseen,

@@ -13,7 +13,7 @@ import { branchOrigin } from './branch_origin.js';
 import { maySendCommand, emptyClassroom } from './classroom.js';
 import { shownRound } from './prediction_round.js';
 import { flightsAt, nodesAt } from './queries.js';
-import { createScreens } from './lesson_screen.js';
+import { createScreenCache } from './lesson_screen.js';
 import { createTimeWindows } from './time_window.js';
 
 /** @typedef {import('../types.js').Model} Model */
@@ -29,13 +29,14 @@ import { createTimeWindows } from './time_window.js';
  * @typedef {Pick<
  *   Model,
  *   (
- *     | 'selection' | 'question' | 'waits' | 'observer' | 'tool' | 'connection' | 'reason' | 'kept' | 'room'
- *     | 'error' | 'notice' | 'trouble' | 'compare' | 'beside' | 'answers' | 'theme' | 'pointed' | 'moments'
- *     | 'classroom' | 'tab' | 'along'
+ *     | 'selection' | 'question' | 'waits' | 'observer' | 'tool' | 'connection' | 'reason' | 'savedRunKind' | 'room'
+ *     | 'error' | 'notice' | 'stallReason' | 'compare' | 'toOtherModel' | 'answers' | 'theme' | 'pointed' | 'moments'
+ *     | 'classroom' | 'tab' | 'parallelRun'
  *   )
- * > &
- * import('./lesson_screen.js').Reader &
- * {stretches: import('./time_window.js').TimeWindows, round: import('./prediction_round.js').Round|null}} UiState
+ * > & import('./lesson_screen.js').Reader & {
+ *   timeWindows: import('./time_window.js').TimeWindows,
+ *   round: import('./prediction_round.js').Round|null,
+ * }} UiState
  */
 
 /** The storage key for the preference to show all features in every lesson. */
@@ -62,14 +63,14 @@ export function createUiState() {
     tool: 'select',
     connection: 'connecting',
     reason: null,
-    kept: null,
+    savedRunKind: null,
     room: null,
     error: null,
     notice: null,
-    trouble: null,
+    stallReason: null,
     compare: null,
-    beside: null,
-    along: null,
+    toOtherModel: null,
+    parallelRun: null,
     answers: {},
     theme: 'light',
     pointed: null,
@@ -79,7 +80,7 @@ export function createUiState() {
     phone: false,
     everything: readStored(SHOW_EVERYTHING_KEY) === 'yes',
     swapped: null,
-    stretches: createTimeWindows(),
+    timeWindows: createTimeWindows(),
     round: null,
   };
 }
@@ -130,7 +131,7 @@ function previousView(store, player, lessonPlayer) {
  */
 let latest = { round: null, view: null, shown: null };
 
-const screenOf = createScreens();
+const screenOf = createScreenCache();
 
 /** @param {UiState['round']} round @param {View} view @param {Model['protocol']} protocol */
 function cachedShownRound(round, view, protocol) {
@@ -155,11 +156,11 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
   const protocol = protocolNamed(session.cluster?.protocol);
   const isViewer = store.role() === 'viewer';
   const follows = !store.lesson() && (store.playing().on || isViewer) && !(isViewer && uiState.classroom.following);
-  const { stretches, round, phone, everything, swapped, ...chosen } = uiState;
+  const { timeWindows, round, phone, everything, swapped, ...chosen } = uiState;
   const playing = lessonPlayer.playing() || (player.moving() && !(player.following() && !store.playing().on));
   /** @type {[number, number]} */
   const span = [journal.pOf(journal.first - 1), journal.end()];
-  const shown = stretches.at({
+  const shown = timeWindows.at({
     branch: store.active(),
     span,
     p,
@@ -171,7 +172,7 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
   return {
     ...chosen,
     ...shown,
-    partial: shown.stretch !== shown.whole || journal.first > 1,
+    partial: shown.timeWindow !== shown.whole || journal.first > 1,
     protocol,
     view,
     previous: previousView(store, player, lessonPlayer),
@@ -183,7 +184,7 @@ export function createModel(store, player, lessonPlayer, uiState, explain) {
     flights: flightsAt(journal, view, p, player.rest()),
     events: journal.events,
     arrows: journal.presentation.arrows,
-    flight: journal.presentation.longest(),
+    flight: journal.presentation.maxFlightTime(),
     roles: journal.roles,
     marks: journal.marks,
     session,

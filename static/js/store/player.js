@@ -45,9 +45,8 @@ const MIN_DRAIN_DISTANCE = 50_000;
  *   the pause left it.
  * @property {() => void} halt Stops at the current position.
  * @property {() => void} finish Jumps to the target of the current movement.
- * @property {(oldLast: number, now: number, longest?: number) => void} onGrowth Notifies the player that the journal
- *   has
- *   grown past `oldLast`. If the cursor was at the end, plays the new events within `longest` ms.
+ * @property {(oldLast: number, now: number, maxDuration?: number) => void} onGrowth Notifies the player that the
+ *   journal has grown past `oldLast`. If the cursor was at the end, plays the new events within `maxDuration` ms.
  * @property {(now: number) => boolean} tick Advances the cursor by one frame, and returns whether anything changed.
  * @property {() => Rest} rest Returns where the cursor stopped, and how far the messages dropped there have faded.
  * @property {() => void} settle Hides all messages that ended before the current position.
@@ -60,7 +59,7 @@ const MIN_DRAIN_DISTANCE = 50_000;
 
 /**
  * @typedef {object} MoveOptions
- * @property {number} [longest] The maximum duration of the movement, ms of wall time. The rate is increased if
+ * @property {number} [maxDuration] The maximum duration of the movement, ms of wall time. The rate is increased if
  *   necessary.
  * @property {() => void} [arrived] Called when the movement completes, but not if another movement replaces it.
  */
@@ -80,7 +79,7 @@ export function createPlayer(firstJournal, firstRate, prefersReducedMotion = () 
   let reveal = seq;
   /** @type {'still'|'moving'|'live'|'draining'} */
   let mode = 'still';
-  /** @type {{seq: number, clock: RateClock, longest: number, arrived: () => void}|null} */
+  /** @type {{seq: number, clock: RateClock, maxDuration: number, arrived: () => void}|null} */
   let move = null;
   let lastTick = 0;
   let buffer = JITTER;
@@ -202,9 +201,9 @@ export function createPlayer(firstJournal, firstRate, prefersReducedMotion = () 
       arrived();
       return;
     }
-    const longest = options.longest ?? Infinity;
-    const pace = Math.max(rate, distance / 1000 / longest);
-    move = { seq: target, clock: createClock(p, pace, now), longest, arrived };
+    const maxDuration = options.maxDuration ?? Infinity;
+    const pace = Math.max(rate, distance / 1000 / maxDuration);
+    move = { seq: target, clock: createClock(p, pace, now), maxDuration, arrived };
     mode = 'moving';
   }
 
@@ -247,12 +246,12 @@ export function createPlayer(firstJournal, firstRate, prefersReducedMotion = () 
   const isFar = () => journal.end() - (pausedAt ?? p) > MIN_DRAIN_DISTANCE;
 
   /** @type {Player['onGrowth']} */
-  function onGrowth(oldLast, now, longest) {
+  function onGrowth(oldLast, now, maxDuration) {
     if (paused && mode !== 'draining' && isFar()) return;
     if (mode === 'moving' && move && move.seq === oldLast) {
-      moveTo(journal.last(), now, { arrived: move.arrived, longest: longest ?? move.longest });
+      moveTo(journal.last(), now, { arrived: move.arrived, maxDuration: maxDuration ?? move.maxDuration });
     } else if (mode === 'still' && seq === oldLast) {
-      moveTo(journal.last(), now, { longest });
+      moveTo(journal.last(), now, { maxDuration });
     }
   }
 

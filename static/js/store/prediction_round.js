@@ -34,8 +34,8 @@ import { FIELDS, changesBetween, plausibleValues, scoreGuess } from './predictio
  */
 
 /**
- * @typedef {{score: Score, turn: Turn|null, weighed?: Guess|null}} Round The state while free prediction is on.
- *   `weighed` is a guess that has been composed but not submitted.
+ * @typedef {{score: Score, turn: Turn|null, draft?: Guess|null}} Round The state while free prediction is on.
+ *   `draft` is a guess that has been composed but not submitted.
  */
 
 /** @returns {Round} */
@@ -61,7 +61,7 @@ export function withTurn(round, turn, journal) {
  * @returns {Guess|null|undefined} The unsubmitted guess if it is still possible; otherwise undefined.
  */
 export function pendingGuess(round, view, protocol) {
-  const draft = round?.weighed;
+  const draft = round?.draft;
   if (!draft) return draft;
   const isPlausible =
     view.nodes[draft.node] && plausibleValues(view, draft.node, draft.field, protocol).includes(draft.value);

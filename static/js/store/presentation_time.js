@@ -30,7 +30,7 @@ function gapBefore(event) {
  * @property {number[]} times The presentation time of each stored event, by position.
  * @property {Arrow[]} arrows All messages, sorted by p0.
  * @property {Map<number, Arrow>} byId
- * @property {() => number} longest Returns the longest flight time so far, including expected ones, µs.
+ * @property {() => number} maxFlightTime Returns the longest flight time so far, including expected ones, µs.
  * @property {Arrow[]} dropped The dropped messages, sorted by p1.
  * @property {(event: WireEvent) => number} add Adds an event and returns its presentation time.
  * @property {(messages: Record<string, Message>) => void} adopt Adds the messages that were in flight before the first
@@ -89,7 +89,7 @@ export function createPresentation(startTime, startP = 0) {
   const byId = new Map();
   let lastTime = startTime;
   let lastP = startP;
-  let longest = 0;
+  let maxFlightTime = 0;
 
   /**
    * @param {number} id
@@ -99,7 +99,7 @@ export function createPresentation(startTime, startP = 0) {
    */
   function open(id, message, event, p) {
     const known = byId.get(id);
-    longest = Math.max(longest, message.arrives - message.sent);
+    maxFlightTime = Math.max(maxFlightTime, message.arrives - message.sent);
     if (known) {
       known.message = message;
       return;
@@ -118,7 +118,7 @@ export function createPresentation(startTime, startP = 0) {
   function close(arrow, event, p) {
     const delivered = event.kind === 'message_delivered';
     arrow.p1 = p;
-    longest = Math.max(longest, p - arrow.p0);
+    maxFlightTime = Math.max(maxFlightTime, p - arrow.p0);
     arrow.endSeq = event.seq;
     arrow.end = delivered ? 'delivered' : 'dropped';
     arrow.why = delivered ? null : (event.data.why ?? null);
@@ -154,7 +154,7 @@ export function createPresentation(startTime, startP = 0) {
   function adopt(messages) {
     for (const message of Object.values(messages)) {
       const p = startP + message.sent - startTime;
-      longest = Math.max(longest, message.arrives - message.sent);
+      maxFlightTime = Math.max(maxFlightTime, message.arrives - message.sent);
       arrows.push({
         id: message.id,
         message,
@@ -184,5 +184,5 @@ export function createPresentation(startTime, startP = 0) {
     deaths.splice(0, first < 0 ? deaths.length : first);
   }
 
-  return { times, arrows, byId, longest: () => longest, dropped: deaths, add, adopt, evict };
+  return { times, arrows, byId, maxFlightTime: () => maxFlightTime, dropped: deaths, add, adopt, evict };
 }

@@ -23,7 +23,7 @@ const HEADROOM = 1.03;
 const LOOKAHEAD = 0.5;
 
 /**
- * @param {TimeWindow} stretch
+ * @param {TimeWindow} timeWindow
  * @param {number} p
  * @returns {boolean} Whether `p` is in the window.
  */
@@ -71,7 +71,7 @@ export function growingRange(previous, [begin, end], ahead = 0) {
 }
 
 /**
- * @param {TimeWindow} stretch
+ * @param {TimeWindow} timeWindow
  * @param {number} factor The scale factor for the window length; below 1 zooms in.
  * @param {number} p The time that keeps its position on the screen.
  * @returns {TimeWindow}
@@ -83,7 +83,7 @@ export function zoomWindow({ p0, p1 }, factor, p) {
 }
 
 /**
- * @param {TimeWindow} stretch
+ * @param {TimeWindow} timeWindow
  * @param {TimeWindow} whole
  * @returns {TimeWindow} The window, clamped to lie within `whole`.
  */
@@ -105,17 +105,16 @@ export function clampWindow({ p0, p1 }, whole) {
  */
 
 /**
- * @typedef {{stretch: TimeWindow, whole: TimeWindow}} Shown The visible window and the full range. They are the same
- *   object
- *   if everything is visible.
+ * @typedef {{timeWindow: TimeWindow, whole: TimeWindow}} Shown The visible window and the full range. They are the same
+ *   object if everything is visible.
  */
 
 /**
  * @typedef {object} TimeWindows
- * @property {(facts: WindowInputs) => Shown} at
+ * @property {(inputs: WindowInputs) => Shown} at
  * @property {(factor: number, p?: number) => void} zoom Zooms around `p`, which defaults to the cursor. A factor of 0
  *   shows everything.
- * @property {(stretch: TimeWindow) => void} show
+ * @property {(timeWindow: TimeWindow) => void} show
  * @property {(share: number) => void} pan Moves the window by a fraction of its length.
  */
 
@@ -132,7 +131,7 @@ export function createTimeWindows() {
   let branch = '';
   let p = -1;
 
-  /** @param {WindowInputs} facts */
+  /** @param {WindowInputs} inputs */
   function windowLength({ lesson, arrows }) {
     if (chosenLength > 0) return chosenLength;
     return lesson && arrows <= MAX_MESSAGES_SHOWN_IN_FULL ? Infinity : DEFAULT_WINDOW;
@@ -157,7 +156,7 @@ export function createTimeWindows() {
     else if (!pannedAway || !current)
       current = followCursor(current, span, p, length, auto ? DEFAULT_WINDOW : 0, inputs.playing);
     if (current.p1 > whole.p1) whole = { p0: whole.p0, p1: current.p1 };
-    return { stretch: current, whole };
+    return { timeWindow: current, whole };
   }
 
   /** @param {TimeWindow} wanted */

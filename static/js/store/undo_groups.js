@@ -9,10 +9,9 @@
 
 /**
  * @param {Branch[]} branches
- * @param {BranchPosition} place
+ * @param {BranchPosition} position
  * @returns {BranchPosition} The same position on the branch that created the event, which is an ancestor if the event
- *   precedes
- *   the fork.
+ *   precedes the fork.
  */
 export function owningPosition(branches, { branch, seq }) {
   const found = branches.find(({ id }) => id === branch);

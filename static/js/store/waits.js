@@ -42,7 +42,7 @@ const NODE_WAIT_FIELDS = new Set([
  * @param {Question} question
  * @returns {number|null} The event at which the question was asked; null if it is about a past event.
  */
-export const momentOf = (question) => (question.kind === 'event' ? null : question.at);
+export const questionSeq = (question) => (question.kind === 'event' ? null : question.at);
 
 /**
  * @param {Question} question

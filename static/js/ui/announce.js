@@ -106,7 +106,7 @@ export function announcementFor(model, previous) {
  * @param {(callback: () => void, ms: number) => void} [schedule]
  * @returns {{update: (model: Model, previous: Model|null) => void}}
  */
-export function createAnnounce(region, schedule = (callback, ms) => void setTimeout(callback, ms)) {
+export function createAnnouncer(region, schedule = (callback, ms) => void setTimeout(callback, ms)) {
   /** @type {string|null} */
   let next = null;
   let waiting = false;

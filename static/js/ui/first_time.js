@@ -11,7 +11,7 @@ import { readStored, writeStored } from '../lib/storage.js';
  * @returns {boolean} Whether this is the first call for the feature in this browser; always false if storage is
  *   blocked.
  */
-export function firstTime(feature) {
+export function isFirstUse(feature) {
   const key = `raftviz:seen:${feature}`;
   return readStored(key) === null && writeStored(key, 'yes') && readStored(key) === 'yes';
 }

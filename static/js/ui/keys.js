@@ -47,7 +47,7 @@ export const BINDINGS = Object.freeze([
   { key: 'x', shown: 'X', label: 'keys.leave', action: { type: 'leaveCompare' } },
   { key: 'o', shift: false, shown: 'O', label: 'keys.otherSide', action: { type: 'otherSide' } },
   { key: 'o', shift: true, shown: 'Shift O', label: 'keys.swapSides', action: { type: 'swapSides' } },
-  { key: 's', shown: 'S', label: 'keys.takeAway', action: { type: 'takeAway' } },
+  { key: 's', shown: 'S', label: 'keys.takeAway', action: { type: 'openExport' } },
   { key: 'l', shown: 'L', label: 'keys.swap', action: { type: 'swap' } },
   { key: 'p', ctrl: true, shown: 'Ctrl P', label: 'keys.print', action: { type: 'print' } },
   { key: 'p', shift: false, shown: 'P', label: 'keys.predict', action: { type: 'predict' } },
@@ -103,7 +103,7 @@ export function actionFor(pressed) {
 
 /**
  * @param {Element} target
- * @param {{key: string, shiftKey: boolean}} pressed
+ * @param {{key: string, shiftKey: boolean}} event
  * @returns {boolean} Whether the focused element handles this key itself.
  */
 function isReservedBy(target, { key, shiftKey }) {

@@ -65,7 +65,12 @@ export function createPhrases(catalog) {
     const [key, params] = event.say;
     const { tone, sources } = (Object.hasOwn(catalog, key) && catalog[key]) || {};
     const text = phrase(catalog, key, params) || event.kind.replaceAll('_', ' ');
-    const sentence = { text, tone: tone ?? 'info', sources: sources ?? [], places: formatParams(catalog, params) };
+    const sentence = {
+      text,
+      tone: tone ?? 'info',
+      sources: sources ?? [],
+      placeholders: formatParams(catalog, params),
+    };
     cache.set(event, sentence);
     return sentence;
   };

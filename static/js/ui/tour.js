@@ -57,10 +57,10 @@ function firstVisible(selectors) {
 /** @typedef {{width: number, height: number}} Size */
 
 /**
- * @param {{place: (target: Box, card: Size, viewport: Size) => {x: number, y: number}}} geometry
+ * @param {{cardPosition: (target: Box, card: Size, viewport: Size) => {x: number, y: number}}} geometry
  * @returns {{show: (kind: string) => void}} `kind` is "lesson", or anything else for a page with tools.
  */
-export function createTour({ place }) {
+export function createTour({ cardPosition }) {
   const spot = html('div', { class: 'tour-spot', 'aria-hidden': 'true' });
   const count = html('p', { class: 'tour-count' });
   const title = html('h2', { id: 'tour-title' });
@@ -116,7 +116,7 @@ export function createTour({ place }) {
       style(spot, name, `${Math.round(value)}px`);
     }
     attr(dialog, 'data-at', stops[at].name);
-    const position = place(around, card.getBoundingClientRect(), viewport);
+    const position = cardPosition(around, card.getBoundingClientRect(), viewport);
     style(card, 'left', `${Math.round(position.x)}px`);
     style(card, 'top', `${Math.round(position.y)}px`);
   }

@@ -141,13 +141,13 @@ export function createBranches(root, dispatch) {
           ]),
         ],
       ),
-    (element, { branch, level, position: place, siblingCount: of, rails }) => {
+    (element, { branch, level, position, siblingCount: of, rails }) => {
       if (!latest) return;
       const current = branch.id === latest.branch;
-      const [lines, , words] = element.children;
-      const [title, here, did, forked] = words.children;
+      const [lines, , details] = element.children;
+      const [title, here, did, forked] = details.children;
       attr(element, 'aria-level', level);
-      attr(element, 'aria-posinset', place);
+      attr(element, 'aria-posinset', position);
       attr(element, 'aria-setsize', of);
       attr(element, 'aria-selected', current ? 'true' : 'false');
       attr(element, 'aria-current', current);

@@ -164,7 +164,7 @@ export function createEvents(root, dispatch) {
   /** Highlights the hovered row's message in all views. @param {number|null} seq */
   function highlightMessageOf(seq) {
     const path =
-      seq === null ? undefined : lastModel?.event(seq)?.changes.find(([[place]]) => place === 'messages')?.[0];
+      seq === null ? undefined : lastModel?.event(seq)?.changes.find(([[section]]) => section === 'messages')?.[0];
     const message = path ? Number(path[1]) : null;
     if (lastModel && message !== lastModel.pointed) dispatch({ type: 'point', message });
   }

@@ -81,7 +81,7 @@ export function duelCommand({ view, nodes }) {
  */
 export function splitCommand(model, sizes) {
   const { nodes } = model;
-  const [ours, theirs] = [model, model.along?.at(model)].map((run) => run && leaderOf(run));
+  const [ours, theirs] = [model, model.parallelRun?.at(model)].map((run) => run && leaderOf(run));
   const leaders = [ours, theirs].flatMap((id) => id ?? []);
   const [size] = sizes;
   if (!theirs || theirs === ours || leaders.length > size) return { split: sizes };
@@ -102,11 +102,11 @@ export function splitCommand(model, sizes) {
  *   if neither protocol has leaders.
  */
 export function crashTarget(model) {
-  const otherRun = model.along?.at(model);
-  const [here, beside] = [model, otherRun ?? model].map(({ protocol }) => hasLeaders(protocol));
-  if (!here && !beside) return null;
+  const otherRun = model.parallelRun?.at(model);
+  const [here, there] = [model, otherRun ?? model].map(({ protocol }) => hasLeaders(protocol));
+  if (!here && !there) return null;
   const crash = leaderOf(here || !otherRun ? model : otherRun);
-  return { crash, named: Boolean(otherRun && crash) && !(here && beside && otherRun?.protocol !== model.protocol) };
+  return { crash, named: Boolean(otherRun && crash) && !(here && there && otherRun?.protocol !== model.protocol) };
 }
 
 /**
@@ -203,11 +203,11 @@ export function createFaultButtons(root, dispatch) {
       const shown = model.session.kind === 'sandbox' && model.nodes.length > 0 && model.may('split');
       hide(root, !shown);
       if (!shown) return;
-      if (lastModel?.compare !== model.compare || lastModel?.along !== model.along) {
+      if (lastModel?.compare !== model.compare || lastModel?.parallelRun !== model.parallelRun) {
         hide(scopeLabel, !model.compare);
-        text(scopeLabel, t(model.along ? 'trouble.both' : 'trouble.left'));
+        text(scopeLabel, t(model.parallelRun ? 'trouble.both' : 'trouble.left'));
       }
-      if (model.along || lastModel?.view.nodes !== model.view.nodes || lastModel.along) drawCrash(model);
+      if (model.parallelRun || lastModel?.view.nodes !== model.view.nodes || lastModel.parallelRun) drawCrash(model);
       const same = lastModel?.view.nodes === model.view.nodes && lastModel.view.links === model.view.links;
       lastModel = model;
       if (same) return;

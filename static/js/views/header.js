@@ -63,9 +63,9 @@ export function createHeader(root, dispatch) {
       hidden: true,
       'aria-haspopup': 'dialog',
       title: t('header.takeaway.hint'),
-      onclick: () => dispatch({ type: 'takeAway' }),
+      onclick: () => dispatch({ type: 'openExport' }),
     },
-    [icon('takeAway'), html('span', { text: t('header.takeaway') })],
+    [icon('download'), html('span', { text: t('header.takeaway') })],
   );
   const projector = html(
     'button',

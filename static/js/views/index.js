@@ -92,7 +92,7 @@ const COMPARABLE_VIEWS = new Set(['panel-logs', 'panel-keyvalue', 'state']);
  * @returns {import('../types.js').ViewPart}
  */
 const withSelectedRun = (part) => ({
-  update: (model, previous) => part.update(model.beside?.(model) ?? model, previous),
+  update: (model, previous) => part.update(model.toOtherModel?.(model) ?? model, previous),
 });
 
 /**

@@ -13,7 +13,13 @@ import { hasLeaders } from '../lib/protocol.js';
 import { urlOf } from '../lib/urls.js';
 import { t } from '../lib/i18n.js';
 import { createGoal, createSummary, createExperiments } from './parts/lesson_ends.js';
-import { comparisonText, createAfterword, createFailures, createHeadlines, createQuestion } from './parts/narration.js';
+import {
+  comparisonText,
+  createSourceComparison,
+  createFailures,
+  createHeadlines,
+  createQuestion,
+} from './parts/narration.js';
 import { createOutcome } from './parts/outcome.js';
 import { richText } from './parts/rich_text.js';
 
@@ -274,7 +280,7 @@ export function createLesson(root, dispatch) {
         if (step.predict && answer >= 0) {
           extra.querySelector('.question')?.append(createOutcome(model, step.index, step.predict, dispatch));
         }
-        if (step.differs) extra.append(createAfterword(step.differs));
+        if (step.differs) extra.append(createSourceComparison(step.differs));
         // Put the step's content before its references.
         if (step.differs && !question) extra.after(sources);
         if (recorded && step.beside) {

@@ -25,7 +25,7 @@ import { SNAPSHOT, cellsIn, createCell, labelTruncation, entryWidth, updateCell 
 import { changedPositions, highlightedPositions } from './parts/log_changes.js';
 import { createLogKeyboard } from './parts/log_keyboard.js';
 import { createLogLegend } from './parts/log_legend.js';
-import { createAnsweredEntries } from './parts/replication.js';
+import { createAnsweredLookup } from './parts/replication.js';
 import { applyRoleColor } from './parts/role_color.js';
 import { leaderOf } from './parts/roles.js';
 import { fontScale, whenVisible } from './parts/when_visible.js';
@@ -106,7 +106,7 @@ export function createLogs(root, dispatch) {
     html('div', { class: 'log-body' }, [names, sheet]),
   ]);
   const legend = createLogLegend(dispatch);
-  const answeredAt = createAnsweredEntries();
+  const answeredAt = createAnsweredLookup();
   let answered = (/** @type {string} */ _node, /** @type {number} */ _index) => false;
   const keyboard = createLogKeyboard(rows);
   root.append(scroller, legend.element);
@@ -207,9 +207,9 @@ export function createLogs(root, dispatch) {
     if (columns * minWidthAt(small) > width) small = Math.min(fontSize, 10 * fontScale());
     cell = columnWidth({
       width,
-      usual: defaultWidth,
+      defaultWidth,
       wanted,
-      least: columns > MEASURED_ENTRIES ? Infinity : minWidthAt(small),
+      minWidth: columns > MEASURED_ENTRIES ? Infinity : minWidthAt(small),
       columns,
       whole: Boolean(model.lesson),
     });
@@ -228,18 +228,18 @@ export function createLogs(root, dispatch) {
   function scrollTarget(model, from) {
     const order = new Map(model.nodes.map((id, i) => [id, i]));
     const leaderRow = order.get(leaderOf(model) ?? '') ?? Infinity;
-    /** @param {{index: number}} place @returns {[number, number]} */
+    /** @param {{index: number}} position @returns {[number, number]} */
     const columnSpan = ({ index }) => [(index - 1) * cell, index * cell];
-    /** @param {{node: string}} place @returns {[number, number]} */
+    /** @param {{node: string}} position @returns {[number, number]} */
     const rowSpan = ({ node }) => {
       const at = order.get(node) ?? 0;
       const start = at * (rowSizes.row + rowSizes.gap) + (at > leaderRow ? rowSizes.counted - rowSizes.row : 0);
       return [start, start + (at === leaderRow ? rowSizes.counted : rowSizes.row)];
     };
     let { x, y } = from;
-    for (const places of [changedPositions(model), highlightedPositions(model)]) {
-      if (!userScrolled.columns) x = scrollToShow(x, width, places.map(columnSpan));
-      if (!userScrolled.rows) y = scrollToShow(y, height - rowSizes.head, places.map(rowSpan));
+    for (const positions of [changedPositions(model), highlightedPositions(model)]) {
+      if (!userScrolled.columns) x = scrollToShow(x, width, positions.map(columnSpan));
+      if (!userScrolled.rows) y = scrollToShow(y, height - rowSizes.head, positions.map(rowSpan));
     }
     return { x, y };
   }

@@ -95,7 +95,7 @@ export function createOverview(root, dispatch) {
 
   /**
    * The part being dragged, and the state at the start of the drag.
-   * @type {{part: string, x: number, stretch: TimeWindow}|null}
+   * @type {{part: string, x: number, timeWindow: TimeWindow}|null}
    */
   let drag = null;
 
@@ -119,26 +119,26 @@ export function createOverview(root, dispatch) {
     plane.setPointerCapture(event.pointerId);
     const part = event.target instanceof HTMLElement ? event.target.dataset.part : undefined;
     if (part) {
-      drag = { part, x: pointerX(event), stretch: latest.stretch };
+      drag = { part, x: pointerX(event), timeWindow: latest.timeWindow };
       return;
     }
     const p = toP(latest.whole, pointerX(event), size.width);
     dispatch({ type: 'seek', p: Math.max(latest.span[0], Math.min(latest.span[1], p)) });
-    const half = (latest.stretch.p1 - latest.stretch.p0) / 2;
-    drag = { part: 'window', x: pointerX(event), stretch: { p0: p - half, p1: p + half } };
-    dispatch({ type: 'stretch', stretch: drag.stretch });
+    const half = (latest.timeWindow.p1 - latest.timeWindow.p0) / 2;
+    drag = { part: 'window', x: pointerX(event), timeWindow: { p0: p - half, p1: p + half } };
+    dispatch({ type: 'timeWindow', timeWindow: drag.timeWindow });
   });
   plane.addEventListener('pointermove', (event) => {
     if (!drag || !latest) return;
     const delta = ((pointerX(event) - drag.x) / (size.width || 1)) * (latest.whole.p1 - latest.whole.p0);
-    dispatch({ type: 'stretch', stretch: adjustWindow(drag.part, drag.stretch, delta) });
+    dispatch({ type: 'timeWindow', timeWindow: adjustWindow(drag.part, drag.timeWindow, delta) });
   });
   for (const done of ['pointerup', 'pointercancel']) plane.addEventListener(done, () => (drag = null));
 
   plane.addEventListener('keydown', (event) => {
     const part = event.target instanceof HTMLElement ? event.target.dataset.part : undefined;
     if (!part || !latest || event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
-    const { stretch: timeWindow, whole } = latest;
+    const { timeWindow, whole } = latest;
     const length = timeWindow.p1 - timeWindow.p0;
     const far = whole.p1 - whole.p0;
     const delta = {
@@ -154,7 +154,7 @@ export function createOverview(root, dispatch) {
     if (delta === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    dispatch({ type: 'stretch', stretch: adjustWindow(part, timeWindow, delta) });
+    dispatch({ type: 'timeWindow', timeWindow: adjustWindow(part, timeWindow, delta) });
   });
 
   /** Draws the event histogram, the nodes' roles and the marks. @param {Model} model */
@@ -219,7 +219,7 @@ export function createOverview(root, dispatch) {
   function draw(model) {
     const { width } = size;
     if (width < 10) return;
-    const { whole, stretch: timeWindow } = model;
+    const { whole, timeWindow } = model;
     const far = Math.floor(toX(whole, model.span[1], width) / COLUMN);
     const key = [
       model.branch,

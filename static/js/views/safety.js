@@ -27,7 +27,7 @@ import { whenVisible } from './parts/when_visible.js';
  */
 function verdictText(model, event) {
   const sentence = model.explain(event);
-  return sentence?.places?.message ?? sentence?.text ?? '';
+  return sentence?.placeholders?.message ?? sentence?.text ?? '';
 }
 
 /**

@@ -121,7 +121,7 @@ export function createScrub(root, dispatch) {
     autoScroll = { since, last: now };
     const length = bar.p1 - bar.p0;
     const delta = (direction * length * autoScrollSpeed(now - since) * (now - last)) / 1000;
-    dispatch({ type: 'stretch', stretch: { p0: bar.p0 + delta, p1: bar.p1 + delta } });
+    dispatch({ type: 'timeWindow', timeWindow: { p0: bar.p0 + delta, p1: bar.p1 + delta } });
     const p = (direction > 0 ? bar.p1 - length * CURSOR_INSET : bar.p0 + length * CURSOR_INSET) + delta;
     dispatch({ type: 'seek', p });
     return true;
@@ -240,7 +240,7 @@ export function createScrub(root, dispatch) {
         mark.node ? t('time.mark.node', { ...params, node: mark.node }) : t('time.mark.at', params),
       );
     },
-    { anew: true },
+    { recycle: true },
   );
 
   /**
@@ -266,8 +266,8 @@ export function createScrub(root, dispatch) {
     const dot = event.target instanceof Element ? event.target.closest('.scrub-dot') : null;
     if (!(dot instanceof HTMLElement) || !latest) return;
     const marked = latest.event(Number(dot.parentElement?.dataset.from));
-    const said = marked && latest.explain(marked);
-    attr(dot, 'title', [dot.getAttribute('aria-label'), said?.text].filter(Boolean).join('\n'));
+    const sentence = marked && latest.explain(marked);
+    attr(dot, 'title', [dot.getAttribute('aria-label'), sentence?.text].filter(Boolean).join('\n'));
   });
 
   /** Places the marks that fit. @param {Model} model @param {number} limit The last event that may be shown. */
@@ -309,7 +309,7 @@ export function createScrub(root, dispatch) {
   /** @param {Model} model @param {boolean} all */
   function draw(model, all) {
     if (width <= 0) return;
-    bar = model.stretch;
+    bar = model.timeWindow;
     const x = toX(bar, model.p, width);
     const on = x >= -1 && x <= width + 1;
     const inside = Math.max(0, Math.min(width, x));
@@ -326,18 +326,18 @@ export function createScrub(root, dispatch) {
       layoutKey = key;
       placeMarks(model, limit);
     }
-    if (needsLayout || said !== model.seq) {
+    if (needsLayout || announcedSeq !== model.seq) {
       for (const mark of marks.children) toggle(mark, 'ahead', seqOf(mark) > model.seq);
     }
-    if (said !== model.seq) {
-      said = model.seq;
+    if (announcedSeq !== model.seq) {
+      announcedSeq = model.seq;
       attr(track, 'aria-valuemin', 0);
       attr(track, 'aria-valuemax', model.last);
       attr(track, 'aria-valuenow', model.seq);
       attr(track, 'aria-valuetext', t('time.at', { time: milliseconds(model.time), event: model.seq, of: model.last }));
     }
   }
-  let said = -1;
+  let announcedSeq = -1;
 
   return {
     update(model) {

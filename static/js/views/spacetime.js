@@ -158,7 +158,7 @@ export function createSpacetime(root, dispatch) {
   async function showMessageList() {
     const { createMessageList } = await import('./parts/message_list.js');
     table ??= createMessageList(selectArrow, describeArrow);
-    if (latest) table.show(latest, arrowsIn(latest, latest.stretch), revealLimit(latest));
+    if (latest) table.show(latest, arrowsIn(latest, latest.timeWindow), revealLimit(latest));
   }
 
   /**
@@ -188,22 +188,22 @@ export function createSpacetime(root, dispatch) {
   }
 
   listenToDragAndZoom(plane, {
-    timeWindow: () => latest?.stretch ?? null,
-    partial: () => latest !== null && latest.stretch !== latest.whole,
-    show: (timeWindow) => dispatch({ type: 'stretch', stretch: timeWindow }),
+    timeWindow: () => latest?.timeWindow ?? null,
+    partial: () => latest !== null && latest.timeWindow !== latest.whole,
+    show: (timeWindow) => dispatch({ type: 'timeWindow', timeWindow }),
     zoom: (factor, p) => dispatch({ type: 'zoom', factor, p }),
     click({ x, y }) {
       if (!latest) return;
-      const arrow = nearestArrow(latest, latest.stretch, size, x, y);
+      const arrow = nearestArrow(latest, latest.timeWindow, size, x, y);
       if (arrow) {
         selectArrow(arrow);
         return;
       }
       const [p0, p1] = latest.span;
-      dispatch({ type: 'seek', p: Math.max(p0, Math.min(p1, toP(latest.stretch, x, size.width))) });
+      dispatch({ type: 'seek', p: Math.max(p0, Math.min(p1, toP(latest.timeWindow, x, size.width))) });
     },
     hover(at) {
-      const arrow = latest && at && nearestArrow(latest, latest.stretch, size, at.x, at.y);
+      const arrow = latest && at && nearestArrow(latest, latest.timeWindow, size, at.x, at.y);
       if (arrow && at) {
         text(tip, describeArrow(arrow));
         showTip(at.x, at.y);
@@ -239,13 +239,13 @@ export function createSpacetime(root, dispatch) {
   };
   /** @param {number} share */
   function pan(share) {
-    if (!latest || latest.stretch === latest.whole) return false;
+    if (!latest || latest.timeWindow === latest.whole) return false;
     dispatch({ type: 'pan', share });
     return true;
   }
   /** @param {1|-1} direction */
   function highlightAdjacent(direction) {
-    const arrow = latest && nextArrow(latest, latest.stretch, highlightedId, direction);
+    const arrow = latest && nextArrow(latest, latest.timeWindow, highlightedId, direction);
     if (!arrow) return true;
     ownsHighlight = true;
     highlight(arrow);
@@ -287,7 +287,7 @@ export function createSpacetime(root, dispatch) {
    * @param {boolean} playing
    */
   function contentKey(model, revealedSeq, playing) {
-    const { stretch: timeWindow } = model;
+    const { timeWindow } = model;
     const end = revealedSeq >= model.last ? model.span[1] : model.pOf(revealedSeq);
     const far =
       playing && model.live
@@ -313,7 +313,7 @@ export function createSpacetime(root, dispatch) {
   function drawPointed(model) {
     const chosen = model.selection?.kind === 'message' ? Number(model.selection.id) : null;
     const id = model.pointed ?? chosen;
-    const at = id === null ? null : arrowPosition(model, model.stretch, size, id);
+    const at = id === null ? null : arrowPosition(model, model.timeWindow, size, id);
     toggle(pointed, 'on', at !== null);
     attr(plane, 'data-ask', at && whyTopic('message', at.arrow.id));
     if (!at) return;
@@ -330,7 +330,7 @@ export function createSpacetime(root, dispatch) {
   /** @param {Model} model */
   function draw(model) {
     if (size.width < 10 || size.height < 10) return;
-    const { stretch: timeWindow } = model;
+    const { timeWindow } = model;
     attr(root, 'data-window', `${Math.round(timeWindow.p0)} ${Math.round(timeWindow.p1)}`);
     const above = size.whole - clients.room(model, size.scale);
     if (above !== size.height) size = { ...size, height: above };

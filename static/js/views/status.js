@@ -28,7 +28,7 @@ const terminalState = ({ connection }) => TERMINAL_STATES.find((each) => each ==
  * @param {Model} model
  * @returns {string} The label of the button that continues the run in a new room. A viewer gets a copy.
  */
-const continueLabel = ({ kept }) => t(kept === 'copy' ? 'veil.copy' : 'veil.carry');
+const continueLabel = ({ savedRunKind }) => t(savedRunKind === 'copy' ? 'veil.copy' : 'veil.carry');
 
 /**
  * @param {HTMLElement} root
@@ -42,7 +42,7 @@ export function createStatus(root, dispatch) {
   const continueButton = html('button', {
     class: 'primary',
     type: 'button',
-    onclick: () => dispatch({ type: 'carryOn' }),
+    onclick: () => dispatch({ type: 'resumeRun' }),
   });
   const save = html('button', { type: 'button', text: t('veil.save'), onclick: () => dispatch({ type: 'saveRun' }) });
   const startAgainButton = html('button', { type: 'button', onclick: () => startAgain() });
@@ -74,7 +74,7 @@ export function createStatus(root, dispatch) {
   const restart = html('button', {
     type: 'button',
     hidden: true,
-    onclick: () => (lastModel?.kept ? dispatch({ type: 'carryOn' }) : startAgain()),
+    onclick: () => (lastModel?.savedRunKind ? dispatch({ type: 'resumeRun' }) : startAgain()),
   });
   const dismissButton = html(
     'button',
@@ -117,7 +117,7 @@ export function createStatus(root, dispatch) {
       dispatch({ type: 'retry' });
       return;
     }
-    dispatch({ type: 'anew' });
+    dispatch({ type: 'discardRun' });
     const { kind, lesson } = document.body.dataset;
     const fallbackUrl =
       kind === 'draft' ? urlOf('/edit') : kind === 'room' || kind === 'run' ? urlOf('/') : location.href;
@@ -144,12 +144,12 @@ export function createStatus(root, dispatch) {
   /** @param {Model} model */
   function drawOverlay(model) {
     const terminal = terminalState(model);
-    const kept = terminal === 'gone' ? model.kept : null;
+    const savedRunKind = terminal === 'gone' ? model.savedRunKind : null;
     const { kind } = document.body.dataset;
     const run = terminal === 'error' && (kind === 'run' || kind === 'draft');
     const appears = Boolean(terminal) && overlay.hidden;
     overlay.hidden = !terminal;
-    overlay.toggleAttribute('data-beside', Boolean(kept) && model.last > 0);
+    overlay.toggleAttribute('data-beside', Boolean(savedRunKind) && model.last > 0);
     const ended = terminal === 'gone' && model.classroom.over;
     text(
       title,
@@ -161,8 +161,8 @@ export function createStatus(root, dispatch) {
         ? (model.error ?? '')
         : ended && model.last > 0
           ? t('veil.ended.words')
-          : kept
-            ? t(`kept.${model.last > 0 ? kept : 'stored'}`)
+          : savedRunKind
+            ? t(`kept.${model.last > 0 ? savedRunKind : 'stored'}`)
             : terminal
               ? t(`veil.${terminal}.words`)
               : '',
@@ -170,11 +170,11 @@ export function createStatus(root, dispatch) {
     text(reasonText, terminal === 'busy' || terminal === 'gone' ? (model.reason ?? '') : '');
     reasonText.hidden = !reasonText.textContent;
     text(startAgainButton, t(terminal === 'busy' ? 'veil.retry' : 'veil.again'));
-    startAgainButton.classList.toggle('primary', !kept);
-    continueButton.hidden = save.hidden = !kept;
+    startAgainButton.classList.toggle('primary', !savedRunKind);
+    continueButton.hidden = save.hidden = !savedRunKind;
     text(continueButton, continueLabel(model));
     inspectButton.hidden = model.last === 0;
-    if (appears) (kept ? continueButton : startAgainButton).focus();
+    if (appears) (savedRunKind ? continueButton : startAgainButton).focus();
   }
 
   /** @param {Model} model */
@@ -187,7 +187,7 @@ export function createStatus(root, dispatch) {
     dismissButton.hidden = isDismissed;
     if (isDismissed) {
       text(connectionText, t(`banner.${terminal}`));
-      text(restart, model.kept ? continueLabel(model) : t(terminal === 'busy' ? 'veil.retry' : 'veil.again'));
+      text(restart, model.savedRunKind ? continueLabel(model) : t(terminal === 'busy' ? 'veil.retry' : 'veil.again'));
     } else if (waiting) {
       text(
         connectionText,
@@ -207,11 +207,15 @@ export function createStatus(root, dispatch) {
         drawOverlay(model);
         drawConnectionBanner(model);
       }
-      if (previous?.error !== model.error || previous.notice !== model.notice || previous.trouble !== model.trouble) {
+      if (
+        previous?.error !== model.error ||
+        previous.notice !== model.notice ||
+        previous.stallReason !== model.stallReason
+      ) {
         clearTimeout(timer);
         if (model.error || model.notice)
           timer = window.setTimeout(() => dispatch({ type: 'dismissError' }), BANNER_DURATION);
-        const bodyText = model.error && isFormOpen() ? null : (model.error ?? model.notice ?? model.trouble);
+        const bodyText = model.error && isFormOpen() ? null : (model.error ?? model.notice ?? model.stallReason);
         banner.hidden = !bodyText;
         attr(banner, 'data-tone', model.error ? 'bad' : 'info');
         text(message, bodyText ?? '');

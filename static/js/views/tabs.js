@@ -17,7 +17,7 @@ import { t } from '../lib/i18n.js';
 import { createBottomSheet } from './parts/bottom_sheet.js';
 import { icon } from './parts/icons.js';
 import { checkedProperties } from './parts/properties.js';
-import { SHOWN } from './parts/when_visible.js';
+import { SHOWN_EVENT } from './parts/when_visible.js';
 
 /** @typedef {import('../types.js').Model} Model */
 
@@ -133,7 +133,7 @@ export function createTabs(root, dispatch) {
   /** @param {string} id */
   function openTab(id) {
     selectTab(id);
-    sheet.rise();
+    sheet.expand();
     reveal(buttons[TABS.findIndex(([each]) => each === id)]);
   }
 
@@ -156,7 +156,7 @@ export function createTabs(root, dispatch) {
       if (!panel || !(isTab(each) || absent.has(each)) || isDocked(each)) return;
       if (panel.hidden === !on) return;
       panel.hidden = !on;
-      if (on) panel.dispatchEvent(new CustomEvent(SHOWN));
+      if (on) panel.dispatchEvent(new CustomEvent(SHOWN_EVENT));
     });
   }
 
@@ -223,10 +223,10 @@ export function createTabs(root, dispatch) {
     ({ screen } = model);
     isSandbox = sandbox;
     const steps = model.session.lesson?.steps ?? [];
-    const mostSteps = (/** @type {(step: import('../types.js').LessonStep) => unknown} */ predicate) =>
+    const holdsForMostSteps = (/** @type {(step: import('../types.js').LessonStep) => unknown} */ predicate) =>
       2 * steps.filter(predicate).length > steps.length;
-    const wantsStatePanel = screen.panel === 'state' || mostSteps(({ panel }) => panel === 'state');
-    isAboutState = wantsStatePanel && !mostSteps(({ differs }) => differs);
+    const wantsStatePanel = screen.panel === 'state' || holdsForMostSteps(({ panel }) => panel === 'state');
+    isAboutState = wantsStatePanel && !holdsForMostSteps(({ differs }) => differs);
     prefersLarge = screen.large;
     const large = isLarge();
     absent = new Set(screen.absent);

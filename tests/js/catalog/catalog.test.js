@@ -36,8 +36,8 @@ test('the search query round-trips through the URL and preserves other parameter
   assert.equal(parseQuery(`?q=${'x'.repeat(200)}`, LEVELS).q.length, 80);
   assert.equal(toQueryString({ q: ' a b ', level: '' }, '?lang=zh&level=advanced'), '?lang=zh&q=a+b');
   assert.equal(toQueryString({ q: '', level: '' }, '?q=x&level=advanced'), '');
-  const wish = { q: '§5.4 & more', level: 'beginner' };
-  assert.deepEqual(parseQuery(toQueryString(wish, ''), LEVELS), wish);
+  const query = { q: '§5.4 & more', level: 'beginner' };
+  assert.deepEqual(parseQuery(toQueryString(query, ''), LEVELS), query);
 });
 
 const PATH = [
@@ -134,8 +134,10 @@ test('corrects a typo only if no lesson contains the typed word', () => {
   );
   /** @param {string} q */
   const found = (q) => {
-    const meant = suggestionsFor(entries, { q, level: '' }, near);
-    return entries.filter((entry) => matches(entry, { q, level: '' }, meant)).map(({ text }) => text.split(' ')[0]);
+    const suggestions = suggestionsFor(entries, { q, level: '' }, near);
+    return entries
+      .filter((entry) => matches(entry, { q, level: '' }, suggestions))
+      .map(({ text }) => text.split(' ')[0]);
   };
   assert.deepEqual(['partiton', 'Electon', 'leaedr electoin', 'parti', '领导', '分区'].map(found), [
     ['a'],

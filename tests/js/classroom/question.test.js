@@ -5,8 +5,8 @@ import '../english.js';
 
 const ASK = { question: '?', choices: ['a', 'b', 'c'], answer: 'c', why: 'c holds.', wrong: ['a fails.', 'b fails.'] };
 const LESSON_QUESTION = { id: 1, open: false, text: '?', choices: ASK.choices, kind: 'ask', step: 0, right: 2 };
-const UNMARKED = { mark: null, said: '' };
-const [A_FAILS, B_FAILS, C_HOLDS] = [...ASK.wrong, ASK.why].map((said) => ({ mark: null, said }));
+const UNMARKED = { mark: null, explanation: '' };
+const [A_FAILS, B_FAILS, C_HOLDS] = [...ASK.wrong, ASK.why].map((explanation) => ({ mark: null, explanation }));
 
 /** @param {Record<number, number|undefined>} votes @param {any} [step] @returns {any} */
 const classroomModel = (votes, step = { ask: ASK }) => ({
@@ -19,12 +19,12 @@ for (const { who, question = LESSON_QUESTION, votes = {}, shown } of [
   {
     who: 'a student with a wrong answer',
     votes: { 1: 0 },
-    shown: [{ mark: 'wrong', said: 'Not quite. a fails.' }, B_FAILS, { ...C_HOLDS, mark: 'right' }],
+    shown: [{ mark: 'wrong', explanation: 'Not quite. a fails.' }, B_FAILS, { ...C_HOLDS, mark: 'right' }],
   },
   {
     who: 'a student with the right answer',
     votes: { 1: 2 },
-    shown: [A_FAILS, B_FAILS, { mark: 'right', said: 'Right. c holds.' }],
+    shown: [A_FAILS, B_FAILS, { mark: 'right', explanation: 'Right. c holds.' }],
   },
   { who: 'the teacher', shown: [A_FAILS, B_FAILS, { ...C_HOLDS, mark: 'right' }] },
   {
@@ -40,26 +40,26 @@ for (const { who, question = LESSON_QUESTION, votes = {}, shown } of [
   },
 ]) {
   test(`${who} sees the expected marks and explanations on the choices`, () => {
-    const places = ASK.choices.map((_, place) =>
-      choiceFeedback(classroomModel(votes), /** @type {any} */ (question), place),
+    const expected = ASK.choices.map((_, index) =>
+      choiceFeedback(classroomModel(votes), /** @type {any} */ (question), index),
     );
-    assert.deepEqual(places, shown);
+    assert.deepEqual(expected, shown);
   });
 }
 
 const NUMBERS = { ...ASK, choices: ['1', '2', '3', '4'], answer: '3' };
 
-for (const { who, now = {}, votes = {}, places } of [
-  { who: 'a student with an open question', now: { open: true }, places: [0, 1, 2, 3] },
-  { who: 'a student who may still change the answer', now: { open: true }, votes: { 1: 3 }, places: [0, 1, 2, 3] },
-  { who: 'a student whose answer was wrong', votes: { 1: 3 }, places: [3, 2, 0, 1] },
-  { who: 'a student whose answer was right', votes: { 1: 2 }, places: [2, 0, 1, 3] },
-  { who: 'a student without an answer, or the teacher,', places: [0, 1, 2, 3] },
-  { who: 'a student, if no answer is correct,', now: { right: undefined }, votes: { 1: 3 }, places: [0, 1, 2, 3] },
+for (const { who, now = {}, votes = {}, expected } of [
+  { who: 'a student with an open question', now: { open: true }, expected: [0, 1, 2, 3] },
+  { who: 'a student who may still change the answer', now: { open: true }, votes: { 1: 3 }, expected: [0, 1, 2, 3] },
+  { who: 'a student whose answer was wrong', votes: { 1: 3 }, expected: [3, 2, 0, 1] },
+  { who: 'a student whose answer was right', votes: { 1: 2 }, expected: [2, 0, 1, 3] },
+  { who: 'a student without an answer, or the teacher,', expected: [0, 1, 2, 3] },
+  { who: 'a student, if no answer is correct,', now: { right: undefined }, votes: { 1: 3 }, expected: [0, 1, 2, 3] },
 ]) {
-  test(`${who} sees the choices in the order ${places.join()}`, () => {
+  test(`${who} sees the choices in the order ${expected.join()}`, () => {
     const question = { ...LESSON_QUESTION, choices: NUMBERS.choices, ...now };
-    assert.deepEqual(displayOrder(classroomModel(votes, { ask: NUMBERS }), /** @type {any} */ (question)), places);
+    assert.deepEqual(displayOrder(classroomModel(votes, { ask: NUMBERS }), /** @type {any} */ (question)), expected);
   });
 }
 

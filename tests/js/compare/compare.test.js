@@ -24,12 +24,12 @@ const pairs = pairsOfVariant(document, paper, answer.skipped);
 const alignment = alignRuns(document, paper, { pairs, tied: true });
 
 /**
- * @param {Array<[time: number, kind: string, data?: Record<string, any>]>} told
+ * @param {Array<[time: number, kind: string, data?: Record<string, any>]>} events
  * @returns {import('../../../static/js/store/journal.js').Journal}
  */
-function journalFrom(told) {
+function journalFrom(events) {
   const journal = createJournal();
-  journal.append(told.map(([time, kind, data = {}], i) => event(i + 1, { time, kind, data })));
+  journal.append(events.map(([time, kind, data = {}], i) => event(i + 1, { time, kind, data })));
   return journal;
 }
 
@@ -259,19 +259,20 @@ test("under the paper's rules the runs first diverge when the leader steps down,
   const turns = turningPoints(document, paper, alignment);
   const differ = createDifferences();
   assert.ok(turns.length > 2);
-  const told = (/** @type {{p: number, seq: number}} */ { p, seq }) =>
+  const differencesAt = (/** @type {{p: number, seq: number}} */ { p, seq }) =>
     differ(document.viewAt(seq), paper.viewAt(alignment.toB({ p, seq }).seq));
-  const first = told(turns[0]);
+  const first = differencesAt(turns[0]);
   assert.deepEqual(
     first.find(({ field }) => field === 'term'),
     { node: 'node1', field: 'term', a: 1, b: 2 },
   );
   for (const [i, turn] of turns.entries()) {
-    assert.ok(told(turn).length > 0);
+    assert.ok(differencesAt(turn).length > 0);
     if (i > 0) assert.ok(turn.p > turns[i - 1].p);
   }
   const before = document.seqAt(turns[0].p - 1);
-  for (let seq = 1; seq <= before; seq += 1) assert.deepEqual(told({ p: document.pOf(seq), seq }), [], `event ${seq}`);
+  for (let seq = 1; seq <= before; seq += 1)
+    assert.deepEqual(differencesAt({ p: document.pOf(seq), seq }), [], `event ${seq}`);
 });
 
 test('describes differences in per-node options', () => {
@@ -279,7 +280,7 @@ test('describes differences in per-node options', () => {
   const view = (/** @type {object} */ more) => /** @type {any} */ ({ nodes: { a: { ...node, ...more } } });
   const found = createDifferences()(view({ options: { pre_vote: true, max_inflight: 2 } }), view({}));
   assert.deepEqual(differenceTexts(found, protocolNamed('raft')), [
-    { node: 'a', words: 'own rules PreVote on, Pipelining 2 | none' },
+    { node: 'a', summary: 'own rules PreVote on, Pipelining 2 | none' },
   ]);
 });
 
@@ -294,7 +295,7 @@ test('compares runs of different protocols by role and content, ignoring terms',
   const raft = { ...base, state: 'candidate', term: 2, votedFor: 1, members: ['node1'], options: { pre_vote: true } };
   const paxos = { ...base, state: 'preparing', term: 31, log: [entry(1, 31, x)], stateMachine: { y: 2, x: 1 } };
   const view = (/** @type {object} */ node) => /** @type {any} */ ({ nodes: { node1: node } });
-  /** @type {Array<[what: string, theirs: object, words: string|null]>} */
+  /** @type {Array<[what: string, theirs: object, expected: string|null]>} */
   const cases = [
     ['equivalent state', {}, null],
     ['the same with a counter', { log: [entry(1, 31, { counter: 1, ...x })] }, null],
@@ -304,10 +305,10 @@ test('compares runs of different protocols by role and content, ignoring terms',
     ['less committed', { commitIndex: 0, stateMachine: {} }, 'commit 1 | 0'],
     ['other values', { stateMachine: { x: 1 } }, 'store x=1 y=2 | x=1'],
   ];
-  for (const [what, theirs, words] of cases) {
+  for (const [what, theirs, expected] of cases) {
     const found = createDifferences(true)(view(raft), view({ ...paxos, ...theirs }));
-    const told = differenceTexts(found, protocolNamed('raft'));
-    assert.deepEqual(told, words === null ? [] : [{ node: 'node1', words }], what);
+    const lines = differenceTexts(found, protocolNamed('raft'));
+    assert.deepEqual(lines, expected === null ? [] : [{ node: 'node1', summary: expected }], what);
   }
 });
 
@@ -351,7 +352,7 @@ test('shows the failure instead of a round-trip count for an unsuccessful reques
     ],
     repaired: [[1, null]],
   };
-  const told = [7, 8, 10, 12, 16, 18, 20].map((seq) => countText({ steps, seq }, 'round_trips'));
-  assert.deepEqual(told, ['–', '1', '–', 'refused', '–', 'no answer', '1']);
+  const counts = [7, 8, 10, 12, 16, 18, 20].map((seq) => countText({ steps, seq }, 'round_trips'));
+  assert.deepEqual(counts, ['–', '1', '–', 'refused', '–', 'no answer', '1']);
   assert.equal(countText({ steps, seq: 12 }, 'repaired'), '–');
 });

@@ -72,10 +72,10 @@ test('keeps fetching the other run while this one is idle, until the other is id
     [{ ended: true }, 400_000, false, false],
     [{ what: 'branch:b1' }, 400_000, false, null],
   ]);
-  for (const [more, now, behind, goesOn] of cases) {
+  for (const [more, now, behind, pending] of cases) {
     const run = { ...other, ...more };
     if (run.what !== 'branch:b1') assert.equal(isBehind(run, resting(now)), behind);
-    assert.equal(hasPendingEvents(run), goesOn);
+    assert.equal(hasPendingEvents(run), pending);
   }
 });
 
@@ -156,12 +156,12 @@ test('reports skipped commands and node mappings only up to the current event', 
       [8, {}],
     ],
   });
-  const told = [3, 4, 5, 6, 8, 9].map((seq) => {
+  const results = [3, 4, 5, 6, 8, 9].map((seq) => {
     const { skipped, nodeMapping: parts } = changesUpTo(other, seq);
     return [skipped.length, nodeMappingText(parts)];
   });
   const both = "node1 and node3 play each other's part";
-  assert.deepEqual(told, [
+  assert.deepEqual(results, [
     [0, ''],
     [0, both],
     [0, both],

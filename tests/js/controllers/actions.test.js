@@ -41,19 +41,19 @@ function page(/** @type {'election'|'sandbox'} */ name, /** @type {'presenter'|'
       switchTo: async (/** @type {string} */ id) => store.activate(id),
       start() {},
       again() {},
-      carryOn() {},
+      resumeRun() {},
     },
     now: () => now,
     changed() {},
   };
-  const { handlers, noticed } = withLessonActions(
+  const { handlers, onRunChanged } = withLessonActions(
     base,
     createHandlers({
       ...base,
       theme() {},
       help() {},
       share() {},
-      takeAway() {},
+      openExport() {},
       tour() {},
       print() {},
       comparison: { compare() {}, leaveCompare() {}, otherSide() {}, swapSides() {} },
@@ -61,8 +61,8 @@ function page(/** @type {'election'|'sandbox'} */ name, /** @type {'presenter'|'
     }),
   );
   const classroom = withClassActions(
-    { ...base, keepToken() {}, compareWith() {}, showTeaching() {}, leave() {}, later() {} },
-    { ...handlers, carryOn() {}, saveRun() {}, anew() {}, composeQuestion() {} },
+    { ...base, saveToken() {}, compareWith() {}, showTeaching() {}, leave() {}, later() {} },
+    { ...handlers, resumeRun() {}, saveRun() {}, discardRun() {}, composeQuestion() {} },
   );
   const dispatch = createDispatch(classroom.handlers);
   const settle = async () => {
@@ -75,14 +75,14 @@ function page(/** @type {'election'|'sandbox'} */ name, /** @type {'presenter'|'
     }
   };
   const model = () => createModel(store, player, lessonPlayer, uiState, () => null);
-  return { store, player, lessonPlayer, uiState, asked, answers, dispatch, noticed, settle, run, model };
+  return { store, player, lessonPlayer, uiState, asked, answers, dispatch, onRunChanged, settle, run, model };
 }
 
 /**
  * Makes the fake server handle commands by sending a new event, on a new branch if necessary.
  * @param {ReturnType<typeof page>} uiState
  */
-function serveCommands({ store, player, answers, noticed }) {
+function serveCommands({ store, player, answers, onRunChanged }) {
   let forks = 0;
   answers.do = ({ at }) => {
     const from = at?.branch ?? store.active();
@@ -104,7 +104,7 @@ function serveCommands({ store, player, answers, noticed }) {
       playing: { on: false, rate: 1 },
     });
     player.onGrowth(first - 1, 0);
-    noticed();
+    onRunChanged();
     return { branch, first, last: first };
   };
 }
@@ -124,7 +124,7 @@ test('Play sends a request at the head, and replays up to the head first when be
 
 test('an idle run can be played while the compared run continues, and stepping it shows a notice', async () => {
   const { uiState, asked, answers, dispatch, settle } = page('sandbox');
-  uiState.along = { goesOn: true, at: (model) => model };
+  uiState.parallelRun = { pending: true, at: (model) => model };
   dispatch({ type: 'play' });
   await settle();
   assert.deepEqual(asked, [['play', { rate: 1 / 20, beside: true }]]);
@@ -296,8 +296,8 @@ test('explains why no election or commit is coming', () => {
     ['commit', 'paxos', { a: follows, b: down }, { clients: { ann: { outcome: 'waiting' } } }, /what is missing/],
     ['commit', 'paxos', { a: node({ commitIndex: 1 }), b: follows }, {}, /^The value is chosen/],
   ];
-  for (const [kind, protocol, nodes, more, said] of cases) {
-    assert.match(explainNoMoment(kind, { nodes, links: {}, clients: {}, ...more }, protocolNamed(protocol)), said);
+  for (const [kind, protocol, nodes, more, expected] of cases) {
+    assert.match(explainNoMoment(kind, { nodes, links: {}, clients: {}, ...more }, protocolNamed(protocol)), expected);
   }
 });
 
@@ -458,7 +458,7 @@ test('Step and Next each submit a pending guess exactly once', () => {
     uiState.run(5000);
     assert.equal(uiState.model().guess?.turn, null, 'no guess was made');
     uiState.dispatch({ type: 'lessonStep', index: 0 });
-    uiState.dispatch({ type: 'weigh', guess: { node: 'node1', field: 'state', value: 'candidate' } });
+    uiState.dispatch({ type: 'draftGuess', guess: { node: 'node1', field: 'state', value: 'candidate' } });
     uiState.dispatch({ type });
     uiState.run(5000);
     const { guess, step, seq } = uiState.model();

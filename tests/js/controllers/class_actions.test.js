@@ -55,7 +55,7 @@ function page(kind, role, more = {}) {
         },
         visit: async (/** @type {string} */ id) => store.activate(id),
       }),
-      keepToken: (room, token) => void done.push(`token ${room} ${token}`),
+      saveToken: (room, token) => void done.push(`token ${room} ${token}`),
       compareWith: (what) => void done.push(`compare ${what}`),
       showTeaching: () => void done.push('panel'),
       leave: (address) => void done.push(address),
@@ -95,16 +95,16 @@ const POSITION = {
 test("a student follows the teacher's step, event, panel and comparison", async () => {
   const { classroom, lessonPlayer, player, uiState, store, done, settle } = page('lesson', 'viewer');
   const steps = /** @type {any} */ (store.lesson()).steps;
-  classroom.placed({ ...POSITION, step: 4, seq: steps[4].end, tab: 'panel-events', compare: 'paper' });
+  classroom.onTeacherMoved({ ...POSITION, step: 4, seq: steps[4].end, tab: 'panel-events', compare: 'paper' });
   await settle();
   assert.equal(lessonPlayer.step(), 4);
   assert.equal(player.seq(), steps[4].end);
   assert.equal(uiState.tab, 'panel-events');
   assert.ok(done.includes('compare paper'));
-  classroom.placed({ ...POSITION, step: 4, seq: steps[4].start });
+  classroom.onTeacherMoved({ ...POSITION, step: 4, seq: steps[4].start });
   await settle();
   assert.equal(player.seq(), steps[4].start);
-  classroom.placed({ ...POSITION, step: 5, seq: steps[5].end, goes: true });
+  classroom.onTeacherMoved({ ...POSITION, step: 5, seq: steps[5].end, goes: true });
   await settle();
   assert.equal(lessonPlayer.step(), 4, 'jumps instead of playing from a different position');
 });
@@ -112,7 +112,7 @@ test("a student follows the teacher's step, event, panel and comparison", async 
 test("a student's page plays the next step instead of jumping to it", async () => {
   const { classroom, lessonPlayer, player, store, settle } = page('lesson', 'viewer');
   const steps = /** @type {any} */ (store.lesson()).steps;
-  classroom.placed({ ...POSITION, step: 1, seq: steps[1].end, goes: true });
+  classroom.onTeacherMoved({ ...POSITION, step: 1, seq: steps[1].end, goes: true });
   await settle();
   assert.equal(lessonPlayer.step(), 1);
   assert.equal(player.target(), steps[1].end);
@@ -125,7 +125,7 @@ test('a student who navigates independently stops following until rejoining the 
   assert.ok(uiState.classroom.following);
   dispatch({ type: 'seekSeq', seq: 3 });
   assert.ok(!uiState.classroom.following);
-  classroom.placed({ ...POSITION, step: 6, seq: steps[6].end });
+  classroom.onTeacherMoved({ ...POSITION, step: 6, seq: steps[6].end });
   await settle();
   assert.equal(lessonPlayer.step(), 0);
   dispatch({ type: 'followClass' });
@@ -137,7 +137,15 @@ test("the teacher's page sends throttled position updates once students are pres
   const { classroom, dispatch, asked, later, model, settle } = page('lesson', 'presenter');
   classroom.part.update(model());
   assert.equal(asked.length, 0);
-  classroom.told({ taught: true, away: false, acts: [], question: null, code: '1234567', people: 1, helpers: 0 });
+  classroom.onClassChanged({
+    taught: true,
+    away: false,
+    acts: [],
+    question: null,
+    code: '1234567',
+    people: 1,
+    helpers: 0,
+  });
   classroom.part.update(model());
   assert.equal(asked[0][0], 'show');
   assert.equal(asked[0][1].place.step, 0);
@@ -152,8 +160,8 @@ test("the teacher's page sends throttled position updates once students are pres
 test('with two presenter devices, the most recently used one leads', async () => {
   const { classroom, dispatch, asked, lessonPlayer, store, model, settle, later } = page('lesson', 'presenter');
   const steps = /** @type {any} */ (store.lesson()).steps;
-  classroom.told({ taught: true, away: false, acts: [], question: null, code: '1', people: 1, helpers: 1 });
-  classroom.placed({ ...POSITION, step: 2, seq: steps[2].end });
+  classroom.onClassChanged({ taught: true, away: false, acts: [], question: null, code: '1', people: 1, helpers: 1 });
+  classroom.onTeacherMoved({ ...POSITION, step: 2, seq: steps[2].end });
   await settle();
   classroom.part.update(model());
   assert.equal(lessonPlayer.step(), 2);
@@ -168,8 +176,8 @@ test('a lesson question is sent to the class once and closes when the step ends'
   const { classroom, dispatch, asked, lessonPlayer, store, model, settle } = page('lesson', 'presenter');
   const steps = /** @type {any} */ (store.lesson()).steps;
   const at = steps.findIndex((/** @type {any} */ { ask, predict }) => ask || predict);
-  const told = { taught: true, away: false, acts: [], code: '1', people: 3, helpers: 0 };
-  classroom.told({ ...told, question: null });
+  const state = { taught: true, away: false, acts: [], code: '1', people: 3, helpers: 0 };
+  classroom.onClassChanged({ ...state, question: null });
   lessonPlayer.go(at);
   classroom.part.update(model());
   classroom.part.update(model());
@@ -178,14 +186,14 @@ test('a lesson question is sent to the class once and closes when the step ends'
   const { question } = questions()[0][1];
   assert.equal(question.step, at);
   assert.equal(question.choices[question.right], (steps[at].ask ?? steps[at].predict).answer);
-  classroom.told({ ...told, question: { id: 1, open: true, ...question } });
+  classroom.onClassChanged({ ...state, question: { id: 1, open: true, ...question } });
   dispatch({ type: 'next' });
   await settle();
   classroom.part.update(model());
   assert.deepEqual(asked.find(([name]) => name === 'close')?.[1], { question: 1 });
 
   const ended = { id: 1, open: false, ...question };
-  classroom.told({ ...told, question: { ...ended, counts: question.choices.map(() => 0) } });
+  classroom.onClassChanged({ ...state, question: { ...ended, counts: question.choices.map(() => 0) } });
   lessonPlayer.go(at);
   classroom.part.update(model());
   assert.equal(questions().length, 2, 'an unanswered question is sent again');
@@ -193,7 +201,7 @@ test('a lesson question is sent to the class once and closes when the step ends'
   dispatch({ type: 'next' });
   await settle();
   classroom.part.update(model());
-  classroom.told({ ...told, question: { id: 2, open: true, ...question } });
+  classroom.onClassChanged({ ...state, question: { id: 2, open: true, ...question } });
   classroom.part.update(model());
   classroom.part.update(model());
   const closed = asked.filter(([name]) => name === 'close').map(([, request]) => request);
@@ -206,21 +214,21 @@ test('a lesson question is sent to the class once and closes when the step ends'
 
 test('dismisses the results for all students once the teacher moves on', async () => {
   const question = { id: 3, open: false, text: '?', choices: ['a'], counts: [1] };
-  const told = { taught: true, away: false, acts: [], question, code: '1', people: 1, helpers: 0 };
+  const state = { taught: true, away: false, acts: [], question, code: '1', people: 1, helpers: 0 };
   const teacher = page('lesson', 'presenter');
-  teacher.classroom.told(told);
+  teacher.classroom.onClassChanged(state);
   teacher.classroom.part.update(teacher.model());
   assert.equal(teacher.uiState.classroom.dismissed, 0);
   teacher.lessonPlayer.go(2);
   teacher.classroom.part.update(teacher.model());
   teacher.classroom.part.update(teacher.model());
   for (const call of teacher.later.splice(0)) call();
-  const { place } = teacher.asked.filter(([name]) => name === 'show').at(-1)?.[1] ?? {};
-  assert.equal(place.dismissed, 3);
-  const late = page('lesson', 'viewer', { place });
+  const { place: position } = teacher.asked.filter(([name]) => name === 'show').at(-1)?.[1] ?? {};
+  assert.equal(position.dismissed, 3);
+  const late = page('lesson', 'viewer', { place: position });
   assert.equal(late.uiState.classroom.dismissed, 3);
   const there = page('lesson', 'viewer');
-  there.classroom.placed(place);
+  there.classroom.onTeacherMoved(position);
   assert.equal(there.uiState.classroom.dismissed, 3);
 });
 
@@ -240,19 +248,24 @@ test('a student resumes following after deselecting, unless they also moved the 
 test("records a student's answer only after the question closes", async () => {
   const { classroom, dispatch, asked, uiState, settle } = page('lesson', 'viewer');
   const question = { id: 4, open: true, text: '?', choices: ['a', 'b'], kind: /** @type {const} */ ('ask'), step: 2 };
-  classroom.told({ taught: true, away: false, acts: [], question });
+  classroom.onClassChanged({ taught: true, away: false, acts: [], question });
   dispatch({ type: 'replyClass', choice: 1 });
   await settle();
   assert.deepEqual(asked, [['reply', { question: 4, choice: 1 }]]);
   assert.deepEqual(uiState.answers, {});
-  classroom.told({ taught: true, away: false, acts: [], question: { ...question, open: false, counts: [0, 1] } });
+  classroom.onClassChanged({
+    taught: true,
+    away: false,
+    acts: [],
+    question: { ...question, open: false, counts: [0, 1] },
+  });
   assert.deepEqual(uiState.answers, { 2: 1 });
 });
 
 test('clicking a node answers a question about nodes instead of selecting it', async () => {
   const { classroom, dispatch, asked, done, settle } = page('sandbox', 'viewer');
   const question = { id: 1, open: true, text: '?', choices: ['node1', 'node2'], kind: /** @type {const} */ ('nodes') };
-  classroom.told({ taught: true, away: false, acts: [], question });
+  classroom.onClassChanged({ taught: true, away: false, acts: [], question });
   dispatch({ type: 'select', selection: { kind: 'node', id: 'node2' } });
   await settle();
   assert.deepEqual(asked, [['reply', { question: 1, choice: 1 }]]);
@@ -270,7 +283,7 @@ test('a viewer who tries something out gets a copy of the room', async () => {
 test('dismisses an open question when the room is gone, but not while reconnecting', () => {
   const { classroom, uiState, model } = page('lesson', 'viewer');
   const question = { id: 5, open: true, text: '?', choices: ['a', 'b'] };
-  classroom.told({ taught: true, away: false, acts: [], question });
+  classroom.onClassChanged({ taught: true, away: false, acts: [], question });
   for (const { connection, dismissed } of /** @type {const} */ ([
     { connection: 'reconnecting', dismissed: 0 },
     { connection: 'gone', dismissed: 5 },

@@ -30,12 +30,12 @@ async function pageInRoom(role) {
     Array.from({ length: to - from }, (_, i) => event(from + i + 1, { time: (from + i + 1) * 1000 }));
   const last = () => server.now;
   /**
-   * Returns the events after `have`, or a snapshot and the latest events if more than `most` are missing.
+   * Returns the events after `have`, or a snapshot and the latest events if more than `maxGap` are missing.
    * @param {number} have
-   * @param {number} most
+   * @param {number} maxGap
    */
-  function since(have, most = MAX_GAP) {
-    const seq = last() - have <= most ? have : last() - LATEST;
+  function since(have, maxGap = MAX_GAP) {
+    const seq = last() - have <= maxGap ? have : last() - LATEST;
     const cut = seq > have;
     return {
       from: seq + 1,
@@ -65,7 +65,7 @@ async function pageInRoom(role) {
   const lessonPlayer = createLessonPlayer(player, store.lesson, () => false);
   let clock = 0;
   /** @type {any} */
-  const keeper = { keep() {}, soon() {}, gone() {} };
+  const autosave = { save() {}, scheduleSave() {}, onRoomGone() {} };
   const listeners = followRoom(
     { store, player, lessonPlayer, uiState, now: () => clock, changed() {} },
     {
@@ -73,12 +73,12 @@ async function pageInRoom(role) {
       event: null,
       room: () => room,
       cursors: createCursors(player, lessonPlayer, store),
-      runKeeper: keeper,
+      autosave,
       entered: () => null,
       welcome() {},
       reason: () => '',
-      noticed() {},
-      longest: () => undefined,
+      onRunChanged() {},
+      maxDuration: () => undefined,
     },
   );
   const room = createRoom(
@@ -142,7 +142,7 @@ async function pageInRoom(role) {
     /** Simulates the server stopping because the cluster is idle. */
     rest: () => callbacks.playing({ on: false, rate: RATE, why: 'quiet' }),
     /** Simulates a notice that rooms have stalled or resumed. @param {boolean} lasts */
-    still: (lasts) => callbacks.notice({ message: lasts ? 'nothing goes on' : 'all goes on', lasts }),
+    still: (lasts) => callbacks.notice({ message: lasts ? 'rooms have stalled' : 'rooms have resumed', lasts }),
     /** @param {number} ms */
     async breakFor(ms, meanwhile = () => {}) {
       callbacks.disconnect(null);
@@ -203,27 +203,27 @@ for (const [state, role, before, stays = false] of STATES) {
 }
 
 test('shows a notice when the cluster is idle, covering both runs in a comparison', async () => {
-  for (const [goesOn, words] of /** @type {const} */ ([
+  for (const [pending, expected] of /** @type {const} */ ([
     [null, /by itself\. $/],
     [false, /on either side/],
   ])) {
     const page = await pageInRoom('presenter');
-    page.uiState.along = goesOn === null ? null : { goesOn, at: (model) => model };
+    page.uiState.parallelRun = pending === null ? null : { pending, at: (model) => model };
     page.rest();
-    assert.match(String(page.uiState.notice), words);
+    assert.match(String(page.uiState.notice), expected);
   }
 });
 
 test('shows a stall notice until rooms resume or the page reconnects', async () => {
   const page = await pageInRoom('viewer');
-  const said = () => [page.uiState.notice, page.uiState.trouble];
+  const messages = () => [page.uiState.notice, page.uiState.stallReason];
   page.still(true);
-  assert.deepEqual(said(), [null, 'nothing goes on']);
+  assert.deepEqual(messages(), [null, 'rooms have stalled']);
   page.still(false);
-  assert.deepEqual(said(), ['all goes on', null]);
+  assert.deepEqual(messages(), ['rooms have resumed', null]);
   page.still(true);
   await page.breakFor(SHORT);
-  assert.equal(page.uiState.trouble, null);
+  assert.equal(page.uiState.stallReason, null);
 });
 
 test("after a reconnect, switches to the room's branch unless the user is visiting another", async () => {

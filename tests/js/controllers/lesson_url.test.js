@@ -30,8 +30,8 @@ for (const [name, { opened, read, then, written }] of Object.entries(CASES)) {
     const state = { opened: 1 };
     const history = {
       state,
-      replaceState(/** @type {any} */ kept, /** @type {string} */ _, /** @type {URL} */ to) {
-        assert.equal(kept, state);
+      replaceState(/** @type {any} */ newState, /** @type {string} */ _, /** @type {URL} */ to) {
+        assert.equal(newState, state);
         location.href = to.href;
       },
     };

@@ -87,7 +87,7 @@ test('clamps an out-of-range step and shows a notice', () => {
 });
 
 test('detects an outdated URL whose event is outside its step', () => {
-  const told = /** @type {any} */ ({ steps: [{ end: 10 }, { end: 20 }, { end: 20 }, { end: 35 }] });
+  const lesson = /** @type {any} */ ({ steps: [{ end: 10 }, { end: 20 }, { end: 20 }, { end: 35 }] });
   /** @type {Array<[string|undefined, number, boolean]>} */
   const cases = [
     ['2', 9, true],
@@ -104,7 +104,7 @@ test('detects an outdated URL whose event is outside its step', () => {
     ['', 40, false],
   ];
   for (const [step, event, outside] of cases) {
-    assert.equal(isOutsideStep(told, step, event), outside, `${step}, ${event}`);
+    assert.equal(isOutsideStep(lesson, step, event), outside, `${step}, ${event}`);
   }
   assert.equal(isOutsideStep(null, '2', 9), false, 'a sandbox has no steps');
 });

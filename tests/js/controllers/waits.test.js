@@ -146,13 +146,13 @@ test('retries a failed request on the next question', async () => {
 
 test('runs a suggested fix only at the diagnosed event, then repeats the question', async () => {
   const { uiState, open, done, asking, settle, last, player } = page();
-  const remedy = () => asking.remedy({ type: 'remedy', commands: [{ restart: 'a' }, { heartbeat: 'a' }] });
+  const applyHint = () => asking.applyHint({ type: 'applyHint', commands: [{ restart: 'a' }, { heartbeat: 'a' }] });
   asking.why({ type: 'why', question: { kind: 'client', id: 'ann', at: 7 } });
-  remedy();
+  applyHint();
   await settle();
   assert.deepEqual([done, player.seq()], [[], last], 'does not run the fix or seek from another event');
   player.seekSeq(7);
-  remedy();
+  applyHint();
   await settle();
   assert.deepEqual(done, [7, { restart: 'a' }, { settle: true }, { heartbeat: 'a' }, { settle: true }]);
   assert.deepEqual([uiState.question, open.length], [{ kind: 'client', id: 'ann', at: last }, 2]);

@@ -41,7 +41,7 @@ const SCHEMA = {
           properties: { timeout: { type: 'string' } },
           required: ['timeout'],
         },
-        { type: 'object', description: 'links are mended', properties: { heal: { const: true } }, required: ['heal'] },
+        { type: 'object', description: 'heals links', properties: { heal: { const: true } }, required: ['heal'] },
       ],
     },
   },
@@ -50,8 +50,8 @@ const SCHEMA = {
 /** @param {string} text The text, with | marking the cursor. @returns {string[]} */
 function offered(text) {
   const position = text.indexOf('|');
-  const place = contextAt(text.replace('|', ''), position);
-  return place ? suggestions(SCHEMA, place, ['node1', 'node2']).map(({ label }) => label) : [];
+  const context = contextAt(text.replace('|', ''), position);
+  return context ? suggestions(SCHEMA, context, ['node1', 'node2']).map(({ label }) => label) : [];
 }
 
 for (const [name, text, wanted] of /** @type {Array<[string, string, string[]]>} */ ([
@@ -79,10 +79,10 @@ for (const [name, text, wanted] of /** @type {Array<[string, string, string[]]>}
 }
 
 test('a suggested command includes its description', () => {
-  const place = /** @type {import('../../../static/js/editor/completion.js').CursorContext} */ (
+  const context = /** @type {import('../../../static/js/editor/completion.js').CursorContext} */ (
     contextAt('steps:\n  - do: {', 16)
   );
-  assert.equal(suggestions(SCHEMA, place)[0].detail, 'its timer fires');
+  assert.equal(suggestions(SCHEMA, context)[0].detail, 'its timer fires');
 });
 
 test('completes a command with a default value if one is known', () => {
@@ -95,10 +95,10 @@ test('completes a command with a default value if one is known', () => {
     ['', 'id', ''],
   ];
   for (const [text, key, value] of cases) {
-    const place = /** @type {import('../../../static/js/editor/completion.js').CursorContext} */ (
+    const context = /** @type {import('../../../static/js/editor/completion.js').CursorContext} */ (
       contextAt(text, text.length)
     );
-    assert.equal(defaultValue(SCHEMA, place, key, ['S1', 'S2']), value, `${text}${key}`);
+    assert.equal(defaultValue(SCHEMA, context, key, ['S1', 'S2']), value, `${text}${key}`);
   }
 });
 

@@ -4,11 +4,11 @@ import { test } from 'node:test';
 import { createDraftCheck, outcomeOf } from '../../../static/js/editor/draft_check.js';
 import { setLanguage } from '../../../static/js/lib/i18n.js';
 
-const words = JSON.parse(readFileSync(new URL('../../../static/words/zh.json', import.meta.url), 'utf8'));
+const translations = JSON.parse(readFileSync(new URL('../../../static/words/zh.json', import.meta.url), 'utf8'));
 const answer = { ok: true, failures: [], warnings: [] };
 
 test('shows a localized warning on its line without failing the lesson', () => {
-  setLanguage('zh', words);
+  setLanguage('zh', translations);
   const warning = {
     line: 2,
     message: '`#1` is a comment here',
@@ -24,7 +24,7 @@ test('shows a localized warning on its line without failing the lesson', () => {
 });
 
 test('lists failed expectations before warnings', () => {
-  setLanguage('zh', words);
+  setLanguage('zh', translations);
   const failure = { line: 9, node: 'node1', field: 'state', expected: 'leader', got: 'follower' };
   const { state, problems } = outcomeOf({ ...answer, failures: [failure], warnings: [{ line: 2, message: 'hm' }] });
   assert.equal(state, 'failing');
@@ -40,17 +40,20 @@ test('lists failed expectations before warnings', () => {
 test('retries automatically when the server is busy or rate-limits the check', async (context) => {
   context.mock.timers.enable({ apis: ['setTimeout'] });
   Object.assign(globalThis, { window: globalThis });
-  const refusals = ['drafts.fast', 'drafts.busy'];
+  const rejections = ['drafts.fast', 'drafts.busy'];
   context.mock.method(globalThis, 'fetch', async () => ({
-    json: async () => (refusals.length ? { ok: false, error: { kind: refusals.shift(), message: 'later' } } : answer),
+    json: async () =>
+      rejections.length ? { ok: false, error: { kind: rejections.shift(), message: 'later' } } : answer,
   }));
   /** @type {string[]} */
-  const told = [];
-  const trial = createDraftCheck({ told: ({ state, problems }) => void told.push(`${state} ${problems.length}`) });
+  const outcomes = [];
+  const trial = createDraftCheck({
+    onOutcome: ({ state, problems }) => void outcomes.push(`${state} ${problems.length}`),
+  });
   trial.take('id: mine');
   for (let i = 0; i < 4; i += 1) {
     context.mock.timers.tick(5000);
     for (let turn = 0; turn < 10; turn += 1) await Promise.resolve();
   }
-  assert.deepEqual(told, ['crowded 0', 'crowded 0', 'good 0']);
+  assert.deepEqual(outcomes, ['crowded 0', 'crowded 0', 'good 0']);
 });

@@ -29,7 +29,7 @@ import { modelAt, pOfTime, stepSpan } from '../../../static/js/export/model_at.j
 import { createSvgCanvas } from '../../../static/js/export/svg_canvas.js';
 import { legend, symbolsInDiagram, symbolsOnStage } from '../../../static/js/export/legend.js';
 import { arcPath } from '../../../static/js/export/stage_copy.js';
-import { isStretched, axisTicks } from '../../../static/js/export/figure.js';
+import { isNonlinear, axisTicks } from '../../../static/js/export/figure.js';
 import { withHalo, withFixedWidths } from '../../../static/js/export/portable_text.js';
 import { VIDEO_RATES, videoRate } from '../../../static/js/export/video_speed.js';
 import { isQuiet } from '../../../static/js/geometry/message_weight.js';
@@ -75,7 +75,7 @@ test('escapes user input in SVG', () => {
 });
 
 test('converts colors to SVG 1.1 paint and opacity', () => {
-  for (const [computed, told] of /** @type {const} */ ([
+  for (const [computed, expected] of /** @type {const} */ ([
     ['rgb(27, 127, 90)', { paint: '#1b7f5a', opacity: 1 }],
     ['rgba(27, 127, 90, 0.5)', { paint: '#1b7f5a', opacity: 0.5 }],
     ['rgba(0, 0, 0, 0)', { paint: 'none', opacity: 1 }],
@@ -83,7 +83,7 @@ test('converts colors to SVG 1.1 paint and opacity', () => {
     ['none', { paint: 'none', opacity: 1 }],
     ['color(srgb 1 0.5 0 / 0.25)', { paint: '#ff8000', opacity: 0.25 }],
   ])) {
-    assert.deepEqual(svgColor(computed), told);
+    assert.deepEqual(svgColor(computed), expected);
   }
 });
 
@@ -207,7 +207,7 @@ test('axis ticks cover the range at a round interval without overlapping labels'
     const span = { p0: journal.end() * p0, p1: journal.end() * p1 };
     for (const width of [300, 820]) {
       const marks = axisTicks(journal, span, width);
-      const times = marks.map(({ label: said }) => Number(said.replace(/[^\d]/g, '')));
+      const times = marks.map(({ label: text }) => Number(text.replace(/[^\d]/g, '')));
       const step = times[1] - times[0];
       assert.match(String(step), /^[125]0*$/, `${name}: ${times}`);
       assert.deepEqual(
@@ -225,12 +225,12 @@ test('axis ticks cover the range at a round interval without overlapping labels'
 test('an axis counts as stretched only where commands add presentation time', () => {
   const journal = journalOf(recorded('partition'));
   const end = journal.end();
-  assert.equal(isStretched(journal, { p0: 0, p1: end }), true);
+  assert.equal(isNonlinear(journal, { p0: 0, p1: end }), true);
   const quiet = journal.events.findIndex((each, i) => i > 0 && each.time - journal.events[i - 1].time > 1000);
   const until = journal.fork(journal.events[quiet].seq);
   const [p0, p1] = [until.end() - 900, until.end()];
-  assert.equal(isStretched(until, { p0, p1 }), false);
-  assert.equal(isStretched(until, { p0, p1: p1 * 10 }), false, 'time past the end is ignored');
+  assert.equal(isNonlinear(until, { p0, p1 }), false);
+  assert.equal(isNonlinear(until, { p0, p1: p1 * 10 }), false, 'time past the end is ignored');
 });
 
 test('does not reveal the fate of a message that is still in flight', () => {
@@ -277,18 +277,18 @@ test('does not reveal the fate of a message that is still in flight', () => {
       drawn(null).length > 1 && drawn(null)[0]['stroke-dasharray'] === null,
       'has an end on screen, where the overlay marks the future',
     );
-    const signs = symbolsInDiagram({ ...now, arrows: [arrow] }, { p0: 0, p1: journal.end() }, seen);
-    assert.deepEqual([signs.has('open'), signs.has('lost')], [true, false]);
+    const symbols = symbolsInDiagram({ ...now, arrows: [arrow] }, { p0: 0, p1: journal.end() }, seen);
+    assert.deepEqual([symbols.has('open'), symbols.has('lost')], [true, false]);
   }
 });
 
 test('text has a font-independent width and a halo behind it', () => {
   const width = (
-    /** @type {string} */ said,
+    /** @type {string} */ text,
     /** @type {number} */ size,
     /** @type {number} */ weight,
     /** @type {boolean} */ mono,
-  ) => said.length * size + weight / 100 + (mono ? 0.5 : 0);
+  ) => text.length * size + weight / 100 + (mono ? 0.5 : 0);
   const tree = svgElement('g', {}, [
     svgElement('text', { 'font-size': 10 }, ['abc']),
     svgElement('g', {}, [
@@ -300,12 +300,12 @@ test('text has a font-independent width and a halo behind it', () => {
     toXml(withFixedWidths(tree, width)),
     /textLength="34" lengthAdjust="spacingAndGlyphs">abc.*textLength="31" lengthAdjust="spacingAndGlyphs">ab<.*<path d="M0 0"\/>/,
   );
-  const { halo, letters } = withHalo({ x: 1, fill: '#000000' }, 'a<b', '#ffffff', 3);
+  const { halo, foreground } = withHalo({ x: 1, fill: '#000000' }, 'a<b', '#ffffff', 3);
   assert.equal(
     toXml(halo),
     '<text x="1" fill="#ffffff" stroke="#ffffff" stroke-width="6" stroke-linejoin="round">a&lt;b</text>',
   );
-  assert.equal(toXml(letters), '<text x="1" fill="#000000">a&lt;b</text>');
+  assert.equal(toXml(foreground), '<text x="1" fill="#000000">a&lt;b</text>');
 });
 
 test("a step's span ends at its last event, and a step without events has none", () => {
@@ -411,17 +411,17 @@ test('rejects a link that is corrupt or decompresses to an excessive size', asyn
 });
 
 test('builds links with URL-encoded room, branch, lesson and comparison', () => {
-  const place = { origin: 'http://h', room: 'r1', lesson: null, branch: 'b 1', event: 7 };
-  assert.equal(liveLink(place), 'http://h/room/r1');
-  assert.equal(momentLink(place), 'http://h/room/r1?branch=b%201&event=7');
-  assert.equal(momentLink({ ...place, lesson: { id: 'a/b', step: 2 } }), 'http://h/lesson/a%2Fb?step=3&event=7');
-  assert.equal(momentLink({ ...place, room: null }), null);
-  assert.equal(liveLink({ ...place, compare: 'paper' }), 'http://h/room/r1?compare=paper');
+  const target = { origin: 'http://h', room: 'r1', lesson: null, branch: 'b 1', event: 7 };
+  assert.equal(liveLink(target), 'http://h/room/r1');
+  assert.equal(momentLink(target), 'http://h/room/r1?branch=b%201&event=7');
+  assert.equal(momentLink({ ...target, lesson: { id: 'a/b', step: 2 } }), 'http://h/lesson/a%2Fb?step=3&event=7');
+  assert.equal(momentLink({ ...target, room: null }), null);
+  assert.equal(liveLink({ ...target, compare: 'paper' }), 'http://h/room/r1?compare=paper');
   assert.equal(
-    momentLink({ ...place, compare: 'branch:main' }),
+    momentLink({ ...target, compare: 'branch:main' }),
     'http://h/room/r1?branch=b%201&event=7&compare=branch%3Amain',
   );
-  const lesson = { ...place, lesson: { id: 'l', step: 2 } };
+  const lesson = { ...target, lesson: { id: 'l', step: 2 } };
   assert.equal(momentLink({ ...lesson, compare: 'paper' }), 'http://h/lesson/l?step=3&event=7&compare=paper');
   assert.equal(
     momentLink({ ...lesson, compare: 'branch:b1' }),
@@ -441,7 +441,7 @@ test('exports the compared run over the same time range, under its own name', ()
   const journal = journalOf(recorded('partition'));
   const there = journalOf(recorded('sandbox'));
   const model = /** @type {any} */ ({ seq: 90 });
-  const beside = {
+  const comparedRun = {
     model: /** @type {any} */ ({ seq: 70 }),
     journal: there,
     names: /** @type {[string, string]} */ (['Raft', 'ZAB']),
@@ -454,9 +454,9 @@ test('exports the compared run over the same time range, under its own name', ()
     span: { p0: 0, p1: 80_000 },
     seen: 90,
   });
-  const [here, other] = bothRuns({ model, journal, sheet }, beside);
+  const [here, other] = bothRuns({ model, journal, sheet }, comparedRun);
   assert.deepEqual([here.model, here.journal, here.sheet], [model, journal, { ...sheet, name: 'Raft' }]);
-  assert.deepEqual([other.model, other.journal], [beside.model, there]);
+  assert.deepEqual([other.model, other.journal], [comparedRun.model, there]);
   assert.deepEqual({ ...other.sheet, seen: 0 }, { ...sheet, name: 'ZAB', span: { p0: 0, p1: 40_000 }, seen: 0 });
   assert.ok(other.sheet.seen >= 70, 'includes everything on screen');
 });

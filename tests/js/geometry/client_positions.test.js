@@ -44,7 +44,7 @@ for (const [what, nodes, width, height, shown] of STAGES) {
       assert.ok(!boxes.slice(i + 1).some((other) => overlap(box, other)), `${list[i].id} covers another client`);
       const pills = stage.labels.texts.filter((label) => overlap(box, label));
       assert.deepEqual(pills, [], `${list[i].id} covers a label`);
-      for (const { x, y } of Object.values(stage.ring.places)) {
+      for (const { x, y } of Object.values(stage.ring.positions)) {
         const [dx, dy] = [Math.abs(box.x + box.width / 2 - x), Math.abs(box.y + box.height / 2 - y)];
         const apart = Math.hypot(Math.max(0, dx - box.width / 2), Math.max(0, dy - box.height / 2));
         assert.ok(apart > stage.radius, `${list[i].id} covers a node`);
@@ -54,24 +54,24 @@ for (const [what, nodes, width, height, shown] of STAGES) {
 }
 
 test("shortens or hides a client's text to avoid overlaps", () => {
-  /** @type {Array<[width: number, height: number, said: Array<string|undefined>]>} */
+  /** @type {Array<[width: number, height: number, text: Array<string|undefined>]>} */
   const cases = [
     [805, 500, ['unknown: x=1', 'unknown: x=1', 'unknown: x=1']],
     [390, 290, ['unknown: x=1', 'unknown: x=1', 'unknown']],
     [195, 190, [undefined, undefined]],
     [260, 150, ['unknown: x=1', undefined, 'unknown']],
   ];
-  for (const [width, height, said] of cases) {
+  for (const [width, height, text] of cases) {
     const stage = stageOf(3, width, height);
     const list = placeClients(clientsOf({ ann: [1, 2], ben: [3, 4], carol: [5, 6] }), stage);
     /** @type {import('../../../static/js/geometry/labels.js').Box[]} */
-    const spoken = [];
+    const labelBoxes = [];
     const found = list.map((each) => {
-      const word = placeClientLabel(each, ['unknown: x=1', 'unknown'], list, spoken, stage);
-      if (word) spoken.push(word.box);
-      return word?.said;
+      const word = placeClientLabel(each, ['unknown: x=1', 'unknown'], list, labelBoxes, stage);
+      if (word) labelBoxes.push(word.box);
+      return word?.text;
     });
-    assert.deepEqual(found, said, `${width}×${height}`);
+    assert.deepEqual(found, text, `${width}×${height}`);
   }
 });
 
@@ -84,7 +84,7 @@ test('nodes do not overlap on the smallest stages', () => {
     [3, 195, 400, 0.8],
   ]) {
     const { ring, radius } = stageOf(nodes, width, height, scale);
-    const all = Object.values(ring.places);
+    const all = Object.values(ring.positions);
     for (const [i, a] of all.entries()) {
       assert.ok(a.x > radius && a.x < width - radius && a.y > radius && a.y < height - radius, `${width}×${height}`);
       for (const b of all.slice(i + 1)) {

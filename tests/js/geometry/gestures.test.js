@@ -12,8 +12,8 @@ import { gestureText } from '../../../static/js/ui/gesture_text.js';
 
 const IDS = ['node1', 'node2', 'node3', 'node4', 'node5'];
 const placed = ringLayout(IDS, 900, 600);
-const { places, center, radius } = placed;
-const ground = { places, center, radius, margin: radius + 30 };
+const { positions, center, radius } = placed;
+const context = { positions, center, radius, margin: radius + 30 };
 const cutBoth = (/** @type {string[][]} */ pairs) =>
   Object.fromEntries(
     pairs.flatMap(([a, b]) => [
@@ -23,13 +23,13 @@ const cutBoth = (/** @type {string[][]} */ pairs) =>
   );
 
 test("a line past a node crosses only that node's links, and a line outside the ring crosses none", () => {
-  const { x, y } = places.node1;
+  const { x, y } = positions.node1;
   const below = y + radius + 20;
   assert.deepEqual(
-    crossedLinks({ x: x - 250, y: below }, { x: x + 250, y: below }, IDS, places),
+    crossedLinks({ x: x - 250, y: below }, { x: x + 250, y: below }, IDS, positions),
     IDS.slice(1).map((id) => ['node1', id]),
   );
-  assert.deepEqual(crossedLinks({ x: 1, y: 1 }, { x: 1, y: 500 }, IDS, places), []);
+  assert.deepEqual(crossedLinks({ x: 1, y: 1 }, { x: 1, y: 500 }, IDS, positions), []);
 });
 
 test('a line cuts intact and one-way links, and heals only if every crossed link is cut', () => {
@@ -52,10 +52,10 @@ test('a line cuts intact and one-way links, and heals only if every crossed link
 });
 
 test('a node dropped in place stays, and one dropped outside all sides is isolated', () => {
-  const at = places.node2;
-  assert.deepEqual(dropTarget({ x: at.x + 10, y: at.y }, 'node2', [IDS], ground), { kind: 'stay' });
-  assert.deepEqual(dropTarget({ x: 880, y: 20 }, 'node2', [IDS], ground), { kind: 'own' });
-  assert.deepEqual(dropTarget(center, 'node2', [IDS], ground), {
+  const at = positions.node2;
+  assert.deepEqual(dropTarget({ x: at.x + 10, y: at.y }, 'node2', [IDS], context), { kind: 'stay' });
+  assert.deepEqual(dropTarget({ x: 880, y: 20 }, 'node2', [IDS], context), { kind: 'own' });
+  assert.deepEqual(dropTarget(center, 'node2', [IDS], context), {
     kind: 'join',
     ids: ['node1', 'node3', 'node4', 'node5'],
   });
@@ -63,15 +63,15 @@ test('a node dropped in place stays, and one dropped outside all sides is isolat
 
 test('a node dropped on a side joins it, and one dropped in the center merges all sides', () => {
   const groups = [['node1', 'node3', 'node4', 'node5'], ['node2']];
-  assert.deepEqual(dropTarget(places.node2, 'node3', groups, ground), { kind: 'join', ids: ['node2'] });
-  assert.deepEqual(dropTarget(center, 'node3', groups, ground), { kind: 'all' });
+  assert.deepEqual(dropTarget(positions.node2, 'node3', groups, context), { kind: 'join', ids: ['node2'] });
+  assert.deepEqual(dropTarget(center, 'node3', groups, context), { kind: 'all' });
   const pairs = [['node1', 'node2'], ['node3', 'node4'], ['node5']];
   for (const [id, ids] of /** @type {Array<[string, string[]]>} */ ([
     ['node1', pairs[0]],
     ['node3', pairs[1]],
   ])) {
     assert.deepEqual(
-      dropTarget(places[id], 'node5', pairs, { ...ground, margin: 10_000 }),
+      dropTarget(positions[id], 'node5', pairs, { ...context, margin: 10_000 }),
       { kind: 'join', ids },
       'the nearest of those within reach',
     );
@@ -146,7 +146,7 @@ test('the branch tree lists children below their parents and supports arrow keys
     branch('b3', 'main', 20),
   ]);
   assert.deepEqual(
-    tree.map(({ branch: { id }, level, position: place, siblingCount: of }) => [id, level, place, of]),
+    tree.map(({ branch: { id }, level, position, siblingCount: of }) => [id, level, position, of]),
     [
       ['main', 1, 1, 1],
       ['b3', 2, 1, 2],

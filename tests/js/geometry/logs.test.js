@@ -32,9 +32,9 @@ test('follows the tail until the user scrolls away', () => {
 });
 
 test('terms cycle through the color palette', () => {
-  const colours = (/** @type {number[]} */ terms, owned = false) => terms.map((term) => termColor(term, { owned }));
-  assert.deepEqual(colours([0, 1, 8, 9, 17]), [0, 1, 8, 1, 1]);
-  assert.deepEqual(colours([0, 11, 21, 13, 33], true), [0, 1, 1, 3, 3], 'a ballot has the color of its node');
+  const colors = (/** @type {number[]} */ terms, owned = false) => terms.map((term) => termColor(term, { owned }));
+  assert.deepEqual(colors([0, 1, 8, 9, 17]), [0, 1, 8, 1, 1]);
+  assert.deepEqual(colors([0, 11, 21, 13, 33], true), [0, 1, 1, 3, 3], 'a ballot has the color of its node');
 });
 
 test('scrolls the minimum distance needed to show changes', () => {
@@ -126,20 +126,20 @@ test('the font size of entries scales with the row height', () => {
 });
 
 test('column width depends on the entries and the available space', () => {
-  /** @type {Array<[what: string, facts: Partial<Parameters<typeof columnWidth>[0]>, width: number]>} */
+  /** @type {Array<[what: string, overrides: Partial<Parameters<typeof columnWidth>[0]>, width: number]>} */
   const cases = [
     ['few entries share the panel', { columns: 2, wanted: 84 }, 100],
     ['long entries get wider columns', { columns: 2, wanted: 160 }, 166],
-    ['a fraction of a pixel too long for six columns', { columns: 2, wanted: 83.2, usual: 60 }, 100],
+    ['a fraction of a pixel too long for six columns', { columns: 2, wanted: 83.2, defaultWidth: 60 }, 100],
     ['all columns fit, some entries are shortened', { columns: 4, wanted: 160 }, 125],
-    ['extra columns that all fit in a lesson', { columns: 10, least: 30, whole: true }, 50],
-    ['too many to fit: as many as stay legible', { columns: 30, least: 30, whole: true }, 31],
-    ['too many to be measured', { columns: 30, least: Infinity, whole: true }, 100],
-    ['while entries are added, the columns stay', { columns: 10, least: 30, whole: false }, 100],
+    ['extra columns that all fit in a lesson', { columns: 10, minWidth: 30, whole: true }, 50],
+    ['too many to fit: as many as stay legible', { columns: 30, minWidth: 30, whole: true }, 31],
+    ['too many to be measured', { columns: 30, minWidth: Infinity, whole: true }, 100],
+    ['while entries are added, the columns stay', { columns: 10, minWidth: 30, whole: false }, 100],
   ];
-  for (const [what, facts, width] of cases) {
-    const usual = { width: 500, usual: 84, wanted: 84, least: 40, columns: 1, whole: true };
-    assert.equal(columnWidth({ ...usual, ...facts }), width, what);
+  for (const [what, overrides, width] of cases) {
+    const defaults = { width: 500, defaultWidth: 84, wanted: 84, minWidth: 40, columns: 1, whole: true };
+    assert.equal(columnWidth({ ...defaults, ...overrides }), width, what);
   }
 });
 
@@ -162,7 +162,7 @@ const node = (fields) => ({
 test('detects changed entries, commits and leader pointers', () => {
   const leader = node({ state: 'leader', nextIndex: { b: 3, c: 3 }, matchIndex: { b: 0, c: 2 } });
   const was = { a: leader, b: node({}), c: node({}) };
-  /** @type {Array<[what: string, now: Record<string, any>, places: Array<[string, number]>]>} */
+  /** @type {Array<[what: string, now: Record<string, any>, expected: Array<[string, number]>]>} */
   const cases = [
     ['nothing', {}, []],
     ['a mark that moved back', { a: { ...leader, nextIndex: { b: 2, c: 3 } } }, [['b', 2]]],
@@ -188,7 +188,7 @@ test('detects changed entries, commits and leader pointers', () => {
     ['a crash forgets what was committed', { b: node({ crashed: true }), c: was.c }, []],
     ['a snapshot', { c: node({ log: [], snapshot: { index: 2, term: 1 } }) }, [['c', 2]]],
   ];
-  for (const [what, now, places] of cases) {
+  for (const [what, now, expected] of cases) {
     const model = /** @type {any} */ ({
       nodes: ['a', 'b', 'c'],
       previous: { nodes: was },
@@ -196,7 +196,7 @@ test('detects changed entries, commits and leader pointers', () => {
     });
     assert.deepEqual(
       changedPositions(model),
-      places.map(([id, index]) => ({ node: id, index })),
+      expected.map(([id, index]) => ({ node: id, index })),
       what,
     );
   }

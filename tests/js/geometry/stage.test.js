@@ -30,12 +30,18 @@ const names = (/** @type {number} */ count) => Array.from({ length: count }, (_,
 test('nodes fit inside the stage without overlapping, for any cluster size', () => {
   for (const [width, height] of SIZES) {
     for (let count = 1; count <= 9; count += 1) {
-      const { places, radius } = ringLayout(names(count), width, height);
-      const all = Object.values(places);
+      const { positions, radius } = ringLayout(names(count), width, height);
+      const all = Object.values(positions);
       assert.equal(all.length, count);
-      for (const place of all) {
-        assert.ok(place.x - radius > 0 && place.x + radius < width, `${count} nodes in ${width}: x ${place.x}`);
-        assert.ok(place.y - radius > 0 && place.y + radius < height, `${count} nodes in ${height}: y ${place.y}`);
+      for (const position of all) {
+        assert.ok(
+          position.x - radius > 0 && position.x + radius < width,
+          `${count} nodes in ${width}: x ${position.x}`,
+        );
+        assert.ok(
+          position.y - radius > 0 && position.y + radius < height,
+          `${count} nodes in ${height}: y ${position.y}`,
+        );
       }
       for (const a of all) {
         for (const b of all) {
@@ -54,9 +60,9 @@ test('nodes fit inside the stage without overlapping, for any cluster size', () 
 
 test('nodes shrink instead of touching at a larger font scale', () => {
   for (let count = 3; count <= 9; count += 1) {
-    const { places, radius } = ringLayout(names(count), 795, 430, 1.5);
-    for (const a of Object.values(places)) {
-      for (const b of Object.values(places)) {
+    const { positions, radius } = ringLayout(names(count), 795, 430, 1.5);
+    for (const a of Object.values(positions)) {
+      for (const b of Object.values(positions)) {
         if (a !== b) assert.ok(Math.hypot(a.x - b.x, a.y - b.y) > radius * 2, `${count} nodes, radius ${radius}`);
       }
     }
@@ -64,41 +70,41 @@ test('nodes shrink instead of touching at a larger font scale', () => {
 });
 
 test('abbreviates the name of a small node but keeps its distinguishing part', () => {
-  /** @type {Array<[id: string, radius: number, said: string]>} */
+  /** @type {Array<[id: string, radius: number, expected: string]>} */
   const cases = [
     ['node12', 60, 'node12'],
     ['node12', 28, 'n12'],
     ['Shanghai', 28, 'Shan…'],
     ['7', 28, '7'],
   ];
-  for (const [id, radius, said] of cases) {
-    const name = fitName(id, { radius, scale: 1.5, least: 18 });
-    assert.deepEqual([name.said, name.size >= 18], [said, true], `${id} at ${radius}`);
+  for (const [id, radius, expected] of cases) {
+    const name = fitName(id, { radius, scale: 1.5, minFontSize: 18 });
+    assert.deepEqual([name.text, name.size >= 18], [expected, true], `${id} at ${radius}`);
   }
 });
 
 test('the ring layout is deterministic and preserves node order', () => {
   const ids = ['zoe', 'amy', 'bob', 'cid', 'dan'];
   assert.deepEqual(ringLayout(ids, 800, 500), ringLayout(ids, 800, 500));
-  assert.deepEqual(Object.keys(ringLayout(ids, 800, 500).places), ids);
+  assert.deepEqual(Object.keys(ringLayout(ids, 800, 500).positions), ids);
   assert.equal(ringAngles(5).length, 5);
 });
 
 test('three nodes form a triangle with two on the left and one on the right', () => {
-  const { places } = ringLayout(names(3), 805, 500);
-  assert.equal(places.node1.x, places.node2.x);
-  assert.ok(places.node1.y < places.node3.y && places.node3.y < places.node2.y);
-  assert.ok(places.node3.x > places.node1.x);
+  const { positions } = ringLayout(names(3), 805, 500);
+  assert.equal(positions.node1.x, positions.node2.x);
+  assert.ok(positions.node1.y < positions.node3.y && positions.node3.y < positions.node2.y);
+  assert.ok(positions.node3.x > positions.node1.x);
   assert.deepEqual(
-    names(3).map((id) => places[id].side),
+    names(3).map((id) => positions[id].side),
     ['left', 'left', 'right'],
   );
 });
 
 test('labels go below the nodes on a phone and get more space at a larger font scale', () => {
-  assert.ok(Object.values(ringLayout(names(5), 374, 380).places).every((place) => place.side === 'below'));
-  const usual = ringLayout(names(5), 1100, 600).places.node5.x;
-  assert.ok(ringLayout(names(5), 1100, 600, 1.5).places.node5.x > usual);
+  assert.ok(Object.values(ringLayout(names(5), 374, 380).positions).every((position) => position.side === 'below'));
+  const defaultX = ringLayout(names(5), 1100, 600).positions.node5.x;
+  assert.ok(ringLayout(names(5), 1100, 600, 1.5).positions.node5.x > defaultX);
 });
 
 test('the ring keeps its vertical order on very short stages', () => {
@@ -112,23 +118,23 @@ test('the ring keeps its vertical order on very short stages', () => {
     [640, 249],
   ]) {
     for (let count = 2; count <= 9; count += 1) {
-      const { places } = ringLayout(names(count), width, height);
-      const upright = ringLayout(names(count), 805, 500).places;
+      const { positions } = ringLayout(names(count), width, height);
+      const upright = ringLayout(names(count), 805, 500).positions;
       for (const a of names(count)) {
         for (const b of names(count)) {
-          const [there, here] = [upright[a].y - upright[b].y, places[a].y - places[b].y];
+          const [there, here] = [upright[a].y - upright[b].y, positions[a].y - positions[b].y];
           if (there < -1) assert.ok(here <= 0, `${count} nodes in ${width}×${height}: ${a} above ${b}`);
         }
       }
       if (height < 150 || count > 5) continue;
-      const least = Math.min(
+      const minGap = Math.min(
         ...names(count).flatMap((a) =>
           names(count)
             .filter((b) => b !== a)
-            .map((b) => Math.hypot(places[a].x - places[b].x, places[a].y - places[b].y)),
+            .map((b) => Math.hypot(positions[a].x - positions[b].x, positions[a].y - positions[b].y)),
         ),
       );
-      assert.ok(least > 36, `${count} nodes in ${width}×${height}: ${least} apart`);
+      assert.ok(minGap > 36, `${count} nodes in ${width}×${height}: ${minGap} apart`);
     }
   }
 });
@@ -140,8 +146,8 @@ test('labels overlap neither other nodes nor other labels', () => {
       const { of } = layoutNodeLabels(placed, width, height);
       const pills = Object.entries(of).map(([id, { pill }]) => ({
         id,
-        x: placed.places[id].x + pill.x - pill.width / 2,
-        y: placed.places[id].y + pill.y - pill.height / 2,
+        x: placed.positions[id].x + pill.x - pill.width / 2,
+        y: placed.positions[id].y + pill.y - pill.height / 2,
         width: pill.width,
         height: pill.height,
       }));
@@ -153,7 +159,7 @@ test('labels overlap neither other nodes nor other labels', () => {
         }
       }
       for (const pill of pills) {
-        for (const [id, { x, y }] of Object.entries(placed.places)) {
+        for (const [id, { x, y }] of Object.entries(placed.positions)) {
           const { radius } = placed;
           const disc = { x: x - radius * 0.7, y: y - radius * 0.7, width: radius * 1.4, height: radius * 1.4 };
           if (id !== pill.id) {
@@ -184,7 +190,7 @@ test('nodes, terms and the client do not overlap on a landscape phone, with one 
     for (let count = 3; count <= 9; count += 1) {
       const ring = ringLayout(names(count), width, height, scale);
       const { of } = layoutNodeLabels(ring, width, height, scale);
-      const all = Object.values(ring.places);
+      const all = Object.values(ring.positions);
       const where = `${count} nodes in ${width}×${height}`;
       const discs = all.map(({ id, x, y }) => {
         const half = ring.radius * 0.8;
@@ -270,10 +276,10 @@ test('the line from a client to a node avoids other nodes on phones, laptops and
     [1063, 568, 2.25],
   ]) {
     for (let count = 2; count <= 9; count += 1) {
-      const { places, radius, client, corners } = ringLayout(names(count), width, height, scale);
+      const { positions, radius, client, corners } = ringLayout(names(count), width, height, scale);
       for (const from of corners.length > 0 ? corners : [client]) {
-        for (const to of Object.values(places)) {
-          const others = Object.values(places).filter((each) => each !== to);
+        for (const to of Object.values(positions)) {
+          const others = Object.values(positions).filter((each) => each !== to);
           const control = bendAround(from, to, others, radius + 12 * scale, { width, height });
           const away = Math.min(
             ...curvePoints(from, control, to, 40).flatMap((at) =>
@@ -294,8 +300,8 @@ test('on a small stage, the ring fills the height and the client stays clear of 
     [705, 481, 1.5],
   ]) {
     for (let count = 3; count <= 7; count += 1) {
-      const { places, radius, client, corners } = ringLayout(names(count), width, height, scale);
-      const all = Object.values(places);
+      const { positions, radius, client, corners } = ringLayout(names(count), width, height, scale);
+      const all = Object.values(positions);
       const margin = 30 * scale;
       assert.ok(Math.min(...all.map(({ y }) => y)) - radius < margin, `${count} nodes in ${width}×${height}: top`);
       assert.ok(Math.max(...all.map(({ y }) => y)) + radius > height - margin, `${count} in ${width}: bottom`);
@@ -368,9 +374,9 @@ const box = (/** @type {number} */ x, /** @type {number} */ y) => ({ x, y, width
 test('of overlapping labels, the higher-priority one stays and the other moves or is hidden', () => {
   const shown = placeLabels(
     [
-      { id: 'light', weight: 0, places: [box(0, 0), box(50, 0)] },
-      { id: 'heavy', weight: 5, places: [box(5, 5)] },
-      { id: 'hidden', weight: 0, places: [box(3, 3)] },
+      { id: 'light', weight: 0, candidates: [box(0, 0), box(50, 0)] },
+      { id: 'heavy', weight: 5, candidates: [box(5, 5)] },
+      { id: 'hidden', weight: 0, candidates: [box(3, 3)] },
     ],
     [],
   );
@@ -384,10 +390,10 @@ test('of overlapping labels, the higher-priority one stays and the other moves o
 });
 
 test('a label keeps its previous position if free, avoids obstacles and stays within bounds', () => {
-  const places = [box(0, 0), box(50, 0)];
-  assert.equal(placeLabels([{ id: 1, weight: 0, places, previous: 1 }], []).get(1), 1);
-  assert.equal(placeLabels([{ id: 1, weight: 0, places, previous: 1 }], [box(52, 2)]).get(1), 0);
-  assert.equal(placeLabels([{ id: 1, weight: 0, places }], [], { x: 40, y: 0, width: 100, height: 100 }).get(1), 1);
+  const candidates = [box(0, 0), box(50, 0)];
+  assert.equal(placeLabels([{ id: 1, weight: 0, candidates, previous: 1 }], []).get(1), 1);
+  assert.equal(placeLabels([{ id: 1, weight: 0, candidates, previous: 1 }], [box(52, 2)]).get(1), 0);
+  assert.equal(placeLabels([{ id: 1, weight: 0, candidates }], [], { x: 40, y: 0, width: 100, height: 100 }).get(1), 1);
   assert.ok(overlap(box(0, 0), box(9, 9)) && !overlap(box(0, 0), box(10, 0)));
   assert.ok(textWidth('RequestVote', 13) > textWidth('vote', 13));
 });
@@ -401,7 +407,7 @@ test('places a card beside its target and inside the window', () => {
     /** @type {number} */ width,
     /** @type {number} */ height,
   ) => ({ x, y, width, height });
-  const spoken = [
+  const targets = [
     of(10, 10, 100, 40),
     of(900, 10, 90, 40),
     of(0, 640, 1000, 160),
@@ -409,7 +415,7 @@ test('places a card beside its target and inside the window', () => {
     of(500, 60, 500, 740),
     of(400, 380, 20, 20),
   ];
-  for (const target of spoken) {
+  for (const target of targets) {
     const at = { ...cardPosition(target, card, room), ...card };
     assert.ok(at.x >= 12 && at.y >= 12 && at.x + at.width <= 988 && at.y + at.height <= 788, JSON.stringify(at));
     assert.ok(!overlap(at, target), JSON.stringify([target, at]));
@@ -440,11 +446,11 @@ test('places the disk icon below its node, or outward if a link points straight 
       );
     }
     ids.forEach((id, i) => {
-      const { x, y } = layout.ring.places[id];
+      const { x, y } = layout.ring.positions[id];
       if (found[i] === 0) return;
       assert.equal(Math.sign(found[i]), -layout.labels.of[id].out, 'outward');
       for (const other of ids.filter((each) => each !== id)) {
-        const at = layout.ring.places[other];
+        const at = layout.ring.positions[other];
         assert.ok(Math.abs(Math.atan2(x - at.x, at.y - y) - found[i]) > 0.4, `${id} to ${other}`);
       }
     });

@@ -21,7 +21,17 @@ function stage(count, width = 820, height = 520) {
 
 /** @param {import('../../../static/js/views/stage/layout.js').Layout} layout */
 function wallGeometry({ ids, ring, radius, gap, scale, width, height, labels }) {
-  return { ids, places: ring.places, center: ring.center, radius, gap, scale, width, height, texts: labels.texts };
+  return {
+    ids,
+    positions: ring.positions,
+    center: ring.center,
+    radius,
+    gap,
+    scale,
+    width,
+    height,
+    texts: labels.texts,
+  };
 }
 
 /**
@@ -46,16 +56,16 @@ test('a wall crosses exactly the cut links and touches no node', () => {
     const layout = stage(sides.flat().length);
     const wall = wallBetween(sides, links(sides), wallGeometry(layout));
     assert.ok(wall?.isComplete, groups);
-    const { places } = layout.ring;
+    const { positions } = layout.ring;
     for (const a of layout.ids) {
       for (const b of layout.ids.filter((each) => each > a)) {
         const parted = !sides.some((side) => side.includes(a) && side.includes(b));
-        const count = crossings(wall, places[a], places[b]);
+        const count = crossings(wall, positions[a], positions[b]);
         assert.ok(parted ? count > 0 : count === 0, `${groups}: ${a} to ${b} crosses it ${count} times`);
         assert.equal(wall.stops.has(`${a}>${b}`), parted);
       }
       for (const at of wall.arms.flatMap(({ points }) => points)) {
-        const away = Math.hypot(at.x - places[a].x, at.y - places[a].y);
+        const away = Math.hypot(at.x - positions[a].x, at.y - positions[a].y);
         assert.ok(away > layout.radius + 7, `${groups}: ${a} is ${away} from the wall`);
       }
     }
@@ -97,8 +107,8 @@ test('draws separate wall segments between sides that interleave on the ring', (
   const wall = /** @type {Wall} */ (wallBetween(sides, links(sides), wallGeometry(layout)));
   assert.equal(wall.isComplete, false);
   assert.equal(wall.arms.length, 4);
-  const { places } = layout.ring;
-  for (const [a, b] of ['13', '24', '25', '45'].map((pair) => [...pair].map((digit) => places[`node${digit}`]))) {
+  const { positions } = layout.ring;
+  for (const [a, b] of ['13', '24', '25', '45'].map((pair) => [...pair].map((digit) => positions[`node${digit}`]))) {
     assert.equal(crossings(wall, a, b), 0);
   }
 });
@@ -117,7 +127,7 @@ test('draws no wall without sides or with one-way cuts between three sides', () 
 });
 
 test('dragging a wall moves the nodes that it sweeps over to the other side', () => {
-  const places = { a: { x: 0, y: 0 }, b: { x: 100, y: 0 }, c: { x: 200, y: 0 }, d: { x: 300, y: 0 } };
+  const positions = { a: { x: 0, y: 0 }, b: { x: 100, y: 0 }, c: { x: 200, y: 0 }, d: { x: 300, y: 0 } };
   const swept = (/** @type {number} */ to) =>
     sweptNodes(
       { x: 150, y: 0 },
@@ -126,7 +136,7 @@ test('dragging a wall moves the nodes that it sweeps over to the other side', ()
         ['a', 'b'],
         ['c', 'd'],
       ],
-      places,
+      positions,
       20,
     );
   assert.deepEqual(swept(170), { moved: [], side: [] });

@@ -13,7 +13,7 @@ test('shuffles choices deterministically per room', () => {
     assert.deepEqual([...order].sort(), [0, 1, 2, 3]);
     first.set(order[0], (first.get(order[0]) ?? 0) + 1);
   }
-  for (const [place, count] of first) assert.ok(count > 60 && count < 140, `choice ${place} came first ${count} times`);
+  for (const [index, count] of first) assert.ok(count > 60 && count < 140, `choice ${index} came first ${count} times`);
   assert.equal(first.size, 4);
 });
 

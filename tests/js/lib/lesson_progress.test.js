@@ -3,7 +3,7 @@ import test from 'node:test';
 import { firstUnwrittenIndex } from '../../../static/js/views/parts/log_legend.js';
 import {
   replicaCounts,
-  createAnsweredEntries,
+  createAnsweredLookup,
   replicaDots,
   stageOf,
 } from '../../../static/js/views/parts/replication.js';
@@ -16,7 +16,7 @@ const journal = journalOf(answer);
 const at = (seq) => ({ seq, first: 1, last: journal.last(), events: journal.events, event: journal.event });
 
 test('an entry is committed, then applied, then answered on the node that replies to the client', () => {
-  const answeredAt = createAnsweredEntries();
+  const answeredAt = createAnsweredLookup();
   /** @type {string[]} */
   const stages = [];
   for (let seq = 1; seq <= journal.last(); seq += 1) {

@@ -33,8 +33,8 @@ test('labels InstallSnapshot requests and replies', () => {
   assert.deepEqual([messageLabel(snapshot), messageDetail(snapshot)], ['InstallSnapshot', '1–9 · term 3']);
   const answer = { ...snapshot, reply: true, requestTerm: 4 };
   assert.deepEqual([messageLabel(answer), messageDetail(answer)], ['snapshot · ok', 'match 9']);
-  const refusal = { ...answer, term: 5 };
-  assert.deepEqual([messageLabel(refusal), messageDetail(refusal)], ['snapshot · no', 'term 5']);
+  const rejection = { ...answer, term: 5 };
+  assert.deepEqual([messageLabel(rejection), messageDetail(rejection)], ['snapshot · no', 'term 5']);
 });
 
 const disk = { term: 2, votedFor: 'node3', lastIndex: 0, lastTerm: 0, snapshotIndex: 0 };

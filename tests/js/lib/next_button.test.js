@@ -9,14 +9,14 @@ const LESSON = {
   ],
 };
 
-for (const { when, says, ...where } of [
-  { when: 'before the last step', step: 0, seq: 4, says: 'lesson.next' },
-  { when: 'while the last step is played', step: 1, seq: 6, says: 'lesson.complete' },
-  { when: 'after the last step', step: 1, seq: 9, says: 'lesson.finish' },
-  { when: "during the last step's outcome", step: 1, seq: 5, aside: {}, says: 'lesson.finish' },
-  { when: 'outside the lesson', step: -1, seq: 6, lesson: null, says: 'lesson.next' },
+for (const { when, expected, ...where } of [
+  { when: 'before the last step', step: 0, seq: 4, expected: 'lesson.next' },
+  { when: 'while the last step is played', step: 1, seq: 6, expected: 'lesson.complete' },
+  { when: 'after the last step', step: 1, seq: 9, expected: 'lesson.finish' },
+  { when: "during the last step's outcome", step: 1, seq: 5, aside: {}, expected: 'lesson.finish' },
+  { when: 'outside the lesson', step: -1, seq: 6, lesson: null, expected: 'lesson.next' },
 ]) {
-  test(`the Next button shows ${says} ${when}`, () => {
-    assert.equal(nextButton(/** @type {any} */ ({ lesson: LESSON, aside: null, ...where })), says);
+  test(`the Next button shows ${expected} ${when}`, () => {
+    assert.equal(nextButton(/** @type {any} */ ({ lesson: LESSON, aside: null, ...where })), expected);
   });
 }

@@ -50,7 +50,7 @@ test('the legend explains configuration entries only if one is visible', () => {
 });
 
 test("a proposer has its ballot's color and other nodes have their role's color", () => {
-  /** @type {Array<[protocol: string, role: any, place: number, colour: string]>} */
+  /** @type {Array<[protocol: string, role: any, index: number, color: string]>} */
   const cases = [
     ['paxos', 'preparing', 1, 'owner-1'],
     ['paxos', 'proposing', 1, 'owner-1'],
@@ -63,15 +63,15 @@ test("a proposer has its ballot's color and other nodes have their role's color"
     ['raft', 'precandidate', 2, 'precandidate'],
     ['zab', 'leader', 2, 'leader'],
   ];
-  for (const [name, role, place, colour] of cases) {
+  for (const [name, role, index, color] of cases) {
     const protocol = protocolNamed(name);
-    assert.equal(roleSpanColor({ role, crashed: false }, place, protocol), colour, `${name}: ${role}, node${place}`);
-    assert.equal(roleSpanColor({ role, crashed: true }, place, protocol), 'dead');
+    assert.equal(roleSpanColor({ role, crashed: false }, index, protocol), color, `${name}: ${role}, node${index}`);
+    assert.equal(roleSpanColor({ role, crashed: true }, index, protocol), 'dead');
   }
 });
 
 test('a ZAB node shows its phase between election and broadcast', () => {
-  /** @type {Array<[state: string, phase: string|undefined, words: string[]]>} */
+  /** @type {Array<[state: string, phase: string|undefined, expected: string[]]>} */
   const cases = [
     ['looking', 'election', ['looking', 'looking', 'look.', 'look.']],
     ['looking', 'discovery', ['looking, phase 1', 'look., phase 1', 'phase 1', 'look.']],
@@ -79,7 +79,7 @@ test('a ZAB node shows its phase between election and broadcast', () => {
     ['leader', 'broadcast', ['leader', 'leader', 'lead', 'lead']],
     ['leader', undefined, ['leader', 'leader', 'lead', 'lead']],
   ];
-  for (const [state, phase, words] of cases) {
-    assert.deepEqual(roleLabels(/** @type {any} */ (state), 'member', /** @type {any} */ ({ state, phase })), words);
+  for (const [state, phase, expected] of cases) {
+    assert.deepEqual(roleLabels(/** @type {any} */ (state), 'member', /** @type {any} */ ({ state, phase })), expected);
   }
 });

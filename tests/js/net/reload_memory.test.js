@@ -11,26 +11,26 @@ const storage = {
 Object.assign(globalThis, { sessionStorage: storage, localStorage: storage });
 const { createReloadStorage, historyEntryTime } = await import('../../../static/js/net/reload_memory.js');
 
-const place = { room: 'r1', branch: 'main', seq: 9, step: 2, rate: 1, answers: {} };
+const position = { room: 'r1', branch: 'main', seq: 9, step: 2, rate: 1, answers: {} };
 
 beforeEach(() => held.clear());
 
 test('a reload returns to the same room', () => {
-  createReloadStorage('lesson:mine').keep(place);
-  assert.deepEqual(createReloadStorage('lesson:mine').place(), place);
-  createReloadStorage('lesson:other', 'a1').keep(place);
-  assert.equal(createReloadStorage('lesson:other', 'a1').place()?.room, 'r1');
+  createReloadStorage('lesson:mine').save(position);
+  assert.deepEqual(createReloadStorage('lesson:mine').load(), position);
+  createReloadStorage('lesson:other', 'a1').save(position);
+  assert.equal(createReloadStorage('lesson:other', 'a1').load()?.room, 'r1');
 });
 
 test('after the lesson file changes, a reload keeps the step but opens a new room', () => {
-  createReloadStorage('lesson:mine', 'a1').keep(place);
-  const found = createReloadStorage('lesson:mine', 'b2').place();
+  createReloadStorage('lesson:mine', 'a1').save(position);
+  const found = createReloadStorage('lesson:mine', 'b2').load();
   assert.deepEqual([found?.room, found?.step, found?.seq], ['', 2, 9]);
 });
 
 test('after the lesson file changes, a reload keeps the room if the user is on their own branch', () => {
-  createReloadStorage('lesson:mine', 'a1').keep({ ...place, branch: 'b1' });
-  assert.equal(createReloadStorage('lesson:mine', 'b2').place()?.room, 'r1');
+  createReloadStorage('lesson:mine', 'a1').save({ ...position, branch: 'b1' });
+  assert.equal(createReloadStorage('lesson:mine', 'b2').load()?.room, 'r1');
 });
 
 test('each history entry has its own sandbox, which survives reloads and back navigation', () => {

@@ -5,22 +5,22 @@ import { createRoom } from '../../../static/js/net/room.js';
 import { createStore } from '../../../static/js/store/store.js';
 import { event, recorded } from '../recorded.js';
 
-/** Returns a room connected to a fake server. `answers` supplies its responses, and `takers` pushes its messages. */
+/** Returns a room connected to a fake server. `answers` supplies its responses, and `listeners` pushes its messages. */
 function openRoom(
-  /** @type {{room?: string, fresh?: any, kept?: boolean}} */ {
+  /** @type {{room?: string, fresh?: any, hasSavedRun?: boolean}} */ {
     room = '',
     fresh = { lesson: 'election' },
-    kept = false,
+    hasSavedRun = false,
   } = {},
 ) {
   /** @type {Array<() => void>} */
   const later = [];
   /** @type {Record<string, (message: any) => void>} */
-  const takers = {};
+  const listeners = {};
   /** @type {Array<[string, any]>} */
   const asked = [];
   /** @type {string[]} */
-  const told = [];
+  const calls = [];
   /** @type {Record<string, (message: any) => any>} */
   const answers = { open: () => recorded('election') };
   const link = {
@@ -30,33 +30,33 @@ function openRoom(
       if (answer.error) throw new RequestError(answer.error);
       return answer;
     },
-    on: (/** @type {string} */ name, /** @type {any} */ take) => void (takers[name] = take),
-    onConnect: (/** @type {() => void} */ take) => void (takers.connect = take),
-    onDisconnect: (/** @type {() => void} */ take) => void (takers.disconnect = take),
-    onUnreachable: (/** @type {() => void} */ take) => void (takers.unreached = take),
-    onRejected: (/** @type {(message: string) => void} */ take) => void (takers.refuse = take),
-    start: () => takers.connect(null),
-    stop: () => void told.push('stopped'),
+    on: (/** @type {string} */ name, /** @type {any} */ take) => void (listeners[name] = take),
+    onConnect: (/** @type {() => void} */ take) => void (listeners.connect = take),
+    onDisconnect: (/** @type {() => void} */ take) => void (listeners.disconnect = take),
+    onUnreachable: (/** @type {() => void} */ take) => void (listeners.unreached = take),
+    onRejected: (/** @type {(message: string) => void} */ take) => void (listeners.refuse = take),
+    start: () => listeners.connect(null),
+    stop: () => void calls.push('stopped'),
   };
   const store = createStore();
   const made = createRoom(
     link,
     store,
-    { room: room || null, token: null, fresh, hasSavedRun: kept },
+    { room: room || null, token: null, fresh, hasSavedRun },
     {
-      opened: (_, again) => told.push(again ? 'opened again' : 'opened'),
-      connection: (connection) => told.push(connection),
-      grew: (from) => told.push(`grew from ${from}`),
-      switched: () => told.push(`switched to ${store.active()}`),
-      playing: ({ on }) => told.push(`playing ${on}`),
-      notice: (message) => told.push(message),
+      opened: (_, again) => calls.push(again ? 'opened again' : 'opened'),
+      connection: (connection) => calls.push(connection),
+      grew: (from) => calls.push(`grew from ${from}`),
+      switched: () => calls.push(`switched to ${store.active()}`),
+      playing: ({ on }) => calls.push(`playing ${on}`),
+      notice: (message) => calls.push(message),
     },
     (callback) => void later.push(callback),
   );
   const settle = async () => {
     for (let i = 0; i < 10; i += 1) await Promise.resolve();
   };
-  return { store, room: made, takers, asked, told, answers, settle, later };
+  return { store, room: made, listeners, asked, calls, answers, settle, later };
 }
 
 const LAST = recorded('election').events.length;
@@ -73,20 +73,28 @@ function frame(first, last, branch = 'main') {
 }
 
 test('opens a room, and resumes from the last received event after a reconnect', async () => {
-  const { room, takers, asked, told, answers, settle, store } = openRoom();
+  const { room, listeners, asked, calls, answers, settle, store } = openRoom();
   room.start();
   await settle();
   assert.deepEqual(asked[0], ['open', { protocol: 1, lesson: 'election' }]);
-  takers.disconnect(null);
+  listeners.disconnect(null);
   answers.open = () => ({ ...recorded('election'), events: [event(LAST + 1, { time: 1e6 })], from: LAST + 1 });
-  takers.connect(null);
+  listeners.connect(null);
   await settle();
   assert.deepEqual(asked[1], [
     'open',
     { protocol: 1, room: 'recorded', token: 'token', have: { branch: 'main', seq: LAST } },
   ]);
   assert.equal(store.last('main'), LAST + 1);
-  assert.deepEqual(told, ['connecting', 'open', 'opened', 'reconnecting', 'open', 'opened again', `grew from ${LAST}`]);
+  assert.deepEqual(calls, [
+    'connecting',
+    'open',
+    'opened',
+    'reconnecting',
+    'open',
+    'opened again',
+    `grew from ${LAST}`,
+  ]);
 });
 
 test('replaces an expired room on first open if possible, and otherwise reports it as gone', async () => {
@@ -94,32 +102,32 @@ test('replaces an expired room on first open if possible, and otherwise reports 
   first.answers.open = ({ room }) => (room ? { error: { code: 'gone', message: 'over' } } : recorded('election'));
   first.room.start();
   await first.settle();
-  assert.deepEqual(first.told, ['connecting', 'open', 'opened']);
+  assert.deepEqual(first.calls, ['connecting', 'open', 'opened']);
   first.answers.open = () => ({ error: { code: 'gone', message: 'over' } });
-  first.takers.connect(null);
+  first.listeners.connect(null);
   await first.settle();
-  assert.deepEqual(first.told.slice(3), ['gone', 'stopped']);
+  assert.deepEqual(first.calls.slice(3), ['gone', 'stopped']);
 
   const watcher = openRoom({ room: 'old', fresh: null });
   watcher.answers.open = () => ({ error: { code: 'gone', message: 'over' } });
   watcher.room.start();
   await watcher.settle();
-  assert.deepEqual(watcher.told, ['connecting', 'gone', 'stopped']);
+  assert.deepEqual(watcher.calls, ['connecting', 'gone', 'stopped']);
 });
 
 test('replaces an expired room with a saved run only when the user chooses to continue', async () => {
-  const { room, told, answers, settle, asked, store } = openRoom({ room: 'old', kept: true });
+  const { room, calls, answers, settle, asked, store } = openRoom({ room: 'old', hasSavedRun: true });
   const gone = { error: { code: 'gone', message: 'over' } };
   answers.open = () => gone;
   room.start();
   await settle();
-  assert.deepEqual(told, ['connecting', 'gone', 'stopped']);
+  assert.deepEqual(calls, ['connecting', 'gone', 'stopped']);
   answers.open = () => ({ error: { code: 'bad_request', message: 'nodes is missing', where: 'session.cluster' } });
-  room.carryOn({ room: null, token: null, fresh: { session: { format: 'cut' } } });
+  room.resumeRun({ room: null, token: null, fresh: { session: { format: 'cut' } } });
   await settle();
-  assert.deepEqual(told.slice(3), ['connecting', 'gone', 'stopped']);
+  assert.deepEqual(calls.slice(3), ['connecting', 'gone', 'stopped']);
   answers.open = (message) => (message.room ? gone : { ...recorded('election'), room: 'new' });
-  room.carryOn({ room: 'other', token: 'mine', fresh: { session: { format: 'whole' } } });
+  room.resumeRun({ room: 'other', token: 'mine', fresh: { session: { format: 'whole' } } });
   await settle();
   assert.deepEqual(
     asked.slice(2).map(([, message]) => message),
@@ -128,48 +136,48 @@ test('replaces an expired room with a saved run only when the user chooses to co
       { protocol: 1, session: { format: 'whole' } },
     ],
   );
-  assert.deepEqual([...told.slice(6), store.last('main')], ['connecting', 'open', 'opened', LAST]);
+  assert.deepEqual([...calls.slice(6), store.last('main')], ['connecting', 'open', 'opened', LAST]);
 });
 
 test('reports a permanent rejection and stops', async () => {
-  const { room, told, answers, settle } = openRoom();
+  const { room, calls, answers, settle } = openRoom();
   answers.open = () => ({
     error: { code: 'lesson', message: 'there is no lesson', where: 'lesson', remedy: 'use one of these' },
   });
   room.start();
   await settle();
-  assert.deepEqual(told, ['connecting', 'error', 'stopped']);
+  assert.deepEqual(calls, ['connecting', 'error', 'stopped']);
 });
 
 test('retries a full server automatically or on demand, without duplicate requests', async () => {
-  const { room, takers, asked, told, answers, settle, later } = openRoom();
+  const { room, listeners, asked, calls, answers, settle, later } = openRoom();
   answers.open = () => ({ error: { code: 'limit', message: 'this server has 1,000 rooms', remedy: 'try again' } });
   room.start();
   await settle();
-  assert.deepEqual(told, ['connecting', 'busy']);
+  assert.deepEqual(calls, ['connecting', 'busy']);
   later[0]();
   await settle();
-  assert.deepEqual([asked.length, told.at(-1), told.includes('stopped')], [2, 'busy', false]);
+  assert.deepEqual([asked.length, calls.at(-1), calls.includes('stopped')], [2, 'busy', false]);
   answers.open = () => recorded('election');
   room.again();
   await settle();
   later[1]();
   await settle();
-  assert.deepEqual([asked.length, ...told.slice(-2)], [3, 'open', 'opened']);
+  assert.deepEqual([asked.length, ...calls.slice(-2)], [3, 'open', 'opened']);
 
   const crowd = openRoom();
   crowd.room.start();
   await crowd.settle();
-  takers.disconnect(null);
-  crowd.takers.refuse('the server is full');
-  assert.equal(crowd.told.at(-1), 'busy');
+  listeners.disconnect(null);
+  crowd.listeners.refuse('the server is full');
+  assert.equal(crowd.calls.at(-1), 'busy');
   crowd.later[0]();
   await crowd.settle();
-  assert.ok(crowd.told.includes('opened again'));
+  assert.ok(crowd.calls.includes('opened again'));
 });
 
 test('queues early and unsent requests until the room is open', async () => {
-  const { room, takers, asked, told, answers, settle, later } = openRoom();
+  const { room, listeners, asked, calls, answers, settle, later } = openRoom();
   /** @type {(answer: any) => void} */
   let answer = () => undefined;
   answers.open = () => new Promise((resolve) => (answer = resolve));
@@ -177,8 +185,8 @@ test('queues early and unsent requests until the room is open', async () => {
   room.start();
   const first = room.ask('do', { command: 1 });
   await settle();
-  takers.unreached(null);
-  assert.deepEqual([asked.map(([name]) => name), told], [['open'], ['connecting', 'connecting']]);
+  listeners.unreached(null);
+  assert.deepEqual([asked.map(([name]) => name), calls], [['open'], ['connecting', 'connecting']]);
   answer(recorded('election'));
   await first;
   answers.do = ({ command }) => {
@@ -186,8 +194,8 @@ test('queues early and unsent requests until the room is open', async () => {
     return { error: { code: 'unsent', message: '' } };
   };
   const second = room.ask('do', { command: 2 });
-  takers.disconnect(null);
-  takers.connect(null);
+  listeners.disconnect(null);
+  listeners.connect(null);
   await settle();
   answer(recorded('election'));
   assert.deepEqual(await second, { ok: true, command: 2 });
@@ -201,35 +209,35 @@ test('queues early and unsent requests until the room is open', async () => {
       ['do', 2],
     ],
   );
-  takers.disconnect(null);
+  listeners.disconnect(null);
   await assert.rejects(room.ask('save'), { code: 'offline' });
   const third = room.ask('do', { command: 3 });
   for (const callback of later) callback();
   await assert.rejects(third, { code: 'offline' });
   const fourth = room.ask('do', { command: 4 });
-  takers.gone({ message: 'This session is over.' });
+  listeners.gone({ message: 'This session is over.' });
   await assert.rejects(fourth, { code: 'gone' });
   assert.equal(asked.length, 5);
 });
 
 test('fills a gap with a resync', async () => {
-  const { room, takers, asked, answers, settle, store } = openRoom();
+  const { room, listeners, asked, answers, settle, store } = openRoom();
   room.start();
   await settle();
   answers.resync = ({ have }) => ({ ...frame(have + 1, have + 4), ok: true });
-  takers.frame(frame(LAST + 3, LAST + 5));
+  listeners.frame(frame(LAST + 3, LAST + 5));
   await settle();
   assert.deepEqual(asked[1], ['resync', { branch: 'main', have: LAST }]);
   assert.equal(store.last('main'), LAST + 5);
 });
 
 test("a fork inherits its parent's events and becomes the active branch", async () => {
-  const { room, takers, told, settle, store, asked } = openRoom();
+  const { room, listeners, calls, settle, store, asked } = openRoom();
   room.start();
   await settle();
   const branch = { id: 'b1', name: 'What if 1', parent: 'main', at: 10, last: 10, now: 0, lesson: false };
-  takers.branch({ branch, active: 'b1' });
-  takers.frame(frame(11, 12, 'b1'));
+  listeners.branch({ branch, active: 'b1' });
+  listeners.frame(frame(11, 12, 'b1'));
   await settle();
   assert.equal(asked.length, 1);
   assert.deepEqual([store.active(), store.last('b1'), store.last('main')], ['b1', 12, LAST]);
@@ -240,32 +248,32 @@ test("a fork inherits its parent's events and becomes the active branch", async 
       ['b1', 12],
     ],
   );
-  assert.deepEqual(told.slice(-2), ['switched to b1', 'grew from 10']);
+  assert.deepEqual(calls.slice(-2), ['switched to b1', 'grew from 10']);
   assert.equal(store.lesson(), null);
 });
 
 test('fetches an unloaded branch before showing it', async () => {
-  const { room, takers, told, answers, settle, store } = openRoom();
+  const { room, listeners, calls, answers, settle, store } = openRoom();
   room.start();
   await settle();
   answers.resync = ({ branch, have }) => ({ ok: true, ...frame(have + 1, 7, branch) });
   const branch = { id: 'b9', name: 'What if 9', parent: 'b8', at: 5, last: 7, now: 0, lesson: false };
-  takers.branch({ branch, active: 'b9' });
+  listeners.branch({ branch, active: 'b9' });
   await settle();
   assert.deepEqual([store.active(), store.last('b9')], ['b9', 7]);
-  assert.equal(told.at(-1), 'switched to b9');
+  assert.equal(calls.at(-1), 'switched to b9');
 });
 
 test('switches back to an earlier branch', async () => {
-  const { room, takers, asked, answers, settle, store } = openRoom();
+  const { room, listeners, asked, answers, settle, store } = openRoom();
   room.start();
   await settle();
-  takers.branch({
+  listeners.branch({
     branch: { id: 'b1', name: 'x', parent: 'main', at: 10, last: 10, now: 0, lesson: false },
     active: 'b1',
   });
   const own = store.branches()[0];
-  takers.branch({ branch: { ...own, name: 'Renamed' }, active: 'b1' });
+  listeners.branch({ branch: { ...own, name: 'Renamed' }, active: 'b1' });
   assert.deepEqual(
     store.branches().map(({ name }) => name),
     ['Renamed', 'x'],
@@ -285,7 +293,7 @@ test('switches back to an earlier branch', async () => {
 });
 
 test('a snapshot replaces the loaded events', async () => {
-  const { room, takers, answers, settle, store } = openRoom();
+  const { room, listeners, answers, settle, store } = openRoom();
   room.start();
   await settle();
   const view = store.journal().viewAt(20);
@@ -295,34 +303,34 @@ test('a snapshot replaces the loaded events', async () => {
     from: 30001,
     events: [event(30001, { time: view.time })],
   });
-  takers.frame(frame(30002, 30002));
+  listeners.frame(frame(30002, 30002));
   await settle();
   assert.deepEqual([store.journal().first, store.last('main')], [30001, 30002]);
   assert.equal(store.journal().viewAt(30000).seq, 30000);
 });
 
 test('does not reconnect after the room is gone', async () => {
-  const { room, takers, told, settle } = openRoom();
+  const { room, listeners, calls, settle } = openRoom();
   room.start();
   await settle();
-  takers.notice({ message: '', said: { en: 'Playing stopped: the server is full' } });
-  assert.equal(told.at(-1), 'Playing stopped: the server is full');
-  takers.gone({ message: 'This session is over.' });
-  takers.disconnect(null);
-  assert.deepEqual(told.slice(-2), ['gone', 'stopped']);
+  listeners.notice({ message: '', said: { en: 'Playing stopped: the server is full' } });
+  assert.equal(calls.at(-1), 'Playing stopped: the server is full');
+  listeners.gone({ message: 'This session is over.' });
+  listeners.disconnect(null);
+  assert.deepEqual(calls.slice(-2), ['gone', 'stopped']);
 });
 
 test('buffers messages while the room opens and handles them in order afterward', async () => {
-  const { room, takers, told, answers, store } = openRoom();
+  const { room, listeners, calls, answers, store } = openRoom();
   /** @type {(answer: any) => void} */
   let answer = () => undefined;
   answers.open = () => new Promise((resolve) => (answer = resolve));
   room.start();
   await Promise.resolve();
-  takers.frame(frame(LAST + 1, LAST + 2));
-  takers.playing({ on: true, rate: 2 });
+  listeners.frame(frame(LAST + 1, LAST + 2));
+  listeners.playing({ on: true, rate: 2 });
   answer(recorded('election'));
   for (let i = 0; i < 10; i += 1) await Promise.resolve();
   assert.equal(store.last('main'), LAST + 2);
-  assert.deepEqual(told.slice(-3), ['opened', `grew from ${LAST}`, 'playing true']);
+  assert.deepEqual(calls.slice(-3), ['opened', `grew from ${LAST}`, 'playing true']);
 });

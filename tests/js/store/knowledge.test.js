@@ -78,9 +78,9 @@ test("infers the sender's state from Paxos and ZAB messages", () => {
     [[{ ...b, type: 'Ping', commitIndex: 2, entries: [entry(3, 1)] }], 'leader', 3, 2],
     [[stored], 'listening', 4, null],
   ];
-  for (const [says, ...known] of cases) {
-    const heardOf = knowledgeFrom(...says).b;
-    assert.deepEqual([heardOf.role, heardOf.last, heardOf.commitIndex], known, JSON.stringify(says));
+  for (const [messages, ...known] of cases) {
+    const heardOf = knowledgeFrom(...messages).b;
+    assert.deepEqual([heardOf.role, heardOf.last, heardOf.commitIndex], known, JSON.stringify(messages));
   }
 });
 

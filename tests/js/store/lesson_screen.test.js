@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { createScreens, notYetShown } from '../../../static/js/store/lesson_screen.js';
+import { createScreenCache, hiddenFeatures } from '../../../static/js/store/lesson_screen.js';
 
 /** @param {Array<Record<string, any>>} steps */
 const lesson = (steps) => /** @type {any} */ ({ steps });
 const READER = { phone: false, everything: false, swapped: null };
 
 test('a lesson shows all UI elements unless its steps introduce them gradually', () => {
-  assert.deepEqual(notYetShown(lesson([{}, {}]).steps, 0), []);
+  assert.deepEqual(hiddenFeatures(lesson([{}, {}]).steps, 0), []);
   const { steps } = lesson([{ shows: [] }, { shows: ['logs', 'term'] }, {}, { shows: ['everything'] }]);
-  const hidden = steps.map((/** @type {any} */ _, /** @type {number} */ at) => notYetShown(steps, at));
+  const hidden = steps.map((/** @type {any} */ _, /** @type {number} */ at) => hiddenFeatures(steps, at));
   assert.ok(hidden[0].includes('logs') && hidden[0].includes('time') && hidden[0].includes('term'));
   assert.ok(!hidden[1].includes('logs') && !hidden[1].includes('term') && hidden[1].includes('time'));
   assert.deepEqual(hidden[2], hidden[1], 'introduced elements stay visible');
@@ -18,7 +18,7 @@ test('a lesson shows all UI elements unless its steps introduce them gradually',
 });
 
 test('the reader can reveal all elements at any time', () => {
-  const screen = createScreens()(lesson([{ shows: [] }]), 0, { ...READER, everything: true });
+  const screen = createScreenCache()(lesson([{ shows: [] }]), 0, { ...READER, everything: true });
   assert.deepEqual(screen.hidden, []);
   assert.equal(screen.gradual, true);
 });
@@ -28,14 +28,14 @@ test('elements listed in `hides` stay hidden unless the reader reveals everythin
     { shows: ['logs'], hides: ['nextIndex'] },
     { shows: ['everything'], hides: ['nextIndex'] },
   ]);
-  const screens = createScreens();
+  const screens = createScreenCache();
   assert.deepEqual(screens(steps, 1, READER).hidden, ['nextIndex']);
   assert.equal(screens(steps, 0, READER).hidden.filter((each) => each === 'nextIndex').length, 1);
   assert.deepEqual(screens(steps, 1, { ...READER, everything: true }).hidden, []);
 });
 
 test('a step can enlarge a panel, and the reader can swap it with the cluster', () => {
-  const screens = createScreens();
+  const screens = createScreenCache();
   const steps = lesson([{}, { focus: 'logs', mark: ['f', 'd 11'] }, { panel: 'state' }]);
   const at = (/** @type {number} */ step, /** @type {string|null} */ swapped) => {
     const { large, panel } = screens(steps, step, { ...READER, swapped });
@@ -66,11 +66,15 @@ test('on a phone, the logs replace the cluster when a step refers to them', () =
     [{}, '', true],
   ]);
   for (const [step, swapped, large] of cases) {
-    const screens = createScreens();
-    const said = JSON.stringify([step, swapped]);
-    assert.equal(screens(lesson([step]), 0, { ...READER, phone: true, swapped }).large, large, said);
-    assert.equal(screens(lesson([step]), 0, { ...READER, swapped }).large, swapped === '', `${said} on a laptop`);
+    const screens = createScreenCache();
+    const description = JSON.stringify([step, swapped]);
+    assert.equal(screens(lesson([step]), 0, { ...READER, phone: true, swapped }).large, large, description);
+    assert.equal(
+      screens(lesson([step]), 0, { ...READER, swapped }).large,
+      swapped === '',
+      `${description} on a laptop`,
+    );
   }
-  const [screens, steps] = [createScreens(), lesson([{ panel: 'safety', mark: ['f 2'] }])];
+  const [screens, steps] = [createScreenCache(), lesson([{ panel: 'safety', mark: ['f 2'] }])];
   assert.equal(screens(steps, 0, { ...READER, phone: true }).panel, 'panel-safety', 'the one that the step opens');
 });

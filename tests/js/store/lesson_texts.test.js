@@ -22,9 +22,9 @@ const narrationCatalog = (language) =>
 const session = recorded('election').session;
 const steps = /** @type {any} */ (session.lesson).steps;
 
-/** @param {any[]} [told] */
+/** @param {any[]} [stepTexts] */
 const texts = (
-  told = steps.map((/** @type {any} */ step) => ({
+  stepTexts = steps.map((/** @type {any} */ step) => ({
     title: `第 ${step.index + 1} 步`,
     html: '<p>话</p>',
     differs: null,
@@ -43,20 +43,20 @@ const texts = (
   try: '',
   nextTitle: '网络分区',
   leads: [{ id: 'partition', title: '网络分区' }],
-  steps: told,
+  steps: stepTexts,
 });
 
 test("a translation replaces a lesson's text and preserves its other fields", () => {
-  const told = withTranslation(session, texts());
-  assert.equal(told.title, '选出领导者');
-  assert.equal(told.lesson?.title, '选出领导者');
-  assert.equal(told.lesson?.nextTitle, '网络分区');
+  const translated = withTranslation(session, texts());
+  assert.equal(translated.title, '选出领导者');
+  assert.equal(translated.lesson?.title, '选出领导者');
+  assert.equal(translated.lesson?.nextTitle, '网络分区');
   assert.deepEqual(
-    [told.lesson?.goal, told.lesson?.recap, told.lesson?.leads?.[0].title],
+    [translated.lesson?.goal, translated.lesson?.recap, translated.lesson?.leads?.[0].title],
     ['你能', '<ul></ul>', '网络分区'],
   );
-  assert.equal(told.lesson?.next, session.lesson?.next);
-  told.lesson?.steps.forEach((step, i) => {
+  assert.equal(translated.lesson?.next, session.lesson?.next);
+  translated.lesson?.steps.forEach((step, i) => {
     assert.equal(step.title, `第 ${i + 1} 步`);
     assert.equal(step.html, '<p>话</p>');
     assert.deepEqual(
@@ -120,10 +120,10 @@ test('renders each narration sentence exactly as Python does, in every language'
 
 test('exposes placeholder values and renders an unknown nested phrase as empty', () => {
   const explain = createPhrases(narrationCatalog('zh'));
-  const said = explain(
+  const sentence = explain(
     event(1, { say: ['invariant_violated', { property: { say: ['promise.log_matching', {}] }, message: 'x' }] }),
   );
-  assert.deepEqual(said?.places, { property: '日志匹配', message: 'x' });
+  assert.deepEqual(sentence?.placeholders, { property: '日志匹配', message: 'x' });
   assert.equal(
     explain(event(2, { say: ['command.deliver', { messages: { say: ['constructor', {}] } }] }))?.text,
     '按命令，以下消息立即到达：。',

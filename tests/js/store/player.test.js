@@ -68,7 +68,7 @@ test('dropped messages fade out after the cursor stops', () => {
 test('a move does not exceed its maximum duration', () => {
   const player = createPlayer(evenlySpacedJournal(11), 0.001);
   player.seekSeq(1);
-  player.moveTo(11, 0, { longest: 100 });
+  player.moveTo(11, 0, { maxDuration: 100 });
   player.tick(50);
   assert.equal(player.seq(), 6);
   player.tick(101);
@@ -316,7 +316,7 @@ test("previews an outcome without modifying the lesson's journal", () => {
   const { end } = setup.info.steps[3];
   setup.lessonPlayer.go(3);
   const own = setup.player.journal();
-  const told = own.events.length;
+  const eventCount = own.events.length;
   const more = [
     event(end + 1, { time: own.viewAt(end).time }),
     event(end + 2, { time: own.viewAt(end).time + 12_000 }),
@@ -333,7 +333,7 @@ test("previews an outcome without modifying the lesson's journal", () => {
   assert.equal(setup.lessonPlayer.step(), 3, 'seeking in the outcome does not change the step');
   setup.lessonPlayer.rejoin();
   assert.deepEqual([setup.lessonPlayer.aside(), setup.player.seq(), setup.player.journal()], [null, end, own]);
-  assert.equal(own.events.length, told);
+  assert.equal(own.events.length, eventCount);
   for (const leave of [
     () => setup.lessonPlayer.next(0),
     () => setup.lessonPlayer.back(),

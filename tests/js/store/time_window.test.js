@@ -52,8 +52,8 @@ test('zooming keeps the anchor point fixed', () => {
   const out = zoomWindow({ p0: 100_000, p1: 300_000 }, 2, 150_000);
   assert.deepEqual(out, { p0: 50_000, p1: 450_000 });
   assert.deepEqual(zoomWindow(out, 0.5, 150_000), { p0: 100_000, p1: 300_000 });
-  const least = zoomWindow({ p0: 0, p1: 2 * MIN_WINDOW }, 1 / 100, MIN_WINDOW);
-  assert.equal(least.p1 - least.p0, MIN_WINDOW);
+  const smallest = zoomWindow({ p0: 0, p1: 2 * MIN_WINDOW }, 1 / 100, MIN_WINDOW);
+  assert.equal(smallest.p1 - smallest.p0, MIN_WINDOW);
 });
 
 test('clamps the window to the full range', () => {
@@ -67,76 +67,76 @@ test('shows a lesson in full, and only part of a session that exceeds the defaul
   const of = (/** @type {Parameters<typeof playbackState>[0]} */ fields) =>
     createTimeWindows().at(playbackState(fields));
   const lesson = of({ lesson: true, auto: false, arrows: 100, span: [0, 5_000_000] });
-  assert.deepEqual(lesson.stretch, { p0: 0, p1: 5_000_000 });
-  assert.equal(lesson.stretch, lesson.whole);
+  assert.deepEqual(lesson.timeWindow, { p0: 0, p1: 5_000_000 });
+  assert.equal(lesson.timeWindow, lesson.whole);
   const young = of({ span: [0, DEFAULT_WINDOW / 2], p: DEFAULT_WINDOW / 2 });
-  assert.equal(young.stretch, young.whole);
+  assert.equal(young.timeWindow, young.whole);
   const old = of({});
-  assert.equal(old.stretch.p1 - old.stretch.p0, DEFAULT_WINDOW);
+  assert.equal(old.timeWindow.p1 - old.timeWindow.p0, DEFAULT_WINDOW);
   assert.ok(old.whole.p0 === 0 && old.whole.p1 >= 60_000_000);
 });
 
 test('as a session grows, the window stays within the full range and both change infrequently', () => {
-  const stretches = createTimeWindows();
+  const timeWindows = createTimeWindows();
   let changes = 0;
   /** @type {import('../../../static/js/store/time_window.js').Shown|null} */
   let last = null;
   for (let p = 0; p < 5_000_000; p += 2000) {
-    const shown = stretches.at(playbackState({ span: [0, p], p, playing: true }));
-    assert.ok(shown.stretch.p0 <= p && p <= shown.stretch.p1, `${p} is shown`);
-    assert.ok(shown.stretch.p0 >= shown.whole.p0 && shown.stretch.p1 <= shown.whole.p1);
-    if (last?.stretch !== shown.stretch || last.whole !== shown.whole) changes += 1;
+    const shown = timeWindows.at(playbackState({ span: [0, p], p, playing: true }));
+    assert.ok(shown.timeWindow.p0 <= p && p <= shown.timeWindow.p1, `${p} is shown`);
+    assert.ok(shown.timeWindow.p0 >= shown.whole.p0 && shown.timeWindow.p1 <= shown.whole.p1);
+    if (last?.timeWindow !== shown.timeWindow || last.whole !== shown.whole) changes += 1;
     last = shown;
   }
   assert.ok(changes < 40, `${changes} of 2500`);
 });
 
 test('a panned window stays put during playback and returns to the cursor after a seek', () => {
-  const stretches = createTimeWindows();
-  stretches.at(playbackState());
-  stretches.pan(3);
-  const moved = stretches.at(playbackState());
-  assert.equal(moved.stretch.p0, 3 * DEFAULT_WINDOW);
-  assert.equal(stretches.at(playbackState({ p: 5000, playing: true })).stretch, moved.stretch);
-  assert.equal(stretches.at(playbackState({ p: 5000 })).stretch, moved.stretch, 'time stops: nothing jumps');
-  const back = stretches.at(playbackState({ p: 30_000_000 }));
-  assert.ok(back.stretch.p0 < 30_000_000 && back.stretch.p1 > 30_000_000);
+  const timeWindows = createTimeWindows();
+  timeWindows.at(playbackState());
+  timeWindows.pan(3);
+  const moved = timeWindows.at(playbackState());
+  assert.equal(moved.timeWindow.p0, 3 * DEFAULT_WINDOW);
+  assert.equal(timeWindows.at(playbackState({ p: 5000, playing: true })).timeWindow, moved.timeWindow);
+  assert.equal(timeWindows.at(playbackState({ p: 5000 })).timeWindow, moved.timeWindow, 'time stops: nothing jumps');
+  const back = timeWindows.at(playbackState({ p: 30_000_000 }));
+  assert.ok(back.timeWindow.p0 < 30_000_000 && back.timeWindow.p1 > 30_000_000);
 });
 
 test('zooms around the cursor or a given point, up to the full range', () => {
-  const stretches = createTimeWindows();
-  const before = stretches.at(playbackState({ p: 400_000 })).stretch;
-  stretches.zoom(0.5);
-  const { p0, p1 } = stretches.at(playbackState({ p: 400_000 })).stretch;
+  const timeWindows = createTimeWindows();
+  const before = timeWindows.at(playbackState({ p: 400_000 })).timeWindow;
+  timeWindows.zoom(0.5);
+  const { p0, p1 } = timeWindows.at(playbackState({ p: 400_000 })).timeWindow;
   assert.ok(Math.abs((400_000 - p0) / (p1 - p0) - (400_000 - before.p0) / (before.p1 - before.p0)) < 1e-9);
-  stretches.zoom(0);
-  const all = stretches.at(playbackState({ p: 400_000 }));
-  assert.equal(all.stretch, all.whole);
-  stretches.zoom(1 / 60, 30_000_000);
-  const part = stretches.at(playbackState({ p: 400_000 })).stretch;
+  timeWindows.zoom(0);
+  const all = timeWindows.at(playbackState({ p: 400_000 }));
+  assert.equal(all.timeWindow, all.whole);
+  timeWindows.zoom(1 / 60, 30_000_000);
+  const part = timeWindows.at(playbackState({ p: 400_000 })).timeWindow;
   assert.ok(part.p0 > 400_000 && part.p0 < 30_000_000 && part.p1 > 30_000_000);
 });
 
 test('dragging a window that extends past the end of the session does not snap it back', () => {
-  const stretches = createTimeWindows();
+  const timeWindows = createTimeWindows();
   const young = playbackState({ p: 2_000_000, span: [0, 2_000_000] });
-  const before = stretches.at(young).stretch;
+  const before = timeWindows.at(young).timeWindow;
   assert.ok(before.p1 > 2_060_000);
-  stretches.show({ p0: before.p0 + 1000, p1: before.p1 });
-  assert.ok(stretches.at(young).stretch.p0 === before.p0 + 1000);
+  timeWindows.show({ p0: before.p0 + 1000, p1: before.p1 });
+  assert.ok(timeWindows.at(young).timeWindow.p0 === before.p0 + 1000);
 });
 
 test('switching branches resets the window to the cursor', () => {
-  const stretches = createTimeWindows();
-  stretches.at(playbackState());
-  stretches.pan(5);
-  stretches.at(playbackState({ p: 30_000_000 }));
+  const timeWindows = createTimeWindows();
+  timeWindows.at(playbackState());
+  timeWindows.pan(5);
+  timeWindows.at(playbackState({ p: 30_000_000 }));
   const near = playbackState({ branch: 'b0', p: 30_100_000 });
   assert.deepEqual(
-    stretches.at(near).stretch,
-    createTimeWindows().at(near).stretch,
+    timeWindows.at(near).timeWindow,
+    createTimeWindows().at(near).timeWindow,
     'nothing of the other one is kept',
   );
-  const other = stretches.at(playbackState({ branch: 'b1', p: 20_000_000 })).stretch;
+  const other = timeWindows.at(playbackState({ branch: 'b1', p: 20_000_000 })).timeWindow;
   assert.ok(other.p0 < 20_000_000 && other.p1 > 20_000_000);
 });

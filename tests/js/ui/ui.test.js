@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
-import { createAnnounce, announcementFor } from '../../../static/js/ui/announce.js';
+import { createAnnouncer, announcementFor } from '../../../static/js/ui/announce.js';
 import { actionFor, BINDINGS } from '../../../static/js/ui/keys.js';
 import { interpolate } from '../../../static/js/lib/i18n.js';
 import { createPhrases } from '../../../static/js/ui/phrases.js';
@@ -42,10 +42,8 @@ test('Shift steps by lesson step, letter case is ignored, and browser shortcuts 
 });
 
 test('the English catalog fills every placeholder in the recorded narration', () => {
-  const catalogue = JSON.parse(
-    readFileSync(new URL('../../../raftviz/i18n/narration/en.json', import.meta.url), 'utf8'),
-  );
-  const explain = createPhrases(catalogue);
+  const catalog = JSON.parse(readFileSync(new URL('../../../raftviz/i18n/narration/en.json', import.meta.url), 'utf8'));
+  const explain = createPhrases(catalog);
   for (const name of /** @type {const} */ (['election', 'partition', 'sandbox'])) {
     for (const each of recorded(name).events) {
       const sentence = explain(each);
@@ -97,7 +95,7 @@ test('throttles announcements and then announces the latest one', () => {
   const region = /** @type {any} */ ({ textContent: '' });
   /** @type {Array<() => void>} */
   const later = [];
-  const announce = createAnnounce(region, (callback) => later.push(callback));
+  const announce = createAnnouncer(region, (callback) => later.push(callback));
   announce.update(model({ notice: 'one' }), model({}));
   announce.update(model({ notice: 'two' }), model({}));
   announce.update(model({ notice: 'three' }), model({}));
@@ -146,7 +144,7 @@ test('labels a message with its most relevant fields', () => {
 
 test('labels only empty Ping and Accept requests as heartbeats', () => {
   const base = { id: 1, from: 'a', to: 'b', reply: false, term: 3, sent: 0, arrives: 1, lost: null };
-  /** @type {Array<[fields: {type: string, reply?: boolean, entries?: any[]}, words: string]>} */
+  /** @type {Array<[fields: {type: string, reply?: boolean, entries?: any[]}, expected: string]>} */
   const cases = [
     [{ type: 'Ping', entries: [] }, 'epoch 3 · heartbeat'],
     [{ type: 'Ping', entries: [{}] }, 'epoch 3 · +1 entry'],
@@ -156,7 +154,7 @@ test('labels only empty Ping and Accept requests as heartbeats', () => {
     [{ type: 'Accept', entries: [] }, 'ballot 3 · heartbeat'],
     [{ type: 'Accept', entries: [{}] }, 'ballot 3 · +1 entry'],
   ];
-  for (const [fields, words] of cases) assert.equal(messageDetail({ ...base, ...fields }), words);
+  for (const [fields, expected] of cases) assert.equal(messageDetail({ ...base, ...fields }), expected);
 });
 
 test('dispatches an action to its handler and throws on an unknown action', () => {

@@ -44,8 +44,8 @@ test('traces a log entry to the event that appended it, and from there to a comm
   const chain = causesOf(model, /** @type {any} */ (origin));
   assert.equal(chain[chain.length - 1].kind, 'command');
   assert.ok(chain.some(({ kind }) => kind === 'message_delivered'));
-  for (const [place, each] of chain.entries()) {
-    if (place > 0) assert.equal(chain[place - 1].cause, each.seq);
+  for (const [index, each] of chain.entries()) {
+    if (index > 0) assert.equal(chain[index - 1].cause, each.seq);
   }
 });
 
@@ -64,7 +64,7 @@ test('formats each kind of question as text', () => {
     [{ kind: 'entry', node: 'node3', index: 1, at }, /^Why does node3 hold .*key.* at index 1\?$/],
     [{ kind: 'event', seq: 3 }, /^Why did this happen\?$/],
   ];
-  for (const [question, words] of asked) assert.match(questionText(model, question), words);
+  for (const [question, expected] of asked) assert.match(questionText(model, question), expected);
   const ballot = { ...model, protocol: protocolNamed('paxos') };
   assert.match(questionText(ballot, { kind: 'field', node: 'node1', field: 'term', at }), /^Why is node1's ballot /);
 });

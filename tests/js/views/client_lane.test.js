@@ -6,17 +6,17 @@ import { lastMessageText } from '../../../static/js/views/stage/clients.js';
 import { event, journalOf, recorded } from '../recorded.js';
 
 test('each kind of client event has a distinct icon', () => {
-  const sign = (/** @type {string} */ kind, /** @type {object} */ data) => clientEventIcon(event(1, { kind, data }));
-  assert.equal(sign('client_request', { attempt: 1 }), 'request');
-  assert.equal(sign('client_request', { attempt: 2 }), 'retry');
-  assert.equal(sign('client_reply', { outcome: 'ok' }), 'ok');
-  assert.equal(sign('client_reply', { outcome: 'failed', hint: 'node1' }), 'redirect');
-  assert.equal(sign('client_reply', { outcome: 'failed', hint: null }), 'failed');
-  assert.equal(sign('client_timed_out', {}), 'timeout');
-  assert.equal(sign('client_gave_up', { outcome: 'unknown' }), 'unknown');
-  assert.equal(sign('applied', {}), null);
-  const signs = Object.values(CLIENT_ICONS);
-  assert.equal(new Set(signs).size, signs.length);
+  const icon = (/** @type {string} */ kind, /** @type {object} */ data) => clientEventIcon(event(1, { kind, data }));
+  assert.equal(icon('client_request', { attempt: 1 }), 'request');
+  assert.equal(icon('client_request', { attempt: 2 }), 'retry');
+  assert.equal(icon('client_reply', { outcome: 'ok' }), 'ok');
+  assert.equal(icon('client_reply', { outcome: 'failed', hint: 'node1' }), 'redirect');
+  assert.equal(icon('client_reply', { outcome: 'failed', hint: null }), 'failed');
+  assert.equal(icon('client_timed_out', {}), 'timeout');
+  assert.equal(icon('client_gave_up', { outcome: 'unknown' }), 'unknown');
+  assert.equal(icon('applied', {}), null);
+  const icons = Object.values(CLIENT_ICONS);
+  assert.equal(new Set(icons).size, icons.length);
 });
 
 test('the lane shows client events at their times and takes no space when empty', () => {
@@ -26,7 +26,7 @@ test('the lane shows client events at their times and takes no space when empty'
   const model = { events: journal.events, event: journal.event, first: 1, last: journal.last(), pOf: journal.pOf };
   const all = lane.all(model);
   assert.deepEqual(
-    all.map(({ icon: sign, node }) => `${sign} ${node}`),
+    all.map(({ icon, node }) => `${icon} ${node}`),
     ['request node1', 'ok node1'],
   );
   assert.equal(all[0].p, journal.pOf(all[0].seq));

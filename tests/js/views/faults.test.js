@@ -70,12 +70,12 @@ test('a split puts the leaders of both compared runs on the same side', () => {
     ],
   ];
   for (const [here, there, size, command] of cases) {
-    const along = { goesOn: true, at: () => run('zab', there) };
-    assert.deepEqual(splitCommand({ ...run('raft', here), along }, [size, 5 - size]), command);
+    const parallelRun = { pending: true, at: () => run('zab', there) };
+    assert.deepEqual(splitCommand({ ...run('raft', here), parallelRun }, [size, 5 - size]), command);
   }
-  const along = { goesOn: true, at: () => run('zab', 'c') };
+  const parallelRun = { pending: true, at: () => run('zab', 'c') };
   const alone = { partition: [['c'], ['a', 'b', 'd', 'e']] };
-  assert.deepEqual(splitCommand({ ...run('paxos', null), along }, [1, 4]), alone, 'this run has no leader');
+  assert.deepEqual(splitCommand({ ...run('paxos', null), parallelRun }, [1, 4]), alone, 'this run has no leader');
 });
 
 test("the crash button targets each run's leader if possible, and otherwise names one node", () => {
@@ -92,7 +92,7 @@ test("the crash button targets each run's leader if possible, and otherwise name
     ['only the other run has leaders, but none is elected', paxos, run('zab', null), { crash: null, named: false }],
   ];
   for (const [what, here, there, found] of cases) {
-    const along = there && { goesOn: true, at: () => there };
-    assert.deepEqual(crashTarget({ ...here, along }), found, what);
+    const parallelRun = there && { pending: true, at: () => there };
+    assert.deepEqual(crashTarget({ ...here, parallelRun }), found, what);
   }
 });

@@ -20,11 +20,11 @@ const commits = (node, to) => ({ kind: 'index_changed', node, data: { what: 'com
 
 /**
  * @param {Record<string, object>} nodes
- * @param {object[]} told
+ * @param {object[]} overrides
  * @returns {Model}
  */
-function model(nodes, ...told) {
-  const events = told.map((each, i) => event(i + 1, each));
+function model(nodes, ...overrides) {
+  const events = overrides.map((each, i) => event(i + 1, each));
   return /** @type {any} */ ({
     nodes: Object.keys(nodes),
     view: { nodes },

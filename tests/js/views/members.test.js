@@ -80,13 +80,13 @@ test('existing nodes make room for a new one smoothly and deterministically', ()
   assert.equal(joiningNode(at(came - ARRIVAL_GAP)), null);
   assert.equal(joiningNode(at(came)), null, 'the node has joined');
   assert.deepEqual(joiningNode(at(came, 3)), { id: 'node4', share: 1 }, 'at its command, before its own event');
-  let last = layouts(at(came - ARRIVAL_GAP), size).ring.places;
+  let last = layouts(at(came - ARRIVAL_GAP), size).ring.positions;
   for (let p = came - ARRIVAL_GAP; p <= came; p += ARRIVAL_GAP / 60) {
-    const { places } = layouts(at(p), size).ring;
+    const { positions } = layouts(at(p), size).ring;
     for (const id of names(3)) {
-      assert.ok(Math.hypot(places[id].x - last[id].x, places[id].y - last[id].y) < 25, `${id} jumps at ${p}`);
+      assert.ok(Math.hypot(positions[id].x - last[id].x, positions[id].y - last[id].y) < 25, `${id} jumps at ${p}`);
     }
-    last = places;
+    last = positions;
   }
   assert.deepEqual(layouts(at(came), size).ring, ringLayout(names(4), 805, 500));
   const middle = layouts(at(came - ARRIVAL_GAP / 3), size).ring;
@@ -98,9 +98,9 @@ test('existing nodes make room for a new one smoothly and deterministically', ()
 
 test('ring interpolation starts at the first layout and ends at the second', () => {
   const [three, four] = [ringLayout(names(3), 805, 500), ringLayout(names(4), 805, 500)];
-  assert.deepEqual(interpolateRing(three, four, 0).places, three.places);
+  assert.deepEqual(interpolateRing(three, four, 0).positions, three.positions);
   const end = interpolateRing(three, four, 1);
-  for (const id of names(3)) assert.deepEqual(end.places[id], four.places[id]);
+  for (const id of names(3)) assert.deepEqual(end.positions[id], four.positions[id]);
   assert.equal(end.radius, four.radius);
 });
 
@@ -192,8 +192,8 @@ test('narrates and marks a configuration change on its originating node, but not
     }),
     event(6, { kind: 'configuration_changed', time: 9900, node: 'b', cause: 3, data: { ...data, why: 'truncated' } }),
   ];
-  const told = (/** @type {number} */ seq) => isHeadline(events[seq - 1], (at) => events[at - 1]);
-  assert.deepEqual([2, 4, 5, 6].map(told), [true, false, true, true]);
+  const isHeadlineAt = (/** @type {number} */ seq) => isHeadline(events[seq - 1], (at) => events[at - 1]);
+  assert.deepEqual([2, 4, 5, 6].map(isHeadlineAt), [true, false, true, true]);
   const journal = createJournal();
   journal.append(events);
   assert.deepEqual(

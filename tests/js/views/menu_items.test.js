@@ -12,9 +12,17 @@ import { menuFor } from '../../../static/js/views/stage/menu_items.js';
  * @returns {Model}
  */
 function model(nodes) {
-  const usual = { state: 'follower', term: 1, leader: null, transferTo: null, crashed: false, paused: false, log: [] };
+  const defaults = {
+    state: 'follower',
+    term: 1,
+    leader: null,
+    transferTo: null,
+    crashed: false,
+    paused: false,
+    log: [],
+  };
   const view = {
-    nodes: Object.fromEntries(Object.entries(nodes).map(([id, node]) => [id, { ...usual, ...node }])),
+    nodes: Object.fromEntries(Object.entries(nodes).map(([id, node]) => [id, { ...defaults, ...node }])),
     links: {},
     messages: {},
   };
@@ -85,7 +93,7 @@ test('offers no leadership transfer if the leader is missing, paused, stale or a
 
 test("the leader's menu names the target of a transfer", () => {
   assert.equal(
-    menuFor(model({ a: { state: 'leader', transferTo: 'b' }, b: {} }), { kind: 'node', id: 'a' })?.fact,
+    menuFor(model({ a: { state: 'leader', transferTo: 'b' }, b: {} }), { kind: 'node', id: 'a' })?.summary,
     'leader · term 1 · hands over to b',
   );
 });
@@ -112,7 +120,7 @@ test('offers to stall or resume a disk and to set the clock', () => {
   assert.deepEqual(enabledItems(two, 'b').get('Let disk go on'), [{ resume: { disk: 'b' } }]);
   assert.ok(!enabledItems(two, 'b').has('Stall disk'));
   assert.equal(enabledItems(two, 'a').get('Clock…'), 'clock');
-  assert.equal(menuFor(two, { kind: 'node', id: 'b' })?.fact, 'follower · term 1 · clock ×1.05 · disk stalled');
+  assert.equal(menuFor(two, { kind: 'node', id: 'b' })?.summary, 'follower · term 1 · clock ×1.05 · disk stalled');
 });
 
 test('offers compaction only if there are applied entries to compact', () => {
@@ -123,7 +131,7 @@ test('offers compaction only if there are applied entries to compact', () => {
   });
   assert.deepEqual(enabledItems(three, 'a').get('Compact its log'), [{ snapshot: 'a' }]);
   for (const id of ['b', 'c']) assert.ok(!enabledItems(three, id).has('Compact its log'));
-  assert.match(menuFor(three, { kind: 'node', id: 'b' })?.fact ?? '', /snapshot 1–3, log to 3/);
+  assert.match(menuFor(three, { kind: 'node', id: 'b' })?.summary ?? '', /snapshot 1–3, log to 3/);
 });
 
 test('offers to add or remove a node only if there is a leader and the node is not a learner', () => {
@@ -162,14 +170,14 @@ test('the menu of an InstallSnapshot message summarizes the snapshot', () => {
     view: { nodes: {}, links: {}, messages: { 7: message } },
   });
   assert.equal(
-    menuFor(of, { kind: 'message', id: '7' })?.fact,
+    menuFor(of, { kind: 'message', id: '7' })?.summary,
     'term 2 · lastIncludedIndex 3 · lastIncludedTerm 1 · configuration a b → a c · stateMachine {2}',
   );
 });
 
 test("a message's menu omits prevLogIndex and prevLogTerm while the lesson hides nextIndex", () => {
   const message = { id: 7, type: 'AppendEntries', reply: false, from: 'a', to: 'b', term: 2, entries: [] };
-  const fact = (/** @type {string[]} */ hidden) =>
+  const summary = (/** @type {string[]} */ hidden) =>
     menuFor(
       /** @type {any} */ ({
         ...model({ a: {}, b: {} }),
@@ -177,9 +185,9 @@ test("a message's menu omits prevLogIndex and prevLogTerm while the lesson hides
         screen: { hidden },
       }),
       { kind: 'message', id: '7' },
-    )?.fact;
-  assert.equal(fact([]), 'term 2 · entries [0] · prevLogIndex 3 · prevLogTerm 1');
-  assert.equal(fact(['nextIndex']), 'term 2 · entries [0]');
+    )?.summary;
+  assert.equal(summary([]), 'term 2 · entries [0] · prevLogIndex 3 · prevLogTerm 1');
+  assert.equal(summary(['nextIndex']), 'term 2 · entries [0]');
 });
 
 /** @param {Model} of @param {import('../../../static/js/types.js').Selection} selection */
@@ -212,7 +220,7 @@ test('offers to back up a disk and to restore an existing backup, even on a cras
     disabledReasons(two, { kind: 'node', id: 'a' })['Set its disk back'] ?? '',
     /^There is no copy of its disk/,
   );
-  assert.match(menuFor(two, { kind: 'node', id: 'b' })?.fact ?? '', /copy of its disk: term 1, log to 2$/);
+  assert.match(menuFor(two, { kind: 'node', id: 'b' })?.summary ?? '', /copy of its disk: term 1, log to 2$/);
 });
 
 test('a member of a multi-node cluster can force a new cluster', () => {

@@ -27,9 +27,9 @@ function at(events, seq, marks = []) {
   return { source, looks: () => looks };
 }
 
-/** @param {number} count @param {Record<number, Partial<WireEvent>>} told */
-function routineEvents(count, told) {
-  return Array.from({ length: count }, (_, i) => event(i + 1, { kind: 'timer_set', ...told[i + 1] }));
+/** @param {number} count @param {Record<number, Partial<WireEvent>>} overrides */
+function routineEvents(count, overrides) {
+  return Array.from({ length: count }, (_, i) => event(i + 1, { kind: 'timer_set', ...overrides[i + 1] }));
 }
 
 /** @param {number} seq @returns {Mark} */
@@ -137,9 +137,11 @@ test('incremental headlines match those computed from scratch', () => {
     const headlines = createHeadlines();
     for (let seq = 1; seq <= journal.last(); seq += 1) {
       const source = { branch: 'main', first: 1, seq, marks: journal.marks, event: journal.event };
-      const [moved, fresh] = [headlines(source), createHeadlines()(source)].map((each) => each.map((told) => told.seq));
+      const [moved, fresh] = [headlines(source), createHeadlines()(source)].map((each) =>
+        each.map((headline) => headline.seq),
+      );
       assert.deepEqual(moved, fresh, `${name} at ${seq}`);
-      assert.ok(moved.every((told) => told <= seq));
+      assert.ok(moved.every((headline) => headline <= seq));
     }
   }
 });
@@ -147,7 +149,7 @@ test('incremental headlines match those computed from scratch', () => {
 test('a new candidate gets a single headline, for its role change', () => {
   const { events, marks, event: held } = journalOf(recorded('sandbox'));
   const stood = events.find(({ kind }) => kind === 'term_changed')?.seq ?? 0;
-  const [told, ...before] = createHeadlines()({ branch: 'main', first: 1, seq: stood, marks, event: held });
-  assert.equal(told.kind, 'role_changed');
+  const [headline, ...before] = createHeadlines()({ branch: 'main', first: 1, seq: stood, marks, event: held });
+  assert.equal(headline.kind, 'role_changed');
   assert.deepEqual(before, []);
 });

@@ -95,7 +95,7 @@ test('quotes a value only if it is empty or blank', () => {
 
 test('truncates keys uniformly across cells and keeps the values', () => {
   const photo = [{ photo: 'cat' }, { photo: 'fish' }, { x: 1 }];
-  /** @type {Array<[sets: Array<Record<string, any>>, width: number, said: string[]]>} */
+  /** @type {Array<[sets: Array<Record<string, any>>, width: number, expected: string[]]>} */
   const cases = [
     [photo, 120, ['photo=cat', 'photo=fish', 'x=1']],
     [photo, 100, ['ph…=cat', 'ph…=fish', 'x=1']],
@@ -103,12 +103,12 @@ test('truncates keys uniformly across cells and keeps the values', () => {
     [[{ door: 'open' }, { k: 'a very long value' }], 84, ['d…=open', 'k=a very long value']],
     [[{ key: '' }], 60, ['k…=""']],
   ];
-  for (const [sets, width, said] of cases) {
+  for (const [sets, width, expected] of cases) {
     const entries = sets.map((set, i) => ({ index: i + 1, term: 1, set }));
     const cut = labelTruncation(entries, 11, width);
     assert.deepEqual(
       entries.map((entry) => entryLabel(entry, cut)),
-      said,
+      expected,
     );
   }
   const other = { keyLength: 2, ranges: true };
@@ -138,14 +138,14 @@ test('labels configuration entries in brackets and collapses ranges in narrow ce
 });
 
 test("a client's label shows empty strings in requests and replies", () => {
-  /** @type {Array<[request: Record<string, any>, value: any, said: RegExp]>} */
+  /** @type {Array<[request: Record<string, any>, value: any, expected: RegExp]>} */
   const cases = [
     [{ op: 'set', key: 'y', value: '' }, '', /y=""/],
     [{ op: 'read', key: 'y' }, '', /y is ""/],
     [{ op: 'cas', key: 'y', expected: '', value: 'a' }, true, /y: ""→a/],
   ];
-  for (const [request, value, said] of cases) {
-    assert.match(lastMessageText(/** @type {any} */ ({ request, value, outcome: 'ok' })), said);
+  for (const [request, value, expected] of cases) {
+    assert.match(lastMessageText(/** @type {any} */ ({ request, value, outcome: 'ok' })), expected);
   }
 });
 

@@ -101,9 +101,9 @@ test('compares logs by last term, and by length only if the terms are equal', ()
     snapshot: { index: 7, term: 4 },
   });
   assert.deepEqual(rows(snapshot)?.at(-1), ['index of the last entry (length)', '1', '7', false]);
-  const mistaken = vote({ term: 5, lastLogIndex: 1, lastLogTerm: 4 }, [1, 2, 3], 'refused_log_behind');
+  const buggy = vote({ term: 5, lastLogIndex: 1, lastLogTerm: 4 }, [1, 2, 3], 'refused_log_behind');
   assert.deepEqual(
-    rows(mistaken)?.at(-1),
+    rows(buggy)?.at(-1),
     ['index of the last entry (length)', '1', '3', false],
     'an injected bug compares by length',
   );

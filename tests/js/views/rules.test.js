@@ -18,11 +18,11 @@ import {
 } from '../../../static/js/views/parts/rules.js';
 
 test('lists only the rules that differ from the defaults', () => {
-  const usual = { pre_vote: false, read_mode: 'linearizable', membership: 'single', bugs: [] };
-  assert.deepEqual(activeRules(usual), []);
+  const defaults = { pre_vote: false, read_mode: 'linearizable', membership: 'single', bugs: [] };
+  assert.deepEqual(activeRules(defaults), []);
   assert.deepEqual(
     activeRules({
-      ...usual,
+      ...defaults,
       check_quorum: true,
       read_mode: 'lease',
       membership: 'joint',
@@ -68,16 +68,16 @@ test('each injected bug has a description and a property that it violates', () =
 test('reports legacy rules separately from injected bugs', () => {
   const corrected = ['never-refill', 'refusal-hides-vote'];
   /** @param {string[]} names */
-  const said = (...names) =>
+  const noticeText = (...names) =>
     bugNoticeText(
       names.map((name) => ({ name })),
       corrected,
     );
-  assert.equal(said(), '');
-  assert.equal(said('never-refill'), 'Mistake on purpose: never-refill');
-  assert.equal(said(...corrected), 'Rules as in an earlier version of raftviz');
+  assert.equal(noticeText(), '');
+  assert.equal(noticeText('never-refill'), 'Mistake on purpose: never-refill');
+  assert.equal(noticeText(...corrected), 'Rules as in an earlier version of raftviz');
   assert.equal(
-    said('vote-twice', ...corrected),
+    noticeText('vote-twice', ...corrected),
     'Mistake on purpose: vote-twice · Rules as in an earlier version of raftviz',
   );
   assert.equal(bugNoticeText([{ name: 'vote-twice', node: 'a' }], []), 'Mistake on purpose: vote-twice (a)');
@@ -115,9 +115,9 @@ test('partition groups preserve node order and omit empty sides', () => {
 });
 
 test('separates continuously checked properties from the one checked on request', () => {
-  const promise = (/** @type {string} */ name) => ({ name, text: '', source: '' });
+  const property = (/** @type {string} */ name) => ({ name, text: '', source: '' });
   const session = /** @type {any} */ ({
-    properties: ['Election Safety', 'Exactly once', 'Linearizability'].map(promise),
+    properties: ['Election Safety', 'Exactly once', 'Linearizability'].map(property),
   });
   assert.deepEqual(
     checkedProperties(session).map(({ name }) => name),

@@ -18,7 +18,7 @@ const DRAG_THRESHOLD = 8;
 
 /**
  * @param {HTMLElement} root The sheet element.
- * @returns {{handle: HTMLElement, rise: () => void}} `rise` opens the sheet to at least half height, so that its
+ * @returns {{handle: HTMLElement, expand: () => void}} `expand` opens the sheet to at least half height, so that its
  *   content is readable.
  */
 export function createBottomSheet(root) {
@@ -81,7 +81,7 @@ export function createBottomSheet(root) {
   setHeight('half');
   return {
     handle,
-    rise() {
+    expand() {
       if (height === 'low') setHeight('half');
     },
   };

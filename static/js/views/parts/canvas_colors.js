@@ -9,7 +9,7 @@ import { proposerColor, roleStyle, ownerOf, purposeOf } from '../../lib/protocol
 /** @typedef {import('../../lib/protocol.js').Purpose} Purpose */
 /** @typedef {import('../../types.js').RoleSpan} RoleSpan */
 
-/** Term color names, indexed by `termColour`. */
+/** Term color names, indexed by `termColor`. */
 export const TERM_COLORS = /** @type {const} */ ([
   'term-0',
   'term-1',
@@ -98,7 +98,7 @@ export function roleSpanColor({ role, crashed }, position, protocol) {
  */
 const FORCED_COLORS = { card: 'Canvas', 'dead-soft': 'Canvas', line: 'GrayText', dead: 'GrayText' };
 
-/** @type {{key: string, inks: CanvasColors}|null} */
+/** @type {{key: string, colors: CanvasColors}|null} */
 let cache = null;
 
 /**
@@ -109,7 +109,7 @@ let cache = null;
 export function canvasColors(container, theme) {
   const forced = matchMedia('(forced-colors: active)').matches;
   const key = `${theme} ${forced} ${matchMedia('(prefers-contrast: more)').matches}`;
-  if (cache?.key === key) return cache.inks;
+  if (cache?.key === key) return cache.colors;
   const probe = document.createElement('span');
   // With reduced motion, every color change has a brief transition, so the value would be read too early.
   probe.style.transition = 'none';
@@ -120,6 +120,6 @@ export function canvasColors(container, theme) {
     colors[name] = getComputedStyle(probe).color;
   }
   probe.remove();
-  cache = { key, inks: colors };
+  cache = { key, colors };
   return colors;
 }

@@ -62,7 +62,7 @@ function textSprite(text, weight, fontSize, color) {
 
 /**
  * @param {Canvas2D} context
- * @param {TextSprite} stamp
+ * @param {TextSprite} sprite
  * @param {number} x The image's center.
  * @param {number} y The image's center.
  */

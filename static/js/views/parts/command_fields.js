@@ -49,7 +49,7 @@ export function partitionGroups(sideOf, nodes) {
  */
 
 /**
- * @type {(act: SingleNodeCommand, command: (node: string) => Record<string, any>) => (bench: FormContext) =>
+ * @type {(act: SingleNodeCommand, command: (node: string) => Record<string, any>) => (context: FormContext) =>
  *   FormElement[]}
  */
 const singleNodeFields =
@@ -59,7 +59,7 @@ const singleNodeFields =
     return [field(t('act.node'), node), ...submit(() => command(node.value), t(`act.${act}.do`))];
   };
 
-/** @type {(name: 'cut'|'heal') => (bench: FormContext) => FormElement[]} */
+/** @type {(name: 'cut'|'heal') => (context: FormContext) => FormElement[]} */
 const linkFields =
   (name) =>
   ({ nodes, submit }) => {
@@ -83,7 +83,7 @@ const linkFields =
     ];
   };
 
-/** @param {FormContext} bench */
+/** @param {FormContext} context */
 function partitionFields({ nodes, submit }) {
   const half = Math.ceil(nodes.length / 2);
   let sideOf = /** @type {Record<string, number>} */ (Object.fromEntries(nodes.map((id, i) => [id, i < half ? 0 : 1])));
@@ -116,7 +116,7 @@ function partitionFields({ nodes, submit }) {
   ];
 }
 
-/** @param {FormContext} bench */
+/** @param {FormContext} context */
 function transferFields({ model, nodes, submit }) {
   const leaderId = leaderOf(model);
   const to = createNodeSelect(
@@ -126,7 +126,7 @@ function transferFields({ model, nodes, submit }) {
   return [field(t('act.to'), to), ...submit(() => ({ transfer: { to: to.value } }), t('act.transfer.do'))];
 }
 
-/** @param {FormContext} bench */
+/** @param {FormContext} context */
 function clockRateFields({ model, nodes, submit }) {
   const node = createNodeSelect(nodes);
   const { fields, rate } = clockFields(1.05);
@@ -157,7 +157,7 @@ export function unusedName(nodes) {
   return `node${number}`;
 }
 
-/** @param {FormContext} bench */
+/** @param {FormContext} context */
 function addNodeFields({ nodes, members, submit }) {
   const spare = nodes.filter((id) => !members.includes(id));
   const name = html('input', {
@@ -184,13 +184,13 @@ function addNodeFields({ nodes, members, submit }) {
   ];
 }
 
-/** @param {FormContext} bench */
+/** @param {FormContext} context */
 function removeNodeFields({ members, submit }) {
   const node = createNodeSelect(members);
   return [field(t('act.server'), node), ...submit(() => ({ remove_node: node.value }), t('act.remove.do'))];
 }
 
-/** @param {FormContext} bench */
+/** @param {FormContext} context */
 function reconfigureFields({ nodes, members, submit }) {
   const boxes = nodes.map((id) => {
     const control = html('input', { type: 'checkbox', value: id });
@@ -210,7 +210,7 @@ function reconfigureFields({ nodes, members, submit }) {
   ];
 }
 
-/** @param {FormContext} bench */
+/** @param {FormContext} context */
 function forceClusterFields({ model, nodes, submit }) {
   const node = createNodeSelect(nodes);
   const cost = html('div', {}, [forceWarningList(model, node.value)]);
@@ -229,7 +229,7 @@ function parseInteger(text, low, high) {
   return text.trim() !== '' && Number.isInteger(number) && number >= low && number <= high ? number : null;
 }
 
-/** @param {FormContext} bench */
+/** @param {FormContext} context */
 function clientFields({ model, submit }) {
   const known = Object.keys(model.view.clients);
   const name = html('input', {
@@ -257,19 +257,19 @@ function clientFields({ model, submit }) {
   ];
 }
 
-/** @param {FormContext} bench */
+/** @param {FormContext} context */
 function requestFields({ model, nodes, dispatch, createError }) {
   return [writeForm(nodes, dispatch, { clients: Object.keys(model.view.clients) }), createError()];
 }
 
-/** @param {FormContext} bench */
+/** @param {FormContext} context */
 function healAllFields({ submit }) {
   return submit(() => ({ heal: true }), t('act.healAll.do'));
 }
 
 /**
  * Returns the fields for opening a new sandbox with another protocol, the same node count and the same seed.
- * @param {FormContext} bench
+ * @param {FormContext} context
  */
 function protocolFields({ model, nodes }) {
   const names = Object.values(PROTOCOLS).map(({ name }) => name);

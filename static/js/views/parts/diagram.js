@@ -300,8 +300,8 @@ function drawQuiet(context, positions, colors, opacity, size) {
  * @param {CanvasColors} colors
  * @param {number} revealedSeq
  * @param {number|null} knownUntil
- * @param {{quiet: number, crosses: number, dots: boolean}} look The opacity of quiet arrows, the scale of crosses, and
- *   whether there is space for dots.
+ * @param {{quiet: number, crosses: number, dots: boolean}} appearance The opacity of quiet arrows, the scale of
+ *   crosses, and whether there is space for dots.
  */
 function drawArrows(context, positions, window, size, colors, revealedSeq, knownUntil, { quiet, crosses, dots }) {
   const roomy = positions.length < 500;

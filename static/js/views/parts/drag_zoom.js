@@ -23,7 +23,7 @@ const WHEEL_LINE_HEIGHT = 16;
  * @typedef {object} Hooks
  * @property {() => TimeWindow|null} timeWindow Returns the visible time window.
  * @property {() => boolean} partial Returns whether the timeline is longer than the visible window and can be panned.
- * @property {(stretch: TimeWindow) => void} show
+ * @property {(timeWindow: TimeWindow) => void} show
  * @property {(factor: number, p: number) => void} zoom
  * @property {(at: Point) => void} click
  * @property {(at: Point|null) => void} hover Called with null when the pointer leaves or starts dragging.
@@ -38,7 +38,7 @@ export function listenToDragAndZoom(surface, hooks) {
   const pointers = new Map();
   /**
    * The time window and pointer positions at the start of the gesture.
-   * @type {{stretch: TimeWindow, xs: number[], moved: boolean}|null}
+   * @type {{timeWindow: TimeWindow, xs: number[], moved: boolean}|null}
    */
   let gesture = null;
 
@@ -54,14 +54,14 @@ export function listenToDragAndZoom(surface, hooks) {
     const timeWindow = hooks.timeWindow();
     gesture =
       timeWindow && pointers.size > 0
-        ? { stretch: timeWindow, xs: xs(), moved: (gesture?.moved ?? false) || pointers.size > 1 }
+        ? { timeWindow, xs: xs(), moved: (gesture?.moved ?? false) || pointers.size > 1 }
         : null;
   }
 
   function drag() {
     if (!gesture) return;
     const width = surface.clientWidth || 1;
-    const { stretch: timeWindow, xs: from } = gesture;
+    const { timeWindow, xs: from } = gesture;
     const to = xs();
     if (to.length > 1) {
       const zoomFactor = Math.max(12, Math.abs(from[0] - from[1])) / Math.max(12, Math.abs(to[0] - to[1]));

@@ -14,7 +14,7 @@ import { t } from '../../lib/i18n.js';
 const MAX_LENGTH = { key: 200, value: 1000 };
 
 /** Minimum and maximum clock rates, matching the server. */
-const CLOCK_RATE_LIMITS = { least: 0.1, most: 10 };
+const CLOCK_RATE_LIMITS = { min: 0.1, max: 10 };
 
 let formCount = 0;
 
@@ -65,9 +65,9 @@ export function createNodeSelect(nodes, selected) {
  */
 export function validateField(name, text) {
   if (name === 'key' && text.trim() === '') return t('form.key.needed');
-  const most = name === 'key' ? MAX_LENGTH.key : MAX_LENGTH.value;
+  const maxLength = name === 'key' ? MAX_LENGTH.key : MAX_LENGTH.value;
   const long = [...text].length;
-  if (long > most) return t(`form.${name}.long`, { long, most });
+  if (long > maxLength) return t(`form.${name}.long`, { long, most: maxLength });
   return null;
 }
 
@@ -113,9 +113,9 @@ export function transferForm(candidates, dispatch, done) {
  */
 export function parseClockRate(text) {
   const rate = text.trim() === '' ? NaN : Number(text);
-  return rate >= CLOCK_RATE_LIMITS.least && rate <= CLOCK_RATE_LIMITS.most
+  return rate >= CLOCK_RATE_LIMITS.min && rate <= CLOCK_RATE_LIMITS.max
     ? rate
-    : t('form.rate.needed', CLOCK_RATE_LIMITS);
+    : t('form.rate.needed', { least: CLOCK_RATE_LIMITS.min, most: CLOCK_RATE_LIMITS.max });
 }
 
 /**
@@ -126,15 +126,15 @@ export function parseClockRate(text) {
 export function clockFields(currentRate) {
   const input = html('input', {
     type: 'number',
-    min: CLOCK_RATE_LIMITS.least,
-    max: CLOCK_RATE_LIMITS.most,
+    min: CLOCK_RATE_LIMITS.min,
+    max: CLOCK_RATE_LIMITS.max,
     step: 0.05,
     value: currentRate,
   });
   const slider = html('input', {
     type: 'range',
-    min: Math.log10(CLOCK_RATE_LIMITS.least),
-    max: Math.log10(CLOCK_RATE_LIMITS.most),
+    min: Math.log10(CLOCK_RATE_LIMITS.min),
+    max: Math.log10(CLOCK_RATE_LIMITS.max),
     step: 0.01,
     class: 'speed-slider',
     'aria-label': t('form.rate.name'),

@@ -62,17 +62,17 @@ function labelWidthsOf(entry) {
 /**
  * @param {Entry} entry
  * @param {number} fontSize The font size, px.
- * @returns {{full: number, least: number, known: number}} The cell widths at which the entry is shown in full, is
+ * @returns {{full: number, minWidth: number, known: number}} The cell widths at which the entry is shown in full, is
  *   legible, and is recognizable, px. A no-op entry needs only its term.
  */
 export function entryWidth(entry, fontSize) {
   const { full, known } = labelWidthsOf(entry);
-  const beside = extrasWidth(fontSize);
+  const extras = extrasWidth(fontSize);
   const termOnly = TERM_NUMBER_WIDTH * fontSize + GAP;
   return {
-    full: full * fontSize + beside,
-    least: entry.noop ? termOnly : full * fontSize + beside,
-    known: entry.noop ? termOnly : known * fontSize + beside,
+    full: full * fontSize + extras,
+    minWidth: entry.noop ? termOnly : full * fontSize + extras,
+    known: entry.noop ? termOnly : known * fontSize + extras,
   };
 }
 
@@ -81,22 +81,21 @@ export function entryWidth(entry, fontSize) {
  * @param {number} fontSize The font size, px.
  * @param {number} width The width of a column, px.
  * @returns {import('../../lib/format.js').Abbreviation} The truncation settings that make all the entries' labels fit
- *   the
- *   column.
+ *   the column.
  */
 export function labelTruncation(entries, fontSize, width) {
   const available = width - extrasWidth(fontSize);
   const fits = (/** @type {Entry} */ entry, /** @type {import('../../lib/format.js').Abbreviation} */ cut) =>
     entry.noop || labelWidth(entryLabel(entry, cut), fontSize) <= available;
   const long = entries.filter((entry) => !fits(entry, NO_ABBREVIATION));
-  let { keyLength: letters } = NO_ABBREVIATION;
+  let { keyLength } = NO_ABBREVIATION;
   for (const entry of long) {
     const key = Object.keys(entry.set ?? {})[0] ?? entry.delete ?? entry.cas?.key;
     if (key === undefined) continue;
-    letters = Math.min(letters, Math.max(1, key.length));
-    while (letters > 1 && !fits(entry, { keyLength: letters, ranges: true })) letters -= 1;
+    keyLength = Math.min(keyLength, Math.max(1, key.length));
+    while (keyLength > 1 && !fits(entry, { keyLength, ranges: true })) keyLength -= 1;
   }
-  return { keyLength: letters, ranges: long.some((entry) => entry.configuration) };
+  return { keyLength, ranges: long.some((entry) => entry.configuration) };
 }
 
 /**

@@ -205,7 +205,7 @@ export function createQuestion(question, heading, given, order, answer) {
   function answeredChoice(index) {
     const choice = question.choices[index];
     const isChosen = index === given;
-    const { mark, said: explanation } = gradeChoice(question, index, given);
+    const { mark, explanation } = gradeChoice(question, index, given);
     const feedback = html('p', {
       class: isChosen ? 'feedback' : 'reason',
       role: isChosen ? 'status' : null,
@@ -281,7 +281,7 @@ function richDefinition(markup) {
  * @param {{document: string, paper: string}} differs
  * @returns {HTMLElement} A side-by-side comparison of a claim in the lesson's source and what the paper says.
  */
-export function createAfterword(differs) {
+export function createSourceComparison(differs) {
   return html('dl', { class: 'differs' }, [
     html('div', {}, [html('dt', { text: t('lesson.document') }), richDefinition(differs.document)]),
     html('div', {}, [html('dt', { text: t('lesson.paper') }), richDefinition(differs.paper)]),

@@ -78,7 +78,7 @@ export function createPrediction(dispatch) {
 
   function onChange() {
     redraw();
-    dispatch({ type: 'weigh', guess: currentGuess() });
+    dispatch({ type: 'draftGuess', guess: currentGuess() });
   }
 
   function redraw() {

@@ -16,7 +16,7 @@ import { configurationOf } from './roles.js';
  * @returns {(model: Model) => (node: string, index: number) => boolean} Considers responses up to the cursor, and scans
  *   each event only once.
  */
-export function createAnsweredEntries() {
+export function createAnsweredLookup() {
   /** @type {readonly any[]|null} */
   let lastEvents = null;
   let scanned = 0;

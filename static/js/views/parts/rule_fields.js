@@ -26,7 +26,7 @@ import { bugDescription } from './rules.js';
  * @returns {RuleField}
  */
 export function ruleField(rule, current) {
-  const { name, choices, most: max } = rule;
+  const { name, choices, max } = rule;
   const caption = t(`rule.${name}`);
   const description = t(`rule.${name}.hint`);
   const hint = { title: description };

@@ -51,7 +51,7 @@ export function rulePart(model, id) {
     ),
     changed() {
       const invalid = fields.find(({ value }) => Number.isNaN(value()));
-      if (invalid) return t('rule.wrong', { rule: t(`rule.${invalid.rule.name}`), most: invalid.rule.most ?? '' });
+      if (invalid) return t('rule.wrong', { rule: t(`rule.${invalid.rule.name}`), most: invalid.rule.max ?? '' });
       const found = changedOptions(options, Object.fromEntries(fields.map(({ rule, value }) => [rule.name, value()])));
       return Object.keys(found).length > 0 ? found : t('act.rules.same');
     },

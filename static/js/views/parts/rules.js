@@ -22,9 +22,8 @@ import { hasTranslation, t } from '../../lib/i18n.js';
  *   rule.NAME.hint.
  * @property {RuleName} name The name of the option.
  * @property {Array<[value: string, label: import('../../lib/i18n.js').TranslationKey]>} [choices] The allowed values;
- *   the first
- *   is the default.
- * @property {number} [most] The maximum, for a rule whose value is an optional positive integer.
+ *   the first is the default.
+ * @property {number} [max] The maximum, for a rule whose value is an optional positive integer.
  * @property {boolean} [shared] Whether the rule is cluster-wide and cannot be overridden per node.
  */
 
@@ -53,9 +52,9 @@ export const RULES = Object.freeze([
       ['joint', 'rule.membership.joint'],
     ],
   },
-  { name: 'snapshot_threshold', most: 10000 },
-  { name: 'max_inflight', most: 1000 },
-  { name: 'max_entries_per_append', most: 1000 },
+  { name: 'snapshot_threshold', max: 10000 },
+  { name: 'max_inflight', max: 1000 },
+  { name: 'max_entries_per_append', max: 1000 },
 ]);
 
 /**

@@ -112,7 +112,7 @@ export function waitingSection(model, wait, at, dispatch) {
                 class: 'soft why-help',
                 type: 'button',
                 text: t('why.help'),
-                onclick: () => dispatch({ type: 'remedy', commands: helps }),
+                onclick: () => dispatch({ type: 'applyHint', commands: helps }),
               })
             : null,
         ])

@@ -10,7 +10,7 @@ import { style } from '../../lib/dom.js';
 /** @typedef {import('../../types.js').Model} Model */
 
 /** The DOM event fired when a panel becomes visible again. */
-export const SHOWN = 'raftviz:shown';
+export const SHOWN_EVENT = 'raftviz:shown';
 
 /**
  * @param {HTMLElement} root The panel. It is not updated while it has the attribute `hidden`.
@@ -20,7 +20,7 @@ export const SHOWN = 'raftviz:shown';
 export function whenVisible(root, draw) {
   /** @type {Model|null} */
   let latest = null;
-  root.addEventListener(SHOWN, () => {
+  root.addEventListener(SHOWN_EVENT, () => {
     if (latest && !root.hidden) draw(latest);
   });
   return {
@@ -35,7 +35,7 @@ export function whenVisible(root, draw) {
 let reducedMotionQuery = null;
 
 /** @returns {boolean} Whether the user prefers reduced motion. */
-export function prefersLessMotion() {
+export function prefersReducedMotion() {
   reducedMotionQuery ??= matchMedia('(prefers-reduced-motion: reduce)');
   return reducedMotionQuery.matches;
 }
@@ -43,7 +43,7 @@ export function prefersLessMotion() {
 /**
  * Font scale in projector mode, on regular and small screens. Matches css/tokens.css.
  */
-const PROJECTOR_SCALE = Object.freeze({ usual: 1.5, small: 1.25 });
+const PROJECTOR_SCALE = Object.freeze({ normal: 1.5, small: 1.25 });
 
 /** @type {MediaQueryList|null} */
 let smallScreenQuery = null;
@@ -52,7 +52,7 @@ let smallScreenQuery = null;
 function projectorScale() {
   if (!document.documentElement.hasAttribute('data-projector')) return 1;
   smallScreenQuery ??= matchMedia('(width <= 1400px), (height <= 800px)');
-  return smallScreenQuery.matches ? PROJECTOR_SCALE.small : PROJECTOR_SCALE.usual;
+  return smallScreenQuery.matches ? PROJECTOR_SCALE.small : PROJECTOR_SCALE.normal;
 }
 
 /** The user's font scale. It is measured only once, because measuring forces a layout. @type {number|null} */
@@ -75,7 +75,7 @@ const MIN_SCALE = 0.8;
 const WIDE_ASPECT_RATIO = 1.4;
 
 /** Minimum font sizes at normal scale, px: on the stage, and inside a small node. */
-const MIN_FONT_SIZE = Object.freeze({ least: 12, node: 9 });
+const MIN_FONT_SIZE = Object.freeze({ projected: 12, node: 9 });
 
 /** Minimum text size in projector mode as a fraction of the window height, so that it is legible from the back row. */
 const PROJECTED_TEXT_RATIO = 0.025;
@@ -86,14 +86,14 @@ const PROJECTED_TEXT_RATIO = 0.025;
  * @param {HTMLElement} stage
  * @param {number} width px.
  * @param {number} height px.
- * @returns {{width: number, height: number, scale: number, least: number}} `scale` is the font scale factor, and
- *   `least` the minimum font size in px.
+ * @returns {{width: number, height: number, scale: number, minFontSize: number}} `scale` is the font scale factor, and
+ *   `minFontSize` the minimum font size in px.
  */
 export function stageSize(stage, width, height) {
   const page = document.documentElement;
   const isProjected = page.hasAttribute('data-projector');
   const baseScale = isProjected
-    ? Math.max(fontScale(), (innerHeight * PROJECTED_TEXT_RATIO) / MIN_FONT_SIZE.least)
+    ? Math.max(fontScale(), (innerHeight * PROJECTED_TEXT_RATIO) / MIN_FONT_SIZE.projected)
     : fontScale();
   const fits = Math.min(
     height / FULL_SCALE_SIZE.height,
@@ -103,5 +103,5 @@ export function stageSize(stage, width, height) {
   const scale = isShared ? Math.max(Math.min(baseScale, MIN_SCALE), Math.min(baseScale, fits)) : baseScale;
   style(stage, '--k', scale);
   const rounded = { width: Math.round(width), height: Math.round(height) };
-  return { ...rounded, scale, least: scale * (isProjected ? MIN_FONT_SIZE.least : MIN_FONT_SIZE.node) };
+  return { ...rounded, scale, minFontSize: scale * (isProjected ? MIN_FONT_SIZE.projected : MIN_FONT_SIZE.node) };
 }

@@ -11,7 +11,7 @@ import { attr, keyed, svg, text, toggle } from '../../lib/dom.js';
 import { value as printed } from '../../lib/format.js';
 import { whyTopic } from '../../lib/why_topic.js';
 import { hasTranslation, t } from '../../lib/i18n.js';
-import { prefersLessMotion } from '../parts/when_visible.js';
+import { prefersReducedMotion } from '../parts/when_visible.js';
 
 /** @typedef {import('../../types.js').ClientView} ClientView */
 /** @typedef {import('../../types.js').Model} Model */
@@ -95,10 +95,10 @@ export function createClients(lines, boxes, onSelect) {
    * )} The curve to the node that received the request.
    */
   function curveToNode(item, layout) {
-    const { places } = layout.ring;
-    const node = item.client ? places[item.client.to] : null;
+    const { positions } = layout.ring;
+    const node = item.client ? positions[item.client.to] : null;
     if (!item.client || !node) return null;
-    const others = layout.ids.filter((id) => id !== item.client?.to).map((id) => places[id]);
+    const others = layout.ids.filter((id) => id !== item.client?.to).map((id) => positions[id]);
     const control = bendAround(item, node, others, layout.radius + 12 * layout.scale, layout);
     const length = Math.hypot(node.x - control.x, node.y - control.y) || 1;
     const stop = (length - layout.gap) / length;
@@ -164,7 +164,7 @@ export function createClients(lines, boxes, onSelect) {
       const texts = item.client ? [label, briefText(item.client)] : [];
       const found = placeClientLabel(item, texts, list, labelBoxes, lastLayout);
       toggle(group, 'spoken', found !== null);
-      text(word, found?.said ?? label);
+      text(word, found?.text ?? label);
       if (found) {
         const { x, y, width, height } = found.box;
         labelBoxes.push(found.box);
@@ -189,7 +189,7 @@ export function createClients(lines, boxes, onSelect) {
     const found = curveToNode(item, layout);
     const group = [...boxes.children].find((_, i) => list[i] === item);
     const dot = group?.querySelector('.client-dot');
-    if (!found || !dot || prefersLessMotion()) return;
+    if (!found || !dot || prefersReducedMotion()) return;
     const points = curvePoints(
       { x: 0, y: 0 },
       { x: found.control.x - item.x, y: found.control.y - item.y },

@@ -56,7 +56,7 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
   const hint = html('p', { class: 'stage-says', hidden: true });
   svgRoot.prepend(layers.areas);
   links.after(layers.walls);
-  svgRoot.append(layers.names, layers.signs, middle, pull, line, ghost);
+  svgRoot.append(layers.names, layers.wallLabels, middle, pull, line, ghost);
   root.append(hint);
   const preview = createSides(layers);
 
@@ -114,7 +114,7 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
    */
   function dragCutLine(from, to, model, layout) {
     for (const [name, value] of Object.entries({ x1: from.x, y1: from.y, x2: to.x, y2: to.y })) attr(line, name, value);
-    const now = planCut(crossedLinks(from, to, layout.ids, layout.ring.places), model.view.links);
+    const now = planCut(crossedLinks(from, to, layout.ids, layout.ring.positions), model.view.links);
     attr(line, 'data-kind', now.kind);
     const changed = now.pairs.flatMap(([a, b]) => [`${a}>${b}`, `${b}>${a}`]);
     const cut = now.kind === 'cut';
@@ -161,7 +161,7 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
    * @returns {Plan}
    */
   function dragWall({ points, between }, from, to, model, layout) {
-    const { moved, side } = sweptNodes(from, to, between, layout.ring.places, layout.radius);
+    const { moved, side } = sweptNodes(from, to, between, layout.ring.positions, layout.radius);
     let result = groupsOf(model, layout);
     for (const id of moved) result = regroup(id, result, { kind: 'join', ids: side });
     const now = plan(moved.length > 0 ? partitionCommand(result, model.view.links) : null, result, model, layout);
@@ -184,11 +184,11 @@ export function createGestures(svgRoot, links, root, dispatch, getState) {
    */
   function dragNode(id, to, model, layout) {
     const groups = groupsOf(model, layout);
-    const { places, center } = layout.ring;
+    const { positions, center } = layout.ring;
     const inside = to.x >= 0 && to.y >= 0 && to.x <= layout.width && to.y <= layout.height;
     const margin = layout.radius + 30 * layout.scale;
     const goal = inside
-      ? dropTarget(to, id, groups, { places, center, radius: layout.radius, margin })
+      ? dropTarget(to, id, groups, { positions, center, radius: layout.radius, margin })
       : { kind: /** @type {const} */ ('stay') };
     const result = regroup(id, groups, goal);
     const command = goal.kind === 'stay' ? null : partitionCommand(result, model.view.links);

@@ -15,7 +15,7 @@ import { linkState } from './link_state.js';
 /** @typedef {import('./layout.js').Layout} Layout */
 
 /** Long-press duration, ms, and movement tolerance, px. */
-const LONG_PRESS = Object.freeze({ after: 550, slack: 9 });
+const LONG_PRESS = Object.freeze({ after: 550, tolerance: 9 });
 
 /** @type {ReadonlyArray<'node'|'link'|'message'|'client'>} */
 const KINDS = ['node', 'link', 'message', 'client'];
@@ -110,7 +110,7 @@ export function createStageKeyboard(root, svgRoot, clients, messageLayer, open) 
     }, LONG_PRESS.after);
   });
   root.addEventListener('pointermove', (event) => {
-    if (Math.hypot(event.clientX - from.x, event.clientY - from.y) > LONG_PRESS.slack) clearTimeout(pressTimer);
+    if (Math.hypot(event.clientX - from.x, event.clientY - from.y) > LONG_PRESS.tolerance) clearTimeout(pressTimer);
   });
   for (const end of ['pointerup', 'pointercancel']) root.addEventListener(end, () => clearTimeout(pressTimer));
   // Suppress the click that ends a long press.
@@ -136,7 +136,7 @@ export function createStageKeyboard(root, svgRoot, clients, messageLayer, open) 
     }
     for (const stop of stops.children) {
       const [a, b] = (stop.getAttribute('data-link') ?? '').split('>');
-      const on = laneBetween(layout.ring.places[a], layout.ring.places[b], layout.gap, 0);
+      const on = laneBetween(layout.ring.positions[a], layout.ring.positions[b], layout.gap, 0);
       for (const name of /** @type {const} */ (['x1', 'y1', 'x2', 'y2'])) attr(stop, name, on[name].toFixed(1));
       attr(stop, 'aria-label', t('link.says', { a, b, state: linkState(model, a, b) }));
     }

@@ -11,8 +11,8 @@ import { ARRIVAL_GAP } from '../../lib/presentation_gaps.js';
 /** @typedef {import('../../geometry/ring.js').Ring} Ring */
 /** @typedef {import('../../types.js').Model} Model */
 /**
- * @typedef {{width: number, height: number, scale: number, least?: number}} Size Stage size, px. `scale` is the scale
- *   factor for text and lines, and `least` is the minimum font size.
+ * @typedef {{width: number, height: number, scale: number, minFontSize?: number}} Size Stage size, px. `scale` is the
+ *   scale factor for text and lines, and `minFontSize` is the minimum font size.
  */
 
 /**
@@ -20,7 +20,7 @@ import { ARRIVAL_GAP } from '../../lib/presentation_gaps.js';
  * @property {number} width px.
  * @property {number} height px.
  * @property {number} scale Scale factor for text and lines; 1.5 in projector mode on a laptop.
- * @property {number} least The smallest font size, px.
+ * @property {number} minFontSize The smallest font size, px.
  * @property {string[]} ids
  * @property {Ring} ring
  * @property {number} radius The radius of a node.
@@ -55,7 +55,7 @@ const circleBoxes = ({ x, y }, radius) =>
  * @param {Size} size
  * @returns {Layout}
  */
-function buildLayout(ids, placed, { width, height, scale, least: minFontSize = 9 * scale }) {
+function buildLayout(ids, placed, { width, height, scale, minFontSize = 9 * scale }) {
   const { radius } = placed;
   const labels = layoutNodeLabels(placed, width, height, scale);
   const lane = Math.max(4, Math.min(7, radius * 0.15)) * scale;
@@ -63,7 +63,7 @@ function buildLayout(ids, placed, { width, height, scale, least: minFontSize = 9
     width,
     height,
     scale,
-    least: minFontSize,
+    minFontSize,
     ids,
     ring: placed,
     radius,
@@ -71,7 +71,10 @@ function buildLayout(ids, placed, { width, height, scale, least: minFontSize = 9
     lane,
     labels,
     obstacles: labels.boxes,
-    outlines: [...Object.values(placed.places).flatMap((at) => circleBoxes(at, radius + 9 * scale)), ...labels.texts],
+    outlines: [
+      ...Object.values(placed.positions).flatMap((at) => circleBoxes(at, radius + 9 * scale)),
+      ...labels.texts,
+    ],
   };
 }
 
@@ -114,7 +117,15 @@ export function createLayoutCache() {
   return (model, size) => {
     const { nodes: ids } = model;
     const joining = joiningNode(model);
-    const now = [ids.join(' '), size.width, size.height, size.scale, size.least, joining?.id, joining?.share].join('/');
+    const now = [
+      ids.join(' '),
+      size.width,
+      size.height,
+      size.scale,
+      size.minFontSize,
+      joining?.id,
+      joining?.share,
+    ].join('/');
     if (cached && now === key) return cached;
     key = now;
     const here = ringOf(ids, size);

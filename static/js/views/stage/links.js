@@ -56,7 +56,7 @@ function makeLane(id) {
  * @returns {import('../../geometry/labels.js').Box} The area around the cross of a cut lane.
  */
 function crossBox(id, layout, singleLine) {
-  const [from, to] = id.split('>').map((each) => layout.ring.places[each]);
+  const [from, to] = id.split('>').map((each) => layout.ring.positions[each]);
   const { x, y } = pointOnLane(laneBetween(from, to, layout.gap, singleLine ? 0 : layout.lane), 0.5);
   const half = 7 * layout.scale;
   return { x: x - half, y: y - half, width: half * 2, height: half * 2 };
@@ -125,7 +125,7 @@ export function createLinks(layer, marks, onSelect) {
    */
   function placeLanes(pair, layout, whole) {
     for (const { id, line, cross } of pair.lanes) {
-      const [from, to] = id.split('>').map((each) => layout.ring.places[each]);
+      const [from, to] = id.split('>').map((each) => layout.ring.positions[each]);
       const on = laneBetween(from, to, layout.gap, whole ? 0 : layout.lane);
       for (const name of ENDS) attr(line, name, on[name].toFixed(1));
       const middle = pointOnLane(on, 0.5);
@@ -145,7 +145,7 @@ export function createLinks(layer, marks, onSelect) {
     const [first] = whole;
     // Show a single label if all lanes have the same settings.
     const isUniform =
-      whole.length > 2 && whole.every(({ qualityText: said }) => said !== '' && said === first.qualityText);
+      whole.length > 2 && whole.every(({ qualityText: quality }) => quality !== '' && quality === first.qualityText);
     for (const each of lanes) {
       text(
         each.note,
@@ -154,17 +154,17 @@ export function createLinks(layer, marks, onSelect) {
     }
     const notes = lanes.filter(({ note }) => note.textContent);
     const wanted = notes.map(({ id, note }) => {
-      const [from, to] = id.split('>').map((each) => layout.ring.places[each]);
+      const [from, to] = id.split('>').map((each) => layout.ring.positions[each]);
       const on = laneBetween(from, to, layout.gap, layout.lane);
       const width = textWidth(note.textContent ?? '', 12 * layout.scale) + 6;
-      const places = [0.3, 0.5, 0.7].flatMap((share) => {
+      const candidates = [0.3, 0.5, 0.7].flatMap((share) => {
         const { x, y } = pointOnLane(on, share);
         return [
           { x: x - width / 2, y: y - high - 4, width, height: high },
           { x: x - width / 2, y: y + 4, width, height: high },
         ];
       });
-      return { id, weight: 0, places };
+      return { id, weight: 0, candidates };
     });
     const shown = placeLabels(wanted, [...taken, ...crosses], {
       x: 2,
@@ -173,12 +173,12 @@ export function createLinks(layer, marks, onSelect) {
       height: layout.height - 4,
     });
     noteBoxes = [];
-    wanted.forEach(({ id, places }, i) => {
+    wanted.forEach(({ id, candidates }, i) => {
       const at = shown.get(id);
       const { note } = notes[i];
       attr(note, 'visibility', at === undefined ? 'hidden' : null);
       if (at === undefined) return;
-      const box = places[at];
+      const box = candidates[at];
       noteBoxes.push(box);
       attr(note, 'x', (box.x + box.width / 2).toFixed(1));
       attr(note, 'y', (box.y + high * 0.78).toFixed(1));
@@ -188,7 +188,7 @@ export function createLinks(layer, marks, onSelect) {
   /** @param {Layout} layout */
   function placeHits(layout) {
     for (const { id, hit } of pairs) {
-      const [from, to] = id.split('>').map((each) => layout.ring.places[each]);
+      const [from, to] = id.split('>').map((each) => layout.ring.positions[each]);
       const middle = laneBetween(from, to, layout.gap, 0);
       for (const name of ENDS) attr(hit, name, middle[name].toFixed(1));
     }

@@ -181,7 +181,7 @@ export function createMenu(root, dispatch) {
       : null;
     box.replaceChildren(
       html('div', { class: 'menu-head' }, [
-        html('div', {}, [html('strong', { text: menu.title }), html('p', { class: 'menu-fact', text: menu.fact })]),
+        html('div', {}, [html('strong', { text: menu.title }), html('p', { class: 'menu-fact', text: menu.summary })]),
         html(
           'button',
           { class: 'icon quiet', type: 'button', 'aria-label': t('keys.close'), onclick: () => close(true) },
@@ -249,7 +249,7 @@ export function createMenu(root, dispatch) {
 
   /** Keeps the menu within the stage after its size has changed. */
   function reposition() {
-    if (at && !box.hidden) place(at.layout, at.anchor);
+    if (at && !box.hidden) positionMenu(at.layout, at.anchor);
   }
 
   /** Repositions the menu only if it overflows the stage, which a validation message can cause. */
@@ -260,7 +260,7 @@ export function createMenu(root, dispatch) {
   for (const name of ['submit', 'input', 'change']) box.addEventListener(name, repositionIfOverflowing);
 
   /** @param {Layout} layout @param {Anchor} anchor */
-  function place(layout, anchor) {
+  function positionMenu(layout, anchor) {
     at = { layout, anchor };
     const { offsetWidth: wide, offsetHeight: high } = box;
     const right = anchor.x + anchor.clear;
@@ -301,7 +301,7 @@ export function createMenu(root, dispatch) {
       build(model, menu);
       box.hidden = false;
       if (model.tool === 'write' && isNewSelection && model.selection?.kind === 'node') showForm(model, 'write');
-      place(layout, anchor);
+      positionMenu(layout, anchor);
       if (isNewSelection && opener && opener !== root && root.contains(opener)) {
         const first = box.querySelector('.menu-verb:not([aria-disabled])') ?? box.querySelector('.menu-verb');
         if (first instanceof HTMLElement) first.focus({ preventScroll: true });

@@ -39,7 +39,7 @@ import { nodeMenuItems } from './node_menu_items.js';
 /**
  * @typedef {object} Menu
  * @property {string} title The name of the selected object.
- * @property {string} fact A description in one line.
+ * @property {string} summary A description in one line.
  * @property {MenuItem[]} items
  */
 
@@ -58,7 +58,7 @@ function nodeMenu(model, id) {
   ];
   if (node.leader && node.state !== 'leader') summary.push(t('menu.follows', { node: node.leader }));
   if (node.transferTo) summary.push(t('menu.heir', { node: node.transferTo }));
-  return { title: id, fact: [...summary, ...nodeDetails(model, id)].join(' · '), items: nodeMenuItems(model, id) };
+  return { title: id, summary: [...summary, ...nodeDetails(model, id)].join(' · '), items: nodeMenuItems(model, id) };
 }
 
 /**
@@ -88,7 +88,7 @@ function nodeDetails(model, id) {
 function linkMenu(model, id) {
   const [a, b] = id.split('>');
   if (!model.view.nodes[a] || !model.view.nodes[b]) return null;
-  return { title: `${a} – ${b}`, fact: linkState(model, a, b), items: linkMenuItems(model, a, b) };
+  return { title: `${a} – ${b}`, summary: linkState(model, a, b), items: linkMenuItems(model, a, b) };
 }
 
 /**
@@ -109,7 +109,7 @@ function messageMenu(model, id) {
       from: message.from,
       to: message.to,
     }),
-    fact: [termText(model.protocol, message.term), ...fields].join(' · '),
+    summary: [termText(model.protocol, message.term), ...fields].join(' · '),
     items: messageMenuItems(message.id),
   };
 }
@@ -227,7 +227,7 @@ function clientMenu(model, id) {
   const client = model.view.clients[id];
   return {
     title: t('menu.client', { client: id }),
-    fact: client ? lastMessageText(client) : t('not.asked'),
+    summary: client ? lastMessageText(client) : t('not.asked'),
     items: clientMenuItems(model, id),
   };
 }

@@ -22,7 +22,7 @@ const CANVAS_THRESHOLD = Object.freeze({ from: 80, until: 60 });
 /**
  * Frames between element updates during playback: by default, and while the pointer moves over the stage.
  */
-const UPDATE_INTERVAL = Object.freeze({ usual: 40, pointed: 6 });
+const UPDATE_INTERVAL = Object.freeze({ normal: 40, pointed: 6 });
 
 /** Size and opacity of a heartbeat, relative to other messages. */
 const QUIET = Object.freeze({ size: 0.65, opacity: 0.75 });
@@ -56,7 +56,7 @@ function paintDot(context, shape, color, fill) {
   context.stroke();
 }
 
-/** @type {{colours: CanvasColors, fine: number, made: Map<string, ImageBitmap>}|null} */
+/** @type {{colors: CanvasColors, pixelRatio: number, sprites: Map<string, ImageBitmap>}|null} */
 let spriteCache = null;
 
 /**
@@ -67,9 +67,9 @@ let spriteCache = null;
  */
 function createSpriteFactory(colors, scale) {
   const pixelRatio = window.devicePixelRatio * scale;
-  if (spriteCache?.colours !== colors || spriteCache.fine !== pixelRatio)
-    spriteCache = { colours: colors, fine: pixelRatio, made: new Map() };
-  const { made: sprites } = spriteCache;
+  if (spriteCache?.colors !== colors || spriteCache.pixelRatio !== pixelRatio)
+    spriteCache = { colors, pixelRatio, sprites: new Map() };
+  const { sprites } = spriteCache;
   return (color, shape, hollow = false) => {
     const key = `${color} ${shape} ${hollow}`;
     const cached = sprites.get(key);
@@ -121,22 +121,22 @@ export function createMessageCanvas(layer) {
     fit(layout);
     const dot = createSpriteFactory(canvasColors(layer, theme), layout.scale);
     const half = 8 * layout.scale;
-    const places = messagePositions(flights, layout);
+    const positions = messagePositions(flights, layout);
     const quiet = flights.filter(({ message, fade }) => fade === 0 && isQuiet(message));
     for (const { id, message } of quiet) {
-      const place = places.get(id);
-      if (!place) continue;
+      const position = positions.get(id);
+      if (!position) continue;
       context.globalAlpha = QUIET.opacity;
       const r = half * QUIET.size;
-      context.drawImage(dot('accent', 'dot', message.reply), place.x - r, place.y - r, 2 * r, 2 * r);
+      context.drawImage(dot('accent', 'dot', message.reply), position.x - r, position.y - r, 2 * r, 2 * r);
     }
     for (const { id, message, fade } of flights) {
-      const place = places.get(id);
-      if (!place || (fade === 0 && isQuiet(message))) continue;
+      const position = positions.get(id);
+      if (!position || (fade === 0 && isQuiet(message))) continue;
       context.globalAlpha = fade > 0 ? Math.max(0, 1 - fade ** 2) : 1;
       const sprite =
         fade > 0 ? dot('danger', 'cross') : dot(messageColor(message), shapeOf(message.type), message.reply);
-      context.drawImage(sprite, place.x - half, place.y - half, 2 * half, 2 * half);
+      context.drawImage(sprite, position.x - half, position.y - half, 2 * half, 2 * half);
     }
     context.globalAlpha = 1;
   }
@@ -155,7 +155,7 @@ export function createMessageCanvas(layer) {
       if (!crowded) return 'alone';
       paint(model, layout);
       frame += 1;
-      if (model.playing && frame % (moved ? UPDATE_INTERVAL.pointed : UPDATE_INTERVAL.usual) !== 0) return 'wait';
+      if (model.playing && frame % (moved ? UPDATE_INTERVAL.pointed : UPDATE_INTERVAL.normal) !== 0) return 'wait';
       moved = false;
       return 'follow';
     },

@@ -12,7 +12,7 @@ import { isQuiet } from '../../geometry/message_weight.js';
 /** @typedef {import('../../geometry/message_path.js').Lane} Lane */
 
 /** Message sizes, px. Heartbeats are smaller than other messages. */
-const SIZE = Object.freeze({ usual: 14, quiet: 9 });
+const SIZE = Object.freeze({ normal: 14, quiet: 9 });
 
 /**
  * @typedef {object} MessagePosition
@@ -37,7 +37,7 @@ function laneOf(layout, from, to) {
   const key = `${from}>${to}`;
   let lane = laneCache.lanes.get(key);
   if (lane === undefined) {
-    const { [from]: start, [to]: end } = layout.ring.places;
+    const { [from]: start, [to]: end } = layout.ring.positions;
     lane = start && end ? laneBetween(start, end, layout.gap, layout.lane) : null;
     laneCache.lanes.set(key, lane);
   }
@@ -73,7 +73,7 @@ export function messagePositions(flights, layout) {
     const offsets = lateralOffsets(
       group.map(({ id, message }) => ({
         at: Number(positions.get(id)?.fraction) * length,
-        size: (isQuiet(message) ? SIZE.quiet : SIZE.usual) * layout.scale,
+        size: (isQuiet(message) ? SIZE.quiet : SIZE.normal) * layout.scale,
       })),
     );
     group.forEach(({ id }, i) => {

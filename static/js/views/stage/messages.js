@@ -42,7 +42,7 @@ function labelWeight(flight) {
   return message.success || message.accepted ? 1 : 4;
 }
 
-/** @param {{x: number, y: number}} place */
+/** @param {{x: number, y: number}} position */
 const toTranslate = ({ x, y }) => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`;
 
 /**
@@ -120,7 +120,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
   /** @type {Layout|null} */
   let lastLayout = null;
   /** @type {ReturnType<typeof messagePositions>} */
-  let places = new Map();
+  let positions = new Map();
   /** @type {Model|null} */
   let lastModel = null;
   /** Whether the canvas draws the messages. */
@@ -173,17 +173,17 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
     (group, flight) => {
       const part = parts.get(flight.id);
       if (!part || !lastLayout) return;
-      const place = places.get(flight.id);
-      if (!place) return;
-      const { lane: on, fraction, offset: aside } = place;
-      part.x = place.x;
-      part.y = place.y;
+      const position = positions.get(flight.id);
+      if (!position) return;
+      const { lane: on, fraction, offset: aside } = position;
+      part.x = position.x;
+      part.y = position.y;
       part.angle = on.angle;
       if (crowded) moveTo(group, toTranslate(pointOnLane(on, fraction)));
       else moveAlong(group, toTranslate(pointOnLane(on, 0)), toTranslate(pointOnLane(on, 1)), fraction);
       // Round to whole pixels, which change less often. Style changes cost more than the smoother motion is worth.
-      const beside = [aside.x, aside.y].map(Math.round);
-      style(group, 'translate', beside.some(Boolean) ? beside.map((each) => `${each}px`).join(' ') : null);
+      const offset = [aside.x, aside.y].map(Math.round);
+      style(group, 'translate', offset.some(Boolean) ? offset.map((each) => `${each}px`).join(' ') : null);
       const isLost = flight.fade > 0;
       toggle(group, 'dead', isLost);
       style(group, 'opacity', isLost ? Math.max(0, 1 - flight.fade ** 2).toFixed(2) : null);
@@ -206,13 +206,13 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
    * @param {Part} part
    * @param {number} scale
    * @param {boolean} brief Whether the label has only the type of the message.
-   * @returns {Beside[]} Candidate label boxes next to the message, starting on the lane's outer side.
+   * @returns {LabelBox[]} Candidate label boxes next to the message, starting on the lane's outer side.
    */
   function labelCandidates(part, scale, brief) {
     const width = brief ? part.nameWidth : part.width;
     const height = (brief ? 17 : 33) * scale;
     const gap = 12 * scale;
-    const beside = (/** @type {number} */ dx, /** @type {number} */ dy) => ({
+    const boxAt = (/** @type {number} */ dx, /** @type {number} */ dy) => ({
       x: part.x + dx,
       y: part.y + dy,
       width,
@@ -221,10 +221,10 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       dy,
       brief,
     });
-    const right = beside(gap, -height / 2);
-    const left = beside(-gap - width, -height / 2);
-    const above = beside(-width / 2, -gap - height);
-    const below = beside(-width / 2, gap);
+    const right = boxAt(gap, -height / 2);
+    const left = boxAt(-gap - width, -height / 2);
+    const above = boxAt(-width / 2, -gap - height);
+    const below = boxAt(-width / 2, gap);
     const steep = Math.abs(Math.sin(part.angle)) > 0.8;
     const outwardLeft = Math.sin(part.angle) > 0;
     const outwardBelow = Math.cos(part.angle) > 0;
@@ -233,7 +233,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
   }
 
   /** @typedef {Parts} Part */
-  /** @typedef {Box & {dx: number, dy: number, brief: boolean}} Beside `dx` and `dy` are offsets from the message. */
+  /** @typedef {Box & {dx: number, dy: number, brief: boolean}} LabelBox `dx` and `dy` are offsets from the message. */
 
   /**
    * @param {Flight[]} flights
@@ -259,24 +259,24 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
         id: flight.id,
         flight,
         weight: labelWeight(flight),
-        places: small.flatMap((brief) => labelCandidates(part, layout.scale, brief)),
+        candidates: small.flatMap((brief) => labelCandidates(part, layout.scale, brief)),
         previous: part.labelIndex,
       });
     }
     const within = { x: 2, y: 2, width: layout.width - 4, height: layout.height - 4 };
     const shownAt = placeLabels(wanted, all, within);
-    for (const { id, flight, places } of wanted) {
+    for (const { id, flight, candidates } of wanted) {
       const part = parts.get(id);
       if (!part) continue;
-      const place = shownAt.get(id);
-      if (place === undefined) {
+      const index = shownAt.get(id);
+      if (index === undefined) {
         if (part.label) toggle(part.label, 'folded', true);
         continue;
       }
       const label = labelOf(part, flight);
       toggle(label, 'folded', false);
-      part.labelIndex = place;
-      const box = places[place];
+      part.labelIndex = index;
+      const box = candidates[index];
       toggle(label, 'brief', box.brief);
       const align = box.dx > 0 ? 'start' : box.dx + box.width < 0 ? 'end' : 'center';
       style(label, 'transform', toTranslate({ x: box.dx, y: box.dy }));
@@ -292,7 +292,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
    */
   function highlightLane({ pointed, arrow }, layout) {
     const message = pointed === null || parts.has(pointed) ? undefined : arrow(pointed)?.message;
-    const [from, to] = message ? [layout.ring.places[message.from], layout.ring.places[message.to]] : [];
+    const [from, to] = message ? [layout.ring.positions[message.from], layout.ring.positions[message.to]] : [];
     toggle(laneHighlight, 'on', Boolean(from && to));
     if (!from || !to) return;
     const on = laneBetween(from, to, layout.gap, layout.lane);
@@ -322,7 +322,7 @@ export function createMessages(layer, onSelect, onHover, messageCanvas = null) {
       lastLayout = layout;
       lastModel = model;
       crowded = mode === 'follow';
-      places = messagePositions(model.flights, layout);
+      positions = messagePositions(model.flights, layout);
       draw(model.flights);
       if (parts.size > model.flights.length) {
         const alive = new Set(model.flights.map((each) => each.id));

@@ -76,7 +76,7 @@ export function createNode(id) {
   return {
     ...parts,
     group,
-    signs: icons,
+    icons,
     dots: pips,
     majority,
     track,
@@ -88,40 +88,41 @@ export function createNode(id) {
 /** The font sizes of the name and the role, px at the normal font size. */
 const FONT_SIZE = Object.freeze({ name: 16, role: 12 });
 
-/** Maximum text widths, as multiples of the radius. A name may grow to `most` before it is truncated. */
-const MAX_TEXT_WIDTH = Object.freeze({ name: 1.56, most: 1.95, role: 1.72 });
+/** Maximum text widths, as multiples of the radius. A name may grow to `maxName` before it is truncated. */
+const MAX_TEXT_WIDTH = Object.freeze({ name: 1.56, maxName: 1.95, role: 1.72 });
 
 /** @typedef {ReturnType<typeof createNode>} Parts */
 
 /**
  * @param {string} id
- * @param {Pick<Layout, 'radius'|'scale'|'least'>} layout
- * @returns {{said: string, size: number}} The node's name and a font size that fit inside the node. A name that would
+ * @param {Pick<Layout, 'radius'|'scale'|'minFontSize'>} layout
+ * @returns {{text: string, size: number}} The node's name and a font size that fit inside the node. A name that would
  *   be too small is abbreviated to its first letter and number, or truncated.
  */
-export function fitName(id, { radius, scale, least }) {
+export function fitName(id, { radius, scale, minFontSize }) {
   const sizeOf = (/** @type {string} */ label) =>
     Math.min(FONT_SIZE.name * scale, (radius * MAX_TEXT_WIDTH.name) / (textWidth(label, 1) || 1));
-  if (sizeOf(id) >= least) return { said: id, size: sizeOf(id) };
-  if (textWidth(id, least) <= radius * MAX_TEXT_WIDTH.most) return { said: id, size: least };
+  if (sizeOf(id) >= minFontSize) return { text: id, size: sizeOf(id) };
+  if (textWidth(id, minFontSize) <= radius * MAX_TEXT_WIDTH.maxName) return { text: id, size: minFontSize };
   const short = id.replace(/^(\D)\D*(\d+)$/, '$1$2');
-  if (short !== id && sizeOf(short) >= least) return { said: short, size: sizeOf(short) };
+  if (short !== id && sizeOf(short) >= minFontSize) return { text: short, size: sizeOf(short) };
   let label = id;
-  while (label.length > 1 && textWidth(`${label}…`, least) > radius * MAX_TEXT_WIDTH.most) label = label.slice(0, -1);
-  return { said: `${label}…`, size: least };
+  while (label.length > 1 && textWidth(`${label}…`, minFontSize) > radius * MAX_TEXT_WIDTH.maxName)
+    label = label.slice(0, -1);
+  return { text: `${label}…`, size: minFontSize };
 }
 
 /**
  * @param {string[]} labels Candidate role labels, longest first.
  * @param {Layout} layout
- * @returns {{said: string, size: number}} The first text that fits into the node; empty if none does.
+ * @returns {{text: string, size: number}} The first text that fits into the node; empty if none does.
  */
-function fitRole(labels, { radius, scale, least }) {
+function fitRole(labels, { radius, scale, minFontSize }) {
   const fitted = labels.map((label) => ({
-    said: label,
+    text: label,
     size: Math.min(FONT_SIZE.role * scale, (radius * MAX_TEXT_WIDTH.role) / textWidth(label, 1)),
   }));
-  return fitted.find(({ size }) => size >= least) ?? { said: '', size: least };
+  return fitted.find(({ size }) => size >= minFontSize) ?? { text: '', size: minFontSize };
 }
 
 /**
@@ -130,11 +131,11 @@ function fitRole(labels, { radius, scale, least }) {
  * @returns {{name: number, role: number, votes: number}} The baselines of the name and the role, and the top of the
  *   space for vote dots. On a small node the lines are closer together, and move up when votes are shown.
  */
-function baselines({ radius, scale, least }, voting) {
+function baselines({ radius, scale, minFontSize }, voting) {
   const lift = radius < 44 * scale ? 4 * scale : 0;
   if (radius >= 30 * scale) return { name: -1 * scale - lift, role: 15 * scale - lift, votes: 18 * scale - lift };
   const up = voting ? 4 * scale : 0;
-  const role = Math.max(10.5 * scale, 0.94 * least) - up;
+  const role = Math.max(10.5 * scale, 0.94 * minFontSize) - up;
   return { name: -1.5 * scale - up, role, votes: role + 1.5 * scale };
 }
 
@@ -145,7 +146,7 @@ function baselines({ radius, scale, least }, voting) {
  * @param {Model['protocol']} protocol
  */
 export function placeNode(parts, id, layout, protocol) {
-  const { x, y } = layout.ring.places[id];
+  const { x, y } = layout.ring.positions[id];
   const { radius, scale } = layout;
   attr(parts.group, 'transform', `translate(${x} ${y})`);
   attr(parts.dial, 'transform', `translate(${x} ${y})`);
@@ -156,9 +157,9 @@ export function placeNode(parts, id, layout, protocol) {
   attr(parts.arc, 'r', radius + 7 * scale);
   attr(parts.halo, 'r', radius + 12 * scale);
   const name = fitName(id, layout);
-  text(parts.name, name.said);
+  text(parts.name, name.text);
   style(parts.name, 'font-size', `${name.size.toFixed(1)}px`);
-  placeIcons(parts.signs, id, layout);
+  placeIcons(parts.icons, id, layout);
   const { lines } = layout.labels.of[id];
   const written = protocol.line.some(({ holds }) => holds === 'vote')
     ? [parts.vote, parts.commit, parts.note]
@@ -233,7 +234,7 @@ export function updateNode(parts, model, id, layout) {
   attr(parts.group, 'data-term', Number(known) > 0 ? termColor(Number(known), model.protocol) : null);
   const roleTexts = roleLabels(replaced ? 'replaced' : status, member, node);
   const [label] = roleTexts;
-  const { said: shown, size } = fitRole(roleTexts, layout);
+  const { text: shown, size } = fitRole(roleTexts, layout);
   text(parts.role, shown);
   style(parts.role, 'font-size', `${size.toFixed(1)}px`);
   const term = termText(model.protocol, known, layout.labels.short);
@@ -257,9 +258,9 @@ export function updateNode(parts, model, id, layout) {
   const unusual = statusNote(node);
   text(parts.note, unusual ? t(`disk.${unusual}`) : '');
   attr(parts.note, 'data-note', unusual);
-  updateIcons(parts.signs, node, id, layout);
-  const beside = layout.labels.of[id].lines;
-  const written = [parts.vote, parts.commit, parts.note].slice(0, beside?.rows ?? 0);
+  updateIcons(parts.icons, node, id, layout);
+  const textLayout = layout.labels.of[id].lines;
+  const written = [parts.vote, parts.commit, parts.note].slice(0, textLayout?.rows ?? 0);
   // The accessible name begins with the visible text, in the same order.
   const visibleTexts = [parts.term, ...written].map((each) => each.textContent);
   const read = [id, shown, ...visibleTexts, clockRateText(node)].filter(Boolean).join(' ');

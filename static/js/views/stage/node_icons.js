@@ -31,12 +31,12 @@ export function statusNote(node) {
  * @returns {string[]} Screen-reader descriptions of the node's pause, lease and disk icons.
  */
 export function iconDescriptions(node) {
-  const words = [
+  const descriptions = [
     node.paused && !node.crashed ? t('node.paused') : '',
     node.lease && !node.crashed ? t('menu.lease') : '',
   ];
-  if (diskState(node) !== 'written') words.push(diskText(node));
-  return words.filter(Boolean);
+  if (diskState(node) !== 'written') descriptions.push(diskText(node));
+  return descriptions.filter(Boolean);
 }
 
 /**
@@ -131,11 +131,11 @@ const SHIFTED_CLEARANCE = 0.44;
  *   outward if messages would cover it.
  */
 export function diskIconAngle(id, { ids, ring, labels }) {
-  const { x, y } = ring.places[id];
+  const { x, y } = ring.positions[id];
   const shifted = -labels.of[id].out * DISK_SHIFT_ANGLE;
   const free = (/** @type {number} */ angle, /** @type {number} */ clearance) =>
     ids.every((each) => {
-      const other = ring.places[each];
+      const other = ring.positions[each];
       return each === id || Math.abs(Math.atan2(x - other.x, other.y - y) - angle) > clearance;
     });
   return !free(0, DEFAULT_CLEARANCE) && free(shifted, SHIFTED_CLEARANCE) ? shifted : 0;
@@ -179,9 +179,9 @@ export function updateIcons(icons, node, id, layout) {
   const rateText = clockRate(rate);
   const width = textWidth(rateText, FONT_SIZE, true) + 24;
   const { radius, scale, ring } = layout;
-  const size = Math.max(iconScale(radius, scale), layout.least / FONT_SIZE);
+  const size = Math.max(iconScale(radius, scale), layout.minFontSize / FONT_SIZE);
   const { out } = layout.labels.of[id];
-  const { x } = ring.places[id];
+  const { x } = ring.positions[id];
   const edge = radius + 7 * scale;
   // On the inner side of the disk icon, or higher if there is text under the node. Always within the stage.
   const halfWidth = (width * size) / 2;

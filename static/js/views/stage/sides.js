@@ -30,7 +30,7 @@ export const sideLayers = () => ({
   areas: svg('g', { class: 'layer-areas' }),
   walls: svg('g', { class: 'layer-walls' }),
   names: svg('g', { class: 'layer-side-names' }),
-  signs: svg('g', { class: 'layer-wall-signs' }),
+  wallLabels: svg('g', { class: 'layer-wall-signs' }),
 });
 
 /**
@@ -48,7 +48,7 @@ export const sideLayers = () => ({
  *   partition. `taken` lists areas that names must avoid, and the last argument reserves space for the heal button next
  *   to the wall's name. It returns the same object until something changes.
  */
-export function createSides({ areas, walls, names, signs: labelLayer }) {
+export function createSides({ areas, walls, names, wallLabels: labelLayer }) {
   /** @type {Record<string, any>|null} */
   let links = null;
   /** @type {Layout|null} */
@@ -67,7 +67,7 @@ export function createSides({ areas, walls, names, signs: labelLayer }) {
       if (!lastLayout) return;
       const layout = lastLayout;
       const margin = layout.radius + 30 * layout.scale;
-      const at = (/** @type {string} */ id) => layout.ring.places[id];
+      const at = (/** @type {string} */ id) => layout.ring.positions[id];
       const others = currentSides.filter((each) => each !== side).map((each) => each.ids.map(at));
       attr(path, 'd', areaPath(side.ids.map(at), others, margin + layout.radius * 0.6));
       attr(path, 'stroke-width', margin * 2);
@@ -94,11 +94,11 @@ export function createSides({ areas, walls, names, signs: labelLayer }) {
     const lineHeight = NAME_HEIGHT * layout.scale;
     const labels = currentSides.map((side) => {
       const texts = [side.name, side.brief].map((caption) => ({
-        said: caption,
+        caption,
         boxes: nameCandidates(side, caption, layout),
       }));
-      const places = texts.flatMap(({ boxes }) => boxes);
-      return { id: side.key, weight: side.ids.length, places, texts };
+      const candidates = texts.flatMap(({ boxes }) => boxes);
+      return { id: side.key, weight: side.ids.length, candidates, texts };
     });
     const { client } = layout.ring;
     const reserved = {
@@ -117,11 +117,11 @@ export function createSides({ areas, walls, names, signs: labelLayer }) {
       // Hide the name if no position is free.
       attr(element, 'visibility', at === undefined ? 'hidden' : null);
       if (at === undefined) return;
-      const place = label.places[at];
-      nameBoxes.push(place);
-      text(element, label.texts.find(({ boxes }) => boxes.includes(place))?.said ?? '');
-      attr(element, 'x', place.x + place.width / 2);
-      attr(element, 'y', place.y + lineHeight * 0.72);
+      const box = label.candidates[at];
+      nameBoxes.push(box);
+      text(element, label.texts.find(({ boxes }) => boxes.includes(box))?.caption ?? '');
+      attr(element, 'x', box.x + box.width / 2);
+      attr(element, 'y', box.y + lineHeight * 0.72);
     });
     return nameBoxes;
   }
@@ -146,18 +146,28 @@ export function createSides({ areas, walls, names, signs: labelLayer }) {
     const wall = wallBetween(
       currentSides.map((side) => side.ids),
       model.view.links,
-      { ids, places: ring.places, center: ring.center, radius, gap, scale, width, height, texts: layout.labels.texts },
+      {
+        ids,
+        positions: ring.positions,
+        center: ring.center,
+        radius,
+        gap,
+        scale,
+        width,
+        height,
+        texts: layout.labels.texts,
+      },
     );
     drawAreas(wall?.isComplete ? [] : currentSides);
     drawNames(currentSides);
     const standing = wallBoxes(wall?.arms ?? [], 6 * scale);
     const nameBoxes = placeNames(layout, [...taken, ...standing]);
-    const { sign, button } = drawWall(wall, layout, [...layout.outlines, ...taken, ...nameBoxes], canHeal);
+    const { labelBox, button } = drawWall(wall, layout, [...layout.outlines, ...taken, ...nameBoxes], canHeal);
     partition = {
       sides: currentSides,
       wall,
       button,
-      boxes: sign ? [...nameBoxes, sign] : nameBoxes,
+      boxes: labelBox ? [...nameBoxes, labelBox] : nameBoxes,
       wallAreas: standing,
     };
     return partition;
@@ -176,12 +186,12 @@ function nameCandidates(side, caption, layout) {
   const lineHeight = NAME_HEIGHT * scale;
   const reach = layout.radius + 32 * scale;
   const width = textWidth(caption, 13 * scale) + 8;
-  const places = side.ids.map((id) => layout.ring.places[id]);
-  const top = Math.min(...places.map((each) => each.y)) - reach - lineHeight;
-  const bottom = Math.max(...places.map((each) => each.y)) + reach;
-  const middle = places.reduce((sum, each) => sum + each.x, 0) / places.length;
-  const highest = places.reduce((best, each) => (each.y < best.y ? each : best));
-  const lowest = places.reduce((best, each) => (each.y > best.y ? each : best));
+  const positions = side.ids.map((id) => layout.ring.positions[id]);
+  const top = Math.min(...positions.map((each) => each.y)) - reach - lineHeight;
+  const bottom = Math.max(...positions.map((each) => each.y)) + reach;
+  const middle = positions.reduce((sum, each) => sum + each.x, 0) / positions.length;
+  const highest = positions.reduce((best, each) => (each.y < best.y ? each : best));
+  const lowest = positions.reduce((best, each) => (each.y > best.y ? each : best));
   // A large stage shows a hint along its bottom edge.
   const lower = layout.ring.corners.length > 0 ? 4 : 26 * scale;
   const box = (/** @type {number} */ x, /** @type {number} */ y) => ({
@@ -190,14 +200,14 @@ function nameCandidates(side, caption, layout) {
     width,
     height: lineHeight,
   });
-  const beside = places.flatMap((each) =>
+  const adjacent = positions.flatMap((each) =>
     [each.side === 'left' ? -1 : 1, each.side === 'left' ? 1 : -1].flatMap((direction) => {
       const x = each.x + direction * (reach + width / 2 - 18 * scale);
       return [box(x, each.y + 24 * scale), box(x, each.y - reach - lineHeight), box(x, each.y + reach)];
     }),
   );
-  const between = places.map((each, i) => {
-    const next = places[(i + 1) % places.length];
+  const between = positions.map((each, i) => {
+    const next = positions[(i + 1) % positions.length];
     return box((each.x + next.x) / 2, (each.y + next.y) / 2 + (each.y > layout.ring.center.y ? 14 : -34) * scale);
   });
   return [
@@ -205,7 +215,7 @@ function nameCandidates(side, caption, layout) {
     box(highest.x, top),
     box(middle, bottom),
     box(lowest.x, bottom),
-    ...beside,
+    ...adjacent,
     ...between,
   ].filter((each) => side.ids.includes(nearestNode(each, layout)));
 }
@@ -215,8 +225,8 @@ function nameCandidates(side, caption, layout) {
  * @param {Layout} layout
  * @returns {string} The node closest to the box's center.
  */
-function nearestNode({ x, y, width, height }, { ids, ring: { places } }) {
+function nearestNode({ x, y, width, height }, { ids, ring: { positions } }) {
   const distanceTo = (/** @type {string} */ id) =>
-    Math.hypot(places[id].x - x - width / 2, places[id].y - y - height / 2);
+    Math.hypot(positions[id].x - x - width / 2, positions[id].y - y - height / 2);
   return ids.reduce((best, each) => (distanceTo(each) < distanceTo(best) ? each : best));
 }

@@ -9,7 +9,7 @@ import { overlap } from '../../geometry/labels.js';
 import { attr, html, style, svg, text, toggle } from '../../lib/dom.js';
 import { createWhenIdle } from '../../lib/idle.js';
 import { t } from '../../lib/i18n.js';
-import { prefersLessMotion, stageSize } from '../parts/when_visible.js';
+import { prefersReducedMotion, stageSize } from '../parts/when_visible.js';
 import { createClients } from './clients.js';
 import { createGestures } from './gestures.js';
 import { createStageKeyboard } from './keyboard.js';
@@ -62,7 +62,7 @@ export function createStage(root, dispatch) {
     layers.walls,
     layers.marks,
     layers.names,
-    layers.signs,
+    layers.wallLabels,
     layers.nodes,
     layers.clients,
   ]);
@@ -88,7 +88,7 @@ export function createStage(root, dispatch) {
   let latest = null;
   /** @type {Layout|null} */
   let layout = null;
-  let size = { width: 0, height: 0, scale: 1, least: 0 };
+  let size = { width: 0, height: 0, scale: 1, minFontSize: 0 };
 
   const pickNode = (/** @type {string} */ id) => {
     if (!latest) return;
@@ -152,9 +152,9 @@ export function createStage(root, dispatch) {
   function anchor(model) {
     const { selection } = model;
     if (!selection || !layout) return null;
-    const { places } = layout.ring;
-    if (selection.kind === 'node' && places[selection.id]) {
-      return { ...places[selection.id], clear: layout.radius + 18 };
+    const { positions } = layout.ring;
+    if (selection.kind === 'node' && positions[selection.id]) {
+      return { ...positions[selection.id], clear: layout.radius + 18 };
     }
     if (selection.kind === 'message') {
       const at = messages.at(selection.id);
@@ -165,7 +165,7 @@ export function createStage(root, dispatch) {
       return at && { x: at.x, y: at.y, clear: 52 * layout.scale };
     }
     if (selection.kind !== 'link') return null;
-    const [a, b] = selection.id.split('>').map((each) => places[each]);
+    const [a, b] = selection.id.split('>').map((each) => positions[each]);
     return a && b ? { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2, clear: 22 } : null;
   }
 
@@ -180,7 +180,7 @@ export function createStage(root, dispatch) {
       current.branch !== previous.branch ||
       current.seq <= previous.seq ||
       current.seq - previous.seq > 400 ||
-      prefersLessMotion()
+      prefersReducedMotion()
     ) {
       return;
     }
@@ -193,11 +193,11 @@ export function createStage(root, dispatch) {
     }
   }
 
-  /** @param {import('../../geometry/labels.js').Box|null} place */
-  function placeHealButton(place) {
-    healButton.hidden = !place;
-    if (!place) return;
-    const { x, y, width, height } = place;
+  /** @param {import('../../geometry/labels.js').Box|null} box */
+  function placeHealButton(box) {
+    healButton.hidden = !box;
+    if (!box) return;
+    const { x, y, width, height } = box;
     style(healButton, 'left', `${(x + width / 2).toFixed(1)}px`);
     style(healButton, 'top', `${(y + height / 2).toFixed(1)}px`);
     style(healButton, '--wide', `${width.toFixed(1)}px`);

@@ -96,9 +96,11 @@ function placeWallLabel(arms, { width, height }, layout, taken, lanes) {
 /**
  * @param {SVGGElement} layer The layer of the wall itself.
  * @param {SVGGElement} labelLayer The layer for the wall's label.
- * @returns {(wall: Wall|null, layout: Layout, taken: Box[], canHeal: boolean) => {sign: Box|null, button: Box|null}} A
- *   function that draws the wall, or clears it if null, and returns the boxes of the label and the heal button. `taken`
- *   lists areas for the label to avoid, and the last argument reserves space for the button.
+ * @returns {(
+ *   wall: Wall|null, layout: Layout, taken: Box[], canHeal: boolean
+ * ) => {labelBox: Box|null, button: Box|null}} A function that draws the wall, or clears it if null, and returns the
+ *   boxes of the label and the heal button. `taken` lists areas for the label to avoid, and `canHeal` reserves space
+ *   for the button.
  */
 export function createWall(layer, labelLayer) {
   const plate = svg('rect', { class: 'wall-sign' });
@@ -144,18 +146,18 @@ export function createWall(layer, labelLayer) {
     const arms = wall?.arms ?? [];
     drawArms(arms);
     toggle(/** @type {Element} */ (plate.parentElement), 'on', false);
-    if (!wall || arms.length === 0) return { sign: null, button: null };
+    if (!wall || arms.length === 0) return { labelBox: null, button: null };
     const label = wallName(wall);
     const pad = 10 * scale;
     const labelWidth = textWidth(label, FONT_SIZE * scale) + pad * 2;
     const buttonWidth = canHeal ? textWidth(t('wall.mend'), FONT_SIZE * scale) + pad * 2 : 0;
     const height = LABEL_HEIGHT * scale;
-    const { places } = layout.ring;
+    const { positions } = layout.ring;
     const lanes = layout.ids.flatMap((a, i) =>
       layout.ids
         .slice(i + 1)
         .filter((b) => !wall.stops.has(`${a}>${b}`) || !wall.stops.has(`${b}>${a}`))
-        .map((b) => /** @type {[Point, Point]} */ ([places[a], places[b]])),
+        .map((b) => /** @type {[Point, Point]} */ ([positions[a], positions[b]])),
     );
     const obstacles = wall.isComplete ? taken : [...taken, ...wallBoxes(arms, 8 * scale)];
     let { box, covered, cost } = placeWallLabel(
@@ -182,7 +184,7 @@ export function createWall(layer, labelLayer) {
     attr(name, 'y', (box.y + height * 0.68).toFixed(1));
     for (const [key, value] of Object.entries({ ...box, rx: height / 2 })) attr(plate, key, value.toFixed(1));
     return {
-      sign: showsName || canHeal ? box : null,
+      labelBox: showsName || canHeal ? box : null,
       button: canHeal ? { x: box.x + box.width - buttonWidth, y: box.y, width: buttonWidth, height } : null,
     };
   };
