@@ -95,7 +95,8 @@ async function encodeFrames({ frames, figure, scale, progress, signal }, canvas,
       encodeFrame(index * FRAME_DURATION, index % KEYFRAME_INTERVAL === 0);
       progress((index + 1) / frames);
     }
-    encodeFrame(duration - FRAME_DURATION, false); // Repeat the last frame, because some players stop as soon as it starts.
+    // Repeat the last frame, because some players stop as soon as it starts.
+    encodeFrame(duration - FRAME_DURATION, false);
     await encoder.flush();
   } finally {
     if (encoder.state !== 'closed') encoder.close();

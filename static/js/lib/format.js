@@ -112,7 +112,8 @@ function members(ids, runs) {
     if (row && each === row[row.length - 1] + 1) row.push(each);
     else rows.push([each]);
   }
-  return `[${rows.map((row) => (row.length < MIN_RANGE_LENGTH ? row.join(',') : `${row[0]}–${row[row.length - 1]}`)).join(',')}]`;
+  const pieces = rows.map((row) => (row.length < MIN_RANGE_LENGTH ? row.join(',') : `${row[0]}–${row.at(-1)}`));
+  return `[${pieces.join(',')}]`;
 }
 
 /**
