@@ -13,11 +13,11 @@ import tempfile
 import time
 from collections.abc import Coroutine, Iterator
 from pathlib import Path
-from typing import Any
 
 from bench.crowd import Viewer, connect_viewers
 from bench.report import Better, Measurement
 from bench.server import LocalServer, free_port
+from raftviz.server.wire.responses import Welcome
 
 VIEWERS = 500
 SECONDS = 8
@@ -38,7 +38,7 @@ def resident_bytes(process: int) -> float:
     return int(Path(f"/proc/{process}/statm").read_text().split()[1]) * 4096
 
 
-async def _sandbox(server: LocalServer, **options: object) -> tuple[Viewer, dict[str, Any]]:
+async def _sandbox(server: LocalServer, **options: object) -> tuple[Viewer, Welcome]:
     (teacher,) = await connect_viewers(server.url, 1, lambda _: asyncio.sleep(0))
     room = await teacher.request(
         "open", {"protocol": 1, "sandbox": {"nodes": 5, "seed": 1, **options}}

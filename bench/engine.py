@@ -12,18 +12,25 @@ from bench.report import Better, Measurement
 from raftviz import Simulation
 from raftviz.checks import Monitor
 from raftviz.engine.core import gc as engine_gc
+from raftviz.engine.core.command_types import Command
 
 SECONDS = 60
 WRITE_EVERY_MS = 100
 TIMING = {"election_timeout": [150, 300], "heartbeat": 50, "latency": [10, 15]}
+ELECT: Command = {"run_until": {"leader": True, "within": 5_000}}
+
+
+def write_command(key: str, value: int) -> Command:
+    """Return a command that makes the benchmark's client set `key` to `value`."""
+    return {"write": {"key": key, "value": value, "client": "c1"}}
 
 
 def busy_minute() -> Simulation:
     """Simulate five nodes for one virtual minute of steady writes, and return the simulation."""
     run = Simulation(nodes=5, seed=1, timers="auto", timing=TIMING)
-    run.do({"run_until": {"leader": True, "within": 5_000}})
+    run.do(ELECT)
     for number in range(SECONDS * 1000 // WRITE_EVERY_MS):
-        run.do({"write": {"key": f"key{number % 10}", "value": number, "client": "c1"}})
+        run.do(write_command(f"key{number % 10}", number))
         run.run_to(run.now_us + WRITE_EVERY_MS * 1000)
     assert not run.violations
     return run

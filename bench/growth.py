@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator
 from functools import partial
 from pathlib import Path
 
+from bench.engine import ELECT, write_command
 from bench.report import Growth
 from raftviz import Simulation
 from raftviz.engine.core import gc
@@ -52,7 +53,7 @@ def with_events() -> Iterator[Growth]:
 
     def advance() -> None:
         run.run_to(run.now_us + 1_000_000)
-        run.do({"write": {"key": "k", "value": run.now_us, "client": "c1"}})
+        run.do(write_command("k", run.now_us))
         branch.collect()
 
     for target in EVENTS:
@@ -75,7 +76,7 @@ def with_nodes() -> Iterator[Growth]:
 
     def play(nodes: int) -> float:
         run = Simulation(nodes=nodes, seed=1, timers="auto")
-        run.do({"run_until": {"leader": True, "within": 5_000}})
+        run.do(ELECT)
         return _milliseconds(lambda: run.run_to(run.now_us + SECONDS * 1_000_000), 3) / SECONDS
 
     yield Growth("one second of heartbeats", "nodes", NODES, [play(nodes) for nodes in NODES], "ms")
@@ -85,11 +86,11 @@ def with_entries() -> Iterator[Growth]:
     """Measure how the cost of replicating one write scales with the length of the log."""
     run = Simulation(nodes=5, seed=1, timers="auto", max_events=10**9)
     branch = Branch("main", "Main", run)
-    run.do({"run_until": {"leader": True, "within": 5_000}})
+    run.do(ELECT)
     durations = []
 
     def write() -> None:
-        run.do({"write": {"key": "k", "value": 1, "client": "c1"}})
+        run.do(write_command("k", 1))
         run.run_to(run.now_us + 60_000)
         branch.collect()
 

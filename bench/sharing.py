@@ -9,12 +9,12 @@ import tempfile
 import time
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
 
 from bench.classroom import cpu_seconds
 from bench.crowd import Viewer, connect_viewers
 from bench.report import Measurement
 from bench.server import ROOT, LocalServer
+from raftviz.server.wire.responses import Welcome
 
 sys.path.insert(0, str(ROOT / "scripts"))
 from own_redis import LocalRedis
@@ -29,13 +29,13 @@ async def _viewers(server: LocalServer, count: int = 1) -> list[Viewer]:
     return await connect_viewers(server.url, count, lambda _: asyncio.sleep(0))
 
 
-async def _sandbox(server: LocalServer) -> tuple[Viewer, dict[str, Any]]:
+async def _sandbox(server: LocalServer) -> tuple[Viewer, Welcome]:
     (teacher,) = await _viewers(server)
     room = await teacher.request("open", {"protocol": 1, "sandbox": {"nodes": 5, "seed": 1}})
     return teacher, room
 
 
-async def _enter(server: LocalServer, room: dict[str, Any], **more: object) -> Viewer:
+async def _enter(server: LocalServer, room: Welcome, **more: object) -> Viewer:
     (viewer,) = await _viewers(server)
     request = {"protocol": 1, "room": room["room"], "packed": True, "frames": True}
     await viewer.request("open", {**request, **more})
@@ -56,7 +56,7 @@ async def _delay(teacher: Viewer, viewer: Viewer) -> float:
     return statistics.median(delays)
 
 
-async def _cost(servers: list[LocalServer], room: dict[str, Any], teacher: Viewer) -> float:
+async def _cost(servers: list[LocalServer], room: Welcome, teacher: Viewer) -> float:
     """Return the CPU milliseconds that `servers` use per frame for a viewer on the last one."""
     viewer = await _enter(servers[-1], room)
     await teacher.request("play", {"rate": 0.5})

@@ -22,6 +22,7 @@ from bench.classroom import cpu_seconds, resident_bytes
 from bench.crowd import Viewer, connect_viewers
 from bench.report import Growth, Measurement
 from bench.server import ROOT, LocalServer
+from raftviz.server.wire.responses import Welcome
 
 sys.path.insert(0, str(ROOT / "scripts"))
 from own_redis import LocalRedis
@@ -184,7 +185,7 @@ async def _redis(folder: str) -> list[Measurement]:
     memory = info("used_memory")
     seeds = range(ROOMS)
     teachers = await connect_viewers(first.url, ROOMS, lambda _: asyncio.sleep(0))
-    rooms: list[dict[str, Any]] = []
+    rooms: list[Welcome] = []
     for teacher, seed in zip(teachers, seeds, strict=True):
         request = {"protocol": 1, "sandbox": {"nodes": 5, "seed": seed}}
         rooms.append(await teacher.request("open", request))

@@ -37,7 +37,7 @@ class StepState:
     """The state after a step: node states, in-flight messages, violations and the step's events."""
 
     nodes: Mapping[str, Mapping[str, Any]]
-    messages: Sequence[Mapping[str, Any]]
+    messages: Sequence[Fields]
     events: Sequence[Mapping[str, Any]]
     violations: Sequence[str]
     """The properties that were violated since the start of the run."""
@@ -254,7 +254,7 @@ def _compare_leader(expected: str | None, actual: StepState) -> list[Difference]
 
 
 def _compare_messages(
-    expected: Sequence[Fields], got: Sequence[Mapping[str, Any]], term: str
+    expected: Sequence[Fields], got: Sequence[Fields], term: str
 ) -> list[Difference]:
     """Pair expected and in-flight messages by augmenting paths, and return the mismatches."""
     owner: dict[int, int] = {}
@@ -285,7 +285,7 @@ def _compare_messages(
     return found
 
 
-def _message_text(message: Mapping[str, Any], term: str) -> str:
+def _message_text(message: Fields, term: str) -> str:
     reply = " reply" if message.get("reply") else ""
     way = f"{message.get('from')}→{message.get('to')}"
     return f"{message.get('type')}{reply} {way} of {term} {message.get('term')}"

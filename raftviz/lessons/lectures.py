@@ -4,14 +4,37 @@ from __future__ import annotations
 
 import importlib.resources
 from functools import cache
-from typing import Any
+from typing import Any, NotRequired, TypedDict
 
 import yaml
 
 
-def lecture_plans(language: str) -> list[dict[str, Any]]:
+class PlannedLesson(TypedDict):
+    """A lesson id, a question for the class, and the answer that students often give first."""
+
+    lesson: str
+    ask: str
+    first_answer: str
+
+
+class Lecture(TypedDict):
+    """The lessons of one lecture."""
+
+    title: NotRequired[str]
+    lessons: list[PlannedLesson]
+
+
+class Plan(TypedDict):
+    """A series of lectures. `homework` holds the ids of "exercises" and "lessons"."""
+
+    title: str
+    lectures: list[Lecture]
+    homework: dict[str, list[str]]
+
+
+def lecture_plans(language: str) -> list[Plan]:
     """Return the plans from `lectures.yaml`, translated into `language` if a translation exists."""
-    plans: list[dict[str, Any]] = _read("lectures.yaml")
+    plans: list[Plan] = _read("lectures.yaml")
     texts = f"lectures.{language}.yaml"
     return _translate(plans, _read(texts)) if (_FOLDER / texts).is_file() else plans
 

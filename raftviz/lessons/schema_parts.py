@@ -8,7 +8,6 @@ from __future__ import annotations
 import functools
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from typing import Any
 
 from raftviz.errors import Part
 from raftviz.protocols.fields import Holds
@@ -242,7 +241,7 @@ LABELS: Mapping[str, str] = _labels(PROTOCOLS)
 """Field labels mapped to wire names, such as `ballot` to `term`. Lessons may use either."""
 
 
-def _with_labels(schema: Any, labels: Mapping[str, str]) -> Any:
+def _with_labels(schema: object, labels: Mapping[str, str]) -> object:
     """Return a copy of a schema that also accepts each labeled field under its label."""
     if isinstance(schema, list):
         return [_with_labels(each, labels) for each in schema]

@@ -2,24 +2,22 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from raftviz.lessons import Lesson
 from raftviz.lessons.exercises import exercises
-from raftviz.lessons.lectures import lecture_plans
+from raftviz.lessons.lectures import Lecture, lecture_plans
 from raftviz.server.content.library import LessonLibrary, lesson_title
 from raftviz.server.core.errors import UnknownLessonError
 
 
-def translated_plans(lesson_library: LessonLibrary, language: str) -> list[dict[str, Any]]:
+def translated_plans(lesson_library: LessonLibrary, language: str) -> list[dict[str, object]]:
     """Return the lecture plans in `language`, with each lesson's card and each lecture's total
     minutes filled in.
     """
     cards = {card["id"]: card for card in lesson_library.cards(language)}
 
-    def lecture(planned: dict[str, Any]) -> dict[str, Any]:
+    def lecture(planned: Lecture) -> dict[str, object]:
         stops = [{**stop, "lesson": cards[stop["lesson"]]} for stop in planned["lessons"]]
-        minutes = sum(stop["lesson"]["minutes"] or 0 for stop in stops)
+        minutes = sum(cards[stop["lesson"]]["minutes"] or 0 for stop in planned["lessons"])
         return {**planned, "lessons": stops, "minutes": minutes}
 
     return [

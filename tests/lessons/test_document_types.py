@@ -1,0 +1,33 @@
+"""The static types of lesson and session files declare the same keys as their schemas."""
+
+from __future__ import annotations
+
+import pytest
+
+from raftviz.lessons import document
+from raftviz.lessons.schema import loader_schema
+from raftviz.session import schema as session
+from raftviz.simulation.inputs import CommandLogItem
+from raftviz.validation import Schema
+
+LESSON = loader_schema()["properties"]
+STEP = LESSON["steps"]["items"]["properties"]
+SESSION = session.SESSION_SCHEMA["properties"]
+
+CASES = {
+    document.LessonDocument: LESSON,
+    document.StepDocument: STEP,
+    document.Expect: STEP["expect"]["properties"],
+    document.DiffersDocument: STEP["differs"]["properties"],
+    document.QuestionDocument: STEP["ask"]["properties"] | STEP["predict"]["properties"],
+    session.SessionDocument: SESSION,
+    session.SavedCluster: SESSION["cluster"]["properties"],
+    session.BranchDocument: SESSION["branches"]["items"]["properties"],
+    session.MomentDocument: SESSION["moment"]["properties"],
+    CommandLogItem: session.LOG_ENTRY_SCHEMA["properties"],
+}
+
+
+@pytest.mark.parametrize(("declared", "properties"), CASES.items(), ids=[t.__name__ for t in CASES])
+def test_type_has_the_keys_of_its_schema(declared: type, properties: Schema) -> None:
+    assert declared.__annotations__.keys() == properties.keys()
