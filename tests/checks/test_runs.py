@@ -104,6 +104,7 @@ def test_a_disk_that_stands_still_breaks_nothing() -> None:
 
 
 @pytest.mark.parametrize("seed", campaign(range(8), fast=2))
+@pytest.mark.integration
 def test_a_troubled_run_breaks_nothing(seed: int) -> None:
     run = troubled_run(seed)
     assert run.violations == []
@@ -112,6 +113,7 @@ def test_a_troubled_run_breaks_nothing(seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", campaign(range(4)))
+@pytest.mark.integration
 def test_careful_elections_break_nothing_either(seed: int) -> None:
     run = troubled_run(seed, pre_vote=True, check_quorum=True)
     assert run.violations == []
@@ -142,6 +144,7 @@ def test_a_precandidate_leads_nothing() -> None:
     assert run.truncate("node1", 1, 1) == []
 
 
+@pytest.mark.integration
 def test_troubled_runs_get_into_the_corners_that_the_rules_are_about() -> None:
     kinds = [event.kind for seed in range(8) for event in troubled_run(seed).events]
     assert kinds.count("log_truncated") > 0

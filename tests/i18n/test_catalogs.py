@@ -221,6 +221,7 @@ def test_no_error_is_worded_in_the_code() -> None:
     )
 
 
+@pytest.mark.integration
 def test_every_error_that_is_named_has_words() -> None:
     hold(
         [
@@ -237,6 +238,7 @@ def test_every_error_that_is_named_has_words() -> None:
 
 
 @pytest.mark.parametrize("words", [ERRORS, PRINTED], ids=["errors", "console"])
+@pytest.mark.integration
 def test_python_uses_every_text(words: dict[str, Any]) -> None:
     """A key may be a literal, an f-string with a literal prefix, or a `translatable_name` call."""
     keys: set[Any] = set()

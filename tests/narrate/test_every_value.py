@@ -93,6 +93,7 @@ def test_every_setting_and_choice_has_words() -> None:
     assert len(settings) > 2 and len(selected) > 3
 
 
+@pytest.mark.integration
 def test_every_reason_has_words() -> None:
     """Why a role or term changes, a vote is refused, an entry removed, a client turned away …"""
     found = {f"{kind}.{why}": at for (kind, why), at in reasons().items()}
@@ -119,6 +120,7 @@ def test_every_request_of_a_client_has_words(name: str) -> None:
     assert said is not None and said.key != "client_request.other", asked.data["request"]
 
 
+@pytest.mark.integration
 def test_the_reasons_that_runs_tell_are_all_found_in_the_source() -> None:
     known = {why for _, why in reasons()}
     beside = {"given", "read_index", "lease", "local", *get_args(DropReason)}

@@ -222,12 +222,14 @@ def test_every_phrase_is_told_by_a_story_or_a_lesson() -> None:
     assert missing == []
 
 
+@pytest.mark.integration
 def test_every_kind_of_event_that_can_be_seen_has_a_sentence() -> None:
     silent = {"timer_set", "timer_cancelled"}
     kinds = {event.kind for event, _ in everything_told()}
     assert set(KINDS) - kinds == silent
 
 
+@pytest.mark.integration
 def test_every_sentence_is_whole_and_plain() -> None:
     for event, said in everything_told():
         words = text(said)
@@ -238,6 +240,7 @@ def test_every_sentence_is_whole_and_plain() -> None:
         assert event.data.get("why") is None or "other" not in said.key, (event, words)
 
 
+@pytest.mark.integration
 def test_what_is_refused_says_why() -> None:
     for event, said in everything_told():
         if event.kind in ("voted", "pre_voted") and not event.data["granted"]:
