@@ -33,7 +33,7 @@ def empty_view() -> View:
     }
 
 
-def put(view: View, path: tuple[str | int, ...], value: Any) -> None:
+def put(view: View, path: tuple[str | int, ...], value: object) -> None:
     """Set the value at `path` in a view, or remove it if `value` is None and the item is optional."""
     container: Any = view
     for step in path[:-1]:

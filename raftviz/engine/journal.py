@@ -9,7 +9,7 @@ from __future__ import annotations
 from bisect import bisect_right
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any, cast
+from typing import Any, TypedDict, cast
 
 from raftviz.engine.actions import ACTIONS, RUNS_ALL, RUNS_MESSAGES_ONLY, run_to
 from raftviz.engine.core.cluster import NEVER, Cluster, StopReached
@@ -17,6 +17,7 @@ from raftviz.engine.core.commands import ValidCommand
 from raftviz.engine.core.events import Event
 from raftviz.engine.core.loop import run_next, run_next_message
 from raftviz.protocols import event_data as ev
+from raftviz.protocols.command_types import Command
 
 KEYFRAME_EVENTS = 1000
 """Approximate number of events between regular keyframes.
@@ -37,6 +38,17 @@ MAX_CACHED_BLOCKS = 64
 """Maximum number of recomputed event blocks to cache."""
 
 
+class CommandLogItem(TypedDict, total=False):
+    """A serialized command log entry: either a `command`, or a time in µs to `run_to`.
+
+    `stop` is the event after which the entry was cut short, if it was.
+    """
+
+    command: Command
+    run_to: int
+    stop: int
+
+
 @dataclass(frozen=True, slots=True)
 class CommandLogEntry:
     """A command log entry: either a command or an advance of time to `run_to_us`.
@@ -52,9 +64,9 @@ class CommandLogEntry:
     end_steps: int = 0
     stop: int | None = None
 
-    def to_json(self) -> dict[str, Any]:
+    def to_json(self) -> CommandLogItem:
         """Serialize as {"command": {…}} or {"run_to": µs}, plus "stop" if the entry was cut short."""
-        body: dict[str, Any] = (
+        body: CommandLogItem = (
             {"command": self.command.to_json()} if self.command else {"run_to": self.run_to_us}
         )
         return body if self.stop is None else {**body, "stop": self.stop}
@@ -130,21 +142,21 @@ class Journal:
             )
         )
 
-    def evict(self, keeping: int) -> None:
-        """Evict all but the startup events and roughly the last `keeping`, and thin out old keyframes.
+    def evict(self, keep_last: int) -> None:
+        """Evict all but the startup events and roughly the last `keep_last`, and thin out old keyframes.
 
         Evicted data is recomputed on demand.
         """
         keyframes = self.keyframes
-        last = keyframes[-1].seq - keeping
+        last = keyframes[-1].seq - keep_last
         self._evicted = min(self._evicted, len(keyframes))
         while self._evicted < len(keyframes) and keyframes[self._evicted].seq <= last:
             keyframes[self._evicted].events = None
             self._evicted += 1
-        for position, (back, whole) in enumerate(THINNING):
+        for position, (age, interval) in enumerate(THINNING):
             number = min(self._thinned[position], len(keyframes))
-            while number < len(keyframes) and keyframes[number].seq <= keyframes[-1].seq - back:
-                if number % whole:
+            while number < len(keyframes) and keyframes[number].seq <= keyframes[-1].seq - age:
+                if number % interval:
                     keyframes[number].cluster = keyframes[number].extra = None
                 number += 1
             self._thinned[position] = number
@@ -289,8 +301,8 @@ class Journal:
         for position in range(keyframe.entry_count, len(self.entries)):
             entry = self.entries[position]
             if position == keyframe.entry_count and keyframe.in_progress:
-                began = entries[-1].end_seq if entries else self.keyframes[0].seq
-                regular = keyframe.regular if keyframe.regular > began else None
+                start_seq = entries[-1].end_seq if entries else self.keyframes[0].seq
+                regular = keyframe.regular if keyframe.regular > start_seq else None
                 entries.append(_finish(cluster, entry, at, regular))
                 continue
             if cluster.last_seq >= at:
@@ -316,11 +328,11 @@ def _finish(
     If a `regular` keyframe lies inside the entry, time jumps to the entry's end as soon as no steps
     remain. Format 1 sessions depend on this.
     """
-    whole = regular is None and entry.end_seq <= at
-    _resume(cluster, entry, NEVER if whole else at)
+    completes = regular is None and entry.end_seq <= at
+    _resume(cluster, entry, NEVER if completes else at)
     if regular is not None:
-        whole = regular < at and cluster.steps == entry.end_steps
-    if whole:
+        completes = regular < at and cluster.steps == entry.end_steps
+    if completes:
         cluster.now_us = entry.end_us
         return entry
     return _ended(entry, cluster, cluster.last_seq)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
-from typing import Any
 
 from raftviz.engine.core.commands import COMMANDS, Spec
 from raftviz.errors import UnknownCommandError, format_user_value, suggestion_params
@@ -77,11 +76,11 @@ def _describe(schema: Schema) -> str:
         low, high = schema["minItems"], schema["maxItems"]
         count = f"{low}" if low == high else f"{low} to {high}"
         return f"a list of {count}, each {_describe(schema['items'])}"
-    words = expected_text(schema)
-    return f"`{words}`" if "const" in schema or words.startswith("{") else words
+    expected = expected_text(schema)
+    return f"`{expected}`" if "const" in schema or expected.startswith("{") else expected
 
 
-def _yaml(value: Any) -> str:
+def _yaml(value: object) -> str:
     """Format a value as single-line YAML."""
     if isinstance(value, Mapping):
         return f"{{{', '.join(f'{name}: {_yaml(item)}' for name, item in value.items())}}}"

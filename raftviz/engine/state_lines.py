@@ -15,7 +15,7 @@ from typing import Any
 from raftviz.protocols.fields import Field, Holds
 
 
-def value_text(value: Any) -> str:
+def value_text(value: object) -> str:
     """Format a value as null, true, false or bare text. Blank strings are quoted."""
     if value is None:
         return "null"

@@ -9,7 +9,7 @@ from typing import Any
 from raftviz.i18n.narration import Sentence, Value, chained, sentence, sources
 from raftviz.narrate.formatting import clip, format_names, milliseconds
 from raftviz.protocols import command_types as ct
-from raftviz.protocols.waits import CommandSequence, RawCommand, Topic, WaitPhrase
+from raftviz.protocols.waits import CommandSequence, Topic, WaitPhrase
 
 
 def say_wait(told: Sequence[WaitPhrase]) -> Sentence:
@@ -32,7 +32,7 @@ def _value(param: str | int | Sequence[str]) -> Value:
     return clip(param) if isinstance(param, str) else format_names(param)
 
 
-def say_help(command: RawCommand) -> Sentence:
+def say_help(command: ct.Command) -> Sentence:
     """Describe a command that would end a wait, phrased as advice to the user."""
     ((name, argument),) = command.items()
     return _ADVICE[name](argument)

@@ -76,10 +76,10 @@ def receive_accept(node: Core, source: NodeId, request: Accept) -> None:
         if entry.index > slots.snapshot.last_index and slots.entry(entry.index) != entry:
             node.accept(entry, source, "asked", NO_DATA)
     accepted = tuple(entry.index for entry in request.entries)
-    lacks = None
+    first_missing = None
     if request.chosen is not None:
-        lacks = learning.follow_leader_commit(node, request.ballot, request.chosen)
-    node.send(source, Accepted(request.ballot, True, accepted, lacks, broken_promise))
+        first_missing = learning.follow_leader_commit(node, request.ballot, request.chosen)
+    node.send(source, Accepted(request.ballot, True, accepted, first_missing, broken_promise))
 
 
 def is_current_acceptance(node: Core, reply: Accepted) -> bool:

@@ -76,10 +76,12 @@ class Core(Replica[NodeState, Entry]):
             )
         if bugs.FORGET_ACCEPTANCE in self.bugs:
             slots = build_slots(slots.snapshot, slots.since(1)[:-1])
-        left_out = bugs.FORGET_ACCEPTANCE if slots.last_index < persistent.slots.last_index else ""
+        omitted_by_bug = (
+            bugs.FORGET_ACCEPTANCE if slots.last_index < persistent.slots.last_index else ""
+        )
         if promised < persistent.promised:
-            left_out = bugs.FORGET_PROMISE
-        return PersistentState(promised, slots, left_out)
+            omitted_by_bug = bugs.FORGET_PROMISE
+        return PersistentState(promised, slots, omitted_by_bug)
 
     def raise_promise(self, ballot: Ballot, by: NodeId) -> None:
         """Promise a ballot higher than all earlier ones, and clear the known leader."""

@@ -18,7 +18,7 @@ from raftviz.protocols.table import Row
 from raftviz.protocols.waits import Situation, Wait
 
 
-class MultiPaxosRules(DefaultRules):
+class MultiPaxosRules(DefaultRules[NodeState, PersistentState]):
     """Multi-Paxos configured for one cluster."""
 
     NAME: ClassVar[str] = "multipaxos"
@@ -27,7 +27,7 @@ class MultiPaxosRules(DefaultRules):
     BUGS: ClassVar[BugTable] = bugs.MULTI_PAXOS_BUGS
 
     @staticmethod
-    def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row]:
+    def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row[NodeState]]:
         """Return the table of visible node fields. Paxos has no votes, so `ordinals` is unused."""
         return view.FIELDS
 

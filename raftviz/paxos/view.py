@@ -82,7 +82,7 @@ def _changed_acceptances(path: Path, old: NodeState, new: NodeState) -> list[Cha
     ]
 
 
-FIELDS = (
+FIELDS: tuple[Row[NodeState], ...] = (
     Row("state", Holds.ROLE, "role", lambda state: state.role.value, line="always"),
     Row(
         "term",

@@ -14,6 +14,8 @@ from raftviz.utils.immutable import immutable
 
 NodeId = str
 Value = str | int | float | bool
+AdminArgument = NodeId | list[NodeId] | None
+"""The argument of an admin command: one node, the new members, or nothing."""
 Change = tuple[tuple[str | int, ...], Any, Any]
 """A change to visible state, as (path, old value, new value)."""
 
@@ -164,7 +166,7 @@ class Node(Protocol):
         """Handle a client request and return the resulting effects."""
         ...
 
-    def order(self, name: str, argument: Any) -> list[Effect]:
+    def order(self, name: str, argument: AdminArgument) -> list[Effect]:
         """Run an admin command, such as a leadership transfer, and return the resulting effects.
 
         Raises CommandError if the node rejects the command.

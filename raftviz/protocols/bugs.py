@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
 
 from raftviz.errors import OptionError, format_user_value, suggestion_params, translatable_name
 
@@ -31,7 +30,7 @@ def can_violate_invariants(names: Iterable[str]) -> bool:
     return not INVARIANT_SAFE.issuperset(names)
 
 
-def parse(value: Any, known: BugTable, protocol: str = "") -> tuple[str, ...]:
+def parse(value: object, known: BugTable, protocol: str = "") -> tuple[str, ...]:
     """Validate a `bugs` option value and return the bug names in the order of `known`.
 
     Raises OptionError for an invalid list or an unknown name. The error names `protocol` if given.

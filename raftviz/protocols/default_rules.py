@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, ClassVar, NoReturn
+from typing import Any, ClassVar, Generic, NoReturn, Self, TypeVar
 
 from raftviz.errors import ClusterError, CommandError, OptionError, Part, translatable_name
 from raftviz.protocols import event_data as ev
@@ -13,11 +13,17 @@ from raftviz.protocols.base import Change, ClientRequest, Effect, Node, NodeId
 from raftviz.protocols.bugs import OPTION, BugTable
 from raftviz.protocols.description import LEADER, Timing
 from raftviz.protocols.options import Options
+from raftviz.protocols.replica import State
 from raftviz.protocols.table import Row
 from raftviz.protocols.waits import Situation, Wait
 
+S = TypeVar("S", bound=State)
+"""A node's state."""
+P = TypeVar("P")
+"""The persistent part of a node's state."""
 
-class DefaultRules(ABC):
+
+class DefaultRules(ABC, Generic[S, P]):
     """Base class for a protocol configured for one cluster (see `protocols.rules.Rules`)."""
 
     NAME: ClassVar[str]
@@ -42,76 +48,75 @@ class DefaultRules(ABC):
         cls,
         members: tuple[NodeId, ...],
         ordinals: Mapping[NodeId, int | str],
-        options: Mapping[str, Any],
+        options: Mapping[str, object],
         timing: Timing,
-    ) -> DefaultRules:
-        """Create the rules for a cluster from wire-format options (see `MakeRules`)."""
+    ) -> Self:
+        """Create the rules for a cluster from wire-format options (see `RulesFactory`)."""
         changed = Options().updated(options, cls.OPTIONS, cls.BUGS, cls.NAME)
         return cls(members, ordinals, changed, timing)
 
     @staticmethod
     @abstractmethod
-    def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row]:
+    def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row[S]]:
         """Return the visible node fields. `ordinals` maps nodes to their numbers in votes."""
 
     @abstractmethod
-    def node(self, node_id: NodeId, durable: Any = None) -> Node:
+    def node(self, node_id: NodeId, durable: P | None = None) -> Node:
         """Create a fresh node, or a node that restarts from the disk contents `durable`."""
 
     @abstractmethod
-    def newcomer(self) -> Any:
+    def newcomer(self) -> P:
         """Return the contents of an empty disk. These protocols have no command for adding a node."""
 
     @abstractmethod
-    def resume(self, node_id: NodeId, state: Any) -> Node:
+    def resume(self, node_id: NodeId, state: S) -> Node:
         """Create a node whose current state is `state`."""
 
     @abstractmethod
-    def disk_view(self, durable: Any) -> ev.Disk:
+    def disk_view(self, durable: P | None) -> ev.Disk:
         """Return a summary of a node's disk contents, in wire format."""
 
     @abstractmethod
-    def term(self, state: Any) -> int:
+    def term(self, state: S) -> int:
         """Return the protocol's equivalent of a Raft term, such as a ballot or an epoch."""
 
     @abstractmethod
     def waits(self, situation: Situation) -> Iterable[Wait]:
         """Return everything that is blocked in `situation`, with the reason for each."""
 
-    def given(self, given: Mapping[NodeId, Mapping[str, Any]]) -> dict[NodeId, list[Effect]]:
+    def given(self, given: Mapping[NodeId, Mapping[str, object]]) -> dict[NodeId, list[Effect]]:
         """Return no effects, or raise ClusterError if `given` is set: nodes must start empty."""
         if given:
             protocol = translatable_name("protocol", self.NAME)
             raise ClusterError(kind="protocol.given", where="given", protocol=protocol)
         return {}
 
-    def view(self, state: Any) -> dict[str, Any]:
+    def view(self, state: S) -> dict[str, object]:
         """Return a node's visible state in wire format."""
         return table.view(self._rows, state)
 
-    def changes(self, node_id: NodeId, old: Any, new: Any) -> tuple[Change, ...]:
+    def changes(self, node_id: NodeId, old: S, new: S) -> tuple[Change, ...]:
         """Return the visible differences between two states of a node."""
         return table.changes(self._rows, node_id, old, new)
 
-    def role(self, state: Any) -> str:
+    def role(self, state: S) -> str:
         """Return the node's role in wire format."""
         role: str = state.role.value
         return role
 
-    def commit_index(self, state: Any) -> int:
+    def commit_index(self, state: S) -> int:
         """Return the highest index up to which the node knows every entry is committed."""
-        index: int = state.volatile.commit_index
-        return index
+        return state.volatile.commit_index
 
-    def serves(self, state: Any) -> bool:
+    def serves(self, state: S) -> bool:
         """Return whether the node is a leader, and so a default target for client requests."""
         return self.role(state) == LEADER
 
-    def held_back(self, state: Any, request: ClientRequest) -> str | None:
+    def held_back(self, state: S, request: ClientRequest) -> str | None:
         """Return None, because a request never waits for anything but replies from other nodes."""
         return None
 
-    def parse_message(self, fields: Mapping[str, Any]) -> NoReturn:
+    def parse_message(self, fields: Mapping[str, object]) -> NoReturn:
         """Raise CommandError, because this protocol does not support injected messages."""
         protocol = translatable_name("protocol", self.NAME)
         raise CommandError(kind="protocol.inject", where="inject", protocol=protocol)
@@ -121,12 +126,12 @@ class DefaultRules(ABC):
         options = {name: getattr(self._options, name) for name in self.OPTIONS}
         return {**options, OPTION: list(self._options.bugs)} if OPTION in options else options
 
-    def with_options(self, options: Mapping[str, Any], states: Sequence[Any]) -> DefaultRules:
+    def with_options(self, options: Mapping[str, object], states: Sequence[S]) -> Self:
         """Return a copy of these rules with some options changed, or raise OptionError."""
         changed = self._options.updated(options, self.OPTIONS, self.BUGS, self.NAME)
         return type(self)(self._members, self._ordinals, changed, self._timing)
 
-    def with_own(self, options: Mapping[str, Any]) -> DefaultRules:
+    def with_own(self, options: Mapping[str, object]) -> Self:
         """Return a copy of these rules with per-node options, of which only `bugs` is allowed.
 
         Any other option raises OptionError: state machines would diverge if nodes disagreed on it.

@@ -86,7 +86,7 @@ COMMON_MOMENTS = (Moment.COMMIT, Moment.CLIENT, Moment.COMMAND, Moment.VIOLATION
 
 
 RulesFactory = Callable[
-    [tuple[NodeId, ...], Mapping[NodeId, int | str], Mapping[str, Any], Timing], Rules
+    [tuple[NodeId, ...], Mapping[NodeId, int | str], Mapping[str, object], Timing], Rules
 ]
 """Factory for a cluster's rules.
 

@@ -33,7 +33,7 @@ class State(Protocol):
     """A node's state, which is immutable and replaced as a whole."""
 
     @property
-    def persistent(self) -> Any:
+    def persistent(self) -> object:
         """The state that survives a crash."""
         ...
 
@@ -80,7 +80,7 @@ class BaseNode(Generic[S]):
                 Persist(self.state_to_persist(persistent) if self.bugs else persistent)
             )
 
-    def state_to_persist(self, persistent: Any) -> Any:
+    def state_to_persist(self, persistent: Any) -> object:
         """Return the state to write to disk. Subclasses drop parts of it to inject bugs."""
         return persistent
 

@@ -5,11 +5,12 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from collections.abc import Iterable, Mapping, Sized
 from dataclasses import field, replace
+from enum import Enum
 from typing import Any, ClassVar, Final, Generic, Protocol, TypeVar, cast
 
 from raftviz.errors import CommandError
 from raftviz.protocols import event_data as ev
-from raftviz.protocols.base import Change, Effect, Entry, NodeId, Value
+from raftviz.protocols.base import AdminArgument, Change, Effect, Entry, NodeId, Value
 from raftviz.protocols.bugs import OPTION
 from raftviz.protocols.description import Timing
 from raftviz.protocols.fields import Holds
@@ -38,47 +39,6 @@ class AppliedState:
     leader_id: NodeId | None = None
 
 
-def _changed_values(path: Path, old: Any, new: Any) -> list[Change]:
-    """Return a change for each state machine key whose value differs between two node states."""
-    before, after = old.volatile.state_machine, new.volatile.state_machine
-    if before is after:
-        return []
-    keys = (*before, *(key for key in after if key not in before))
-    return [
-        ((*path, key), before.get(key), after.get(key))
-        for key in keys
-        if not same_value(before.get(key), after.get(key))
-    ]
-
-
-ROWS = (
-    Row(
-        "commitIndex",
-        Holds.NUMBER,
-        "volatile",
-        lambda state: state.volatile.commit_index,
-        line="committed",
-    ),
-    Row("lastApplied", Holds.NUMBER, "volatile", lambda state: state.volatile.last_applied),
-    Row(
-        "stateMachine",
-        Holds.VALUES,
-        "volatile",
-        lambda state: dict(state.volatile.state_machine),
-        _changed_values,
-        line="committed",
-    ),
-    Row(
-        "sessions",
-        Holds.SERIALS,
-        "volatile",
-        lambda state: {client: each.serial for client, each in state.volatile.sessions.items()},
-    ),
-    Row("leader", Holds.NODE, "volatile", lambda state: state.volatile.leader_id),
-)
-"""The visible fields of `AppliedState`."""
-
-
 class Pending(Protocol):
     """A client request that a node has received and not yet answered."""
 
@@ -105,8 +65,13 @@ class State(Protocol):
     __dataclass_fields__: ClassVar[dict[str, Any]]
 
     @property
-    def persistent(self) -> Any:
+    def persistent(self) -> object:
         """The state that survives a crash."""
+        ...
+
+    @property
+    def role(self) -> Enum:
+        """The node's role, whose value is its wire name."""
         ...
 
     @property
@@ -118,6 +83,47 @@ class State(Protocol):
     def waiting(self) -> tuple[Pending, ...]:
         """The pending client requests."""
         ...
+
+
+def _changed_values(path: Path, old: State, new: State) -> list[Change]:
+    """Return a change for each state machine key whose value differs between two node states."""
+    before, after = old.volatile.state_machine, new.volatile.state_machine
+    if before is after:
+        return []
+    keys = (*before, *(key for key in after if key not in before))
+    return [
+        ((*path, key), before.get(key), after.get(key))
+        for key in keys
+        if not same_value(before.get(key), after.get(key))
+    ]
+
+
+ROWS: tuple[Row[State], ...] = (
+    Row(
+        "commitIndex",
+        Holds.NUMBER,
+        "volatile",
+        lambda state: state.volatile.commit_index,
+        line="committed",
+    ),
+    Row("lastApplied", Holds.NUMBER, "volatile", lambda state: state.volatile.last_applied),
+    Row(
+        "stateMachine",
+        Holds.VALUES,
+        "volatile",
+        lambda state: dict(state.volatile.state_machine),
+        _changed_values,
+        line="committed",
+    ),
+    Row(
+        "sessions",
+        Holds.SERIALS,
+        "volatile",
+        lambda state: {client: each.serial for client, each in state.volatile.sessions.items()},
+    ),
+    Row("leader", Holds.NODE, "volatile", lambda state: state.volatile.leader_id),
+)
+"""The visible fields of `AppliedState`."""
 
 
 S = TypeVar("S", bound=State)
@@ -184,7 +190,7 @@ class Replica(BaseNode[S], ABC, Generic[S, E]):
     def compacted(self, last: E) -> S:
         """Return the state in which a snapshot replaces the applied entries, which end with `last`."""
 
-    def order(self, name: str, argument: object) -> list[Effect]:
+    def order(self, name: str, argument: AdminArgument) -> list[Effect]:
         """Run the only admin command, `snapshot`. Raise CommandError if there is nothing to compact."""
         if name not in ADMIN_COMMANDS:
             raise ValueError(name)

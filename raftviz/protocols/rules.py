@@ -11,13 +11,16 @@ from raftviz.protocols.waits import Situation, Wait
 
 
 class Rules(Protocol):
-    """A protocol configured for one cluster. It creates nodes and serializes their state."""
+    """A protocol configured for one cluster. It creates nodes and serializes their state.
+
+    Node states and disk contents are opaque to the simulator, which only hands them back.
+    """
 
     def node(self, node_id: NodeId, durable: Any = None) -> Node:
         """Create a fresh node, or a node that restarts from the disk contents `durable`."""
         ...
 
-    def newcomer(self) -> Any:
+    def newcomer(self) -> object:
         """Return the initial durable state of a joining node, which has no configuration yet."""
         ...
 
@@ -25,7 +28,7 @@ class Rules(Protocol):
         """Create a node whose current state is `state`, taken from an earlier node."""
         ...
 
-    def given(self, given: Mapping[NodeId, Mapping[str, Any]]) -> dict[NodeId, list[Effect]]:
+    def given(self, given: Mapping[NodeId, Mapping[str, object]]) -> dict[NodeId, list[Effect]]:
         """Return the effects that bring fresh nodes to the initial states in a lesson's `given`.
 
         Raises `raftviz.errors.ClusterError` if those states are inconsistent.
@@ -74,7 +77,7 @@ class Rules(Protocol):
         """Return everything that is blocked in `situation`, and why. Called only on demand."""
         ...
 
-    def parse_message(self, fields: Mapping[str, Any]) -> Message:
+    def parse_message(self, fields: Mapping[str, object]) -> Message:
         """Parse a message from wire format. Raises `raftviz.errors.CommandError` if it is invalid."""
         ...
 
@@ -82,14 +85,14 @@ class Rules(Protocol):
         """Return the current options in wire format."""
         ...
 
-    def with_options(self, options: Mapping[str, Any], states: Sequence[Any]) -> Rules:
+    def with_options(self, options: Mapping[str, object], states: Sequence[Any]) -> Rules:
         """Return a copy of these rules with some options changed, for nodes currently in `states`.
 
         Raises `raftviz.errors.OptionError` if the change is not allowed.
         """
         ...
 
-    def with_own(self, options: Mapping[str, Any]) -> Rules:
+    def with_own(self, options: Mapping[str, object]) -> Rules:
         """Return a copy of these rules with options that apply to a single node.
 
         Raises `raftviz.errors.OptionError` if an option is invalid or must be the same on all

@@ -7,32 +7,34 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import Generic, TypeVar
 
 from raftviz.protocols.base import Change, NodeId
 from raftviz.protocols.fields import Field
 
 Path = tuple[str, NodeId, str]
+S = TypeVar("S")
+S_contra = TypeVar("S_contra", contravariant=True)
 
 
 @dataclass(frozen=True, slots=True)
-class Row(Field):
+class Row(Field, Generic[S_contra]):
     """A visible field, with a function that reads it from a node's state."""
 
     part: str
     """The state attribute that contains the field. The field changes only if that part is replaced.
     """
-    read: Callable[[Any], Any]
-    compare: Callable[[Path, Any, Any], list[Change]] | None = None
+    read: Callable[[S_contra], object]
+    compare: Callable[[Path, S_contra, S_contra], list[Change]] | None = None
     """Function that finds changes within the field. If None, the field is compared as a whole."""
 
 
-def view(rows: Sequence[Row], state: object) -> dict[str, Any]:
+def view(rows: Sequence[Row[S]], state: S) -> dict[str, object]:
     """Return the value of every visible field of `state`, by name."""
     return {row.name: row.read(state) for row in rows}
 
 
-def changes(rows: Sequence[Row], node_id: NodeId, old: object, new: object) -> tuple[Change, ...]:
+def changes(rows: Sequence[Row[S]], node_id: NodeId, old: S, new: S) -> tuple[Change, ...]:
     """Return the changes that turn the view of `old` into the view of `new`."""
     found: list[Change] = []
     for row in rows:

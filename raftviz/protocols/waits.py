@@ -21,9 +21,6 @@ It is ("entry", node, first, last), ("client", name), ("node", id), ("members",)
 to), or ("cluster",) for the cluster as a whole.
 """
 
-RawCommand = Mapping[str, Any]
-"""A command as a user writes it: a mapping from one command name to its argument."""
-
 
 PhraseParam = str | int | Sequence[str]
 

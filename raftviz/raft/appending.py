@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
-from typing import Any
+from typing import TypeVar
 
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
@@ -12,6 +12,8 @@ from raftviz.raft import bugs
 from raftviz.raft.core import Core
 from raftviz.raft.state import LeaderState, PersistentState
 from raftviz.raft.types import Configure, Index, LogCommand, LogEntry
+
+T = TypeVar("T")
 
 
 def append_as_leader(
@@ -88,7 +90,7 @@ def with_current_followers(node: Core, leader: LeaderState) -> LeaderState:
     followers = [*node.peers, *(peer for peer in leader.learners if peer not in node.peers)]
     last_index = node.state.persistent.log.last_index
 
-    def per_follower(values: Mapping[NodeId, Any], default: Any) -> dict[NodeId, Any]:
+    def per_follower(values: Mapping[NodeId, T], default: T) -> dict[NodeId, T]:
         return {peer: values.get(peer, default) for peer in followers if peer != node.id}
 
     return replace(
@@ -100,5 +102,7 @@ def with_current_followers(node: Core, leader: LeaderState) -> LeaderState:
         progress={
             peer: progress for peer, progress in leader.progress.items() if peer in followers
         },
-        suspicions={peer: doubt for peer, doubt in leader.suspicions.items() if peer in followers},
+        suspicions={
+            peer: suspicion for peer, suspicion in leader.suspicions.items() if peer in followers
+        },
     )

@@ -78,9 +78,9 @@ class Core(BaseNode[NodeState]):
         """All other voting members."""
         return tuple(voter for voter in self.configuration.voters if voter != self.id)
 
-    def is_quorum(self, servers: Collection[NodeId]) -> bool:
+    def is_quorum(self, nodes: Collection[NodeId]) -> bool:
         """Return whether the given nodes are a majority (of both configurations, if joint)."""
-        return self.configuration.has_quorum(servers, self.missing)
+        return self.configuration.has_quorum(nodes, self.missing)
 
     # Effects.
 
@@ -153,20 +153,20 @@ class Core(BaseNode[NodeState]):
         )
         if state.role is not Role.FOLLOWER:
             self.become_follower("higher_term")
-        self.forget_leader(keeps_word=self.options.uses_lease)
+        self.forget_leader(honor_lease=self.options.uses_lease)
 
-    def forget_leader(self, keeps_word: bool = False) -> None:
+    def forget_leader(self, honor_lease: bool = False) -> None:
         """Clear the node's record of the current leader.
 
-        If `keeps_word` is true, the node keeps denying votes until its leader contact timer
+        If `honor_lease` is true, the node keeps denying votes until its leader contact timer
         expires, because the old leader may hold a lease (dissertation §6.4.1).
         """
         volatile = self.state.volatile
         if volatile.leader_id is None:
             return
-        if volatile.leader_heard and not keeps_word:
+        if volatile.leader_heard and not honor_lease:
             self.effects.append(CancelTimer(LEADER_CONTACT))
-        heard = volatile.leader_heard and keeps_word
+        heard = volatile.leader_heard and honor_lease
         volatile = replace(volatile, leader_id=None, leader_heard=heard)
         self.note(ev.LEADER_KNOWN, {"leader": None}, self.state.with_volatile(volatile))
 

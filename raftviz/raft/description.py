@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import fields
-from typing import Any
 
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.description import (
@@ -25,7 +24,7 @@ from raftviz.raft.view import DISK
 def _rules(
     members: tuple[NodeId, ...],
     ordinals: Mapping[NodeId, int | str],
-    options: Mapping[str, Any] | Options,
+    options: Mapping[str, object] | Options,
     timing: Timing,
 ) -> RaftRules:
     parsed = options if isinstance(options, Options) else Options.parse(options)

@@ -51,7 +51,7 @@ GIVEN_SCHEMA = fields(
 SET_TEXT = re.compile(r"^\(set, ([^=]+)=(.*)\)$")
 
 
-def parse_log(value: Sequence[Any], where: str, snapshot: Snapshot = EMPTY_SNAPSHOT) -> Log:
+def parse_log(value: Sequence[object], where: str, snapshot: Snapshot = EMPTY_SNAPSHOT) -> Log:
     """Parse the log of a lesson's initial state, or raise ClusterError.
 
     The entries follow `snapshot`. The accepted forms are `[{term, set: {k: v}}, …]`, `["(set,
@@ -72,7 +72,7 @@ def parse_log(value: Sequence[Any], where: str, snapshot: Snapshot = EMPTY_SNAPS
     return log
 
 
-def _parse_log_item(item: Any, log: Log, where: str) -> LogEntry:
+def _parse_log_item(item: object, log: Log, where: str) -> LogEntry:
     """Parse the next entry of `log` from a mapping, a "(set, k=v)" string or a bare term."""
     index = log.last_index + 1
     if isinstance(item, str):
@@ -96,7 +96,7 @@ def _parse_log_item(item: Any, log: Log, where: str) -> LogEntry:
 _TERM = integer(0, expected=Part("given.entry"))
 
 
-def _with_command(item: Mapping[str, Any]) -> dict[str, Any]:
+def _with_command(item: Mapping[str, object]) -> dict[str, object]:
     if any(name in item for name in ("set", "delete", "cas", "configuration", "noop")):
         return dict(item)
     return {**item, "noop": True}
@@ -106,7 +106,7 @@ class _Reader:
     """Validating reader for the fields of one node's initial state."""
 
     def __init__(
-        self, node_id: NodeId, given: Mapping[str, Any], members: Sequence[NodeId]
+        self, node_id: NodeId, given: Mapping[str, object], members: Sequence[NodeId]
     ) -> None:
         self.where = f"given.{node_id}"
         self.given: Mapping[str, Any] = check(given, GIVEN_SCHEMA, self.where, ClusterError)

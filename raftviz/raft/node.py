@@ -6,7 +6,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from raftviz.protocols.base import ClientRequest, Effect, NodeId
+from raftviz.protocols.base import AdminArgument, ClientRequest, Effect, NodeId
 from raftviz.protocols.node import ELECTION, HEARTBEAT
 from raftviz.raft import (
     client,
@@ -125,7 +125,7 @@ class RaftNode(Core):
             snapshot.take_if_due(self)
         return self.take_effects()
 
-    def order(self, name: str, argument: Any) -> list[Effect]:
+    def order(self, name: str, argument: AdminArgument) -> list[Effect]:
         """Run an admin command from `ADMIN_COMMANDS`. Raises CommandError, changing nothing, if rejected."""
         ADMIN_COMMANDS[name](self, argument)
         return self.take_effects()

@@ -66,11 +66,11 @@ class Options:
     bugs: tuple[str, ...] = ()
 
     @classmethod
-    def parse(cls, options: Mapping[str, Any]) -> Options:
+    def parse(cls, options: Mapping[str, object]) -> Options:
         """Parse options from wire format. Raise OptionError for an invalid name or value."""
         return cls().updated(options)
 
-    def updated(self, options: Mapping[str, Any]) -> Options:
+    def updated(self, options: Mapping[str, object]) -> Options:
         """Return a copy with `options` applied. Raise OptionError if they are invalid or conflict."""
         changes = {name: _validate_option(name, value) for name, value in options.items()}
         changed = replace(self, **changes)
@@ -84,7 +84,7 @@ class Options:
                     )
         return changed
 
-    def updated_for_node(self, options: Mapping[str, Any]) -> Options:
+    def updated_for_node(self, options: Mapping[str, object]) -> Options:
         """Return a copy with per-node `options` applied.
 
         Raises OptionError if an option is invalid or must be the same on all nodes.
@@ -116,7 +116,7 @@ class Options:
         return {**view, "bugs": list(self.bugs)}
 
 
-def _validate_option(name: str, value: Any) -> Any:
+def _validate_option(name: str, value: object) -> Any:
     """Return one option's value as `Options` stores it. Raise OptionError if it is invalid."""
     known = [field.name for field in fields(Options)]
     if name not in known:

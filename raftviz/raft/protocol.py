@@ -57,7 +57,7 @@ class RaftRules:
         """Create a node whose current state is `state`."""
         return RaftNode(node_id, self._members, self._options, self._timing, state)
 
-    def given(self, given: Mapping[NodeId, Mapping[str, Any]]) -> dict[NodeId, list[Effect]]:
+    def given(self, given: Mapping[NodeId, Mapping[str, object]]) -> dict[NodeId, list[Effect]]:
         """Return the effects that bring fresh nodes to a lesson's initial states.
 
         Each term, vote, entry and role gets its own event, so that event consumers see the full
@@ -96,7 +96,7 @@ class RaftRules:
             "snapshotIndex": durable.log.snapshot.last_included_index,
         }
 
-    def view(self, state: NodeState) -> dict[str, Any]:
+    def view(self, state: NodeState) -> dict[str, object]:
         """Return a node's visible state in wire format."""
         return self._viewer.view(state)
 
@@ -134,7 +134,7 @@ class RaftRules:
 
         return waiting.waits(resume, situation)
 
-    def parse_message(self, fields: Mapping[str, Any]) -> RaftMessage:
+    def parse_message(self, fields: Mapping[str, object]) -> RaftMessage:
         """Parse a Raft message from wire format."""
         return wire.parse_message(fields)
 
@@ -142,7 +142,7 @@ class RaftRules:
         """Return the current options in wire format."""
         return self._options.view()
 
-    def with_options(self, options: Mapping[str, Any], states: Sequence[NodeState]) -> RaftRules:
+    def with_options(self, options: Mapping[str, object], states: Sequence[NodeState]) -> RaftRules:
         """Return a copy of these rules with some options changed.
 
         Raises OptionError for invalid options, or if `membership` is changed during a membership
@@ -157,7 +157,7 @@ class RaftRules:
                     raise membership.change_in_progress_error(self.resume("", state))
         return RaftRules(self._members, self._ordinals, changed, self._timing)
 
-    def with_own(self, options: Mapping[str, Any]) -> RaftRules:
+    def with_own(self, options: Mapping[str, object]) -> RaftRules:
         """Return a copy of these rules with per-node options, or raise OptionError."""
         changed = self._options.updated_for_node(options)
         return RaftRules(self._members, self._ordinals, changed, self._timing)

@@ -53,16 +53,16 @@ class Configuration:
         """The size of a majority of `members`."""
         return majority(len(self.members))
 
-    def has_quorum(self, servers: Collection[NodeId], missing: int = 0) -> bool:
+    def has_quorum(self, nodes: Collection[NodeId], missing: int = 0) -> bool:
         """Return whether the given nodes form a quorum. An empty configuration has no quorum."""
-        for half in self.member_sets:
-            if not half:
+        for member_set in self.member_sets:
+            if not member_set:
                 return False
             agreeing = 0
-            for member in half:
-                if member in servers:
+            for member in member_set:
+                if member in nodes:
                     agreeing += 1
-            if agreeing < majority(len(half)) - missing:
+            if agreeing < majority(len(member_set)) - missing:
                 return False
         return True
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from raftviz.errors import CommandError
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
@@ -15,7 +13,7 @@ from raftviz.raft.state import PersistentState
 from raftviz.raft.types import Index, Role
 
 
-def take_on_request(node: Core, _: Any) -> None:
+def take_on_request(node: Core, _: None) -> None:
     """Take a snapshot on request. Raise CommandError if there is nothing to compact."""
     log = node.state.persistent.log
     if _compactable_index(node) <= log.snapshot.last_included_index:

@@ -69,7 +69,7 @@ _SESSION = fields({"serial": COUNT}, {"done": flag(), "value": VALUE})
 _Fields = Mapping[str, Any]
 
 
-def parse_entry(value: Any, where: str) -> LogEntry:
+def parse_entry(value: object, where: str) -> LogEntry:
     """Parse a log entry from wire format. Raises CommandError if it is invalid.
 
     An entry has "index", "term" and one of "set", "delete", "cas", "configuration" or "noop". With
@@ -102,23 +102,23 @@ def _command(operation: str, data: Any, where: str) -> LogCommand:
     return Noop()
 
 
-def parse_configuration(value: Any, where: str) -> Configuration:
+def parse_configuration(value: object, where: str) -> Configuration:
     """Parse a configuration from {"members": […], "old": […]}, where "old" is for joint consensus."""
     data = check(_without_nulls(value), _CONFIGURATION, where)
-    halves = tuple(data.get("members", ())), tuple(data.get("old", ()))
-    for half in halves:
-        for position, member in enumerate(half):
-            if member in half[:position]:
+    member_sets = tuple(data.get("members", ())), tuple(data.get("old", ()))
+    for member_set in member_sets:
+        for position, member in enumerate(member_set):
+            if member in member_set[:position]:
                 raise CommandError(kind="wire.member", where=where, node=format_user_value(member))
-    return Configuration(*halves)
+    return Configuration(*member_sets)
 
 
-def parse_state_machine(value: Any, where: str) -> dict[str, Value]:
+def parse_state_machine(value: object, where: str) -> dict[str, Value]:
     """Parse the key-value store of a snapshot. Raises CommandError if it is invalid."""
     return {str(key): item for key, item in check(value, STATE_MACHINE, where).items()}
 
 
-def _without_nulls(value: Any) -> Any:
+def _without_nulls(value: object) -> object:
     """Return a mapping without its null fields, also within "cas". Other values pass through."""
     if not isinstance(value, dict):
         return value
@@ -190,7 +190,7 @@ def _install_snapshot(data: _Fields, source: str) -> RaftMessage:
     )
 
 
-def _session(value: Any, where: str) -> ClientSession:
+def _session(value: object, where: str) -> ClientSession:
     data = check(_without_nulls(value), _SESSION, where)
     return ClientSession(data["serial"], data.get("done", True), data.get("value"))
 

@@ -377,7 +377,7 @@ def _replay_entry(
     stop = entry.get("stop")
     try:
         if "command" in entry:
-            command = cast("Command", validate(entry["command"]).to_json())
+            command = validate(entry["command"]).to_json()
             if check is not None:
                 check(command, f"{where}.command")
             yield len(simulation.redo(command, stop))

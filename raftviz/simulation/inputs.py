@@ -6,8 +6,8 @@ import copy
 from collections.abc import Mapping, Sequence
 from typing import Any, TypedDict
 
-from raftviz.engine.core.command_types import Command
 from raftviz.engine.core.events import Event
+from raftviz.engine.journal import CommandLogItem as CommandLogItem
 from raftviz.protocols import event_data as ev
 
 
@@ -26,17 +26,6 @@ class ClusterConfig(BaseConfig, total=False):
 
     nodes: int | list[str]
     given: Mapping[str, Mapping[str, object]]
-
-
-class CommandLogItem(TypedDict, total=False):
-    """A serialized command log entry: either a `command`, or a time in µs to `run_to`.
-
-    `stop` is the event after which the entry was cut short, if it was.
-    """
-
-    command: Command
-    run_to: int
-    stop: int
 
 
 def initial_config(events: Sequence[Event]) -> ClusterConfig:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import Any, cast
+from typing import Any
 
 from raftviz.checks import Monitor, Verdict, check_linearizability
 from raftviz.drawing import svg
@@ -128,9 +128,7 @@ class SimulationQueries:
     def log_after(self, count: int, most: int | None = None) -> list[CommandLogItem]:
         """Return up to `most` command log entries, skipping the first `count`."""
         end = None if most is None else count + most
-        return [
-            cast("CommandLogItem", entry.to_json()) for entry in self._journal.entries[count:end]
-        ]
+        return [entry.to_json() for entry in self._journal.entries[count:end]]
 
     def state(self, node: NodeId) -> dict[str, Any]:
         """Return a node's visible state as a dict. Pass "leader" for the current leader.

@@ -5,7 +5,7 @@ from __future__ import annotations
 from abc import abstractmethod
 from collections.abc import Callable
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import TypeVar
 
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId, SetTimer
@@ -101,7 +101,7 @@ class Core(Replica[NodeState, Transaction]):
         applied = self.state.volatile
         index = applied.last_applied  # A bug that leaves a gap makes `last.index` differ.
         snapshot = Snapshot(index, last.zxid, applied.state_machine, applied.sessions)
-        return self.with_persistent(history=self.history.with_snapshot(snapshot))
+        return self.with_history(self.history.with_snapshot(snapshot))
 
     def build_ack(self, ack_type: Callable[[Epoch, Zxid, Index, str], Ack], epoch: Epoch) -> Ack:
         """Build an acknowledgment of type `ack_type` that reports the end of the node's history."""
@@ -228,12 +228,15 @@ class Core(Replica[NodeState, Transaction]):
             "why": "new_leader",
             "by": by,
         }
-        self.note(ev.TERM_CHANGED, data, self.with_persistent(current_epoch=epoch))
+        self.note(
+            ev.TERM_CHANGED,
+            data,
+            replace(self.state, persistent=replace(persistent, current_epoch=epoch)),
+        )
 
-    def with_persistent(self, **changes: Any) -> NodeState:
-        """Return a copy of the node's state with the given persistent fields changed."""
-        persistent: PersistentState = replace(self.state.persistent, **changes)
-        return replace(self.state, persistent=persistent)
+    def with_history(self, history: History) -> NodeState:
+        """Return a copy of the node's state with a new history."""
+        return replace(self.state, persistent=replace(self.state.persistent, history=history))
 
     def append(self, transaction: Transaction, why: str, gap: bool = False) -> None:
         """Append a transaction to the history. `gap` reports that a bug skipped earlier ones."""
@@ -245,9 +248,7 @@ class Core(Replica[NodeState, Transaction]):
         }
         if gap:
             data["gap"] = True
-        self.note(
-            ev.LOG_APPENDED, data, self.with_persistent(history=self.history.appended(transaction))
-        )
+        self.note(ev.LOG_APPENDED, data, self.with_history(self.history.appended(transaction)))
 
     # Timers.
 

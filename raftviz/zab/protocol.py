@@ -16,7 +16,7 @@ from raftviz.zab.node import ZabNode
 from raftviz.zab.state import NodeState, PersistentState, state_after_restart
 
 
-class ZabRules(DefaultRules):
+class ZabRules(DefaultRules[NodeState, PersistentState]):
     """ZAB configured for one cluster."""
 
     NAME: ClassVar[str] = "zab"
@@ -24,7 +24,7 @@ class ZabRules(DefaultRules):
     BUGS: ClassVar[BugTable] = bugs.BUGS
 
     @staticmethod
-    def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row]:
+    def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row[NodeState]]:
         """Return the table of visible node fields. `ordinals` maps nodes to their numbers in votes."""
         return view.rows(ordinals)
 

@@ -101,13 +101,13 @@ def _truncate(node: Core, keep: Index) -> None:
     node.note(
         ev.LOG_TRUNCATED,
         {"from": keep + 1, "to": history.last_index, "why": "trunc"},
-        node.with_persistent(history=history.truncated_after(keep)),
+        node.with_history(history.truncated_after(keep)),
     )
 
 
 def install_snapshot(node: Core, source: NodeId, snapshot: Snapshot) -> None:
     """Replace the node's whole history and state machine with a snapshot."""
-    state = node.with_persistent(history=History(snapshot))
+    state = node.with_history(History(snapshot))
     node.install_snapshot(source, snapshot.last_zxid.epoch, snapshot.applied, 0, state)
 
 

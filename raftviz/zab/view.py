@@ -59,7 +59,7 @@ def _match_index(state: NodeState) -> dict[NodeId, int]:
     return dict(state.leadership.match_index) if state.leadership else {}
 
 
-def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row]:
+def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row[NodeState]]:
     """Return the visible fields in display order. `ordinals` maps nodes to their numbers in votes."""
 
     def vote(state: NodeState) -> int | str | None:

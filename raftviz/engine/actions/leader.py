@@ -78,7 +78,7 @@ def resolve_aliases(cluster: Cluster, command: ValidCommand) -> ValidCommand:
 
 def _map_node_names(
     schema: Schema, value: Any, where: str, resolve: Callable[[NodeId, str], NodeId]
-) -> Any:
+) -> object:
     """Return a command argument with `resolve` applied to every node name that its schema identifies."""
     if "anyOf" in schema:
         return _map_node_names(matching_alternative(value, schema), value, where, resolve)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from raftviz.engine.actions.guards import require_node, require_running, require_supported
@@ -108,7 +109,9 @@ def delay(cluster: Cluster, argument: DelayArgs, cause: int) -> None:
     """Postpone the arrival of the selected in-flight messages."""
     by_us = from_ms(argument["by"])
     for flight in select_messages(cluster, argument["messages"], "delay"):
-        change = messages.reschedule(cluster, flight, arrives_us=flight.arrives_us + by_us)
+        change = messages.reschedule(
+            cluster, flight, replace(flight, arrives_us=flight.arrives_us + by_us)
+        )
         data: ev.MessageDelayed = {**flight.data(), "by": by_us}
         cluster.emit(ev.MESSAGE_DELAYED, flight.target, cause, data, (change,))
         cluster.boundary()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Unpack
 
 from raftviz.engine.actions.guards import require_node
@@ -37,9 +38,9 @@ def change_link(
             continue
         middle = flight.sent_us + (flight.arrives_us - flight.sent_us) // 2
         if new.cut and flight.lost is None and cluster.now_us < middle:
-            changes.append(messages.reschedule(cluster, flight, lost="cut"))
+            changes.append(messages.reschedule(cluster, flight, replace(flight, lost="cut")))
         elif not new.cut and flight.lost == "cut":
-            changes.append(messages.reschedule(cluster, flight, lost=None))
+            changes.append(messages.reschedule(cluster, flight, replace(flight, lost=None)))
     data: ev.LinkChanged = {"from": key[0], "to": key[1], **new.view()}
     seq = cluster.emit(ev.LINK_CHANGED, None, cause, data, tuple(changes))
     if new.cut and not old.cut:

@@ -36,7 +36,7 @@ def option(cluster: Cluster, argument: dict[str, Any], cause: int) -> None:
     cluster.boundary()
 
 
-def _set_for_cluster(cluster: Cluster, options: Mapping[str, Any], cause: int) -> None:
+def _set_for_cluster(cluster: Cluster, options: Mapping[str, object], cause: int) -> None:
     """Set options for the whole cluster, clearing any per-node overrides of them."""
     before = cluster.rules.options()
     states = [node.state for node in cluster.nodes.values()]
@@ -46,38 +46,38 @@ def _set_for_cluster(cluster: Cluster, options: Mapping[str, Any], cause: int) -
         for node_id in cluster.node_rules
     }
     after = rules.options()
-    shown = {node_id: cluster.option_overrides(node_id) for node_id in cluster.node_rules}
+    current = {node_id: cluster.option_overrides(node_id) for node_id in cluster.node_rules}
     _install(cluster, rules, own)
     for name in options:
         changes: list[Change] = [(("options", name), before[name], after[name])]
-        for node_id, overrides in shown.items():
+        for node_id, overrides in current.items():
             changes += _changes(node_id, overrides, _without(overrides, (name,)))
-            shown[node_id] = _without(overrides, (name,))
+            current[node_id] = _without(overrides, (name,))
         data: ev.OptionChanged = {"name": name, "value": after[name]}
         cluster.emit(ev.OPTION_CHANGED, None, cause, data, tuple(changes))
 
 
 def _set_for_node(
-    cluster: Cluster, node_id: NodeId, options: Mapping[str, Any], cause: int
+    cluster: Cluster, node_id: NodeId, options: Mapping[str, object], cause: int
 ) -> None:
     """Override options for a single node."""
-    shown = cluster.option_overrides(node_id)
-    changed = cluster.rules.with_own({**shown, **options})
+    current = cluster.option_overrides(node_id)
+    changed = cluster.rules.with_own({**current, **options})
     _install(cluster, cluster.rules, {**cluster.node_rules, node_id: changed})
-    after, general = changed.options(), cluster.rules.options()
+    after, shared = changed.options(), cluster.rules.options()
     for name in options:
         value = after[name]
-        overrides = _without(shown, (name,))
-        if value != general[name]:
+        overrides = _without(current, (name,))
+        if value != shared[name]:
             overrides[name] = value
         data: ev.OptionChanged = {"name": name, "value": value}
-        changes = tuple(_changes(node_id, shown, overrides))
+        changes = tuple(_changes(node_id, current, overrides))
         cluster.emit(ev.OPTION_CHANGED, node_id, cause, data, changes)
-        shown = overrides
+        current = overrides
     all_options = [cluster.rules_of(each).options() for each in cluster.node_ids]
     everywhere = {
         name: value
-        for name, value in shown.items()
+        for name, value in current.items()
         if all(each[name] == value for each in all_options)
     }
     if everywhere:
@@ -98,11 +98,11 @@ def _install(cluster: Cluster, rules: Rules, own: Mapping[NodeId, Rules]) -> Non
         cluster.nodes[node_id] = cluster.rules_of(node_id).resume(node_id, node.state)
 
 
-def _without(options: Mapping[str, Any], names: Container[str]) -> dict[str, Any]:
+def _without(options: Mapping[str, object], names: Container[str]) -> dict[str, object]:
     return {name: value for name, value in options.items() if name not in names}
 
 
-def _changes(node_id: NodeId, old: Mapping[str, Any], new: Mapping[str, Any]) -> list[Change]:
+def _changes(node_id: NodeId, old: Mapping[str, object], new: Mapping[str, object]) -> list[Change]:
     """Return the view change for a node's option overrides. An empty mapping is shown as None."""
     path = ("nodes", node_id, "options")
     return [(path, dict(old) or None, dict(new) or None)] if old != new else []

@@ -119,8 +119,8 @@ class Client:
     def with_reply(self, reply: Reply, now_us: int) -> Client:
         """Return a copy of the client with the outcome of `reply` recorded."""
         outcome = reply.outcome
-        doubtful = self.uncertain and not self.is_read
-        if outcome == "failed" and doubtful and reply.why != "cas_mismatch":
+        may_have_applied = self.uncertain and not self.is_read
+        if outcome == "failed" and may_have_applied and reply.why != "cas_mismatch":
             outcome = "unknown"  # An earlier attempt may have succeeded.
         return replace(
             self,

@@ -138,8 +138,8 @@ class Cluster:
         """Return the options in which a node differs from the cluster."""
         if node_id not in self.node_rules:
             return {}
-        shared, theirs = self.rules.options(), self.node_rules[node_id].options()
-        return {name: value for name, value in theirs.items() if value != shared[name]}
+        shared, own = self.rules.options(), self.node_rules[node_id].options()
+        return {name: value for name, value in own.items() if value != shared[name]}
 
     def add(self, node_id: NodeId) -> None:
         """Create a node that is not yet a member of any configuration."""

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, cast
 
 from raftviz.errors import (
     CommandError,
@@ -18,6 +18,7 @@ from raftviz.errors import (
     suggestion_params,
 )
 from raftviz.protocols import message_types
+from raftviz.protocols.command_types import Command
 from raftviz.utils.coerce import to_builtin
 from raftviz.validation import (
     Schema,
@@ -72,7 +73,7 @@ class Spec:
 
     argument: Schema
     help: str
-    example: Any
+    example: object
     who: str = "presenter"
 
 
@@ -250,12 +251,12 @@ class ValidCommand:
     name: str
     argument: Any
 
-    def to_json(self) -> dict[str, Any]:
+    def to_json(self) -> Command:
         """Serialize the command as `{name: argument}`."""
-        return {self.name: self.argument}
+        return cast("Command", {self.name: self.argument})
 
 
-def validate(command: Any) -> ValidCommand:
+def validate(command: object) -> ValidCommand:
     """Validate and normalize a command.
 
     Raise UnknownCommandError if its name is unknown, and CommandError if it is malformed.

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any
 
 from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.events import Dropped, DropReason, InFlightMessage
@@ -56,9 +55,8 @@ def duplicate(cluster: Cluster, flight: InFlightMessage, cause: int) -> None:
     )
 
 
-def reschedule(cluster: Cluster, flight: InFlightMessage, **settings: Any) -> Change:
-    """Update an in-flight message's arrival time or loss status, and return the view change."""
-    new = replace(flight, **settings)
+def reschedule(cluster: Cluster, flight: InFlightMessage, new: InFlightMessage) -> Change:
+    """Replace an in-flight message with a delayed, lost or restored copy, and return the view change."""
     cluster.flights[flight.id] = new
     if flight.id in cluster.scheduler:
         cluster.scheduler.schedule(new.ends_us(), flight.id)

@@ -59,7 +59,7 @@ class Scheduler:
 
     def pop_first(self, predicate: Callable[[Key], bool]) -> tuple[int, Key] | None:
         """Remove and return the earliest (time, key) whose key satisfies `predicate`, or None."""
-        passed_over = []
+        skipped = []
         found = None
         while self.next_time() is not None:
             item = heappop(self._heap)
@@ -67,8 +67,8 @@ class Scheduler:
                 del self._live[item[2]]
                 found = (item[0], item[2])
                 break
-            passed_over.append(item)
-        for item in passed_over:
+            skipped.append(item)
+        for item in skipped:
             heappush(self._heap, item)
         return found
 

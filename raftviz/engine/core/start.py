@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 from raftviz.engine.core import view as visible
 from raftviz.engine.core.cluster import Cluster
@@ -12,7 +11,7 @@ from raftviz.protocols import event_data as ev
 
 
 def start_cluster(
-    cluster: Cluster, start: Mapping[str, Any], given: Mapping[str, Mapping[str, Any]]
+    cluster: Cluster, start: Mapping[str, object], given: Mapping[str, Mapping[str, object]]
 ) -> None:
     """Emit a run's first event, which records the configuration `start`, and start all nodes.
 

@@ -10,7 +10,7 @@ from raftviz.engine.core.network import link_name
 from raftviz.protocols.base import NodeId
 
 
-def options(cluster: Cluster) -> dict[str, Any]:
+def options(cluster: Cluster) -> dict[str, object]:
     """Return the current protocol options, omitting those that are None."""
     return {k: v for k, v in cluster.rules.options().items() if v is not None}
 

@@ -78,7 +78,7 @@ def explain_undecided(cluster: ClusterView) -> Reason:
     if len(rivals) > 1:
         why = Reason((phrase("paxos.waits.duel", servers=rivals),), why.ways)
     # A read does not get a value chosen, so a write may be needed too.
-    return replace(why, ways=tuple((*way, cluster.write_command(first.id)) for way in why.ways))
+    return replace(why, ways=tuple((*fix, cluster.write_command(first.id)) for fix in why.ways))
 
 
 def _active_proposers(cluster: ClusterView) -> list[PaxosNode]:
@@ -136,11 +136,11 @@ def explain_unlearned(cluster: ClusterView, node: PaxosNode) -> Reason:
     if announcers:
         explanation = (phrase("paxos.waits.news", node=node.id, other=announcers[0]),)
         explanation = (*explanation, *cluster.explain_awaited(announcers[0], [node.id]))
-        way = (
+        fix = (
             *cluster.reconnect_commands(announcers[0], node.id),
             heartbeat_command(announcers[0]),
         )
-        return Reason(explanation, (way, read_commands))
+        return Reason(explanation, (fix, read_commands))
     proposers = [node] if has_pending_request(node) else []
     if others:
         explanation = (phrase("paxos.waits.news.asked", node=node.id, others=others),)
@@ -206,7 +206,7 @@ def slot_waits(cluster: ClusterView) -> Iterator[Wait]:
             why = explain_undecided(cluster)
             explanation = (phrase("paxos.waits.slot.open"), *why.said)
             read = (*cluster.majority_commands(node_id), cluster.read_command(node_id))
-            why = replace(why, said=explanation, ways=tuple((*way, *read) for way in why.ways))
+            why = replace(why, said=explanation, ways=tuple((*fix, *read) for fix in why.ways))
         else:
             why = explain_unlearned(cluster, node)
             if cluster.has_lost(node, SLOT):

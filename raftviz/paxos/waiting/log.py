@@ -6,7 +6,6 @@ from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 from itertools import groupby
-from typing import Any
 
 from raftviz.paxos import learning
 from raftviz.paxos.node import PaxosNode
@@ -46,7 +45,7 @@ def slot_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]
 
 def _group_key(
     cluster: ClusterView, node: PaxosNode, uncertain: Index, index: Index
-) -> tuple[Any, ...]:
+) -> tuple[object, ...]:
     """Return a grouping key made of everything that a slot's explanation depends on."""
     if _only_leader_knows(cluster, node, index):
         return (index < uncertain,)
@@ -194,7 +193,7 @@ def _explain_without_leader(
     else:
         explanation = phrase("paxos.waits.slot.open")
     ways = tuple(
-        (*way, *cluster.catch_up_commands(str(way[-1]["timeout"]), node.id))
-        for way in no_leader.ways
+        (*fix, *cluster.catch_up_commands(str(fix[-1]["timeout"]), node.id))
+        for fix in no_leader.ways
     )
     return Reason((explanation, *no_leader.said), ways)

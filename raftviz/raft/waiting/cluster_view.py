@@ -154,8 +154,8 @@ def quorum_tallies(
     """
     return tuple(
         Tally(
-            max(majority(len(half)) - node.missing, 1),
-            {member: statuses.get(member, default) for member in half},
+            max(majority(len(member_set)) - node.missing, 1),
+            {member: statuses.get(member, default) for member in member_set},
         )
-        for half in node.configuration.member_sets
+        for member_set in node.configuration.member_sets
     )

@@ -234,11 +234,11 @@ def _simulate_vote(cluster: ClusterView, node: Core, voter: NodeId) -> str:
 def _explain_votes(node: Core, tallies: Sequence[Tally]) -> Iterator[WaitPhrase]:
     """Yield a phrase with the votes received and needed, for each member set that lacks a majority."""
     stem = "waits.votes.pre" if node.state.role is Role.PRECANDIDATE else "waits.votes"
-    halves = ("",) if len(tallies) == 1 else (".new", ".old")
-    for half, count in zip(halves, tallies, strict=True):
+    suffixes = ("",) if len(tallies) == 1 else (".new", ".old")
+    for suffix, count in zip(suffixes, tallies, strict=True):
         granted = count_with_status(count, "granted")
         if granted < count.needed:
-            yield phrase(f"{stem}{half}", node=node.id, have=granted, needed=count.needed)
+            yield phrase(f"{stem}{suffix}", node=node.id, have=granted, needed=count.needed)
 
 
 def _has_leader_predicate(node_id: NodeId) -> Callable[[Situation], bool]:

@@ -245,13 +245,13 @@ def _with_commit_commands(
 ) -> tuple[CommandSequence, ...]:
     """Extend each election command sequence so that the new leader commits and notifies `node`."""
     found = []
-    for way in ways:
-        leader = way[-1]["timeout"]
+    for fix in ways:
+        leader = fix[-1]["timeout"]
         first = (
             heartbeat_command(leader) if node.options.noop_on_election else cluster.write_command()
         )
         found.append(
-            (*way, *cluster.reconnect_commands(leader, node.id), first, heartbeat_command(leader))
+            (*fix, *cluster.reconnect_commands(leader, node.id), first, heartbeat_command(leader))
         )
     return tuple(found)
 
@@ -368,9 +368,11 @@ def _commit_commands(
     """
     wanted = replicas if target is not None else quorum_tallies(leader, {leader.id: "counted"})
     first: Command = heartbeat_command(leader.id) if target is not None else cluster.write_command()
-    repairs = cluster.quorum_commands(leader.id, wanted, "counted", preferred="there")
-    also = (each for each in cluster.reconnect_commands(leader.id, subject) if each not in repairs)
-    reconnect = (*repairs, *also)
+    to_quorum = cluster.quorum_commands(leader.id, wanted, "counted", preferred="there")
+    to_subject = (
+        each for each in cluster.reconnect_commands(leader.id, subject) if each not in to_quorum
+    )
+    reconnect = (*to_quorum, *to_subject)
     again: Command = {"timeout": leader.id}
     return (
         (*reconnect, first, heartbeat_command(leader.id)),
@@ -424,7 +426,7 @@ def _explain_missing_replicas(replicas: tuple[Tally, ...]) -> Iterator[WaitPhras
             others=replicas[1].needed,
         )
         return
-    halves = ("copies",) if len(replicas) == 1 else ("copies.new", "copies.old")
-    for half, held, count, too_few in zip(halves, present, replicas, lacks, strict=True):
+    suffixes = ("copies",) if len(replicas) == 1 else ("copies.new", "copies.old")
+    for suffix, held, count, too_few in zip(suffixes, present, replicas, lacks, strict=True):
         if too_few:
-            yield phrase(f"waits.entry.{half}", have=held, needed=count.needed)
+            yield phrase(f"waits.entry.{suffix}", have=held, needed=count.needed)

@@ -75,10 +75,10 @@ def _explain_catch_up(
         have=min(leader.match_index[each] for each in change.joining),
         last=change.target,
     )
-    repairs = tuple(
+    reconnect = tuple(
         each for node_id in behind for each in cluster.reconnect_commands(node.id, node_id)
     )
-    ways = ((*repairs, heartbeat_command(node.id), heartbeat_command(node.id)),)
+    ways = ((*reconnect, heartbeat_command(node.id), heartbeat_command(node.id)),)
     return Reason((summary, *cluster.explain_awaited(node.id, behind)), ways)
 
 
