@@ -17,6 +17,7 @@ import yaml
 from raftviz import narrate
 from raftviz.engine.core.command_types import Command
 from raftviz.engine.core.events import Event
+from raftviz.engine.journal import CommandLogItem
 from raftviz.errors import LessonError
 from raftviz.lessons.document import Expect, LessonDocument, StepDocument, expect_nodes
 from raftviz.lessons.model import Lesson, Translation
@@ -25,7 +26,7 @@ from raftviz.protocols import event_data as ev
 from raftviz.protocols.description import LEADER
 from raftviz.protocols.fields import Holds
 from raftviz.simulation import Simulation
-from raftviz.simulation.inputs import CommandLogItem, initial_config
+from raftviz.simulation.inputs import initial_config
 from raftviz.utils.generators import finish
 
 #: Commands that only advance time. They extend the current step instead of starting one.

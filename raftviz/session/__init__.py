@@ -11,11 +11,11 @@ import hashlib
 import json
 from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import cast
 
 from raftviz.engine.core.command_types import Command
 from raftviz.engine.core.commands import validate
 from raftviz.engine.core.events import Event
+from raftviz.engine.journal import CommandLogItem
 from raftviz.errors import Error, SessionError, format_user_value
 from raftviz.protocols import event_data as ev
 from raftviz.session import parsing
@@ -32,7 +32,7 @@ from raftviz.session.schema import (
     SessionDocument,
 )
 from raftviz.simulation import CORRECTED, Simulation
-from raftviz.simulation.inputs import ClusterConfig, CommandLogItem, initial_config
+from raftviz.simulation.inputs import ClusterConfig, initial_config
 from raftviz.utils.generators import finish
 from raftviz.validation import check
 

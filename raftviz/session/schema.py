@@ -6,9 +6,10 @@ import copy
 from typing import TypedDict
 
 from raftviz.engine.core.commands import json_schema
+from raftviz.engine.journal import CommandLogItem
 from raftviz.errors import Part
 from raftviz.simulation import PROTOCOLS
-from raftviz.simulation.inputs import ClusterConfig, CommandLogItem
+from raftviz.simulation.inputs import ClusterConfig
 from raftviz.validation import (
     Schema,
     any_fields,

@@ -7,7 +7,6 @@ from collections.abc import Mapping, Sequence
 from typing import Any, TypedDict
 
 from raftviz.engine.core.events import Event
-from raftviz.engine.journal import CommandLogItem as CommandLogItem
 from raftviz.protocols import event_data as ev
 
 

@@ -15,7 +15,7 @@ from raftviz.engine.core.cluster import Cluster
 from raftviz.engine.core.events import KINDS, Event
 from raftviz.engine.diagnosis import IncrementalDiagnosis, WaitAnswer, diagnose
 from raftviz.engine.event_log import EventLog
-from raftviz.engine.journal import Journal
+from raftviz.engine.journal import CommandLogItem, Journal
 from raftviz.engine.past import cluster_at, walk
 from raftviz.engine.state_lines import document_lines
 from raftviz.engine.stats import Counts, count
@@ -24,7 +24,6 @@ from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.protocols.description import LEADER as LEADING
 from raftviz.protocols.description import Description
-from raftviz.simulation.inputs import CommandLogItem
 from raftviz.utils import files
 from raftviz.utils.coerce import to_builtin
 

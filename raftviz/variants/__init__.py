@@ -14,6 +14,7 @@ from types import MappingProxyType
 
 from raftviz.engine.core.command_types import Command
 from raftviz.engine.core.events import Event
+from raftviz.engine.journal import CommandLogItem
 from raftviz.errors import (
     ClusterError,
     Error,
@@ -27,7 +28,7 @@ from raftviz.errors import (
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
 from raftviz.simulation import PROTOCOLS, Simulation, require_known_protocol
-from raftviz.simulation.inputs import ClusterConfig, CommandLogItem, initial_config
+from raftviz.simulation.inputs import ClusterConfig, initial_config
 from raftviz.utils.generators import finish
 from raftviz.variants.clients import ClientTranslator, Timed
 from raftviz.variants.node_mapping import NodeMapping

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from raftviz.engine.journal import CommandLogItem
 from raftviz.lessons import document
 from raftviz.lessons.schema import loader_schema
 from raftviz.session import schema as session
-from raftviz.simulation.inputs import CommandLogItem
 from raftviz.validation import Schema
 
 LESSON = loader_schema()["properties"]

@@ -14,6 +14,7 @@ from dataclasses import dataclass, field
 from functools import partial
 
 from raftviz.engine.core.events import Event
+from raftviz.engine.journal import CommandLogItem
 from raftviz.server.core.errors import ErrorCode, RequestError
 from raftviz.server.core.limits import Limits
 from raftviz.server.room.event_store import IN_MEMORY, EventStore
@@ -22,7 +23,6 @@ from raftviz.server.wire.responses import CatchUp, EventPage, SessionInfo, Snaps
 from raftviz.server.wire.serialize import Encoded, Say, WireEvent, encode_event
 from raftviz.session import Moment, SavedBranch, Session, save
 from raftviz.simulation import Simulation
-from raftviz.simulation.inputs import CommandLogItem
 
 _AUTO_NAME = re.compile(r"What if (\d+)")
 """Pattern of automatically generated branch names."""

@@ -7,11 +7,11 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Literal, TypedDict
 
+from raftviz.engine.journal import CommandLogItem
 from raftviz.server.room.branches import Branch
 from raftviz.server.room.polls import Question
 from raftviz.server.room.room import Room
 from raftviz.server.wire.requests import PollDefinition, Position
-from raftviz.simulation.inputs import CommandLogItem
 
 Row = (
     tuple[Literal["begins"], str, bytes, bytes | None]

@@ -14,6 +14,7 @@ from collections.abc import Callable, Generator, Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from raftviz.engine.journal import CommandLogItem
 from raftviz.server.content.library import LessonLibrary
 from raftviz.server.content.saved_session import branch_collector
 from raftviz.server.core.errors import RequestError
@@ -29,7 +30,6 @@ from raftviz.server.storage.sqlite import ROWS, Database
 from raftviz.server.wire.responses import SessionInfo
 from raftviz.session import SavedBranch, redo
 from raftviz.session.schema import BranchDocument
-from raftviz.simulation.inputs import CommandLogItem
 
 DIGEST_CACHE_SIZE = 200
 """Number of initial-state digests to cache."""

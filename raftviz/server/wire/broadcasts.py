@@ -10,11 +10,11 @@ from typing import Literal, NotRequired, Protocol, TypedDict
 
 from socketio import Server
 
+from raftviz.engine.journal import CommandLogItem
 from raftviz.errors import Error
 from raftviz.server.core.errors import SerializedError, serialize_error
 from raftviz.server.wire.requests import PollDefinition, Position
 from raftviz.server.wire.serialize import Encoded, Say, WireEvent
-from raftviz.simulation.inputs import CommandLogItem
 
 StopReason = Literal["quiet", "violation", "limit"]
 NoticeLevel = Literal["info", "warn", "error"]
