@@ -12,7 +12,7 @@ from bench.report import Better, Measurement
 from raftviz import Simulation
 from raftviz.checks import Monitor
 from raftviz.engine.core import gc as engine_gc
-from raftviz.engine.core.command_types import Command
+from raftviz.protocols.command_types import Command
 
 SECONDS = 60
 WRITE_EVERY_MS = 100

@@ -13,12 +13,12 @@ from typing import Any
 from raftviz.checks import PROGRESS, Property, eventually, uncounted_majority
 from raftviz.checks.liveness import EVERYONE_CATCHES_UP, ONE_LEADER, PROPERTIES
 from raftviz.checks.progress import A_MAJORITY_ELECTS, CHANGES_END, FEW_MESSAGES, WRITES_GO_THROUGH
-from raftviz.engine.core.command_types import Command, LinkArgs, WriteArgs
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error
 from raftviz.i18n.narration import Sentence, sentence, text
 from raftviz.lessons.document import Expect, expect_nodes
 from raftviz.protocols import event_data as ev
+from raftviz.protocols.command_types import Command, LinkArgs, WriteArgs
 from raftviz.simulation import Simulation
 
 LIVENESS_PROPERTIES = tuple(prop.name for prop in (*PROPERTIES, *PROGRESS))

@@ -7,7 +7,6 @@ from dataclasses import dataclass, field, replace
 
 from raftviz.checks import LINEARIZABILITY
 from raftviz.engine.core import rng
-from raftviz.engine.core.command_types import Command
 from raftviz.engine.core.events import CheckResult, Event
 from raftviz.engine.core.rng import Stream
 from raftviz.errors import Error
@@ -16,6 +15,7 @@ from raftviz.explore.observed import ObservedState
 from raftviz.explore.swarm import ScheduleCluster
 from raftviz.i18n.narration import Sentence
 from raftviz.protocols import event_data as ev
+from raftviz.protocols.command_types import Command
 from raftviz.simulation import DEFAULT_PROTOCOL, Simulation
 
 MAX_EVENTS = 20_000

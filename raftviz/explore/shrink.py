@@ -10,11 +10,11 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Iterator
 
-from raftviz.engine.core.command_types import Command
 from raftviz.errors import Error
 from raftviz.explore import simplify
 from raftviz.explore.fairness import is_fair
 from raftviz.explore.schedule import Schedule, Trial, play
+from raftviz.protocols.command_types import Command
 
 MAX_TRIES = 4000
 """Maximum number of candidate schedules to run, which takes about ten seconds."""

@@ -8,10 +8,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, TypeVar, cast
 
 from raftviz.engine.actions.clients import CLIENT_COMMANDS
-from raftviz.engine.core.command_types import Command, MessageFilter, Scalar, Selector
 from raftviz.explore.initial_states import NodeState
 from raftviz.explore.schedule import Schedule
 from raftviz.explore.swarm import ScheduleCluster
+from raftviz.protocols.command_types import Command, MessageFilter, Scalar, Selector
 
 SETTLE: Command = {"settle": True}
 

@@ -10,13 +10,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from raftviz.engine.core.command_types import Command
 from raftviz.engine.core.rng import Stream
 from raftviz.explore import initial_states, moves
 from raftviz.explore.capabilities import supported_options, supports
 from raftviz.explore.moves import Move, WeightedMoves
 from raftviz.explore.observed import ObservedState
 from raftviz.explore.sampling import one_of, weighted
+from raftviz.protocols.command_types import Command
 from raftviz.protocols.description import Description
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
 from raftviz.simulation.inputs import BaseConfig

@@ -18,13 +18,13 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from raftviz.engine.core.command_types import Command, MessageFilter
 from raftviz.engine.core.events import Event, InFlightMessage
 from raftviz.engine.core.rng import Stream
 from raftviz.errors import Error
 from raftviz.explore.sampling import one_of
 from raftviz.explore.swarm import ScheduleCluster
 from raftviz.protocols import event_data as ev
+from raftviz.protocols.command_types import Command, MessageFilter
 from raftviz.protocols.description import LEADER
 from raftviz.protocols.fields import Holds
 from raftviz.simulation import Simulation

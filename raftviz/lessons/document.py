@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NotRequired, TypedDict, cast
 
-from raftviz.engine.core.command_types import Command, Scalar
 from raftviz.lessons.yaml_tree import Tree
+from raftviz.protocols.command_types import Command, Scalar
 from raftviz.simulation.inputs import ClusterConfig
 
 Fields = Mapping[str, object]

@@ -15,7 +15,6 @@ from collections.abc import Mapping
 from typing import Any
 
 from raftviz.engine.core import commands
-from raftviz.engine.core.command_types import Command
 from raftviz.engine.core.events import KINDS
 from raftviz.engine.core.gc import pause_gc
 from raftviz.errors import Error, LessonError, Part
@@ -39,6 +38,7 @@ from raftviz.lessons.spelling import normalize_spelling
 from raftviz.lessons.translations import parse_translation_name, with_translations
 from raftviz.lessons.warnings import find_warnings
 from raftviz.lessons.yaml_tree import MAX_BYTES, Path, Tree, parse
+from raftviz.protocols.command_types import Command
 from raftviz.simulation import DEFAULT_PROTOCOL, PROTOCOLS
 from raftviz.simulation.inputs import ClusterConfig
 from raftviz.utils import files as text_files

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from raftviz.engine.core.command_types import Command
 from raftviz.errors import CommandError, Error, LessonError
 from raftviz.lessons import typos
 from raftviz.lessons.document import Expect, document_of
 from raftviz.lessons.yaml_tree import Path, Tree
+from raftviz.protocols.command_types import Command
 from raftviz.simulation import Simulation
 from raftviz.simulation.inputs import ClusterConfig
 

@@ -15,7 +15,6 @@ from typing import Any
 import yaml
 
 from raftviz import narrate
-from raftviz.engine.core.command_types import Command
 from raftviz.engine.core.events import Event
 from raftviz.engine.journal import CommandLogItem
 from raftviz.errors import LessonError
@@ -23,6 +22,7 @@ from raftviz.lessons.document import Expect, LessonDocument, StepDocument, expec
 from raftviz.lessons.model import Lesson, Translation
 from raftviz.lessons.schema_parts import GAP
 from raftviz.protocols import event_data as ev
+from raftviz.protocols.command_types import Command
 from raftviz.protocols.description import LEADER
 from raftviz.protocols.fields import Holds
 from raftviz.simulation import Simulation

@@ -7,7 +7,6 @@ from contextlib import suppress
 from typing import Any
 
 from raftviz.engine.actions.leader import LEADER
-from raftviz.engine.core.command_types import Command
 from raftviz.engine.state_lines import entry_text
 from raftviz.errors import Error, LessonError
 from raftviz.lessons import expect, template
@@ -25,6 +24,7 @@ from raftviz.lessons.model import (
 from raftviz.lessons.schema_parts import LABELS, node_schema_for
 from raftviz.lessons.yaml_tree import Path
 from raftviz.protocols import event_data as ev
+from raftviz.protocols.command_types import Command
 from raftviz.protocols.fields import Holds
 from raftviz.simulation import Simulation
 from raftviz.utils.generators import finish

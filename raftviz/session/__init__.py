@@ -12,12 +12,12 @@ import json
 from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from raftviz.engine.core.command_types import Command
 from raftviz.engine.core.commands import validate
 from raftviz.engine.core.events import Event
 from raftviz.engine.journal import CommandLogItem
 from raftviz.errors import Error, SessionError, format_user_value
 from raftviz.protocols import event_data as ev
+from raftviz.protocols.command_types import Command
 from raftviz.session import parsing
 from raftviz.session.migrations import fork_point, unfixed_bugs, with_bugs
 from raftviz.session.schema import (

@@ -11,7 +11,7 @@ from __future__ import annotations
 import copy
 from collections.abc import Iterable, Sequence
 
-from raftviz.engine.core.command_types import Command
+from raftviz.protocols.command_types import Command
 from raftviz.session.schema import SavedCluster, SessionDocument
 from raftviz.simulation import CORRECTED, Simulation
 

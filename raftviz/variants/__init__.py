@@ -12,7 +12,6 @@ from collections.abc import Generator, Mapping, Sequence
 from dataclasses import dataclass
 from types import MappingProxyType
 
-from raftviz.engine.core.command_types import Command
 from raftviz.engine.core.events import Event
 from raftviz.engine.journal import CommandLogItem
 from raftviz.errors import (
@@ -27,6 +26,7 @@ from raftviz.errors import (
 )
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
+from raftviz.protocols.command_types import Command
 from raftviz.simulation import PROTOCOLS, Simulation, require_known_protocol
 from raftviz.simulation.inputs import ClusterConfig, initial_config
 from raftviz.utils.generators import finish

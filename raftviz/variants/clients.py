@@ -11,10 +11,10 @@ import copy
 from collections.abc import Iterator
 
 from raftviz.engine.actions.clients import CLIENT_COMMANDS
-from raftviz.engine.core.command_types import Command, RequestArgs
 from raftviz.engine.core.events import Event
 from raftviz.errors import Error, translatable_name
 from raftviz.protocols import event_data as ev
+from raftviz.protocols.command_types import Command, RequestArgs
 from raftviz.simulation import Simulation
 from raftviz.variants.node_mapping import NodeMapping
 

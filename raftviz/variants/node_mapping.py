@@ -10,9 +10,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final, Literal
 
-from raftviz.engine.core.command_types import Command
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
+from raftviz.protocols.command_types import Command
 from raftviz.protocols.description import LEADER
 from raftviz.simulation import Simulation
 

@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Final
 
-from raftviz.engine.core.command_types import Command, MessageFilter, Selector
 from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import NodeId
+from raftviz.protocols.command_types import Command, MessageFilter, Selector
 from raftviz.simulation import Simulation
 
 SELECTOR_COMMANDS: Final = ("deliver", "drop", "duplicate")

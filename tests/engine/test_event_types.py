@@ -34,6 +34,8 @@ OTHER_KEYS = {
 
 field_types = cache(get_type_hints)
 
+DATA_TYPES = {kind: get_args(field_types(ev)[kind.upper()])[0] for kind in KINDS}
+
 
 def conforms(value: object, hint: Any) -> bool:
     """Return whether `value` has the type `hint`, with no missing or undeclared fields."""
@@ -57,7 +59,7 @@ def conforms(value: object, hint: Any) -> bool:
 def mismatches(simulation: Simulation) -> list[object]:
     """Return the first few events of a run whose data does not have the declared type."""
     events = simulation.events
-    return [event for event in events if not conforms(event.data, ev.DATA_TYPES[event.kind])][:3]
+    return [event for event in events if not conforms(event.data, DATA_TYPES[event.kind])][:3]
 
 
 def test_kinds_are_plain_strings():

@@ -14,7 +14,7 @@ from raftviz.protocols import event_data as ev
 from raftviz.protocols.base import Change, Message, NodeId
 from raftviz.utils.immutable import immutable
 
-KINDS = tuple(ev.DATA_TYPES)
+KINDS = tuple(kind for name, kind in vars(ev).items() if name.isupper() and isinstance(kind, str))
 
 LossReason = Literal["cut", "loss"]
 """The reason a message is lost in transit."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Literal, NotRequired, TypedDict
 
-from raftviz.engine.core.command_types import Command
+from raftviz.protocols.command_types import Command
 
 
 class Position(TypedDict, total=False):
