@@ -66,7 +66,8 @@ def test_lazy_chunk_is_requested_again_after_a_failure(
     page.route(LAZY_CHUNK, fail_once)
     with page.expect_event("requestfailed"):
         open_lesson(page, f"{server.url}/lesson/election")
-    page.wait_for_function("() => Object.keys($chunks).length === 1")  # Only the counter is left.
+    # The failed request has left the cache, or another lazy module has retried it already.
+    page.wait_for_function("() => $chunks.tries > 1 || Object.keys($chunks).length === 1")
     page.keyboard.press("s")
     expect(page.get_by_role("dialog", name="Take away")).to_be_visible()
     assert len(tries) == 2
