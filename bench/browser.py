@@ -145,7 +145,7 @@ def _script_bytes(page: str) -> int:
 
 
 def measure() -> Iterator[Measurement]:
-    """Yield the measurements, taken in an installed browser against a temporary server."""
+    """Yield page size and speed measurements, taken in a browser against a temporary server."""
     yield Measurement("room page scripts, compressed", _script_bytes("main") / 1000, "KB", 200)
     yield Measurement("lesson editor scripts, compressed", _script_bytes("edit") / 1000, "KB")
     with running_server() as url, sync_playwright() as playwright:

@@ -43,7 +43,7 @@ MAX_UTILIZATION = 0.7
 
 @dataclass(slots=True)
 class _Process:
-    """The modeled load of a process: `steady` CPU seconds per second, and a `backlog` backlog."""
+    """The modeled load of a process: `steady` CPU seconds per second, and a `backlog` of work."""
 
     steady: float = 0.0
     backlog: float = 0.0
@@ -51,7 +51,7 @@ class _Process:
     rooms: list[int] = field(default_factory=list)
 
     def tick(self) -> None:
-        """Advance the backlog by one second of work, and track its peak."""
+        """Update the modeled process's CPU backlog for one second of load, and track its peak."""
         self.backlog = max(0.0, self.backlog + self.steady - 1)
         self.max_backlog = max(self.max_backlog, self.backlog)
 

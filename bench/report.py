@@ -56,7 +56,7 @@ class Growth:
         return sum((a - mean_x) * (b - mean_y) for a, b in zip(x, y, strict=True)) / spread
 
     def at_largest_size(self) -> Measurement:
-        """Return the cost at the largest size as a single measurement."""
+        """Return this scaling benchmark's cost at its largest size as a single measurement."""
         name = f"{self.name}, {self.sizes[-1]:,} {self.of}"
         return Measurement(name, self.values[-1], self.unit, self.target)
 

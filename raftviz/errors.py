@@ -14,7 +14,7 @@ from raftviz.i18n.errors import NOTHING, error_catalog, format_error, format_hin
 
 
 def _attribute_alias(name: str) -> property:
-    """Return a property that reads and writes the attribute `name`."""
+    """Return a Python property that acts as a read-write alias of the attribute `name`."""
     return property(attrgetter(name), lambda self, value: setattr(self, name, value))
 
 
@@ -25,7 +25,7 @@ class Part(str):
     params: Mapping[str, Any]
 
     def __new__(cls, kind: str, **params: Any) -> Self:
-        """Create the fragment from the catalog entry `kind`, filling its placeholders from `params`."""
+        """Create part of an error message from the catalog entry `kind` and its `params`."""
         part = super().__new__(cls, format_error(kind, params))
         part.kind, part.params = kind, params
         return part
@@ -70,7 +70,10 @@ def _hint(kind: str, params: dict[str, Any]) -> Hint:
 
 
 def translatable_name(stem: str, name: str) -> str:
-    """Return a translatable fragment for the key `stem.name`, or `name` if the key is unknown."""
+    """Return `name` as translatable text from the error catalog entry `stem.name`, if it exists.
+
+    Otherwise return `name` unchanged.
+    """
     kind = f"{stem}.{name}"
     return Part(kind) if kind in error_catalog() else name
 

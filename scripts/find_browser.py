@@ -48,7 +48,7 @@ class Kind:
 
     @property
     def how_to_get_one(self) -> str:
-        """Say in one line what to do where there is none."""
+        """The one-line error message that explains how to provide a missing browser."""
         example = f"{self.variable}=/path/to/{self.variable.lower()} make test"
         return f"No {self.names} was found: install one, or name it with {example}"
 
@@ -102,7 +102,7 @@ class NoBrowserError(Exception):
 
 
 def _playwright_build() -> Iterator[str]:
-    """Yield where Playwright keeps its own Chromium, if Playwright is there to be asked."""
+    """Yield the path of Playwright's own Chromium, if Playwright is installed."""
     try:
         from playwright.sync_api import sync_playwright
     except ImportError:
@@ -148,13 +148,13 @@ def _has_apt() -> bool:
 
 
 def _could_be_better(kind: Kind) -> bool:
-    """Whether the browser that the tests like best is missing, and can be had for the asking."""
+    """Return whether the preferred test browser is missing and can be installed with apt-get."""
     best = kind.commands[0]
     return best == kind.packages[0] and _has_apt() and shutil.which(best) is None
 
 
 def _ways_to_install(kind: Kind) -> Iterator[list[list[str]]]:
-    """Yield the ways to get a browser, best first, each as commands to run in turn."""
+    """Yield the ways to install a browser, best first, each as a list of commands to run."""
     if _has_apt():
         for package in kind.packages:
             install = ["apt-get", "install", "--yes", "--no-install-recommends", package]
@@ -164,7 +164,7 @@ def _ways_to_install(kind: Kind) -> Iterator[list[list[str]]]:
 
 
 def install_browser(kind: Kind = CHROME) -> None:
-    """Try each way to install a browser until one works; say on stderr what is being done."""
+    """Try each browser installation method until one succeeds, printing its commands to stderr."""
     environment = dict(os.environ, DEBIAN_FRONTEND="noninteractive")
     for commands in _ways_to_install(kind):
         for command in commands:
@@ -185,7 +185,7 @@ def install_browser(kind: Kind = CHROME) -> None:
 
 
 def main() -> int:
-    """Print the browser's path; return the exit code."""
+    """Print a test browser's path, or install one with `--install`, and return the exit code."""
     parser = argparse.ArgumentParser(description="Find a browser to test with.")
     parser.add_argument("kind", nargs="?", choices=KINDS, default="chrome", help="which browser")
     parser.add_argument("--install", action="store_true", help="install one when there is none")

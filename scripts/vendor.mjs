@@ -117,7 +117,11 @@ const fontFace = ({ family, maxWeight }, url, ranges) => `@font-face {
 }
 `;
 
-/** Writes the font's subset and its license. @param {Face} face @returns {Promise<string>} Its row in the README. */
+/**
+ * Writes a subset of a font, and the font's license, to the vendor folder.
+ * @param {Face} face
+ * @returns {Promise<string>} Its row in the README.
+ */
 async function writeSubset(face) {
   const characters = BASIC.flatMap(([from, to]) =>
     Array.from({ length: to - from + 1 }, (_, i) => String.fromCodePoint(from + i)),

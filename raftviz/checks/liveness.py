@@ -182,7 +182,11 @@ def _behind(name: str, node: NodeView, leader: str, leader_state: NodeView) -> S
 
 
 def _latest(events: Sequence[Event], subject: str, node: str | None = None) -> int:
-    """Return the number of the latest event with the given subject and node, or 1 if there is none."""
+    """Return the number of the latest event of the kind `subject`, or 1 if there is none.
+
+    `subject` may also name an index that changed, such as commitIndex. `node` limits the search to
+    that node's events.
+    """
     for event in reversed(events):
         if node is not None and event.node != node:
             continue

@@ -124,7 +124,7 @@ class MonitorSnapshot(NamedTuple):
     reached: Mapping[str, int]
 
     def monitor(self) -> Monitor:
-        """Rebuild a monitor from the snapshot."""
+        """Rebuild a safety property monitor from this snapshot of its state."""
         monitor = Monitor((), self.book)
         monitor._history = self.history.history()
         monitor._pending_goals = dict(self.pursued)

@@ -71,6 +71,6 @@ def _export(arguments: argparse.Namespace) -> int:
 
 
 def _is_exported(text: str) -> bool:
-    """Return whether `text` was written by `export`, including older, unsealed output."""
+    """Return whether the `export` command wrote `text`, including older output with no checksum."""
     lacks_checksum = 'data-baked="recording"' in text and text.rstrip().endswith("</html>")
     return lacks_checksum or files.has_valid_checksum(text, "export")

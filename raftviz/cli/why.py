@@ -53,7 +53,7 @@ def _why(arguments: argparse.Namespace) -> int:
 
 
 def _moments(arguments: argparse.Namespace) -> Iterator[tuple[str, Simulation, int | None]]:
-    """Yield (heading, simulation, event number) for each point that the arguments select."""
+    """Yield (heading, simulation, event number) for each moment that the `why` command explains."""
     if arguments.what.lower().endswith(".json"):
         if arguments.step is not None:
             raise Error(kind="session.step.why", where="--step")

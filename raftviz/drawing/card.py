@@ -259,7 +259,7 @@ class _FrameRenderer:
 
 
 def _messages_at_midpoint(view: Mapping[str, Any]) -> list[DrawnMessage]:
-    """Return the in-flight messages as positioned halfway between now and the next delivery."""
+    """Return the in-flight messages to draw, as they will be halfway to the next delivery."""
     flights = [each for each in view["messages"].values() if each["to"] in view["nodes"]]
     ahead = [each["arrives"] - view["time"] for each in flights if each["arrives"] > view["time"]]
     later = view["time"] + min(ahead) // 2 if ahead else view["time"]

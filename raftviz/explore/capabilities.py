@@ -16,7 +16,10 @@ OPTIONAL_COMMANDS = tuple(
 
 
 def supports(protocol: Description, group: WeightedMoves) -> bool:
-    """Return whether `protocol` supports every move in a group. Retries require client sessions."""
+    """Return whether `protocol` supports all the random commands that `group` can generate.
+
+    Retries require client sessions.
+    """
     names = [move.__name__ for move, _ in group]
     if moves.retry.__name__ in names and "client_sessions" not in protocol.options:
         return False

@@ -81,7 +81,10 @@ def _steps(finding: Finding) -> list[StepDocument]:
 
 
 def _stall_steps(ending: Stall) -> list[StepDocument]:
-    """Build the final lesson steps for a stalled cluster: healing, then the failing probe."""
+    """Build the last steps of a lesson about a liveness violation.
+
+    The first heals all faults. The second, if any, runs the commands that fail to make progress.
+    """
     say = f"**{ending.property}**: {ending.message}."
     done = [ending.commands, ending.attempt] if ending.attempt else [ending.commands]
     steps: list[StepDocument] = [

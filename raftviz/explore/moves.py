@@ -353,7 +353,7 @@ def force_new_cluster(state: ObservedState, rng: Stream) -> list[Command]:
 
 
 def clock(rates: Sequence[float]) -> Move:
-    """Return a move that sets a random node's clock rate to one of `rates`."""
+    """Return a function that generates a command to set a random node's clock to one of `rates`."""
 
     def move(state: ObservedState, rng: Stream) -> list[Command]:
         return [{"clock": {"node": one_of(rng, state.nodes), "rate": one_of(rng, rates)}}]
@@ -362,7 +362,10 @@ def clock(rates: Sequence[float]) -> Move:
 
 
 def option(choices: Mapping[str, Sequence[object]]) -> Move:
-    """Return a move that sets a random option from `choices` to one of its values."""
+    """Return a function that generates a command to set a random protocol option.
+
+    `choices` maps each option to its possible values.
+    """
 
     def move(state: ObservedState, rng: Stream) -> list[Command]:
         name = one_of(rng, list(choices))

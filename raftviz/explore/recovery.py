@@ -172,7 +172,10 @@ def _elect(prober: Prober) -> str | None:
 
 
 def _probe_join(prober: Prober, leader: str) -> Stall | None:
-    """Check that a node can join an empty log under joint consensus. Return any violation."""
+    """Check that joint consensus can add a node while the leader's log is empty.
+
+    Return the liveness violation, or None.
+    """
     simulation = prober.simulation
     options = simulation.options
     if options["membership"] != "joint" or simulation.state(leader)["log"]:
@@ -211,7 +214,10 @@ def _probe_writes(prober: Prober, leader: str) -> Stall | None:
 
 
 def _probe_writes_and_catch_up(prober: Prober, leader: str) -> Stall | None:
-    """Run `_probe_writes`, then check that all nodes caught up and no acknowledged write was lost."""
+    """Check that new writes commit, all nodes catch up, and no acknowledged write is lost.
+
+    Return the first violation, or None.
+    """
     stall = _probe_writes(prober, leader)
     simulation = prober.simulation
     for violation in [] if stall else eventually(simulation.view(), simulation.events):

@@ -118,7 +118,10 @@ def _suits_tree_search(config: SearchConfig) -> bool:
 
 
 def _run_tree_search(number: int, config: SearchConfig, stream: Stream) -> Trial:
-    """Run a tree search, and return its last branch with the event count of the whole tree."""
+    """Search for a violation by repeatedly forking a simulation, and return the last run tried.
+
+    The result's event count covers all forks.
+    """
     cluster: ScheduleCluster = {
         "nodes": config.nodes or 3, "seed": number, "timers": "manual", "options": dict(config.options),
     }  # fmt: skip
@@ -132,7 +135,10 @@ def _run_tree_search(number: int, config: SearchConfig, stream: Stream) -> Trial
 
 
 def play(schedule: Schedule, properties: tuple[str, ...] = ()) -> Trial:
-    """Run `schedule` until one of `properties` is violated, or any property if none is given."""
+    """Simulate the commands in `schedule`, and return the outcome.
+
+    Stop when one of `properties` is violated, or any property if none is given.
+    """
     with_liveness = _includes_liveness(properties)
     return _execute(schedule.cluster, schedule.commands, ObservedState(), properties, with_liveness)
 

@@ -88,7 +88,10 @@ def search(
 
 
 def _add(report: Report, batch: _Batch, max_events: int) -> bool:
-    """Add a batch's counts to `report`, and return whether they all fit within `max_events` events."""
+    """Add the event and coverage counts of a batch of test runs to the search's `report`.
+
+    Stop and return False if the total would exceed `max_events` events. Otherwise return True.
+    """
     for events, reached in batch.trials:
         if report.events + events > max_events:
             return False
@@ -185,7 +188,10 @@ def _batch_starts() -> Iterator[int]:
 
 
 def _run_batch(task: tuple[SearchConfig, int, int]) -> _Batch:
-    """Run one batch of schedules, stopping at a target violation or at the event budget."""
+    """Simulate a batch of random fault schedules, and return their results.
+
+    Stop early if a property that the search targets is violated, or if the event budget is used up.
+    """
     aim, first, max_events = task
     trials: list[tuple[int, tuple[str, ...]]] = []
     for number in range(first, first + BATCH_SIZE):

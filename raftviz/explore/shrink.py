@@ -26,9 +26,10 @@ MAX_COMMANDS_FOR_PAIRS = 40
 def shrink(
     trial: Trial, property: str, keep: tuple[str, ...] = (), faults: tuple[str, ...] = ()
 ) -> Trial:
-    """Shrink `trial`, and return the simplest trial found that still violates `property`.
+    """Minimize the failing test run `trial`, and return the simplest one that violates `property`.
 
-    Options in `keep` are left unchanged, and the commands in `faults` are allowed.
+    Options in `keep` are left unchanged. `faults` names the commands outside the fault model that
+    are allowed.
     """
     shrinker = _Shrinker(trial, property, faults)
     while shrinker.run_pass(keep):
@@ -54,7 +55,7 @@ class _Shrinker:
         self._seen: dict[str, None] = {}
 
     def run_pass(self, keep: tuple[str, ...]) -> bool:
-        """Apply every shrinking strategy once, and return whether another pass is worthwhile."""
+        """Try each way to shrink the failing schedule, and return whether to run another pass."""
         before = size(self.best.schedule)
         self._remove_chunks()
         self._try_variants(lambda schedule: simplify.cluster_variants(schedule, keep))
@@ -64,7 +65,10 @@ class _Shrinker:
         return size(self.best.schedule) < before and self._tries < MAX_TRIES
 
     def _try(self, schedule: Schedule) -> bool:
-        """Adopt `schedule` if it is smaller and still fails, and return whether it was adopted."""
+        """Keep `schedule` as the smallest counterexample if it is smaller and still fails.
+
+        Return whether it was kept.
+        """
         if self._tries >= MAX_TRIES or not size(schedule) < size(self.best.schedule):
             return False
         text = json.dumps([schedule.cluster, schedule.commands])
@@ -84,7 +88,10 @@ class _Shrinker:
         return True
 
     def _remove_chunks(self) -> None:
-        """Try removing halves, quarters and so on down to single commands, working from the end."""
+        """Shrink the failing schedule by removing ever smaller chunks, down to single commands.
+
+        Chunks are tried from the end of the schedule.
+        """
         width = max(1, len(self.best.schedule.commands) // 2)
         while True:
             end = len(self.best.schedule.commands)
@@ -99,13 +106,16 @@ class _Shrinker:
             width //= 2
 
     def _try_variants(self, variants: Callable[[Schedule], Iterator[Schedule]]) -> None:
-        """Try the variants of the best schedule, starting over after each improvement."""
+        """Shrink the smallest failing schedule so far by trying each candidate from `variants`.
+
+        Start over whenever a candidate is smaller and still fails.
+        """
         while any(self._try(variant) for variant in variants(self.best.schedule)):
             pass
 
 
 def _without_pairs(schedule: Schedule) -> Iterator[Schedule]:
-    """Yield the schedule with each pair of commands removed, such as a cut and its heal."""
+    """Yield copies of `schedule` that each lack two commands, such as a link cut and its heal."""
     commands = schedule.commands
     for second in range(len(commands) - 1, 0, -1):
         for first in range(second - 1, -1, -1):

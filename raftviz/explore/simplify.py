@@ -109,7 +109,7 @@ def command_variants(schedule: Schedule) -> Iterator[Schedule]:
 
 
 def _variants(command: Command) -> Iterator[Command]:
-    """Yield simpler or more general versions of `command`."""
+    """Yield simpler or more general versions of `command`, for shrinking a failing schedule."""
     if "deliver" in command or "advance" in command:
         yield SETTLE
     for kind in ("deliver", "drop", "duplicate"):

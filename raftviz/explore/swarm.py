@@ -146,7 +146,7 @@ class Swarm:
     """Whether the schedule ends with a linearizability check."""
 
     def next(self, state: ObservedState, rng: Stream) -> list[Command]:
-        """Pick a move at random by weight, and return its commands."""
+        """Pick a command generator at random by weight, and return the commands it produces."""
         move = weighted(rng, self.moves)
         commands = move(state, rng)
         if commands and move in SENDING_MOVES and rng.between(1, 100) <= self.settle_percent:
@@ -162,10 +162,10 @@ def draw(
     faults: Sequence[str] = (),
     protocol: str = DEFAULT_PROTOCOL,
 ) -> Swarm:
-    """Draw a random schedule configuration with the given `nodes`, `fixed` options and `faults`.
+    """Choose random settings for one test run, given its `nodes`, `fixed` options and `faults`.
 
-    Most configurations are small, because most bugs appear with few nodes and few kinds of faults,
-    and anything more gets in the way. The others are wide, for bugs that need more.
+    Most runs get few nodes and few kinds of faults, because that exposes most bugs and anything
+    more gets in the way. The others vary widely, for bugs that need more.
     """
     small = fixed.get("read_mode") != "lease" and rng.chance(0.6)
     make = _draw_small if small else _draw_wide
@@ -181,7 +181,10 @@ def draw(
 def _draw_small(
     rng: Stream, nodes: int | None, fixed: Mapping[str, object], protocol: Description
 ) -> Swarm:
-    """Draw a small configuration: three fresh nodes, manual timers, and one or two fault groups."""
+    """Choose random settings for a small test run with manual timers and one or two fault groups.
+
+    The cluster starts empty, with three nodes unless `nodes` is given.
+    """
     choice = [each for each in SMALL_EXTRAS if all(supports(protocol, kind) for kind in each[0])]
     extras = weighted(rng, choice)
     options: dict[str, object] = {}
@@ -200,7 +203,7 @@ def _draw_small(
 def _draw_wide(
     rng: Stream, nodes: int | None, fixed: Mapping[str, object], protocol: Description
 ) -> Swarm:
-    """Draw a wide configuration with a random size, options, timer mode and initial state."""
+    """Choose a test run's cluster size, options, faults, timer mode and initial state at random."""
     lease_allowed = all(
         name in protocol.options and fixed.get(name, value) == value
         for name, value in LEASE.items()
@@ -257,7 +260,10 @@ def _build_swarm(
     manual_timers: bool,
     lengths: Sequence[int],
 ) -> Swarm:
-    """Build a schedule configuration from the enabled moves, drawing its remaining settings."""
+    """Build the settings of a random test run from the command generators in `enabled`.
+
+    The run's length, latency and rate of message delivery are chosen at random.
+    """
     cluster["timers"] = "manual" if manual_timers else "auto"
     latencies: tuple[list[float], ...] = ([10, 20], [1, 80])
     cluster["timing"] = {"latency": [10, 10] if manual_timers else one_of(rng, latencies)}
@@ -272,7 +278,10 @@ def _build_swarm(
 
 
 def _basic_manual_moves(rng: Stream) -> list[tuple[Move, int]]:
-    """Draw the basic weighted moves that every schedule with manual timers needs."""
+    """Return the basic command generators, with random weights, for a run with manual timers.
+
+    They always include timeouts and writes, and sometimes heartbeats and message delivery.
+    """
     found: list[tuple[Move, int]] = [
         (moves.timeout, 5),
         (moves.write, one_of(rng, (1, 1, 2, 4))),
@@ -285,7 +294,10 @@ def _basic_manual_moves(rng: Stream) -> list[tuple[Move, int]]:
 
 
 def _reweight(rng: Stream, kinds: Sequence[WeightedMoves]) -> list[tuple[Move, int]]:
-    """Flatten move groups and randomly rescale their weights, always keeping each first move."""
+    """Merge groups of weighted command generators into one list, with randomly scaled weights.
+
+    Any generator but the first of its group may be dropped.
+    """
     found = []
     for kind in kinds:
         for index, (move, weight) in enumerate(kind):
@@ -308,7 +320,7 @@ def _draw_fault_groups(
 
 
 def _draw_options(rng: Stream, choices: Mapping[str, Sequence[object]]) -> dict[str, object]:
-    """Draw up to three options from `choices`, each with a random value."""
+    """Pick up to three protocol options from `choices` at random, each with a random value."""
     found: dict[str, object] = {}
     if not choices:
         return found

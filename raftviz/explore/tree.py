@@ -90,7 +90,10 @@ class SearchState:
     tried: int = 0
 
     def next(self, rng: Stream) -> Action:
-        """Remove and return a random untried action, preferring those without a message fault."""
+        """Remove and return a random action that the search has not yet tried from this state.
+
+        Actions that neither drop nor duplicate a message come first.
+        """
         action = one_of(
             rng, [action for action in self.actions if action.fault is None] or self.actions
         )
@@ -111,7 +114,11 @@ class Tree:
 
 
 def tree_config(number: int, nodes: Sequence[str]) -> TreeConfig:
-    """Return the settings for the 0-based tree number `number`, cycling through the combinations."""
+    """Return the settings for tree search `number` (0-based), cycling through all combinations.
+
+    The settings are the node that switches partitions, the kind of message fault, and whether
+    clients write.
+    """
     rounds, index = divmod(number, len(nodes))
     late = rounds % 2 == 0
     return TreeConfig(nodes[index], late, writes=late or rounds % 4 == 3)
@@ -168,12 +175,15 @@ def _is_target_violation(event: Event, properties: Sequence[str]) -> bool:
 
 
 def _is_quiet(simulation: Simulation) -> bool:
-    """Return whether no messages are in flight. The search allows one delayed duplicate at a time."""
+    """Return whether no messages are in flight.
+
+    The tree search uses this to allow only one delayed duplicate at a time.
+    """
     return not simulation.view()["messages"]
 
 
 def _available_actions(simulation: Simulation, config: TreeConfig) -> list[Action]:
-    """Return all actions without a message fault that can be tried from the current state."""
+    """Return the partitions, writes and deliveries that the tree search can try in this state."""
     protocol, nodes = simulation.description, simulation.node_ids
     value = simulation.now_us  # A value that has not been written yet.
     others = [node for node in nodes if node != config.swing]
@@ -199,7 +209,10 @@ def _write(node: str, value: int) -> Command:
 
 
 def _faulty_variants(action: Action, events: Iterable[Event]) -> Iterator[Action]:
-    """Yield one variant of `action` per message kind in `events`, faulting the first such message."""
+    """Yield copies of `action` that each drop or duplicate one of the messages sent in `events`.
+
+    There is one copy per message kind, and it targets the first message of that kind.
+    """
     seen: dict[MessageKind, None] = {}
     steps = 0
     for event in events:
@@ -219,9 +232,9 @@ def _faulty_variants(action: Action, events: Iterable[Event]) -> Iterator[Action
 def _execute(
     simulation: Simulation, action: Action, late: bool
 ) -> tuple[list[Command], list[Event]]:
-    """Execute an action and deliver all messages but delayed duplicates.
+    """Run the commands of a tree search action, then deliver all messages but delayed duplicates.
 
-    Return the accepted commands and their events.
+    Return the commands that the simulation accepted, and their events.
     """
     commands = list(action.commands)
     if action.steps:
@@ -268,6 +281,6 @@ def _fingerprint(simulation: Simulation) -> str:
 
 
 def _ranks(values: Sequence[Any]) -> list[int]:
-    """Return the rank of each value, giving equal values the same rank."""
+    """Return each value's 0-based position among the sorted distinct values."""
     distinct = sorted(set(values))
     return [distinct.index(value) for value in values]

@@ -47,7 +47,10 @@ class Checker:
     def check_placeholders(
         self, mapping: Mapping[str, object], keys: tuple[str, ...], path: Path
     ) -> None:
-        """Raise LessonError if a placeholder in the text under `keys` is not a valid field."""
+        """Raise LessonError if a placeholder in a lesson text does not name a valid node field.
+
+        The texts to check are the values of `keys` in `mapping`.
+        """
         for key in keys:
             for placeholder in template.placeholders(str(mapping.get(key, ""))):
                 self.check_field(placeholder, (*path, key))

@@ -22,7 +22,10 @@ _IN_BRACKETS = (Holds.SNAPSHOT, Holds.INDEXES, Holds.HOLDERS, Holds.VALUES, Hold
 
 
 def value_type_of(field: str, protocol: str) -> Holds | None:
-    """Return the value type of a `node.field` or `node.field.part` reference, or None if unknown."""
+    """Return the type of value in the node field that `field` names, or None if it is unknown.
+
+    `field` has the form `node.field` or `node.field.part`.
+    """
     name, _, part = field.partition(".")[2].partition(".")
     return node_schema_for(protocol).holds.get(part if name == "disk" else name)
 

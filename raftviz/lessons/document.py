@@ -115,5 +115,5 @@ class LessonDocument(_Try, total=False):
 
 
 def document_of(tree: Tree) -> LessonDocument:
-    """Return the content of a parsed file. The caller must have validated it against the schema."""
+    """Return the content of a parsed lesson file, which the caller must already have validated."""
     return cast("LessonDocument", tree.value)

@@ -412,7 +412,10 @@ class _Reader(Checker):
     def _check_known_name(
         self, wanted: Fields, key: str, known: tuple[str, ...], path: Path
     ) -> None:
-        """Raise LessonError if `wanted[key]` is not in `known`, because it could never match."""
+        """Raise LessonError if the name `wanted[key]` in a lesson is not one of the `known` names.
+
+        An expectation with an unknown name could never match.
+        """
         if key in wanted and wanted[key] not in known:
             suggestion = name_hint(wanted[key], known)
             raise self.error(f"lesson.no_{key}", path, name=repr(wanted[key]), right=suggestion)

@@ -56,7 +56,7 @@ def recorded(
     lang: str = "en",
     script: Lesson | None = None,
 ) -> str:
-    """Run `recording` to completion and return the lesson as YAML."""
+    """Convert a simulation run to lesson YAML in one call. See `recording` for the arguments."""
     return finish(recording(simulation, lesson_id, title, lang, script))
 
 
@@ -172,7 +172,7 @@ class _Recorder:
         self._step.do.append(command)
 
     def _run_until(self, until: int) -> Generator[None, None, None]:
-        """Advance to the time `until`, giving each notable event on the way its own step."""
+        """Advance to the time `until`, starting a lesson step for each new leader or violation."""
         start = self._simulation.now_us
         for time, title in [each for each in self._milestones if start < each[0] <= until]:
             if time > self._simulation.now_us:
@@ -183,7 +183,10 @@ class _Recorder:
         yield from self._advance(until)
 
     def _advance(self, until: int) -> Generator[None, None, None]:
-        """Advance to the time `until` in small slices, recording it as `advance` commands."""
+        """Advance the simulation to the time `until`, adding `advance` commands to the lesson step.
+
+        Yield after each small time slice.
+        """
         simulation = self._simulation
         while simulation.now_us < until:
             start = simulation.now_us
@@ -197,7 +200,7 @@ class _Recorder:
         return narrate.text(narrate.sentence("lesson.later"), self._lang)
 
     def _start_step(self, title: str) -> None:
-        """Finish the current step and start a new one with `title`."""
+        """Finish the lesson step being recorded, and start a new one with `title`."""
         if self._step.do or not self._steps:
             if len(self._steps) >= _MAX_STEPS:
                 raise LessonError(
@@ -294,10 +297,11 @@ def _translation_of(script: Lesson, lang: str) -> Lesson | Translation:
 
 
 def _titles(script: Lesson, lang: str, log: Sequence[CommandLogItem]) -> dict[int, str | None]:
-    """Map command log positions to step titles of `script`, until the log diverges from the script.
+    """Map positions in a run's command log to the step titles of the lesson `script`.
 
-    A step's first command maps to its title, and its other commands map to None. The title of a
-    first step without commands is stored under `_START`.
+    A step's first command maps to its title, and its other commands map to None. The mapping ends
+    where the log diverges from the lesson. The title of a first step without commands is stored
+    under `_START`.
     """
     names = [step.title for step in _translation_of(script, lang).steps]
     titles: dict[int, str | None] = {}

@@ -68,7 +68,10 @@ def run_until_error(lesson: Lesson) -> tuple[Run, LessonError | None]:
 def _interrupted_result(
     lesson: Lesson, simulation: Simulation, before: list[StepResult]
 ) -> StepResult:
-    """Build the partial result of the interrupted step that follows the steps in `before`."""
+    """Build the partial result of a lesson step that an error interrupted.
+
+    `before` holds the results of the completed steps.
+    """
     step, view = lesson.steps[len(before)], simulation.view()
     title = step.title
     with suppress(Error):  # The title may refer to a node that has not been added yet.
@@ -115,8 +118,8 @@ def _run_step(
 ) -> Generator[None, None, StepResult]:
     """Execute and check one lesson step, yielding after each command, and return its result.
 
-    `comments` are the step's own, or the previous step's if this one has neither commands nor
-    comments.
+    `comments` are the notes to show beside each node's state. A step with neither commands nor
+    comments gets those of the previous step.
     """
     start = len(simulation.events) if index else 0
     violations_before = len(simulation.violations)

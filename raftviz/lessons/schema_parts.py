@@ -242,7 +242,10 @@ LABELS: Mapping[str, str] = _labels(PROTOCOLS)
 
 
 def _with_labels(schema: object, labels: Mapping[str, str]) -> object:
-    """Return a copy of a schema that also accepts each labeled field under its label."""
+    """Return a copy of a JSON Schema that also accepts the aliases in `labels` as property names.
+
+    `labels` maps each alias, such as `ballot`, to the name that it stands for, such as `term`.
+    """
     if isinstance(schema, list):
         return [_with_labels(each, labels) for each in schema]
     if not isinstance(schema, dict):

@@ -126,7 +126,7 @@ class _Reader(Checker):
         self.language = language
 
     def read(self) -> Translation:
-        """Validate the translation and return it as `Translation`."""
+        """Validate a lesson's translation file against the original, and return its texts."""
         value, lesson = document_of(self.tree), self.lesson
         written, wanted = value["steps"], document_of(lesson.tree)["steps"]
         if len(written) != len(wanted):
@@ -183,7 +183,10 @@ class _Reader(Checker):
     def _sources(
         self, step: StepDocument, source_item: StepDocument, path: Path
     ) -> tuple[str, ...]:
-        """Return a step's translated or original sources, checking that their number matches."""
+        """Return the citations of a translated lesson step, by default those of the original step.
+
+        Raise LessonError if the translation has a different number of citations.
+        """
         wanted = source_item.get("sources", ())
         found = step.get("sources") or localize_sources(wanted, self.language)
         if len(found) != len(wanted):
@@ -242,7 +245,10 @@ class _Reader(Checker):
         answer: str | None,
         path: Path,
     ) -> tuple[str, ...]:
-        """Return the translated wrong-answer explanations, which must match the original's."""
+        """Return a translated question's explanations of its wrong answers, one per choice.
+
+        Raise LessonError unless they cover the same choices as in the original lesson.
+        """
         if "wrong" not in source_item:
             return ()
         explanations = self.wrong_explanations(
@@ -260,7 +266,7 @@ class _Reader(Checker):
 
     @staticmethod
     def _original_choices(source_item: QuestionDocument) -> tuple[str, ...]:
-        """Return the choices of the original question as strings."""
+        """Return the answer choices of a question in the untranslated lesson, as strings."""
         return tuple(template.format_value(choice) for choice in source_item.get("choices", ()))
 
     def _choices(
@@ -286,7 +292,7 @@ class _Reader(Checker):
         keys: tuple[str, ...],
         path: Path,
     ) -> None:
-        """Raise LessonError unless the translation and the original have the same `keys`."""
+        """Raise LessonError if one of `keys` is in a lesson or its translation, but not both."""
         for key in keys:
             if key in source_item:
                 self._require(translated, source_item, key, path)

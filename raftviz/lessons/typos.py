@@ -85,7 +85,10 @@ class Typo:
     line: int | None = None
 
     def find_line(self, text: str, first: int) -> int:
-        """Return the number of the first line from `first` on with the typo, or else `first`."""
+        """Return the number of the line in `text` that has this typo, searching from line `first`.
+
+        Return `first` if there is no such line.
+        """
         key = self.params.get("key")
         wanted: str = self.params.get("sign") or (f"{key}:" if key else "")
         lines = text.split("\n")[first - 1 :] if wanted else []
@@ -131,7 +134,10 @@ def find_in_text(text: str, first: int, last: int) -> Typo | None:
 
 
 def find_in_error(message: str) -> Typo | None:
-    """Return the typo quoted in an error such as "unknown key `heartbeat：50`", or None."""
+    """Detect a missing space or look-alike character in the input that an error message quotes.
+
+    An example is "unknown key `heartbeat：50`". Return a Typo or None.
+    """
     if glued := _GLUED.search(message):
         return _no_space(glued[1])
     if glued := _GLUED_KEY.search(message):
@@ -141,13 +147,13 @@ def find_in_error(message: str) -> Typo | None:
 
 
 def find_in_items(items: Iterable[object]) -> Typo | None:
-    """Return a typo if an item contains a Chinese comma that merged several list items into one."""
+    """Detect a Chinese comma that merged several YAML list items. Return a Typo or None."""
     matches = (re.search("[，、]", item) for item in items if isinstance(item, str))
     return next((_lookalike_typo(char[0]) for char in matches if char), None)
 
 
 def find_in_value(written: str, whole: bool) -> Typo | None:
-    """Return a typo if an unquoted value starts or ends with an unmatched typographic quote.
+    """Detect an unmatched typographic quote around an unquoted YAML value. Return a Typo or None.
 
     If `whole` is true, also report a value that is enclosed in typographic quotes.
     """
@@ -160,12 +166,15 @@ def find_in_value(written: str, whole: bool) -> Typo | None:
 
 
 def number_typo(written: str, read: float) -> Typo:
-    """Return a typo for a number that loses its spelling when parsed, such as 007."""
+    """Return a Typo that reports a YAML number whose spelling is lost in parsing, such as 007."""
     return Typo("typed.number", {"text": written, "number": str(read)})
 
 
 def _lookalike_typo(char: str, index: int | None = None) -> Typo:
-    """Return a typo for a look-alike character on the 0-based line `index`."""
+    """Return a Typo that reports `char` as a look-alike of an ASCII character.
+
+    `index` is the 0-based line on which it appears, if known.
+    """
     word, intended = _LOOKALIKES.get(char, ("character", unicodedata.normalize("NFKC", char)))
     kind = "typed.round" if char in "（）" else "typed.key" if intended == ":" else "typed.sign"
     return Typo(
@@ -182,7 +191,7 @@ def _no_space_before(key: str, index: int | None = None) -> Typo:
 
 
 def _quoting_typo(line: str, index: int) -> Typo | None:
-    """Return a typo if the text on `line` has missing quotes or quotes that close too early."""
+    """Detect missing or prematurely closed quotes on a YAML line. Return a Typo or None."""
     if found := _BRACE.match(line):
         return Typo("typed.brace", {"text": found[1]}, _line(index))
     if found := _ENDS.search(line):
@@ -192,7 +201,7 @@ def _quoting_typo(line: str, index: int) -> Typo | None:
 
 
 def comment_typo(text: str, line: int | None = None) -> Typo:
-    """Return a typo for a YAML comment that may have been intended as text."""
+    """Return a Typo that reports a YAML comment which may have been intended as text."""
     shown = text if len(text) <= _MAX_COMMENT_LENGTH else text[:_MAX_COMMENT_LENGTH] + "…"
     return Typo("typed.comment", {"text": shown}, line)
 

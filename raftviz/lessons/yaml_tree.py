@@ -109,7 +109,7 @@ def _compose(text: str, file: str, loader_class: Any) -> yaml.Node | None:
 
 
 def _compose_with_diagnostics(text: str, file: str) -> yaml.Node | None:
-    """Return the root node using the pure-Python loader, converting its errors to LessonError."""
+    """Parse YAML with the pure-Python loader and return the root node, or raise LessonError."""
     try:
         return _compose(text, file, yaml.SafeLoader)
     except yaml.composer.ComposerError as error:

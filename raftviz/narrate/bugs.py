@@ -23,7 +23,7 @@ def has_bug(data: ev.NodeEvent, *names: str) -> bool:
 
 
 def short_quorum_suffix(data: ev.NodeEvent) -> str:
-    """Return the key suffix ".short" if the node has the majority-minus-one bug, or else ""."""
+    """Return the narration key suffix ".short" for a node with the majority-minus-one bug, or ""."""
     return ".short" if has_bug(data, MAJORITY_MINUS_ONE) else ""
 
 
@@ -33,10 +33,10 @@ def key_name(bug: str) -> str:
 
 
 def crash_loss_suffix(event: Event, lookup: Lookup) -> str:
-    """Return the key suffix for a crash that loses state that an injected bug did not persist.
+    """Return the narration key suffix for a crash that loses state a bug left unpersisted.
 
-    Return "" if the last write was complete, or if the node has written nothing since it restarted
-    and so knows only what is on disk.
+    Return "" if the last disk write was complete, or if the node has written nothing since it
+    restarted and so knows only what is on disk.
     """
     for earlier in preceding_events(event, lookup):
         if earlier.node == event.node and earlier.kind in ("persisted", "restarted"):
@@ -49,14 +49,17 @@ def crash_loss_suffix(event: Event, lookup: Lookup) -> str:
 
 
 def role_suffix(data: ev.RoleChanged) -> str:
-    """Return the key suffix for a proposer's role change that was caused by an injected bug, or ""."""
+    """Return the narration key suffix for a proposer's role change caused by a bug, or ""."""
     if data["why"] != "promises":
         return ""
     return ".closed" if "promised" in data else short_quorum_suffix(data)
 
 
 def chosen_key(data: ev.Chosen) -> str:
-    """Return the catalog key for a value that a bug may have wrongly marked chosen, or ""."""
+    """Return the narration key for a Paxos value that an injected bug may have wrongly chosen.
+
+    Return "" if the node has no such bug.
+    """
     if has_bug(data, MAJORITY_MINUS_ONE):
         return "chosen.short"
     return "chosen.forgotten" if has_bug(data, "forget-acceptance") else ""
@@ -81,7 +84,10 @@ def acceptance_key(event: Event, data: ev.Accepted, lookup: Lookup) -> tuple[str
 
 
 def _lost_state_key(event: Event, data: ev.Accepted, lookup: Lookup) -> tuple[str, Params]:
-    """Return the catalog key and parameters for an acceptance explained by lost state, or ("", {})."""
+    """Return the narration key and parameters for a Paxos acceptance caused by a state-losing bug.
+
+    The majority-minus-one bug is also covered. Return ("", {}) if no such bug applies.
+    """
     if has_bug(data, "forget-promise") and "promised" not in data:
         promised = _forgotten_promise(event, lookup)
         if promised > data["term"]:
@@ -112,7 +118,7 @@ def _forgotten_promise(event: Event, lookup: Lookup) -> int:
 
 
 def _is_vacated(event: Event, data: ev.Accepted, lookup: Lookup) -> bool:
-    """Return whether the current leader has moved the value of the event's slot to another slot."""
+    """Return whether a Paxos leader has moved the value in this event's slot to another slot."""
     for earlier in preceding_events(event, lookup):
         if earlier.node == event.node and earlier.kind == "role_changed":
             break
@@ -146,7 +152,10 @@ def _forgotten_value(event: Event, data: ev.Accepted, lookup: Lookup) -> Event |
 
 
 def is_reapplied(event: Event, data: ev.Applied, lookup: Lookup) -> bool:
-    """Return whether the retry-twice bug is applying a client command again since a restart."""
+    """Return whether the injected bug `retry-twice` made a node apply a client's command again.
+
+    Only commands applied since the node last restarted count.
+    """
     done = data["entry"]
     if not has_bug(data, "retry-twice") or "client" not in done:
         return False
@@ -190,7 +199,11 @@ def accepted_from(event: Event, data: ev.AnswerCounted, lookup: Lookup) -> str |
 
 
 def truncates_again(event: Event, data: ev.LogTruncated, lookup: Lookup) -> bool:
-    """Return whether the cut-again bug is truncating entries stored after synchronization."""
+    """Return whether a log truncation is due to the injected bug `cut-again`.
+
+    That bug makes a ZAB follower discard entries that it stored after synchronizing with the
+    leader.
+    """
     if not has_bug(data, "cut-again") or event.cause is None:
         return False
     epoch = lookup(event.cause).data_as(ev.MESSAGE_DELIVERED).get("term")

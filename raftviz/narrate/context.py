@@ -25,7 +25,10 @@ MAX_LOOKBACK = 3000
 
 
 def narrator_for(kind: ev.Kind[ev.D], narrator: Narrator[ev.D]) -> tuple[str, Narrator[Any]]:
-    """Return an item for `Narrators`. mypy checks that `narrator` accepts the kind's data."""
+    """Pair an event kind with the function that narrates it, as an item for `Narrators`.
+
+    This lets mypy verify that `narrator` accepts that kind's data.
+    """
     return kind, narrator
 
 
@@ -294,11 +297,11 @@ def is_alone(event: Event, lookup: Lookup) -> bool:
 
 
 def commit_suffix(event: Event, lookup: Lookup) -> str:
-    """Return the key suffix that explains how a leader committed an entry.
+    """Return the narration key suffix that explains how a leader committed an entry.
 
     It is "" for a normal majority, ".joint" for two majorities, ".old" for counting replicas of an
-    entry from an earlier term, and ".short" for one replica fewer than a majority. The scan stops
-    where the leader appended the entry, because all acknowledgments come later.
+    entry from an earlier term, and ".short" for one replica fewer than a majority. Earlier events
+    are scanned only back to the leader's append, because all acknowledgments come later.
     """
     index = event.data_as(ev.INDEX_CHANGED)["to"]
     holders, nodes = {event.node: True}, {event.node: True}

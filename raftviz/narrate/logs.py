@@ -57,7 +57,10 @@ def index_changed(event: Event, data: ev.IndexChanged, lookup: Lookup) -> Senten
 
 
 def _past_new_entries(event: Event, index: int, lookup: Lookup) -> str:
-    """Return the key suffix ".past" if a follower commits beyond the request's entries, or ""."""
+    """Return the narration key suffix ".past" if a follower commits too far, or else "".
+
+    Too far means beyond the last entry of the AppendEntries request that it is handling.
+    """
     request = context.causing_message(event, lookup)
     if request is None or "prevLogIndex" not in request:
         return ""

@@ -107,7 +107,10 @@ def _delivered_key(event: Event, data: ev.Message, lookup: Lookup) -> tuple[str,
 
 
 def _vote_reply_suffix(data: ev.Message, current_term: int, role: str) -> str:
-    """Return the key suffix for a RequestVote reply, given the receiver's current term and role."""
+    """Return the narration key suffix, such as "granted", for a delivered RequestVote reply.
+
+    `current_term` and `role` are the receiver's.
+    """
     if data["term"] < current_term:
         return "stale"
     if data["term"] == current_term and role != "candidate":
@@ -116,10 +119,10 @@ def _vote_reply_suffix(data: ev.Message, current_term: int, role: str) -> str:
 
 
 def _pre_vote_reply_suffix(data: ev.Message, current_term: int, role: str) -> str:
-    """Return the key suffix for a PreVote reply, given the receiver's current term and role.
+    """Return the narration key suffix, such as "granted", for a delivered PreVote reply.
 
-    A grant carries the proposed term, which is the receiver's plus one. A denial carries the
-    voter's term.
+    `current_term` and `role` are the receiver's. A grant carries the proposed term, which is the
+    receiver's plus one. A denial carries the voter's term.
     """
     granted = data["voteGranted"]
     if not granted and data["term"] > current_term:
@@ -132,7 +135,10 @@ def _pre_vote_reply_suffix(data: ev.Message, current_term: int, role: str) -> st
 
 
 def _append_reply_suffix(data: ev.Message, current_term: int, role: str) -> str:
-    """Return the key suffix for an AppendEntries reply, given the receiver's current term and role."""
+    """Return the narration key suffix, such as "stale", for a delivered AppendEntries reply.
+
+    `current_term` and `role` are the receiver's.
+    """
     if data["term"] > current_term:
         return "deposed"
     if role != "leader":
@@ -145,7 +151,10 @@ def _append_reply_suffix(data: ev.Message, current_term: int, role: str) -> str:
 
 
 def _install_reply_suffix(data: ev.Message, current_term: int, role: str) -> str:
-    """Return the key suffix for an InstallSnapshot reply, given the receiver's term and role."""
+    """Return the narration key suffix, such as "stale", for a delivered InstallSnapshot reply.
+
+    `current_term` and `role` are the receiver's.
+    """
     return _append_reply_suffix({**data, "success": True}, current_term, role)
 
 

@@ -50,7 +50,7 @@ def _sent(event: Event, data: ev.Message, lookup: Lookup) -> Sentence:
 
 
 def _sent_key(data: ev.Message) -> str:
-    """Return the catalog key suffix for a sent Paxos message, based on its type and contents."""
+    """Return the narration key suffix, such as "prepare", that describes a sent Paxos message."""
     kind, reply = data["type"], data["reply"]
     count = len(data.get("entries") or ())
     snapshot = "snapshot" in data

@@ -13,12 +13,12 @@ from raftviz.protocols.waits import CommandSequence, Topic, WaitPhrase
 
 
 def say_wait(told: Sequence[WaitPhrase]) -> Sentence:
-    """Combine the reasons for a wait into a single Sentence."""
+    """Combine the reasons why something in the cluster is blocked into a single Sentence."""
     return reduce(lambda a, b: sentence("help.sentences", a=a, b=b), map(_say, told))
 
 
 def wait_sources(told: Sequence[WaitPhrase]) -> list[str]:
-    """Return the citations for the rules behind a wait, without duplicates."""
+    """Return the citations, without duplicates, for the protocol rules that block progress."""
     return list(dict.fromkeys(source for each in told for source in sources(each.key)))
 
 
@@ -39,9 +39,10 @@ def say_help(command: ct.Command) -> Sentence:
 
 
 def say_way_out(passes: bool, helps: CommandSequence) -> Sentence | None:
-    """Return a sentence that explains how a wait can end, or None if no way is known.
+    """Return a sentence that explains how to unblock a stalled operation, or None if unknown.
 
-    `passes` means that it ends by itself. Otherwise, `helps` lists the commands that end it.
+    `passes` means that it unblocks by itself. Otherwise, `helps` lists the commands that unblock
+    it.
     """
     if passes:
         return sentence("help.passes")
@@ -51,7 +52,10 @@ def say_way_out(passes: bool, helps: CommandSequence) -> Sentence | None:
 
 
 def say_topic(about: Topic) -> Sentence | None:
-    """Return a heading for the subject of a wait, or None if the subject is a client or node."""
+    """Return a heading that names what is blocked, such as a log entry, in a stall diagnosis.
+
+    Return None for a client or a node.
+    """
     kind, *parts = about
     if kind in ("client", "node"):
         return None

@@ -137,7 +137,7 @@ def _log_appended(event: Event, data: ev.LogAppended, lookup: Lookup) -> Sentenc
 
 
 def _is_early(event: Event, data: ev.NodeEvent, lookup: Lookup) -> bool:
-    """Return whether the store-too-early bug made a node obey a leader before synchronizing."""
+    """Return whether the bug `store-too-early` made a ZAB node obey a leader before syncing."""
     if not bugs.has_bug(data, "store-too-early"):
         return False
     held = disk_state(event, lookup)

@@ -93,7 +93,10 @@ def _replay(value: object, served: LessonLibrary) -> RoomStart:
 
 
 def _outcomes(served: LessonLibrary, lesson: LessonInfo | None) -> dict[str, str]:
-    """Return the outcome of each prediction step, keyed by the URL that the page would fetch."""
+    """Return the events that answer each of a lesson's prediction questions, for an offline page.
+
+    The values are JSON, keyed by the URL that the page would fetch.
+    """
     if lesson is None:
         return {}
     steps = [step["index"] + 1 for step in lesson["steps"] if step["predict"]]
@@ -131,7 +134,10 @@ def _render_page(
 
 
 def _room_responses(start: RoomStart) -> dict[str, Any]:
-    """Return the room's responses to opening, loading each branch, saving, and diagnosis requests."""
+    """Precompute the server responses that an offline page needs.
+
+    They cover opening the room, loading each branch, saving, and explaining what is blocked.
+    """
     room = Room(
         "recording",
         "",

@@ -224,9 +224,10 @@ def redo(
     follow: Callable[[SavedBranch], object] | None = None,
     known: Iterable[SavedBranch] = (),
 ) -> Generator[int, None, Session]:
-    """Replay an already validated session incrementally, like `replay`.
+    """Replay a validated saved session, yielding event counts, and return the loaded session.
 
     `known` holds branches that are already loaded. The branches in `saved` are added after them.
+    See `replay` for the other arguments.
     """
     legacy_bugs = unfixed_bugs(saved["cluster"])
     saved = with_bugs(saved, legacy_bugs)

@@ -25,8 +25,9 @@ def unfixed_bugs(cluster: SavedCluster) -> tuple[str, ...]:
 def fork_point(cluster: SavedCluster, parent: Simulation, at: int | None) -> int | None:
     """Return the event at which a saved branch actually forked from its parent.
 
-    In format 1, a branch that was meant to fork within the startup events of a long run forked from
-    the parent's last keyframe instead.
+    This is normally `at`. In version 1 of the file format, a branch that was meant to fork within
+    the startup events of a long run forked from the parent's last keyframe (state snapshot)
+    instead.
     """
     first, *later = parent.keyframes_at
     misplaced = "corrected" not in cluster and later and type(at) is int and 1 <= at < first

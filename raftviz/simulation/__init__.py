@@ -331,7 +331,7 @@ class Simulation(SimulationQueries):
         return self.fork()
 
     def __reduce__(self) -> tuple[Callable[..., Simulation], tuple[object, ...]]:
-        """Pickle the configuration and command log. Unpickling replays them."""
+        """Pickle the simulation as its configuration and command log, to be replayed on load."""
         start = initial_config(self.events)
         return _unpickle, (start, self.max_events, self._journal.entries, len(self.events))
 
@@ -384,7 +384,10 @@ class Simulation(SimulationQueries):
         return other
 
     def _restore(self, seq: int, at: int) -> Simulation:
-        """Return a copy replayed from the keyframe before event `seq` through the step with event `at`."""
+        """Return a copy of the simulation, rebuilt from the last state snapshot before event `seq`.
+
+        The copy is replayed through the end of the atomic step that contains event `at`.
+        """
         journal = self._journal
         other = self._empty_copy()
         keyframes = journal.until(seq)

@@ -188,7 +188,10 @@ class SimulationQueries:
         return tuple(self.iter_waiting(at))
 
     def iter_waiting(self, at: int | None = None) -> Iterator[WaitAnswer]:
-        """Yield the answers of `waiting` one at a time, because each can take a few milliseconds."""
+        """Yield explanations of what is blocked after event `at`, as `waiting` returns them.
+
+        They are computed one at a time, because each can take a few milliseconds.
+        """
         last, at = len(self.events), to_builtin(at)
         if at is not None and (type(at) is not int or not 1 <= at <= last):
             raise CommandError(
@@ -212,7 +215,7 @@ class SimulationQueries:
             raise CommandError(kind="protocol.waits", where="waiting", protocol=known_as)
 
     def waiting_throughout(self, last: int) -> list[tuple[int, tuple[WaitAnswer, ...]]]:
-        """Return the results of `waiting` for all events up to `last`.
+        """Explain what is blocked in the cluster, and why, after every event up to `last`.
 
         Each item is `(seq, answers)`, and applies from event `seq` until the next item.
         """

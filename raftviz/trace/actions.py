@@ -76,22 +76,22 @@ class ActionBuilder:
     # Emitting actions.
 
     def emit(self, name: str, i: str | None, **more: object) -> None:
-        """Emit an action of node `i`, after first finishing the handling of any pending message."""
+        """Emit the raft.tla action `name` for node `i`, after finishing any pending message."""
         self.finish_message()
         self.add(name, i, **more)
 
     def add(self, name: str, i: str | None, **more: object) -> None:
-        """Append an action to `actions`."""
+        """Append the raft.tla action `name` to `actions`, with the acting node `i`, if any."""
         self.actions.append({"name": name, **({} if i is None else {"i": i}), **more})
 
     def emit_partial(self, name: str, **more: object) -> None:
-        """Emit one action for the pending message, if there is one, and leave the message pending."""
+        """Emit a non-final raft.tla action for the message being handled, if there is one."""
         if self.received is not None:
             received = self.received
             self.add(name, received["mdest"], j=received["msource"], m=received, **more)
 
     def finish_message(self, **more: object) -> None:
-        """Emit the final action for the pending message, if there is one, and clear it."""
+        """Emit the final raft.tla action for the message being handled, if any, and clear it."""
         received = self.received
         if received is None:
             return
@@ -105,7 +105,7 @@ class ActionBuilder:
     def _handling(
         self, received: TlaRecord, more: dict[str, object]
     ) -> tuple[str, dict[str, object]]:
-        """Return the name and extra fields of the action that handles the received message `received`."""
+        """Return the name and extra fields of the raft.tla action that handles a message."""
         kind = received["mtype"]
         receiver = server(self.view["nodes"][received["mdest"]])
         if kind == "RequestVoteRequest" and self.reason == "refused_leader_stickiness":
@@ -123,7 +123,10 @@ class ActionBuilder:
     # Reading events.
 
     def read(self, event: Event) -> None:
-        """Translate one event into actions. `view` must still hold the state from before the event."""
+        """Translate one simulation event into raft.tla actions.
+
+        `view` must still hold the cluster state from before the event.
+        """
         reader = READERS.get(event.kind)
         if reader is not None:
             reader(self, event, event.data)

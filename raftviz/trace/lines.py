@@ -114,7 +114,10 @@ class TraceWriter:
 
 
 def _reportable_count(events: Sequence[Event]) -> int:
-    """Return how many of a step's leading events can be reported, deferring unpersisted changes."""
+    """Return how many of an atomic step's first events can go into the trace record.
+
+    Events that change persistent state are held back until the node has written them to disk.
+    """
     written = 0
     for count, event in enumerate(events, start=1):
         if event.kind in IMPLIES_PERSISTED:

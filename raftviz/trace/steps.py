@@ -74,7 +74,7 @@ class AtomicStep:
 
     @property
     def opening(self) -> Event:
-        """The event that began the step. For a command, this is its first effect, if it has one."""
+        """The event that began this atomic step. For a command, it is the first effect, if any."""
         return _opening(self.events)
 
     @property
@@ -109,7 +109,7 @@ def steps(events: Iterable[Event]) -> Iterator[AtomicStep]:
 
 
 def _starts_step(event: Event, open_: list[Event]) -> bool:
-    """Return whether `event` starts a new step, given the events `open_` of the current one."""
+    """Return whether `event` starts a new atomic step, given the current step's events `open_`."""
     first = open_[0]
     if event.kind == "invariant_violated":
         return False

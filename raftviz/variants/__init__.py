@@ -52,7 +52,7 @@ class RuleSet:
 
 
 def _rules(name: str, source: str, **on: bool) -> RuleSet:
-    """Build a rule set from the defaults of Raft Figure 2 plus the given overrides, without bugs."""
+    """Build a named set of Raft options: those of Figure 2, without bugs, overridden by `on`."""
     figure_2: dict[str, object] = {
         "leader_stickiness": False,
         "pre_vote": False,
@@ -178,7 +178,10 @@ def replay_commands(
     hold: bool = False,
     max_events: int = MAX_EVENTS,
 ) -> Generator[int, None, Variant]:
-    """Replay a run incrementally, like `under`, yielding the number of new events after each step."""
+    """Replay a run with different options or a different protocol, and return the `Variant`.
+
+    This is the incremental form of `under`. It yields the number of new events after each step.
+    """
     rerun = Rerun(simulation, options, protocol=protocol, hold=hold)
     yield from rerun.resume(max_events)
     return Variant(rerun.simulation, tuple(rerun.skipped), tuple(rerun.parts))
@@ -269,7 +272,7 @@ class Rerun:
         end_us: int | None,
         max_events: int,
     ) -> None:
-        """Replay the command recorded as event `seq`, or record why it was skipped."""
+        """Replay the original run's command at event `seq`, or record why it was skipped."""
         other = self.simulation
         if replayed is None:
             chosen = Error(kind="variant.chosen")
@@ -297,7 +300,7 @@ class Rerun:
     def _do_translated(
         self, replayed: CommandLogItem, commands: Sequence[Timed], end_us: int | None
     ) -> None:
-        """Run the commands that one original command translates to under a different protocol."""
+        """Run `commands`, which replace one original command in a rerun under another protocol."""
         other = self.simulation
         done: list[int] = []
         try:
@@ -329,7 +332,7 @@ class _CommandTranslator:
 
     @property
     def parts(self) -> Mapping[NodeId, NodeId]:
-        """The nodes that map to a different node in the variant."""
+        """A map from nodes of the original run to the nodes that replace them in the rerun."""
         return self._nodes.parts
 
     def translate(self, command: Command, seq: int) -> list[Timed]:
@@ -362,7 +365,7 @@ def _switch_protocol(config: ClusterConfig, protocol: str) -> dict[str, object]:
 
 
 def _without_held_options(entry: CommandLogItem, held: frozenset[str]) -> CommandLogItem | None:
-    """Return a log entry without its changes to the `held` options, or None if nothing remains."""
+    """Return a logged command without its changes to the `held` options, or None if none remain."""
     changes = entry.get("command", {}).get("option")
     if changes is None or held.isdisjoint(changes):
         return entry
@@ -371,13 +374,13 @@ def _without_held_options(entry: CommandLogItem, held: frozenset[str]) -> Comman
 
 
 def _end_us(entry: CommandLogItem, events: Sequence[Event]) -> int | None:
-    """Return the virtual time at which a log entry was stopped early, or None if it was not."""
+    """Return the virtual time at which a logged command was stopped early, or else None."""
     stop = entry.get("stop")
     return None if stop is None else events[stop - 1].time
 
 
 def _do(other: Simulation, replayed: CommandLogItem | None, end_us: int | None, same: bool) -> None:
-    """Run one logged command in the variant.
+    """Run a command from the original run's log in the rerun `other`.
 
     Event numbers do not carry over once the runs differ, so a time-advancing command that was
     stopped early runs to the same virtual time instead.
@@ -402,10 +405,10 @@ def _pass_time(
     same: bool,
     max_events: int,
 ) -> Generator[int, None, None]:
-    """Replay a `run_to` log entry in slices, yielding the number of new events after each.
+    """Advance a rerun's time as a logged `run_to` did, yielding the event count of each slice.
 
-    If the variant differs from the original, a property violation does not stop it, because the
-    next command must run at its original time.
+    If the rerun's rules differ from the original's, a property violation does not stop it, because
+    the next command must run at its original time.
     """
     assert replayed is not None
     stop = replayed.get("stop") if same else None

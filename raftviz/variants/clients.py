@@ -38,7 +38,7 @@ class ClientTranslator:
         """
 
     def translate(self, command: Command, seq: int) -> list[Timed]:
-        """Return the timed commands that replace the command at event `seq` in the variant.
+        """Convert the command at event `seq` to (delay, command) pairs for another protocol.
 
         Most commands are unchanged. Raise Error if the command has no equivalent.
         """
@@ -64,14 +64,21 @@ class ClientTranslator:
         ]
 
     def _election_commands(self, request: ev.ClientRequest) -> list[Command]:
-        """Return commands that elect the request's target, if manual timers leave the variant leaderless."""
+        """Return commands that elect a client request's target node, if a rerun needs a leader.
+
+        It does if the original protocol is leaderless, and the rerun has manual timers and no
+        leader.
+        """
         needed = self._variant.leader is None and not self._original.description.has_leader
         if not needed or self._variant.timers != "manual":
             return []
         return [{"timeout": request["to"]}, {"run_until": {"leader": True}}]
 
     def _writes(self, seq: int) -> list[Timed]:
-        """Convert the client requests of a duel to writes, preserving their timing and its duration."""
+        """Convert a Paxos `duel` (competing proposers) to writes for a leader-based protocol.
+
+        The writes keep the timing of the duel's client requests, and its total duration.
+        """
         found: list[Timed] = []
         time = self._original.events[seq - 1].time
         for event in self._caused_events(seq, ev.CLIENT_REQUEST):
@@ -116,7 +123,10 @@ class ClientTranslator:
         return [{"client": {"client": client, "patience": 0}}, command]
 
     def _caused_events(self, seq: int, kind: str | None = None) -> Iterator[Event]:
-        """Yield the events directly caused by the original command at `seq`, optionally of one `kind`."""
+        """Yield the events that the original run's command at event `seq` directly caused.
+
+        If `kind` is given, yield only events of that kind.
+        """
         events = self._original.events
         for position in range(seq, len(events)):
             event = events[position]

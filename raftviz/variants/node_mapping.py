@@ -51,14 +51,20 @@ class NodeMapping:
 
     @property
     def parts(self) -> dict[NodeId, NodeId]:
-        """The nodes that map to a different node, currently or in the last command that named any."""
+        """A map from nodes of the original run to the nodes that replace them in the rerun.
+
+        This covers the current mapping, and the mapping used by the last command that named nodes.
+        """
         parts = {
             node: self._map(node, leads=False) for node in self._original.node_ids
         } | self._named
         return {source: mapped for source, mapped in parts.items() if source != mapped}
 
     def translate(self, command: Command, seq: int) -> Command:
-        """Return the command at event `seq` with its node names mapped to the variant."""
+        """Return `command` with the original run's nodes replaced by their rerun counterparts.
+
+        `seq` is the command's event number in the original run.
+        """
         if "partition" in command or command.get("heal") is True:  # Resets every link.
             self._named = {}
             for each in list(self._unavailable):
@@ -80,9 +86,9 @@ class NodeMapping:
         return mapped
 
     def _sides(self, sides: list[list[NodeId]], seq: int) -> list[list[NodeId]]:
-        """Map the groups of a partition so that both runs' leaders are in the same group.
+        """Map a network partition to the rerun, whose leader takes the original leader's side.
 
-        Nodes that do not exist in the variant are dropped.
+        Nodes that do not exist in the rerun are dropped.
         """
         leader = self._leader_before(seq)
         if leader is not None and leader not in self._unavailable:
@@ -124,7 +130,7 @@ class NodeMapping:
         return self._free(node)
 
     def _free(self, node: NodeId) -> NodeId:
-        """Return `node`. If it already replaces an unavailable node, follow the mapping to an unused one."""
+        """Return `node`, or an unused node if it already replaces a failed one in the rerun."""
         replaced = {mapped: source for source, mapped in self._unavailable.items()}
         while node in replaced:
             node = replaced[node]

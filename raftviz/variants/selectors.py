@@ -47,7 +47,10 @@ class SelectorTranslator:
         return translated
 
     def _selector(self, selector: Selector, map_node: Callable[[NodeId], NodeId]) -> Selector:
-        """Translate a selector. If no in-flight message matches, try again with the mapped nodes."""
+        """Convert a message selector of the original run for a rerun under another protocol.
+
+        If no in-flight message matches, try again with the nodes replaced by `map_node`.
+        """
         if isinstance(selector, str):
             return selector
         one = "id" in selector

@@ -32,7 +32,7 @@ class RunHistory(Protocol):
         """Return the first commit at `index` as (event, entry term, node, node's term), or None."""
 
     def node(self, node_id: str) -> NodeRecord:
-        """Return the record of a node."""
+        """Return the state that the safety checks have recorded for a node."""
 
     def mark(self) -> Snapshot:
         """Return a snapshot of the history."""

@@ -56,7 +56,10 @@ class Prefixes:
         """Prefixes for which only the last index and term are known."""
 
     def extend(self, prefix: int, key: EntryKey, entry: ev.Entry, seq: int) -> int:
-        """Return the id of `prefix` extended by one entry, registering it at event `seq` if new."""
+        """Return the id of the log prefix that consists of `prefix` followed by `entry`.
+
+        A prefix not seen before gets a new id. `seq` is the event that appended the entry.
+        """
         number = self._numbers.get((prefix, key))
         if number is None:
             index = entry["index"]
@@ -70,7 +73,7 @@ class Prefixes:
         return number
 
     def seal(self, index: int, term: int) -> int:
-        """Return the id of an opaque prefix for which only the last index and term are known."""
+        """Return an id for a log prefix of which only the last index and term are known."""
         key = f"…{index} {term}"
         number = self._numbers.get((EMPTY, key))
         if number is None:
@@ -96,27 +99,27 @@ class Prefixes:
         return number
 
     def key(self, prefix: int) -> EntryKey:
-        """Return the content key of the last entry of `prefix`."""
+        """Return the comparable content of the last entry in the log prefix `prefix`."""
         return self._keys[prefix]
 
     def index(self, prefix: int) -> int:
-        """Return the index of the last entry of `prefix`."""
+        """Return the index of the last entry in the log prefix with the id `prefix`."""
         return self._indexes[prefix]
 
     def term(self, prefix: int) -> int:
-        """Return the term of the last entry of `prefix`, or 0 if it is empty."""
+        """Return the term of the last entry in the log prefix `prefix`, or 0 if it is empty."""
         return self._terms[prefix]
 
     def configuration(self, prefix: int) -> Configuration | None:
-        """Return the latest membership configuration in `prefix`, or None."""
+        """Return the latest membership configuration in the log prefix `prefix`, or None."""
         return self._configurations[prefix]
 
     def parent(self, prefix: int) -> int:
-        """Return the id of `prefix` without its last entry."""
+        """Return the id of the log prefix that is one entry shorter than `prefix`."""
         return self._parents[prefix]
 
     def at(self, prefix: int, index: int) -> int:
-        """Return the id of the first `index` entries of `prefix`, or UNKNOWN."""
+        """Return the id of the log prefix `prefix` cut to `index` entries, or UNKNOWN."""
         while prefix != EMPTY and self._indexes[prefix] > index:
             prefix = self._parents[prefix]
         return prefix if self._indexes[prefix] == index else UNKNOWN

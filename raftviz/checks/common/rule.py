@@ -27,7 +27,10 @@ COMMIT_INDEX, MATCH_INDEX, NEXT_INDEX = cast(
 
 
 def rules_for(subject: ev.Kind[ev.D], *rules: Rule[H, ev.D]) -> tuple[str, Sequence[Rule[H, Any]]]:
-    """Return an item for a `RuleTable`. mypy checks that the rules accept the subject's data."""
+    """Pair an event kind with the safety rules that check it, as an item for a `RuleTable`.
+
+    This lets mypy verify that the rules accept that kind's data.
+    """
     return subject, rules
 
 

@@ -58,7 +58,7 @@ class Verdict:
 
     @property
     def message(self) -> str:
-        """A one-sentence summary in English."""
+        """The linearizability verdict as one English sentence."""
         return text(self.said)
 
     @property
@@ -123,7 +123,7 @@ def check_linearizability(
 
 
 def _find_contradiction(part: Register, result: SearchResult) -> Contradiction | None:
-    """Return the earliest known violation for one key, or None."""
+    """Return the earliest known linearizability violation for one key, or None."""
     twice = find_double_execution(part)
     if result.blocked is None:
         return twice

@@ -96,7 +96,7 @@ class Operation:
 
     @property
     def found(self) -> Held | None:
-        """The value that the key must have had before the operation, or None if unconstrained."""
+        """The value that the key must have had before this client operation, or None for any."""
         if self.outcome == MISMATCH or (self.outcome == OK and self.op in ("read", "delete")):
             return Held(self.result)
         return Held(self.expected) if self.op == "cas" else None
@@ -122,11 +122,14 @@ class _Sent:
     waiting: tuple[tuple[str | None, Instant], ...]
 
     def answered_by(self, node: str | None) -> _Sent:
-        """Return a copy without the latest attempt at `node`. Keeping earlier ones is conservative."""
+        """Return a copy of this client request's outstanding attempts without the latest to `node`.
+
+        Earlier attempts to that node stay outstanding, which is the conservative choice.
+        """
         return self._resolved(node, ())
 
     def lost_at(self, node: str | None) -> _Sent:
-        """Return a copy in which the latest attempt at `node` is marked as never to be answered."""
+        """Return a copy of a request's attempts, with the latest to `node` marked unanswerable."""
         return self._resolved(node, (None,))
 
     def _resolved(self, node: str | None, left: tuple[None, ...]) -> _Sent:
@@ -347,7 +350,7 @@ class _InitialState:
 
 
 def _operation_of(entry: ev.Entry, at: Instant) -> Operation | None:
-    """Convert a log entry to an open operation, or return None if it does not write a key."""
+    """Convert a log entry to a client operation with no reply, or None if it writes no key."""
     serial = entry["index"]
     if "set" in entry:
         ((key, value),) = entry["set"].items()

@@ -61,9 +61,9 @@ def find_double_execution(register: Register) -> Contradiction | None:
 
 
 def contradiction(register: Register, blocked: int, order: Sequence[int]) -> Contradiction:
-    """Explain why the register's operation at position `blocked` cannot be linearized.
+    """Explain why the operation at position `blocked` in one key's history is not linearizable.
 
-    `order` is the longest linearization found without it, as a list of positions.
+    `order` is the longest linearization found without that operation, as a list of positions.
     """
     case = _Case(register, blocked)
     return (
@@ -94,13 +94,16 @@ class _Case:
         self.sources = len(self.writers) + (register.start == self.value)
 
     def explain_spurious_mismatch(self) -> Contradiction | None:
-        """Explain a compare-and-set that failed despite finding the expected value, or return None."""
+        """Explain a violation in which a compare-and-set found the expected value but failed.
+
+        Return None if the operation is not such a compare-and-set.
+        """
         if not self.operation.contradicts_itself:
             return None
         return self._explain("refused", self.begin)
 
     def explain_unwritten_value(self) -> Contradiction | None:
-        """Explain an observed value that no operation had written yet, or return None."""
+        """Explain a linearizability violation as a read of an unwritten value, or return None."""
         if self.sources:
             return None
         if self.operation.outcome == MISMATCH and self._found_its_own():
@@ -116,7 +119,10 @@ class _Case:
         return self._explain(had, self.begin)
 
     def explain_stale_value(self) -> Contradiction | None:
-        """Explain a stale value that was already overwritten and never rewritten, or return None."""
+        """Explain a linearizability violation as a stale read, or return None if it is not one.
+
+        The observed value was overwritten before the operation began, and was not written again.
+        """
         last_written = max((self._latest(position) for position in self.writers), default=0)
         shown_by, shown_at = None, 0
         for position, step in self._others():
@@ -135,7 +141,10 @@ class _Case:
         )
 
     def explain_lost_update(self) -> Contradiction | None:
-        """Explain a value that was written once but replaced by two operations, or return None."""
+        """Explain a linearizability violation as a lost update, or return None if it is not one.
+
+        In a lost update, two operations each replace a value that was written only once.
+        """
         if self.sources > 1 or self.steps[self.blocked].is_read_only:
             return None
         for position, step in self._others():
@@ -147,7 +156,7 @@ class _Case:
         return None
 
     def explain_no_order(self, order: Sequence[int]) -> Contradiction:
-        """Explain a violation that results from several operations together."""
+        """Explain a linearizability violation that only several operations together cause."""
         writes = [position for position in order if not self.steps[position].is_read_only]
         key = self.register.key
         if not writes:
@@ -172,14 +181,17 @@ class _Case:
         return operation.attempts > 1 and same_value(_found(operation), operation.value)
 
     def _latest(self, position: int) -> int:
-        """Return the event by which the write at `position` had certainly taken effect."""
+        """Return the event number by which the write at `position` must have taken effect."""
         ends = [self.steps[position].end or NEVER]
         if self.sources == 1:  # Any operation that saw the value saw this write.
             ends += [step.end for _, step in self._others() if step.need == self.value and step.end]
         return min(ends)
 
     def _explain(self, way: str, other: int, /, **params: Words) -> Contradiction:
-        """Build the contradiction with event `other`, using the catalog entry `found.<way>`."""
+        """Describe a linearizability violation between an operation's reply and the event `other`.
+
+        The text comes from the catalog entry `found.<way>`, filled in with `params`.
+        """
         operation = self.operation
         does = sentence(
             "does.read" if operation.reads else "does.found",
@@ -193,7 +205,10 @@ class _Case:
         return Contradiction(phrase, operation, (earlier, later), operation.node)
 
     def _explain_with_retry(self, way: str, other: int, /, **params: Words) -> Contradiction:
-        """Build the contradiction like `_explain`, and mention any retry, which may be the cause."""
+        """Describe a linearizability violation, noting any client retry that may be its cause.
+
+        The arguments are those of `_explain`.
+        """
         conflict, again = self._explain(way, other, **params), self._describe_retry()
         if again is None:
             return conflict

@@ -36,12 +36,12 @@ class SearchStep(NamedTuple):
 
     @property
     def is_read_only(self) -> bool:
-        """Whether the step leaves the register unchanged."""
+        """Whether this operation leaves the register's value unchanged."""
         return self.becomes in (SAME, self.need)
 
     @property
     def leaves(self) -> int:
-        """The register's value after the step, or ANY if it is unconstrained."""
+        """The register's value after this operation, or ANY if that is undetermined."""
         return self.need if self.becomes == SAME else self.becomes
 
 
@@ -146,7 +146,10 @@ class OrderSearch:
         )
 
     def _make_windows(self, steps: Sequence[SearchStep]) -> list[_Window]:
-        """Build a window for each step's end, in time order. Bits are reused after their step ends."""
+        """Return, for each reply in time order, the operations that are pending at that moment.
+
+        Each pending operation gets a bit in a mask, and the bit is reused after the operation ends.
+        """
         moments: list[tuple[int, int]] = []
         for position, step in enumerate(steps):
             if step.end is not None:
@@ -185,7 +188,7 @@ class OrderSearch:
         return _Window(end, position, bit, moves, read_masks, readers, unobserved)
 
     def _group_open_ended(self, steps: Sequence[SearchStep]) -> list[_OpenEnded]:
-        """Group the open-ended steps by their effect, dropping the read-only ones."""
+        """Group the unanswered writes by the value they require and the value they write."""
         kinds: dict[tuple[int, int], list[int]] = {}
         for position in sorted(range(len(steps)), key=lambda position: steps[position].begin):
             step = steps[position]
@@ -204,9 +207,9 @@ class OrderSearch:
     def run(self, max_states: int) -> SearchResult:
         """Search for a linearization, visiting at most about `max_states` states.
 
-        Open-ended steps make the search expensive, because any of them may explain a later reply.
-        If there are any, a quarter of the budget is reserved for a relaxed search that can reuse
-        them without limit. A history that fails even the relaxed search is not linearizable.
+        Unanswered operations make the search expensive, because any of them may explain a later
+        reply. If there are any, a quarter of the budget is reserved for a relaxed search that can
+        reuse them without limit. A history that fails even the relaxed search is not linearizable.
         """
         spare = max_states // 4 if self._open_ended else 0
         found = self._walk(max_states - spare, endless=False)
@@ -249,9 +252,10 @@ class OrderSearch:
         return self._result(predecessors, furthest, complete=False)
 
     def _is_dominated(self, used: int, alike: list[int]) -> bool:
-        """Return whether a visited state in `alike` dominates a state with the counts `used`.
+        """Return whether a visited search state in `alike` makes a new state redundant.
 
-        It does if it has used no more open-ended steps from any group.
+        `used` counts the unanswered operations of each group that the new state has linearized. A
+        visited state makes it redundant if none of its own counts is higher.
         """
         # The guard bits between the counts survive the subtraction only if no count in `other` is
         # higher.
@@ -266,16 +270,21 @@ class OrderSearch:
         return one.done.bit_count() > other.done.bit_count()
 
     def _apply(self, state: _State, move: _Move) -> _State:
-        """Return the state after a move. An unconditional write also absorbs unobserved writes."""
+        """Return the search state after linearizing the write `move`.
+
+        An unconditional write also linearizes the pending writes whose values no operation
+        observes.
+        """
         done = state.done | move.bit
         if move.hides:
             done |= self._windows[state.window].unobserved
         return _State(state.window, done, move.held, move.used)
 
     def _settle(self, state: _State) -> _State:
-        """Apply all read-only steps that match the register, and advance to the first unexplained end.
+        """Return the search state after linearizing every pending read of the register's value.
 
-        Applying them eagerly never rules out a linearization.
+        The state advances to the first reply whose operation is not yet linearized. Applying reads
+        eagerly never rules out a linearization.
         """
         window, done, held, used = state
         windows = self._windows
@@ -289,10 +298,10 @@ class OrderSearch:
         return _State(window, done, held, used)
 
     def _moves(self, state: _State, endless: bool) -> list[_Move]:
-        """Return the possible moves from a state, with the most promising last.
+        """Return the writes that could be linearized next in `state`, with the most promising last.
 
-        Steps that need the current value are best, then writes by earliest end, then open-ended
-        steps.
+        Writes that require the current value are best, then unconditional writes by earliest reply,
+        then unanswered writes.
         """
         here = self._windows[state.window]
         held, used = state.held, state.used
@@ -338,7 +347,7 @@ class OrderSearch:
         return [_Move(group.positions[count], 0, group.becomes, used, group.need == ANY)]
 
     def _result(self, predecessors: _Predecessors, last: _State, complete: bool) -> SearchResult:
-        """Build the search result by tracing the path back from the state `last`."""
+        """Build the linearization search's result by tracing back from the state `last`."""
         path: list[tuple[_State, _Move]] = []
         state = last
         while (step := predecessors[state]) is not None:
@@ -361,7 +370,7 @@ class OrderSearch:
         order += [step.position for step in here.moves if step.bit & hidden]
 
     def _append_reads(self, state: _State, order: list[int]) -> None:
-        """Append to `order` the read-only steps that take effect when the search settles at `state`."""
+        """Append to the linearization `order` the reads that can take effect in `state`."""
         window, done = state.window, state.done
         while window < len(self._windows):
             here = self._windows[window]

@@ -68,7 +68,7 @@ def _client_request(history: History, event: Event, data: ev.ClientRequest) -> N
 
 
 def _command(request: ev.Operation) -> str:
-    """Return a client request in the form that `command_of` gives its entry, or "" for a read."""
+    """Return a client's write as a string comparable with a logged command, or "" for a read."""
     match request["op"]:
         case "set":
             return repr({"set": {request["key"]: request["value"]}})

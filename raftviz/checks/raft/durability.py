@@ -93,7 +93,10 @@ _Unpersisted = tuple[str, Mapping[str, Value]]
 def _find_unpersisted(
     history: History, node: NodeHistory, flight: InFlightMessage, message: RaftMessage
 ) -> _Unpersisted | None:
-    """Describe the state that a message refers to but its sender has not persisted, or return None."""
+    """Describe the term, vote or log that a message refers to but its sender has not persisted.
+
+    Return None if the sender has persisted all of it.
+    """
     durable, kind = node.durable, message.TYPE
     if kind == "PreVote" and (not message.REPLY or message.vote_granted):
         return None

@@ -133,7 +133,7 @@ def later_leaders_have_what_is_committed(
 
 
 def first_removed(data: ev.LogAppended | ev.LogTruncated) -> int:
-    """Return the first index that a truncation removes, or that an append could overwrite."""
+    """Return the first log index that a truncation removes, or that an append could overwrite."""
     return data["from"] if "from" in data else data["index"]
 
 

@@ -25,7 +25,7 @@ def _any(history: History, event: Event, data: object) -> bool:
 
 
 def _where(test: Callable[[ev.D], bool]) -> GoalPredicate[ev.D]:
-    """Return a predicate that depends only on the event's data."""
+    """Wrap `test`, a function of an event's data, as the predicate of a coverage goal."""
     return lambda history, event, data: test(data)
 
 

@@ -149,7 +149,7 @@ class NodeHistory(NodeRecord):
 
     @property
     def last_prefix(self) -> int:
-        """The prefix id of the whole log."""
+        """The id that identifies the contents of the node's whole log."""
         return self.prefixes[-1] if self.prefixes else self.base_prefix
 
     def appended_at(self, index: int) -> int:
@@ -189,7 +189,10 @@ class NodeHistory(NodeRecord):
         )
 
     def mark(self) -> tuple[NodeHistory, int]:
-        """Return a snapshot as (shallow copy, log length). The shared lists never shrink in place."""
+        """Return a cheap snapshot of this node's history, as (shallow copy, log length).
+
+        The copy can share the node's lists because they never shrink in place.
+        """
         return replace(self, unsaved=self.unsaved.copy(), reported=self.reported.copy()), len(
             self.prefixes
         )
@@ -317,9 +320,10 @@ class History:
         return self._key
 
     def prefix(self, node: NodeHistory, index: int) -> int:
-        """Return the prefix id of the first `index` entries of a node's log, which must be that long.
+        """Return the id that identifies the first `index` entries of a node's log.
 
-        Return UNKNOWN if the index is inside a snapshot whose entries were never observed.
+        The log must be at least that long. Return UNKNOWN if the index is inside a snapshot whose
+        entries were never observed.
         """
         offset = index - node.base
         if offset > 0:
@@ -335,7 +339,7 @@ class History:
         return UNKNOWN if known is None else known.prefix
 
     def prefix_with(self, node: NodeHistory, entry: ev.Entry, seq: int) -> int:
-        """Return the prefix id that the node's log would have if it ended with `entry`.
+        """Return the id of the log prefix that a node would have if its log ended with `entry`.
 
         Raise ValueError if the entry would leave a gap, which cannot happen in a real run.
         """
@@ -349,9 +353,9 @@ class History:
         return self.prefixes.extend(self.prefix(node, index - 1), self.key_of(entry), entry, seq)
 
     def snapshot_prefix(self, index: int, term: int) -> int:
-        """Return the prefix id for a snapshot that ends at (index, term).
+        """Return the id of the log prefix that a snapshot ending at (index, term) covers.
 
-        This is the first log observed to end there, or else an opaque prefix.
+        This is the first log observed to end there, or else a prefix with unknown contents.
         """
         first = self.stored.get((index, term))
         return self.prefixes.seal(index, term) if first is None else first.prefix

@@ -118,7 +118,7 @@ def _start_from_snapshot(history: History, event: Event, data: ev.Position) -> N
 
 
 def _configuration_changed(history: History, event: Event, data: ev.ConfigurationChanged) -> None:
-    """Record a node's configuration from the event if its log contains none."""
+    """Record a node's initial cluster membership from the event, unless its log defines one."""
     node = history.node(str(event.node))
     if history.prefixes.configuration(node.last_prefix) is None:
         members, old = tuple(data["members"]), tuple(data["old"])

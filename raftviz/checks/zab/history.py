@@ -146,7 +146,10 @@ class History(BaseHistory):
         return self.prefixes.index(prefix)
 
     def extended(self, prefix: int, entry: ev.Entry, seq: int) -> int:
-        """Return the id of `prefix` extended by `entry`, registering it at event `seq` if new."""
+        """Return the id of the log prefix that consists of `prefix` followed by `entry`.
+
+        A prefix not seen before is recorded as first appearing at event `seq`.
+        """
         if self.prefixes.sealed:
             known = self.ends.get((entry["term"], entry["index"]))
             if known in self.prefixes.sealed:
@@ -157,12 +160,15 @@ class History(BaseHistory):
         return found
 
     def snapshot_prefix(self, index: int, epoch: int) -> int:
-        """Return the prefix id for a snapshot whose last transaction has this index and epoch."""
+        """Return the id of the log prefix that a snapshot ending at this index and epoch covers."""
         found = self.ends.get((epoch, index))
         return self.prefixes.seal(index, epoch) if found is None else found
 
     def parts(self, prefix: int, after: int) -> list[tuple[int, int]]:
-        """Return (index, prefix id) for each transaction of `prefix` beyond index `after`, in order."""
+        """Return (index, log prefix id) for each transaction after index `after`, in order.
+
+        `prefix` is the id of the log prefix to read the transactions from.
+        """
         found = []
         while (index := self.index(prefix)) > after:
             found.append((index, prefix))
@@ -170,7 +176,10 @@ class History(BaseHistory):
         return found[::-1]
 
     def starts_with(self, prefix: int, part: int) -> bool:
-        """Return whether `prefix` starts with `part`. The contents of initial snapshots always match."""
+        """Return whether the log prefix `prefix` starts with the log prefix `part`.
+
+        Entries inside an initial snapshot are unknown, and are assumed to match.
+        """
         held = self.prefixes.at(prefix, self.index(part))
         covered = held == UNKNOWN and bool(self.prefixes.sealed)
         return held == part or (covered and self.index(prefix) >= self.index(part))

@@ -112,7 +112,7 @@ def _check_limits(lesson: Lesson, limits: Limits) -> None:
 
 
 def draft_room_start(run: Run) -> RoomStart:
-    """Return the initial room state for the finished run of a draft."""
+    """Return the initial state of a room that shows the finished run of a draft lesson."""
     start = LessonLibrary([run.lesson], [run]).start(run.lesson.id)
     original = start.branch
     branch = Branch(
@@ -145,11 +145,11 @@ class DraftRunner:
         self._queue: deque[object] = deque()
 
     def start(self, text: str) -> RoomStart:
-        """Run the draft in `text` and return the initial room state. Raises Error."""
+        """Run the draft lesson in `text`, and return its room's initial state. Raises Error."""
         return draft_room_start(self._run(text))
 
     def attempt(self, text: str, visitor: Visitor) -> DraftResponse | DraftErrorResponse:
-        """Run a draft for the editor, and return the result or the error with its line number."""
+        """Run the lesson YAML from the editor, and return its events or the error with its line."""
         try:
             self._check_rate_limit(visitor)
             run = self._run(text)
@@ -174,7 +174,7 @@ class DraftRunner:
         }
 
     def _run(self, text: str) -> Run:
-        """Wait for a free slot, then run the draft in time slices. Raises Error."""
+        """Run a draft lesson in time slices, waiting if too many are running. Raises Error."""
         seconds = self._limits.draft_seconds
         self._wait_for_slot()
         self._running += 1
@@ -195,9 +195,9 @@ class DraftRunner:
             self._running -= 1
 
     def _wait_for_slot(self) -> None:
-        """Wait in FIFO order for a free slot, so that drafts do not slow down the rooms.
+        """Wait in FIFO order until another draft lesson may run. Raises RequestError on timeout.
 
-        Raises RequestError on timeout.
+        Limiting concurrent drafts keeps them from slowing down the rooms.
         """
         deadline = self._clock() + self._limits.drafts_wait_seconds
         ticket = object()

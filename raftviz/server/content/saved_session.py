@@ -61,9 +61,10 @@ def start_saved(
 def branch_collector(
     branches_by_id: dict[str, Branch], limits: Limits, lazy_counts: Mapping[str, int] | None = None
 ) -> Callable[[SavedBranch], None]:
-    """Return a replay callback that builds a branch in `branches_by_id` for each line of a session.
+    """Return a callback that adds each branch of a replayed session to `branches_by_id`.
 
-    `lazy_counts` maps a branch id to the number of leading events to encode lazily.
+    The callback also serializes the branch's new events. `lazy_counts` maps a branch id to the
+    number of leading events to serialize only on demand.
     """
 
     def follow(line: SavedBranch) -> None:
@@ -99,8 +100,9 @@ def _room_start(
 
 
 def _lesson_start(session: Session, lesson_library: LessonLibrary) -> RoomStart | None:
-    """Return the initial room state of the session's lesson, or None unless this server reproduces
-    the saved run.
+    """Return the initial room state for the lesson that a saved session started from.
+
+    Return None if there is no such lesson, or if running it here does not reproduce the saved run.
     """
     if session.lesson is None or session.lesson not in [
         card["id"] for card in lesson_library.cards()
@@ -110,7 +112,7 @@ def _lesson_start(session: Session, lesson_library: LessonLibrary) -> RoomStart 
 
 
 def _create_branch(line: SavedBranch, branches_by_id: dict[str, Branch], limits: Limits) -> Branch:
-    """Create the branch for a session line. Its parent must already be in `branches_by_id`."""
+    """Create a room's branch from a saved one, whose parent must already be in `branches_by_id`."""
     name = sanitize_name(line.name, limits)
     if line.parent is None or line.at is None:
         return Branch(line.id, name or "Main", line.simulation)

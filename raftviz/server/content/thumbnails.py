@@ -98,9 +98,7 @@ def score_view(view: Mapping[str, Any], protocol: Description) -> int:
 
 
 def _best_moments(run: Run) -> Iterator[tuple[int, int]]:
-    """Yield the highest score within each step, with the sequence number of the event that reaches
-    it.
-    """
+    """Yield (score, event number) for the best thumbnail moment in each step of a lesson run."""
     simulation = run.simulation
     view: View = simulation.view_at(0)
     seq = 0
@@ -124,15 +122,17 @@ def _best_moments(run: Run) -> Iterator[tuple[int, int]]:
 
 
 def _best_step(best: list[tuple[int, int]]) -> int:
-    """Return the number of the highest-scoring step. Ties go to the later step, which has more
-    history.
+    """Return the number of the lesson step with the highest thumbnail score in `best`.
+
+    Ties go to the later step, which has more history.
     """
     return max(range(len(best)), key=lambda index: (best[index][0], index)) + 1
 
 
 def _animation_steps(best: list[tuple[int, int]], still: int) -> list[int]:
-    """Return the step numbers for an animated thumbnail, in order: `still` and the highest-scoring
-    others.
+    """Return the lesson steps to show in an animated thumbnail, in order.
+
+    These are the step `still` and the most interesting others, according to the scores in `best`.
     """
     candidates = [i + 1 for i, (value, _) in enumerate(best) if value >= 0 or i + 1 == still]
     while len(candidates) > MAX_FRAMES:

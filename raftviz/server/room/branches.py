@@ -142,7 +142,7 @@ class Branch:
         self.simulation.forget(keeping=RETAINED_EVENTS)
 
     def _record_first_command(self, events: Sequence[Event]) -> None:
-        """Record the first command after the fork point, if `events` contains one."""
+        """Remember the narration of this branch's first own command, if it is among `events`."""
         for event in events:
             if event.kind == "command" and event.seq > (self.at or 1):
                 (text,) = _encode_range(self.simulation, event.seq - 1, event.seq)
@@ -198,7 +198,7 @@ class Branch:
         return {"snapshot": snapshot, "events": Encoded(self.encoded[first:last])}
 
     def line(self) -> SavedBranch:
-        """Return the branch as a line of a saved session."""
+        """Return this branch as a `SavedBranch`, for saving in a session file."""
         return SavedBranch(
             self.id, self.name, self.simulation, self.parent, self.at, self.inherited
         )

@@ -86,7 +86,7 @@ class Classroom:
         self._next_update = 0.0
 
     def saved_state(self) -> SavedClassroom:
-        """Return the state to persist, apart from the questions."""
+        """Return the classroom state to persist, excluding the poll questions."""
         return {
             "code": self.code,
             "acts": list(self.allowed_commands),
@@ -107,14 +107,17 @@ class Classroom:
         self.version += 1
 
     def invite(self, hashed: str) -> None:
-        """Add the hash of a helper key. Raises RequestError if there are too many."""
+        """Let a helper (co-presenter) control the room with the token whose hash is `hashed`.
+
+        Raises RequestError if the room has too many helper tokens.
+        """
         if len(self.helpers) >= self._limits.helpers:
             raise RequestError(ErrorCode.LIMIT, kind="helpers.many", most=str(self._limits.helpers))
         self.helpers.append(hashed)
         self.version += 1
 
     def revoke_helpers(self) -> None:
-        """Revoke all helper keys."""
+        """Revoke all tokens that let helpers (co-presenters) control the room."""
         self.helpers.clear()
         self.version += 1
 
@@ -142,8 +145,10 @@ class Classroom:
     # Presence
 
     def update_presence(self, now: float, teachers: int, viewers: int) -> bool:
-        """Update `away` from the numbers of teachers and viewers, and return whether the teacher
-        just became away.
+        """Mark the teacher as away if viewers have been without one for `AWAY_SECONDS`.
+
+        Clear the mark if a teacher is present or no viewers are. Return whether this call set the
+        mark.
         """
         if teachers or not viewers:
             self._alone_since = None

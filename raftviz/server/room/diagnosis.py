@@ -28,8 +28,9 @@ CACHE_SIZE = 200
 
 
 def serialize_wait(answer: WaitAnswer) -> Wait:
-    """Serialize one explanation of a wait, with its narration keys. Empty and false fields are
-    omitted.
+    """Serialize an explanation of why something in the cluster is blocked, for the browser.
+
+    Empty and false fields are omitted.
     """
     reason = answer.reason
     wait: Wait = {"about": list(answer.about), "say": wire(say_wait(reason.said))}
@@ -69,9 +70,9 @@ class DiagnosisCache:
         )
 
     def explain(self, branch: Branch, seq: int) -> WhyResponse:
-        """Return a response that explains everything waiting on `branch` after event `seq`.
+        """Return a response that explains what is blocked in the cluster after event `seq`.
 
-        Raises Error if there is no such event.
+        Raises Error if `branch` has no such event.
         """
         simulation = branch.simulation
         at_head = seq == len(simulation.events)
@@ -100,7 +101,7 @@ class PrecomputedWaits(TypedDict):
 
 
 def precompute_waits(branch: Branch) -> PrecomputedWaits:
-    """Precompute a branch's wait explanations for an offline page."""
+    """Precompute, for an offline page, what is blocked and why after each event of a branch."""
     last = min(len(branch.simulation.events), MAX_PRECOMPUTED_EVENTS)
     indexes: dict[str, int] = {}
     changes = []

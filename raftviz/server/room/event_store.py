@@ -73,7 +73,7 @@ class EventStore(Sequence[str]):
             self.append(text)
 
     def append(self, text: str) -> None:
-        """Append the next event."""
+        """Store the next event's JSON text, and compress older events in blocks."""
         self._plain.append(text)
         if len(self._plain) >= PLAIN + BLOCK:
             self._blocks.append(_compress(self._plain[:BLOCK]))
@@ -91,7 +91,7 @@ class EventStore(Sequence[str]):
             self._spilled += 1
 
     def skip_to(self, count: int) -> None:
-        """Skip serializing the events up to index `count`, rounded down to a whole block."""
+        """Defer serializing the first `count` events (rounded down to a block) until needed."""
         missing = count // BLOCK - len(self._blocks)
         if missing > 0:
             self._plain.clear()
@@ -100,11 +100,11 @@ class EventStore(Sequence[str]):
 
     @property
     def complete(self) -> bool:
-        """Whether no block has been skipped."""
+        """Whether all events are serialized, with no block of them deferred."""
         return None not in self._blocks
 
     def fill(self, first: int, end: int) -> Iterator[None]:
-        """Serialize the skipped blocks between indexes `first` and `end`, yielding after each."""
+        """Serialize the deferred events from index `first` to `end`, yielding after each block."""
         for number in range(first // BLOCK, min(-(-end // BLOCK), len(self._blocks))):
             if self._blocks[number] is None:
                 self._write(number)

@@ -54,7 +54,7 @@ class Playback:
         self.on = False
 
     def anchor(self, now: float, virtual_us: int) -> None:
-        """Anchor the real time `now` to `virtual_us`, discarding any backlog."""
+        """Make playback continue from `virtual_us` at the real time `now`, dropping any lag."""
         self._real = now
         self._virtual = virtual_us
 

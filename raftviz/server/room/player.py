@@ -92,9 +92,7 @@ class RoomPlayer:
             self._playback.anchor(now, branch.simulation.now_us)
 
     def after_command(self, branch: Branch, violated: bool, now: float) -> None:
-        """Re-anchor playback after a command, and stop it if the command violated a safety
-        property.
-        """
+        """Sync the playback clock after a command, and stop playback on a safety violation."""
         if self._playback.on:
             self._playback.anchor(now, branch.simulation.now_us)
             if violated:

@@ -97,7 +97,7 @@ class _CachedVariant:
         self.variant_stats = _StatsHistory(self._rerun.simulation.description)
 
     def catch_up(self, original: Simulation, max_events: int) -> Generator[None, None, None]:
-        """Replay the commands that the original has run since the last update, yielding regularly."""
+        """Update this rerun by replaying the new commands of `original`, yielding regularly."""
         reached = _progress(original)
         for _ in self._rerun.resume(max_events):
             yield
@@ -134,7 +134,7 @@ class _CachedVariant:
         self.reached = reached
 
     def release(self) -> None:
-        """Free the variant's memory when it is evicted."""
+        """Free the memory of this rerun under other rules when it is evicted from the cache."""
         self._rerun.simulation.release()
 
 
@@ -197,8 +197,9 @@ class VariantCache:
         simulation: Simulation,
         rerun_options: _RerunOptions,
     ) -> _CachedVariant:
-        """Compute or extend a variant, while other requests for the same variant wait. Raises
-        Error.
+        """Compute or extend a variant (a rerun of `simulation` under other rules), and cache it.
+
+        Other requests for the same variant wait meanwhile. Raises Error.
         """
         if len(self._in_progress) >= self._limits.concurrent_variants:
             raise RequestError(
@@ -228,8 +229,10 @@ class VariantCache:
         return variant
 
     def _store(self, key: _Key, variant: _CachedVariant) -> None:
-        """Cache a variant, evicting those whose original is gone and, if over the limit, the least
-        recently used.
+        """Cache a variant (a rerun of a simulation under other rules), and evict stale ones.
+
+        Variants whose original simulation has been freed are evicted first, then the least recently
+        used while the cache is over its limit.
         """
         self._cache[key] = variant
         for each in [each for each in self._cache if each[0]() is None]:
@@ -250,8 +253,9 @@ class VariantCache:
 
 
 def _rerun_options(rules: str) -> _RerunOptions:
-    """Translate a variant name into keyword arguments for `Rerun`. Raises OptionError for an
-    unknown rule set.
+    """Convert a rule set name or "protocol:NAME" into keyword arguments for `Rerun`.
+
+    Raises OptionError for an unknown rule set.
     """
     if rules.startswith(PROTOCOL_PREFIX):
         return {"options": {}, "protocol": rules.removeprefix(PROTOCOL_PREFIX)}

@@ -46,7 +46,7 @@ class RoomTasks:
             event.set()
 
     def _run(self, room: Room) -> None:
-        """Update the room until it has no more work."""
+        """Process a room's requests and playback in a loop, until the room has no more work."""
         event = self._running[room]
         try:
             while (wait := self._update_once(room)) is not None:

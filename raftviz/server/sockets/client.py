@@ -51,7 +51,10 @@ class ConnectedClient:
         server.enter_room(self.sid, room_id)
 
     def new_key(self) -> tuple[str | None, str]:
-        """Return a new helper key and its hash. The key is None if another process generated it."""
+        """Return a new access token for a helper (co-presenter), and the token's hash.
+
+        The token is None if another server process generated it and passed on only the hash.
+        """
         if self.new_token_hash:
             return None, self.new_token_hash
         key = new_token()

@@ -69,7 +69,7 @@ class _RemoteClient(ConnectedClient):
     voter: str
 
     def join(self, _server: Server, _room_id: str) -> None:
-        """Do nothing, because the client's own process manages its subscriptions."""
+        """Do nothing, because a remote client's own process subscribes it to room broadcasts."""
 
     @property
     def name(self) -> str:

@@ -91,9 +91,7 @@ class RedisRoomStore(RoomStore):
         return True
 
     def _ensure_lease(self) -> None:
-        """Renew this process's lease if it has expired, because any process may claim a room
-        without one.
-        """
+        """Renew this process's Redis lease if expired, so that others cannot claim its rooms."""
         if not self.store.has_lease:
             self.store.renew()
 

@@ -278,8 +278,10 @@ class RoomStore:
     def _shared_lesson_start(
         self, session: SessionInfo, initial_digest: str, lesson_library: LessonLibrary
     ) -> RoomStart | None:
-        """Return the library lesson's shared initial state if it is identical to the room's, and
-        None otherwise.
+        """Return the cached initial state of a stored room's lesson, so that the room can share it.
+
+        Return None if the room has no library lesson, or if that state does not match
+        `initial_digest`.
         """
         lesson = session.get("lesson")
         if not lesson or lesson["id"] not in [each.id for each in lesson_library.lessons()]:
