@@ -21,7 +21,7 @@ OPTIONAL_FIELDS = tuple(row.name for row in node_fields.FIELDS if row.optional)
 
 
 def empty_view() -> View:
-    """Return the view before the first event."""
+    """Return the cluster view as it is before a run's first event: no nodes, at time 0."""
     return {
         "time": 0,
         "seq": 0,
@@ -34,7 +34,10 @@ def empty_view() -> View:
 
 
 def put(view: View, path: tuple[str | int, ...], value: object) -> None:
-    """Set the value at `path` in a view, or remove it if `value` is None and the item is optional."""
+    """Set the value at `path` in a serialized cluster view.
+
+    None removes the item, unless it is a required node field.
+    """
     container: Any = view
     for step in path[:-1]:
         container = container[step]
@@ -56,19 +59,19 @@ def put(view: View, path: tuple[str | int, ...], value: object) -> None:
 
 
 def apply(view: View, changes: Iterable[Change]) -> None:
-    """Apply changes to a view in place."""
+    """Apply (path, old, new) changes to a serialized cluster view, in place."""
     for path, _, new in changes:
         put(view, path, new)
 
 
 def undo(view: View, changes: tuple[Change, ...]) -> None:
-    """Revert changes to a view in place, in reverse order."""
+    """Revert (path, old, new) changes to a serialized cluster view, in place and in reverse order."""
     for path, old, _ in reversed(changes):
         put(view, path, copy_view(old))
 
 
 def advance(view: View, event: Event) -> None:
-    """Update a view in place to the state after `event`."""
+    """Update a serialized cluster view in place to the state after `event`."""
     apply(view, event.changes)
     view["time"] = event.time
     view["seq"] = event.seq

@@ -43,7 +43,10 @@ class CommitLookup(Protocol):
         ...
 
     def __call__(self, index: int) -> tuple[int, NodeId, int] | None:
-        """Return (entry term, first node to commit it, that node's term), or None if uncommitted."""
+        """Look up the committed log entry at `index`, or return None if it is uncommitted.
+
+        The result is (entry term, first node to commit it, that node's term).
+        """
         ...
 
 
@@ -139,7 +142,11 @@ class WaitAnswer:
 def diagnose(
     cluster: Cluster, known: CommitLookup, then: Cluster | None = None
 ) -> Iterator[WaitAnswer]:
-    """Yield a diagnosis for everything that is blocked in a cluster. See `situation` for `then`."""
+    """Yield a diagnosis for everything that is blocked in a cluster.
+
+    If `then` is given, it is a copy of the cluster taken during the last step, and that moment is
+    diagnosed.
+    """
     yield from _diagnose(cluster, situation(cluster, known, then), _Trials(cluster, known))
 
 
@@ -210,9 +217,9 @@ class _Trials:
         )
 
     def find_fix(self, wait: Wait) -> CommandSequence | None:
-        """Return the first candidate fix that resolves `wait`, minimized, or None if none does.
+        """Return the first suggested command sequence that unblocks `wait`, or None if none does.
 
-        The fix is empty if delivering the in-flight messages is enough.
+        The sequence is minimized, and is empty if delivering the in-flight messages is enough.
         """
         for fix in ((), *wait.reason.ways):
             for length in range(len(fix) + 1):
@@ -224,7 +231,10 @@ class _Trials:
         return None
 
     def _minimize(self, wait: Wait, fix: CommandSequence) -> CommandSequence:
-        """Remove rejected commands from a fix and, if it is short, any that are unnecessary."""
+        """Return the command sequence `fix` without the commands that the cluster rejects.
+
+        A short sequence also loses the commands that are not needed to unblock `wait`.
+        """
         fix = self._accepted(fix)
         if len(fix) > MAX_MINIMIZED_LENGTH:
             return fix
@@ -236,7 +246,7 @@ class _Trials:
         return self._accepted(fix)
 
     def _accepted(self, fix: CommandSequence) -> CommandSequence:
-        """Return the commands of a fix that the cluster does not reject."""
+        """Return the commands in `fix` that the cluster accepts when they are run in order."""
         return tuple(
             command
             for position, command in enumerate(fix)
@@ -244,10 +254,10 @@ class _Trials:
         )
 
     def _after(self, fix: CommandSequence) -> tuple[Cluster, Situation] | None:
-        """Return the settled cluster and its snapshot after running the commands in `fix`.
+        """Run the commands in `fix` on a copy of the cluster, and return (copy, its `Situation`).
 
-        Rejected commands are skipped, because they may no longer be needed. Return None if the
-        event limit is exceeded.
+        Messages are delivered after each one. Rejected commands are skipped, because they may no
+        longer be needed. Return None if the event limit is exceeded.
         """
         key = repr(fix)
         if key not in self._tried:
@@ -295,7 +305,10 @@ class IncrementalDiagnosis:
     def at(
         self, cluster: Cluster, known: CommitLookup, then: Cluster | None = None
     ) -> tuple[WaitAnswer, ...]:
-        """Return the diagnoses for the next moment. If they are unchanged, return the same object."""
+        """Return the diagnoses of everything that is blocked in `cluster`.
+
+        If they are unchanged since the previous call, return the same object.
+        """
         position = (cluster, cluster.last_seq)
         moved = self._trials is None or position != self._position
         if moved:
@@ -311,8 +324,8 @@ class IncrementalDiagnosis:
 
 
 def _is_same(now: Situation, before: Situation) -> bool:
-    """Return whether two snapshots are equal, ignoring the `committed` lookup.
+    """Return whether two `Situation` snapshots of a cluster are equal, ignoring `committed`.
 
-    Any change to that lookup also shows in the node states.
+    Any change to that lookup of committed entries also shows in the node states.
     """
     return replace(now, committed=before.committed) == before

@@ -64,11 +64,11 @@ class EventLog(Sequence[Event]):
         return [*other, *self]
 
     def __reduce__(self) -> tuple[type[list[Event]], tuple[list[Event]]]:
-        """Pickle or copy as a plain list of events, without the run."""
+        """Pickle or copy the event log as a plain list of events, detached from the simulation."""
         return list, (self.copy(),)
 
     def copy(self) -> list[Event]:
-        """Return the current events as a plain list."""
+        """Return all events recorded so far as a plain list."""
         return list(self)
 
     def __repr__(self) -> str:
@@ -82,7 +82,7 @@ class EventLog(Sequence[Event]):
             first = before + len(block)
 
     def _block_with(self, at: int) -> tuple[Sequence[Event], int]:
-        """Return the storage block that contains index `at`, and the index of its first event."""
+        """Return the block of events that contains index `at`, and the index of its first event."""
         before = self.cluster.last_seq - len(self.cluster.events)
         if at >= before:
             return self.cluster.events, before
@@ -91,7 +91,7 @@ class EventLog(Sequence[Event]):
         return self.journal.events_before(number), before
 
     def _keyframe_after(self, at: int) -> int:
-        """Return the position of the first keyframe after the event at index `at`.
+        """Return the position of the first checkpoint (keyframe) after the event at index `at`.
 
         The last result is cached because access is usually sequential.
         """

@@ -65,7 +65,10 @@ class CommandLogEntry:
     stop: int | None = None
 
     def to_json(self) -> CommandLogItem:
-        """Serialize as {"command": {…}} or {"run_to": µs}, plus "stop" if the entry was cut short."""
+        """Serialize a command log entry as {"command": {…}} or {"run_to": µs}.
+
+        An entry that was cut short also has "stop", the event number at which it stopped.
+        """
         body: CommandLogItem = (
             {"command": self.command.to_json()} if self.command else {"run_to": self.run_to_us}
         )
@@ -118,7 +121,7 @@ class Journal:
         self._cached_blocks: dict[int, Sequence[Event]] = {}
 
     def save_keyframe(self, cluster: Cluster, in_progress: bool) -> None:
-        """Save a keyframe of the cluster if enough events have passed since the last one."""
+        """Save a cluster checkpoint (keyframe) if enough events have passed since the last one."""
         seq, keyframes = cluster.last_seq, self.keyframes
         regular = seq
         if keyframes:
@@ -143,9 +146,10 @@ class Journal:
         )
 
     def evict(self, keep_last: int) -> None:
-        """Evict all but the startup events and roughly the last `keep_last`, and thin out old keyframes.
+        """Free memory by dropping old events and most old checkpoints (keyframes).
 
-        Evicted data is recomputed on demand.
+        The startup events and roughly the last `keep_last` events remain. Evicted data is
+        recomputed on demand.
         """
         keyframes = self.keyframes
         last = keyframes[-1].seq - keep_last
@@ -207,7 +211,10 @@ class Journal:
         return self._cached_blocks[number]
 
     def repeat_verdicts(self, cluster: Cluster) -> None:
-        """Install callbacks that make a replay re-emit the original check results at the same points."""
+        """Make a replay on `cluster` re-emit the recorded property check results.
+
+        Each result is emitted at the same point as in the original run.
+        """
 
         def repeat(cause: int) -> None:
             found = self.verdicts.get(cluster.last_seq + 1)
@@ -226,9 +233,10 @@ class Journal:
         cluster.run_check = lambda _, cause: repeat(cause)
 
     def pop_extended(self, entry: CommandLogEntry) -> CommandLogEntry | None:
-        """Pop and return the last log entry if `entry` only extends its advance of time, else None.
+        """Pop and return the last command log entry if it and `entry` both just advance time.
 
-        This merges consecutive `run_to` calls into a single entry.
+        Return None otherwise, or if the last entry was cut short. The caller can thus merge
+        consecutive `run_to` calls into a single entry.
         """
         last = self.entries[-1] if self.entries else None
         if entry.command is None and last and last.command is None and last.stop is None:
@@ -247,7 +255,7 @@ class Journal:
             self.save_keyframe(cluster, in_progress=False)
 
     def until(self, seq: int) -> list[Keyframe]:
-        """Return the keyframes at or before event `seq`.
+        """Return the checkpoints (keyframes) taken at or before event number `seq`.
 
         The first keyframe is always included, because the startup events form a single step.
         """
@@ -258,9 +266,10 @@ class Journal:
     def execute(
         self, cluster: Cluster, entry: CommandLogEntry, save_keyframes: bool
     ) -> CommandLogEntry:
-        """Execute a log entry on `cluster`, and return the entry with its end position filled in.
+        """Execute a command log entry on `cluster`, and return it with its end position filled in.
 
-        Keyframes are saved along the way if `save_keyframes` is set. Errors from the command propagate.
+        Keyframes are saved along the way if `save_keyframes` is set. Errors from the command
+        propagate.
         """
         if save_keyframes:
             cluster.save_keyframe = self._keyframe_callback(cluster, entry)
@@ -282,10 +291,10 @@ class Journal:
     def _keyframe_callback(
         self, cluster: Cluster, entry: CommandLogEntry
     ) -> Callable[[], None] | None:
-        """Return a callback that saves keyframes during an entry, or None if that is not possible.
+        """Return a callback that saves checkpoints (keyframes) during a logged command, or None.
 
-        It is possible only for entries that just run scheduled items, which can be resumed from a
-        keyframe alone.
+        There is a callback only for entries that just run scheduled items, because only those can
+        be resumed from a keyframe alone.
         """
         name = entry.command.name if entry.command else None
         if name is None or name in RUNS_ALL or name in RUNS_MESSAGES_ONLY:
@@ -293,9 +302,10 @@ class Journal:
         return None
 
     def replay(self, keyframe: Keyframe, cluster: Cluster, at: int) -> list[CommandLogEntry]:
-        """Replay the log on a copy of a keyframe's cluster until the step with event `at` is complete.
+        """Replay commands on `cluster`, a copy restored from the checkpoint `keyframe`.
 
-        Return the command log up to that point.
+        Stop when the step that emits event `at` is complete, and return the command log up to that
+        point.
         """
         entries = self.entries[: keyframe.entry_count]
         for position in range(keyframe.entry_count, len(self.entries)):
@@ -316,16 +326,20 @@ class Journal:
 
 
 def _next_at(last: int, regular: int) -> int:
-    """Return the event at which the next keyframe is due, given the latest and latest regular ones."""
+    """Return the event number at which the next checkpoint (keyframe) is due.
+
+    `last` is the event number of the latest keyframe, and `regular` that of the latest regular one.
+    """
     return min(last + EXTRA_KEYFRAME_EVENTS, regular + KEYFRAME_EVENTS)
 
 
 def _finish(
     cluster: Cluster, entry: CommandLogEntry, at: int, regular: int | None
 ) -> CommandLogEntry:
-    """Resume an entry that was in progress at a keyframe, until it ends or reaches event `at`.
+    """Resume a command log entry that was in progress at a checkpoint (keyframe).
 
-    If a `regular` keyframe lies inside the entry, time jumps to the entry's end as soon as no steps
+    Run until the entry ends or reaches event `at`, and return it, truncated if it did not end. If a
+    `regular` keyframe lies inside the entry, time jumps to the entry's end as soon as no steps
     remain. Format 1 sessions depend on this.
     """
     completes = regular is None and entry.end_seq <= at
@@ -339,7 +353,10 @@ def _finish(
 
 
 def _resume(cluster: Cluster, entry: CommandLogEntry, until: int) -> None:
-    """Run the remaining steps of an entry in progress, stopping early at event `until`."""
+    """Run the remaining simulation steps of a partly replayed command log entry.
+
+    Stop early on reaching event number `until`.
+    """
     name = entry.command.name if entry.command else None
     run = run_next_message if name in RUNS_MESSAGES_ONLY else run_next
     while cluster.steps < entry.end_steps and cluster.last_seq < until:
@@ -347,7 +364,7 @@ def _resume(cluster: Cluster, entry: CommandLogEntry, until: int) -> None:
 
 
 def _ended(entry: CommandLogEntry, cluster: Cluster, stop: int | None) -> CommandLogEntry:
-    """Return a copy of a log entry that ends at the cluster's current position."""
+    """Return a copy of a command log entry that ends at the cluster's current event, time and step."""
     return CommandLogEntry(
         entry.command, entry.run_to_us, cluster.last_seq, cluster.now_us, cluster.steps, stop
     )

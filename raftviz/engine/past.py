@@ -10,9 +10,10 @@ from raftviz.engine.journal import Journal
 
 
 def cluster_at(journal: Journal, seq: int) -> tuple[Cluster, Cluster | None]:
-    """Return the cluster at the end of the step with event `seq`, and a copy from right after the event.
+    """Replay a run to event `seq`, and return the cluster at two moments.
 
-    The copy is None if the event is itself at a step boundary, as a command's own event is.
+    The first is the end of the step that emits the event. The second is right after the event, or
+    None if the event is itself at a step boundary, as a command's own event is.
     """
     keyframes = journal.until(seq)
     keyframe = keyframes[-1]
@@ -50,7 +51,7 @@ def walk(journal: Journal, last: int, visit: Visit) -> None:
     seen: list[tuple[Event, Cluster]] = []
 
     def stand() -> None:
-        """Visit the events of the step that just ended."""
+        """Call `visit` for each event emitted in the simulation step that just ended."""
         inside, seen[:] = seen.copy(), []
         for event, then in inside:
             if event.seq > last:

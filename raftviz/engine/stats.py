@@ -122,7 +122,7 @@ class Counter:
         )
 
     def observe(self, event: Event) -> None:
-        """Update the statistics with the next event."""
+        """Update the run's statistics, such as message and election counts, with the next event."""
         kind, sent = event.kind, event.kind == "message_sent"
         self.causes[event.seq] = event.cause, sent
         if kind in ("role_changed", "crashed") and event.node is not None:
@@ -211,7 +211,7 @@ class Counter:
             self.repaired.update(old)
 
     def _observe_logs(self, event: Event) -> None:
-        """Track the end of each log, and record which indices are repaired."""
+        """Update the log repair statistics and each node's last log index from an event."""
         node = event.node
         if node is None:
             return
@@ -229,7 +229,10 @@ class Counter:
             self.last[node] = 0
 
     def _observe_entry(self, node: NodeId, old: _Slot | None, new: _Slot | None) -> None:
-        """Track a change to one log index, and record whether it is a repair. Gaps count as empty."""
+        """Record a change to one index of a node's log, and count it as a log repair if it is one.
+
+        Gaps count as empty.
+        """
         slot = new or old
         assert slot is not None
         index = slot["index"]
@@ -249,5 +252,5 @@ class Counter:
 
 
 def _command(entry: Mapping[str, object]) -> dict[str, object]:
-    """Return an entry without its term, which can change while the command stays the same."""
+    """Return a log entry without its term, which can change while the command stays the same."""
     return {name: value for name, value in entry.items() if name != "term"}

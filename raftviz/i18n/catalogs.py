@@ -40,13 +40,13 @@ class Catalog(Generic[Entry]):
         return tuple(sorted(file.stem for file in self._folder.glob("*.json")))
 
     def path(self, lang: str) -> Path:
-        """Return the file for `lang`. Raise KeyError if the language is unsupported."""
+        """Return the path of the catalog file for `lang`. Raise KeyError if `lang` is unsupported."""
         if lang not in self.languages:
             raise KeyError(lang)
         return self._folder / f"{lang}.json"
 
     def load(self, lang: str) -> dict[str, Entry]:
-        """Return the entries for `lang` by key. Raise KeyError if the language is unsupported."""
+        """Return the translations for `lang`, by key. Raise KeyError if `lang` is unsupported."""
         if lang not in self._loaded:
             self._loaded[lang] = json.loads(self.path(lang).read_bytes())
         return self._loaded[lang]

@@ -39,7 +39,7 @@ class Translatable(Protocol):
     """A placeholder value that can translate itself."""
 
     def localize(self, lang: str) -> str:
-        """Return the value translated into `lang`."""
+        """Return this object's text, translated into `lang`."""
         ...
 
 

@@ -101,9 +101,9 @@ def sentence(key: str, /, **params: Value) -> Sentence:
 
 
 def chained(key: str, parts: Sequence[Value]) -> Value:
-    """Fold `parts` into one value using the catalog entry `key`, which joins {a} and {b}.
+    """Join `parts` pairwise into one translatable phrase, using the catalog entry `key`.
 
-    `parts` must not be empty.
+    That entry has the placeholders {a} and {b}. `parts` must not be empty.
     """
     result, *rest = parts
     for part in rest:
@@ -112,7 +112,7 @@ def chained(key: str, parts: Sequence[Value]) -> Value:
 
 
 def first_known_key(stem: str, *suffixes: str) -> str:
-    """Return the first key `stem.suffix` that exists in the catalog, or `stem.other`."""
+    """Return the first translation key `stem.suffix` in the narration catalog, or `stem.other`."""
     for suffix in suffixes:
         if f"{stem}.{suffix}" in catalog():
             return f"{stem}.{suffix}"

@@ -144,7 +144,7 @@ class Core(Replica[NodeState, Entry]):
         return bugs.RETRY_TWICE not in self.bugs and super().is_duplicate(entry, session)
 
     def become(self, role: Role, why: str, state: NodeState) -> None:
-        """Switch to `state` with the given role, and emit an event if the role changed."""
+        """Set the node's state and role, and emit an event if the role changed."""
         if role is self.state.role:
             self.state = state
             return

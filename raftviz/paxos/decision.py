@@ -74,7 +74,7 @@ class SingleDecreeNode(PaxosNode):
         self._finish_if_chosen()
 
     def receive_accepted(self, source: NodeId, reply: Accepted) -> None:
-        """Count an acceptance of the node's ballot, and finish if it completes a majority."""
+        """Count an acceptance of the node's ballot. On a majority, commit and announce the value."""
         if self.state.role is Role.PROPOSING and accepting.is_current_acceptance(self, reply):
             # a proposer that is making progress must not preempt itself
             self.restart_election_timer()
@@ -82,7 +82,7 @@ class SingleDecreeNode(PaxosNode):
             self._finish_if_chosen()
 
     def _finish_if_chosen(self) -> None:
-        """Apply the value and announce it to all peers, if a majority has accepted it."""
+        """Commit the proposed value and announce it to all peers, if a majority has accepted it."""
         proposer = self.state.proposer
         if proposer is None or not self.is_majority(proposer.acceptances[SLOT]):
             return
@@ -112,7 +112,7 @@ class SingleDecreeNode(PaxosNode):
                 self.cancel_timer(HEARTBEAT)
 
     def _become_acceptor(self, why: str) -> None:
-        """Return to the acceptor role and cancel the retry timer."""
+        """Stop proposing: make the node a plain acceptor and cancel its retry timer."""
         self.become(Role.ACCEPTOR, why, replace(self.state, proposer=None))
         self.cancel_timer(ELECTION)
 

@@ -20,9 +20,10 @@ def is_chosen_value(entry: Entry | None, ballot: Ballot) -> bool:
 
 
 def follow_leader_commit(node: Core, ballot: Ballot, chosen: Index) -> Index | None:
-    """Commit slots up to the leader's commit index `chosen`, while the local values are certain.
+    """Commit a follower's slots up to the leader's commit index, `chosen`.
 
-    Return the first slot whose value is uncertain, or None if all were committed.
+    Stop at the first slot that is not known to hold the chosen value, and return its index. Return
+    None if all were committed.
     """
     known = node.state.volatile.commit_index
     slots = node.state.persistent.slots

@@ -22,7 +22,7 @@ class _BallotMessage(BaseMessage):
 
     @property
     def term(self) -> int:
-        """The ballot, under the name that all protocols share."""
+        """Return the message's ballot, under the name `term` that all protocols share."""
         return self.ballot
 
 
@@ -88,7 +88,7 @@ class Accepted(_BallotMessage):
     """The higher promised ballot, if an injected bug made the sender accept despite it."""
 
     def fields(self) -> ev.MessageFields:
-        """Return all fields except the ballot, in wire format."""
+        """Return the message's fields except the ballot, in wire format."""
         if not self.accepted:
             return {"accepted": False}
         found: ev.MessageFields = {"accepted": True, "slots": list(self.slots)}

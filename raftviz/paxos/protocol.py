@@ -28,7 +28,7 @@ class MultiPaxosRules(DefaultRules[NodeState, PersistentState]):
 
     @staticmethod
     def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row[NodeState]]:
-        """Return the table of visible node fields. Paxos has no votes, so `ordinals` is unused."""
+        """Return the definitions of the node fields shown to users. Paxos ignores `ordinals`."""
         return view.FIELDS
 
     def node(self, node_id: NodeId, durable: PersistentState | None = None) -> PaxosNode:
@@ -71,5 +71,5 @@ class PaxosRules(MultiPaxosRules):
         return True
 
     def waits(self, situation: Situation) -> Iterable[Wait]:
-        """Return everything that is blocked in `situation`, with the reason for each."""
+        """Return a diagnosis of everything that is blocked in the cluster state `situation`."""
         return waiting.single_decree_waits(self.resume, situation)

@@ -37,7 +37,7 @@ class Entry:
 
     @property
     def value(self) -> tuple[Command, str | None, int]:
-        """The value that is proposed and chosen: the command, client and serial number."""
+        """Return the entry's Paxos value as (command, client, serial number)."""
         return self.command, self.client, self.serial
 
     def with_ballot(self, ballot: Ballot) -> Entry:
@@ -126,7 +126,7 @@ class Slots:
 
 
 def build_slots(snapshot: Snapshot, entries: Iterable[Entry]) -> Slots:
-    """Build a `Slots` from a snapshot and the entries that follow it."""
+    """Build a Paxos log (`Slots`) from a snapshot and the entries that follow it."""
     slots = Slots(snapshot)
     for entry in entries:
         slots = slots.with_entry(entry)

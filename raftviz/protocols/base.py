@@ -28,7 +28,7 @@ class Message(Protocol):
 
     @property
     def term(self) -> int:
-        """The sender's term."""
+        """Return the term of the node that sent this message."""
         ...
 
     def fields(self) -> ev.MessageFields:
@@ -41,12 +41,12 @@ class Entry(Protocol):
 
     @property
     def index(self) -> int:
-        """The entry's position in the log."""
+        """Return the entry's position in the log."""
         ...
 
     @property
     def command(self) -> object:
-        """The command to apply to the state machine."""
+        """Return the command that this log entry applies to the state machine."""
         ...
 
     @property
@@ -56,7 +56,7 @@ class Entry(Protocol):
 
     @property
     def serial(self) -> int:
-        """The command's sequence number within its client's session."""
+        """Return the command's sequence number within its client's session."""
         ...
 
     def view(self) -> ev.Entry:

@@ -131,7 +131,7 @@ class Connections:
         return (phrase("timer.heartbeat", node=sender, ms=format_ms(due)),)
 
     def client_waits(self, why: Callable[[LastRequest], Reason]) -> Iterator[Wait]:
-        """Yield a `Wait` for each client that awaits a reply, with the reason that `why` returns."""
+        """Yield a diagnosis for each client that awaits a reply, with the reason from `why`."""
         for name, request in self.situation.clients.items():
             if request.outcome == "waiting":
                 yield Wait(("client", name), why(request), answered_predicate(name), main=True)
@@ -212,7 +212,10 @@ class Connections:
         return {"read": read}
 
     def _address(self, request: RequestArgs, to: NodeId | None) -> None:
-        """Add an idle `client` and the target `to` to a request, unless they are the defaults."""
+        """Fill in a request's `client` with an idle client and its `to` with the target node.
+
+        A field is left out if it would have its default value.
+        """
         clients = self.situation.clients
         free = ("client", *(f"client{number}" for number in range(2, len(clients) + 3)))
         name = next(
@@ -253,7 +256,10 @@ def simulate_exchange(
 
 
 def peers_phrase(why: str, peers: Sequence[NodeId], sender_id: NodeId) -> WaitPhrase:
-    """Return the singular or plural phrase that reports the condition `why` of `peers`."""
+    """Return a translatable phrase saying why `sender_id` has not heard from `peers`.
+
+    `why` is a reason code, such as "down". The phrase is singular or plural to match `peers`.
+    """
     return phrase(f"peer.{why}.{'one' if len(peers) == 1 else 'many'}", peers=peers, node=sender_id)
 
 
@@ -275,19 +281,22 @@ def heartbeat_command(leader: NodeId) -> Command:
 
 
 def with_last_resort(last_resort: CommandSequence, *parts: Iterable[Wait]) -> Iterator[Wait]:
-    """Yield the waits in `parts`, adding `last_resort` to each one that has suggested commands."""
+    """Yield each diagnosis in `parts`, with `last_resort` appended to its suggested fixes.
+
+    A diagnosis that suggests no fix is left without one.
+    """
     for wait in (each for part in parts for each in part):
         ways = (*wait.reason.ways, last_resort) if wait.reason.ways else ()
         yield replace(wait, reason=replace(wait.reason, ways=ways))
 
 
 def count_with_status(tally: Tally, wanted: str) -> int:
-    """Return the number of members in `tally` whose status is `wanted`."""
+    """Return the number of nodes in a quorum tally whose status is `wanted`."""
     return sum(status == wanted for status in tally.members.values())
 
 
 def missing_members(tallies: Sequence[Tally], wanted: str) -> list[NodeId]:
-    """Return the members whose status is not `wanted`, from the member sets that lack a quorum."""
+    """Return the nodes whose status is not `wanted`, from the tallies that are short of a quorum."""
     undecided = [tally for tally in tallies if count_with_status(tally, wanted) < tally.needed]
     return list(
         dict.fromkeys(
@@ -305,5 +314,5 @@ def all_delivered(later: Situation) -> bool:
 
 
 def answered_predicate(client: str) -> Callable[[Situation], bool]:
-    """Return a predicate that tests whether `client` has received its reply in a later situation."""
+    """Return a predicate on cluster states that tests whether `client` has received its reply."""
     return lambda later: later.clients[client].outcome not in ("waiting", "gave_up")

@@ -58,7 +58,10 @@ class DefaultRules(ABC, Generic[S, P]):
     @staticmethod
     @abstractmethod
     def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row[S]]:
-        """Return the visible node fields. `ordinals` maps nodes to their numbers in votes."""
+        """Return the definitions of the node fields shown to users.
+
+        `ordinals` maps each node to the number that represents it in the vote field.
+        """
 
     @abstractmethod
     def node(self, node_id: NodeId, durable: P | None = None) -> Node:
@@ -66,7 +69,10 @@ class DefaultRules(ABC, Generic[S, P]):
 
     @abstractmethod
     def newcomer(self) -> P:
-        """Return the contents of an empty disk. These protocols have no command for adding a node."""
+        """Return the persistent state of a node with an empty disk.
+
+        These protocols have no command for adding a node.
+        """
 
     @abstractmethod
     def resume(self, node_id: NodeId, state: S) -> Node:
@@ -82,10 +88,13 @@ class DefaultRules(ABC, Generic[S, P]):
 
     @abstractmethod
     def waits(self, situation: Situation) -> Iterable[Wait]:
-        """Return everything that is blocked in `situation`, with the reason for each."""
+        """Return a diagnosis of everything that is blocked in the cluster state `situation`."""
 
     def given(self, given: Mapping[NodeId, Mapping[str, object]]) -> dict[NodeId, list[Effect]]:
-        """Return no effects, or raise ClusterError if `given` is set: nodes must start empty."""
+        """Raise ClusterError if `given` sets initial node states, because nodes must start empty.
+
+        Otherwise return an empty mapping of effects.
+        """
         if given:
             protocol = translatable_name("protocol", self.NAME)
             raise ClusterError(kind="protocol.given", where="given", protocol=protocol)
@@ -113,7 +122,7 @@ class DefaultRules(ABC, Generic[S, P]):
         return self.role(state) == LEADER
 
     def held_back(self, state: S, request: ClientRequest) -> str | None:
-        """Return None, because a request never waits for anything but replies from other nodes."""
+        """Return None: nothing blocks a client request except replies from other nodes."""
         return None
 
     def parse_message(self, fields: Mapping[str, object]) -> NoReturn:

@@ -154,12 +154,15 @@ class Description:
         options: Any,
         timing: Timing,
     ) -> Rules:
-        """Create the rules for a cluster, so that values of `simulation.PROTOCOLS` are callable."""
+        """Create this protocol's `Rules` for a cluster with the given members, options and timing.
+
+        This makes the values of `simulation.PROTOCOLS` callable.
+        """
         return self.rules(members, ordinals, options, timing)
 
     @property
     def requests(self) -> tuple[str, ...]:
-        """The request message types."""
+        """Return the names of the protocol's request message types."""
         return tuple(self.messages)
 
     @property
@@ -173,5 +176,5 @@ class Description:
         return tuple(role.name for role in self.roles)
 
     def role(self, name: str) -> Role:
-        """Return the role with the given name."""
+        """Return the description of the protocol's node role called `name`, such as "leader"."""
         return next(role for role in self.roles if role.name == name)

@@ -34,7 +34,7 @@ class State(Protocol):
 
     @property
     def persistent(self) -> object:
-        """The state that survives a crash."""
+        """Return the part of the node's state that survives a crash."""
         ...
 
 
@@ -67,7 +67,7 @@ class BaseNode(Generic[S]):
     # Effects.
 
     def note(self, kind: ev.Kind[ev.D], data: ev.Fields[ev.D], state: S) -> None:
-        """Switch to `state` and emit an event that describes the change."""
+        """Set the node's state to `state`, and emit an event that describes the change."""
         self.state = state
         self.effects.append(Note(kind, data, state))
 

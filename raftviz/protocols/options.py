@@ -26,7 +26,7 @@ class Options:
     def updated(
         self, options: Mapping[str, Any], known: Sequence[str], bugs: BugTable, protocol: str
     ) -> Options:
-        """Return a copy with `options` applied.
+        """Return a copy of the protocol options with the values in `options` changed.
 
         Raises OptionError for an invalid value or a name that is not in `known`.
         """

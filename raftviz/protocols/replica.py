@@ -52,11 +52,11 @@ class Pending(Protocol):
 
     @property
     def index(self) -> Index:
-        """The log position at which the request was proposed."""
+        """Return the log index at which the client's pending request was proposed."""
 
     @property
     def key(self) -> str | None:
-        """The key to read, or None for a write."""
+        """Return the key that the pending request reads, or None if it is a write."""
 
 
 class State(Protocol):
@@ -66,7 +66,7 @@ class State(Protocol):
 
     @property
     def persistent(self) -> object:
-        """The state that survives a crash."""
+        """Return the part of the node's state that survives a crash."""
         ...
 
     @property
@@ -76,7 +76,7 @@ class State(Protocol):
 
     @property
     def volatile(self) -> AppliedState:
-        """The commit index, state machine and client sessions."""
+        """Return the node's volatile state: its commit index, state machine and client sessions."""
         ...
 
     @property
@@ -148,7 +148,7 @@ class Replica(BaseNode[S], ABC, Generic[S, E]):
         self.options = options
 
     def note(self, kind: ev.Kind[ev.D], data: ev.Fields[ev.D], state: S) -> None:
-        """Switch to `state` and emit an event.
+        """Set the node's state to `state`, and emit an event that describes the change.
 
         The event lists any injected bugs, because its stated reason may not hold under them.
         """
@@ -160,7 +160,7 @@ class Replica(BaseNode[S], ABC, Generic[S, E]):
 
     @property
     def peers(self) -> tuple[NodeId, ...]:
-        """All other members of the cluster."""
+        """Return all members of the cluster except this node."""
         return tuple(member for member in self.members if member != self.id)
 
     @property

@@ -59,7 +59,7 @@ class ReplicaView(Connections, Generic[N]):
         )
 
     def request_waits(self, explain_pending: Callable[[N, Pending], Reason]) -> Iterator[Wait]:
-        """Return a `Wait` for each client that awaits a reply.
+        """Return a diagnosis for each client that awaits a reply, explaining the delay.
 
         `explain_pending` explains why a node has not yet replied to a request that it received.
         """

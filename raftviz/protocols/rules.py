@@ -25,7 +25,7 @@ class Rules(Protocol):
         ...
 
     def resume(self, node_id: NodeId, state: Any) -> Node:
-        """Create a node whose current state is `state`, taken from an earlier node."""
+        """Create a node object that continues from `state`, the full state of an earlier one."""
         ...
 
     def given(self, given: Mapping[NodeId, Mapping[str, object]]) -> dict[NodeId, list[Effect]]:
@@ -74,7 +74,10 @@ class Rules(Protocol):
         ...
 
     def waits(self, situation: Situation) -> Iterable[Wait]:
-        """Return everything that is blocked in `situation`, and why. Called only on demand."""
+        """Return a diagnosis of everything that is blocked in the cluster state `situation`.
+
+        Called only on demand.
+        """
         ...
 
     def parse_message(self, fields: Mapping[str, object]) -> Message:
@@ -82,7 +85,7 @@ class Rules(Protocol):
         ...
 
     def options(self) -> dict[str, Any]:
-        """Return the current options in wire format."""
+        """Return the current protocol options in wire format."""
         ...
 
     def with_options(self, options: Mapping[str, object], states: Sequence[Any]) -> Rules:

@@ -35,7 +35,7 @@ def view(rows: Sequence[Row[S]], state: S) -> dict[str, object]:
 
 
 def changes(rows: Sequence[Row[S]], node_id: NodeId, old: S, new: S) -> tuple[Change, ...]:
-    """Return the changes that turn the view of `old` into the view of `new`."""
+    """Return the (path, old, new) differences between two node states' displayed fields."""
     found: list[Change] = []
     for row in rows:
         if getattr(old, row.part) is getattr(new, row.part):

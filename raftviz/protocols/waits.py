@@ -67,7 +67,7 @@ class Reason:
     terms: tuple[int, int] | None = None
 
     def with_summary(self, *phrases: WaitPhrase) -> Reason:
-        """Return a copy of the reason that starts with `phrases`."""
+        """Return a copy of this explanation with `phrases` inserted before its own phrases."""
         return replace(self, said=(*phrases, *self.said))
 
 
@@ -90,17 +90,17 @@ class InFlight(Protocol):
 
     @property
     def source(self) -> NodeId:
-        """The sending node."""
+        """Return the node that sent the in-flight message."""
         ...
 
     @property
     def target(self) -> NodeId:
-        """The receiving node."""
+        """Return the node that the in-flight message is addressed to."""
         ...
 
     @property
     def message(self) -> Message:
-        """The protocol message being carried."""
+        """Return the protocol message that is in flight."""
         ...
 
     @property

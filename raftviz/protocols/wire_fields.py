@@ -32,7 +32,7 @@ class BaseMessage:
     REPLY: ClassVar[bool] = False
 
     def fields(self) -> ev.MessageFields:
-        """Return all fields except the term, in wire format."""
+        """Return the message's fields except the term, in wire format."""
         raise NotImplementedError
 
 
@@ -71,7 +71,10 @@ def message(cls: type[M]) -> type[M]:
 
 
 def _compile_fields(cls: type) -> object:
-    """Build a `fields` method from source, as `dataclasses` does. A loop would be twice as slow."""
+    """Generate the `fields` method that serializes a message class.
+
+    It is compiled from source, as `dataclasses` does, because a loop would be twice as slow.
+    """
     scope: dict[str, object] = {}
     body = ["found = {}"]
     for field in dataclasses.fields(cls)[1:]:

@@ -75,7 +75,7 @@ class Core(BaseNode[NodeState]):
 
     @property
     def peers(self) -> tuple[NodeId, ...]:
-        """All other voting members."""
+        """Return all voting members of the cluster except this node."""
         return tuple(voter for voter in self.configuration.voters if voter != self.id)
 
     def is_quorum(self, nodes: Collection[NodeId]) -> bool:

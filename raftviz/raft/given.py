@@ -113,7 +113,10 @@ class _Reader:
         self.members = members
 
     def bounded_int(self, name: str, default: int, low: int, high: int) -> int:
-        """Return the integer field `name` (default `default`), checked against `low`..`high`."""
+        """Return the integer in the lesson field `name`, or `default` if the field is absent.
+
+        Raises ClusterError unless it is from `low` to `high`.
+        """
         return self._check_range(self.given.get(name, default), name, low, high)
 
     def _check_range(self, value: int, path: str, low: int, high: int) -> int:
@@ -121,7 +124,10 @@ class _Reader:
         return found
 
     def node(self, name: str) -> NodeId | None:
-        """Return the node that the field `name` gives by name or number, or None if absent."""
+        """Return the node that the lesson field `name` refers to, or None if the field is absent.
+
+        The field holds a node's name or its 1-based number.
+        """
         value = self.given.get(name)
         if value is None or value in self.members:
             return value
@@ -135,7 +141,10 @@ class _Reader:
         )
 
     def configuration(self) -> Configuration | None:
-        """Return the configuration that precedes the node's log, or None if no members are given."""
+        """Return the configuration in the lesson's `members` field, or None if it is absent.
+
+        This is the configuration in effect before the first log entry.
+        """
         value = self.given.get("members")
         if value is None:
             return None
@@ -150,7 +159,7 @@ class _Reader:
         return Configuration(tuple(value))
 
     def snapshot(self) -> Snapshot:
-        """Return the log's initial snapshot, built from the `members` and `snapshot` fields."""
+        """Build a node's initial snapshot from the lesson's `members` and `snapshot` fields."""
         configuration, value = self.configuration(), self.given.get("snapshot")
         if value is not None:
             pairs = dict(value.get("stateMachine", {}))
@@ -160,7 +169,10 @@ class _Reader:
     def indexes(
         self, name: str, peers: Sequence[NodeId], default: int, low: int, high: int
     ) -> dict[NodeId, int]:
-        """Return the field `name` as a bounds-checked index for each peer, defaulting to `default`."""
+        """Return each peer's log index from the lesson field `name`, or `default` if unlisted.
+
+        Raises ClusterError for an unknown peer or an index outside `low` to `high`.
+        """
         value = self.given.get(name, {})
         for peer, index in value.items():
             if peer not in peers:

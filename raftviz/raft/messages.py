@@ -132,7 +132,7 @@ class InstallSnapshot(BaseMessage):
     round: int = 0
 
     def fields(self) -> ev.MessageFields:
-        """Return all fields except the term, in wire format."""
+        """Return the message's fields except the term, in wire format."""
         snapshot = self.snapshot
         configuration = snapshot.configuration
         return {

@@ -71,7 +71,10 @@ class Options:
         return cls().updated(options)
 
     def updated(self, options: Mapping[str, object]) -> Options:
-        """Return a copy with `options` applied. Raise OptionError if they are invalid or conflict."""
+        """Return a copy of the Raft options with the values in `options` changed.
+
+        Raises OptionError if they are invalid or conflict.
+        """
         changes = {name: _validate_option(name, value) for name, value in options.items()}
         changed = replace(self, **changes)
         if changed.read_mode == "lease":
@@ -85,7 +88,7 @@ class Options:
         return changed
 
     def updated_for_node(self, options: Mapping[str, object]) -> Options:
-        """Return a copy with per-node `options` applied.
+        """Return a copy of the Raft options with one node's overrides, `options`, applied.
 
         Raises OptionError if an option is invalid or must be the same on all nodes.
         """

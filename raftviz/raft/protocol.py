@@ -121,11 +121,14 @@ class RaftRules:
         return state.role is Role.LEADER
 
     def held_back(self, state: NodeState, request: ClientRequest) -> str | None:
-        """Return "term" for a read that awaits the leader's first commit, otherwise None."""
+        """Return the reason code "term" if a read awaits the first commit of the leader's term.
+
+        Otherwise return None.
+        """
         return "term" if reading.waits_for_term(state, request) else None
 
     def waits(self, situation: Situation) -> Iterator[Wait]:
-        """Return everything that is blocked in `situation`, with the reason for each."""
+        """Return a diagnosis of everything that is blocked in the cluster state `situation`."""
 
         def resume(node_id: NodeId, state: NodeState) -> RaftNode:
             rules = situation.node_rules.get(node_id, self)

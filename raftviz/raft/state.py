@@ -47,7 +47,7 @@ class VolatileState:
     # These copy methods list every field because `dataclasses.replace` is three times slower.
 
     def with_commit_index(self, commit_index: Index) -> VolatileState:
-        """Return a copy with a new commit index."""
+        """Return a copy of the volatile state with a new commit index."""
         return VolatileState(
             commit_index,
             self.last_applied,
@@ -63,7 +63,7 @@ class VolatileState:
         state_machine: Mapping[str, Value],
         sessions: Mapping[str, ClientSession],
     ) -> VolatileState:
-        """Return a copy with a new last applied index, state machine and sessions."""
+        """Copy the volatile state with a new last applied index, state machine and sessions."""
         return VolatileState(
             self.commit_index,
             last_applied,
@@ -74,7 +74,7 @@ class VolatileState:
         )
 
     def with_leader_heard(self, leader_heard: bool) -> VolatileState:
-        """Return a copy with a new `leader_heard` flag."""
+        """Return a copy of the volatile state with a new flag for recent leader contact."""
         return VolatileState(
             self.commit_index,
             self.last_applied,
@@ -242,11 +242,11 @@ class NodeState:
         return NodeState(self.role, persistent, self.volatile, self.candidate, self.leader)
 
     def with_volatile(self, volatile: VolatileState) -> NodeState:
-        """Return a copy with new volatile state."""
+        """Return a copy of the node's state with its volatile part replaced."""
         return NodeState(self.role, self.persistent, volatile, self.candidate, self.leader)
 
     def with_leader(self, leader: LeaderState) -> NodeState:
-        """Return a copy with new leader state."""
+        """Return a copy of the node's state with its leader-only state replaced by `leader`."""
         return NodeState(self.role, self.persistent, self.volatile, self.candidate, leader)
 
 

@@ -44,7 +44,7 @@ class Viewer:
         return result
 
     def changes(self, node_id: NodeId, old: NodeState, new: NodeState) -> tuple[Change, ...]:
-        """Return the changes that turn the view of `old` into the view of `new`."""
+        """Return the (path, old, new) differences between two node states' displayed fields."""
         found: list[Change] = []
         paths = self._paths.get(node_id) or self._cache_paths(node_id)
         for part, previous, current in (
@@ -72,7 +72,7 @@ class Viewer:
         return tuple(found)
 
     def _cache_paths(self, node_id: NodeId) -> dict[str, Path]:
-        """Build, cache and return the change path of each of a node's fields."""
+        """Build, cache and return the path of each of a node's fields within the cluster view."""
         self._paths[node_id] = {row.name: ("nodes", node_id, row.name) for row in FIELDS}
         return self._paths[node_id]
 
@@ -259,9 +259,10 @@ _GETTERS = tuple(attrgetter(row.attribute) for row in FIELDS)
 
 
 def _part_table(part: str) -> tuple[Any, Callable[[Any], tuple[Any, ...]], Sequence[Row]]:
-    """Return (default value, getter for all fields, rows) for one part of `NodeState`.
+    """Return the table used to compare one part of two node states, such as "volatile".
 
-    Mapping fields are sorted last, which is their order in an event's changes.
+    It is (the part's default value, a getter for all its fields, their definitions). Mapping fields
+    are sorted last, which is their order in an event's changes.
     """
     rows = sorted(
         (row for row in FIELDS if row.part == part), key=lambda row: row.type in MAPPING_TYPES

@@ -119,7 +119,10 @@ def parse_state_machine(value: object, where: str) -> dict[str, Value]:
 
 
 def _without_nulls(value: object) -> object:
-    """Return a mapping without its null fields, also within "cas". Other values pass through."""
+    """Return a dict without its None values, also removing them from a nested "cas" dict.
+
+    Anything other than a dict is returned unchanged.
+    """
     if not isinstance(value, dict):
         return value
     return {

@@ -50,12 +50,12 @@ class Problem:
 
     @property
     def hint(self) -> str:
-        """The hint from the schema's `description`, or "" if there is none."""
+        """Return the violated schema's `description`, for use as a hint, or "" if there is none."""
         found: str = self.schema.get("description", "")
         return found
 
     def in_call(self) -> dict[str, Any]:
-        """Return keyword arguments for an `Error` that reports this failure in a function argument."""
+        """Return keyword arguments for an `Error` that reports this invalid function argument."""
         params = self.params
         match self.kind:
             case "unknown":
@@ -99,7 +99,7 @@ class Problem:
         }
 
     def in_file(self, root: Schema) -> dict[str, Any]:
-        """Return keyword arguments for an `Error` that reports this failure in a file.
+        """Return keyword arguments for an `Error` that reports this validation failure in a file.
 
         `root` is the schema of the whole file.
         """
@@ -309,7 +309,10 @@ def _has_similar_type(value: object, schema: Schema) -> bool:
 
 
 def _any_of(value: object, schema: Schema, root: Schema, path: Path) -> Problem | None:
-    """Validate against `anyOf`. On failure, prefer the error from the alternative of the right type."""
+    """Validate `value` against a schema's `anyOf`, and return the failure or None.
+
+    The failure from the alternative of the right type is preferred.
+    """
     closest: Problem | None = None
     for branch in schema["anyOf"]:
         problem = _validate(value, branch, root, path)

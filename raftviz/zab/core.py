@@ -55,7 +55,7 @@ class Core(Replica[NodeState, Transaction]):
 
     @property
     def history(self) -> History:
-        """The transactions that the node has stored."""
+        """Return the node's history: the log of transactions that it has stored."""
         return self.state.persistent.history
 
     @property
@@ -82,7 +82,7 @@ class Core(Replica[NodeState, Transaction]):
 
     @property
     def own_vote(self) -> Vote:
-        """A vote for this node, with its current epoch and last zxid."""
+        """Return this node's vote for itself, with its current epoch and last zxid."""
         history = self.history
         epoch = self.state.persistent.current_epoch
         return Vote(self.id, epoch, history.last_zxid, history.last_index)
@@ -165,7 +165,10 @@ class Core(Replica[NodeState, Transaction]):
         leadership: Leadership | None = None,
         agreed: tuple[NodeId, ...] = (),
     ) -> None:
-        """Enter `phase`, unless the node is already in it, and reset the tally to `agreed`."""
+        """Move the node to a ZAB phase and emit an event, unless it is already in that phase.
+
+        The set of nodes counted toward the phase's quorum is reset to `agreed`.
+        """
         search = self.state.search
         if phase is search.phase:
             return
@@ -253,7 +256,7 @@ class Core(Replica[NodeState, Transaction]):
     # Timers.
 
     def restart_check_quorum_timer(self) -> None:
-        """Restart the timer within which a majority must reply to the leader."""
+        """Restart the leader's CheckQuorum timer, within which a majority must reply to it."""
         self.effects.append(self._check_quorum_timer)
 
     def wait_for_more_votes(self) -> None:

@@ -42,7 +42,10 @@ def begin_discovery(node: Core) -> None:
 
 
 def admit_follower(node: Core, source: NodeId, message: FollowerInfo) -> None:
-    """Register a new or returning follower. A late one is sent the epoch already chosen."""
+    """Register a new or returning follower with the leader or prospective leader.
+
+    If the new epoch is already chosen, send it to the follower. Otherwise try to choose it.
+    """
     follower = Follower(message.round, message.accepted_epoch)
     _set_follower(node, source, follower)
     if node.state.search.agreed or node.phase is not Phase.DISCOVERY:

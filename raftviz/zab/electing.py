@@ -62,7 +62,11 @@ def is_better(node: Core, vote: Vote, other: Vote) -> bool:
 
 
 def receive_notification(node: Core, source: NodeId, message: Notification) -> None:
-    """Handle another node's vote: weigh it, follow its sender, or reply with this node's vote."""
+    """Handle an election notification, which carries another node's vote.
+
+    The node compares the vote with its own, follows a sender that is a leader, or replies with its
+    own vote.
+    """
     looking = message.state == "looking"
     if node.phase is not Phase.ELECTION:
         if _restart_if_leader_lost(node, source, message):

@@ -86,7 +86,10 @@ class History:
         self._set_bounds(snapshot or Snapshot(), len(self._transactions))
 
     def _set_bounds(self, snapshot: Snapshot, count: int) -> None:
-        """Set the snapshot, and end this version after the first `count` transactions of the list."""
+        """Set the history's snapshot, last index and last zxid.
+
+        The history ends after the first `count` transactions of its shared list.
+        """
         self.snapshot = snapshot
         self.last_index = snapshot.last_index + count
         self.last_zxid = self._transactions[count - 1].zxid if count else snapshot.last_zxid
@@ -105,7 +108,7 @@ class History:
         return iter(self._transactions[: self._count])
 
     def shares_with(self, other: History) -> bool:
-        """Return whether both histories share one list, in which case one is a prefix of the other."""
+        """Return whether two histories share one transaction list, making one the other's prefix."""
         return self._transactions is other._transactions
 
     def entry(self, index: Index) -> Transaction | None:

@@ -157,7 +157,7 @@ class Stored(BaseMessage):
     """The name of the injected bug that makes this acknowledgment false, if any."""
 
     def fields(self) -> ev.MessageFields:
-        """Return all fields except the epoch, in wire format."""
+        """Return the message's fields except the epoch, in wire format."""
         lacks: ev.MessageFields = {"lacks": self.bug} if self.bug else {}
         return {**_last(self.last), "matchIndex": self.match_index, **lacks}
 

@@ -25,7 +25,10 @@ class ZabRules(DefaultRules[NodeState, PersistentState]):
 
     @staticmethod
     def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row[NodeState]]:
-        """Return the table of visible node fields. `ordinals` maps nodes to their numbers in votes."""
+        """Return the definitions of the node fields shown to users.
+
+        `ordinals` maps each node to the number that represents it in the vote field.
+        """
         return view.rows(ordinals)
 
     def node(self, node_id: NodeId, durable: PersistentState | None = None) -> ZabNode:
@@ -49,5 +52,5 @@ class ZabRules(DefaultRules[NodeState, PersistentState]):
         return state.persistent.current_epoch
 
     def waits(self, situation: Situation) -> Iterable[Wait]:
-        """Return everything that is blocked in `situation`, with the reason for each."""
+        """Return a diagnosis of everything that is blocked in the cluster state `situation`."""
         return waiting.waits(self.resume, situation)

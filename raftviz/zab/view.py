@@ -60,7 +60,10 @@ def _match_index(state: NodeState) -> dict[NodeId, int]:
 
 
 def rows(ordinals: Mapping[NodeId, int | str]) -> Sequence[Row[NodeState]]:
-    """Return the visible fields in display order. `ordinals` maps nodes to their numbers in votes."""
+    """Return the definitions of the node fields shown to users, in display order.
+
+    `ordinals` maps each node to the number that represents it in the vote field.
+    """
 
     def vote(state: NodeState) -> int | str | None:
         node = _voted_for(state)

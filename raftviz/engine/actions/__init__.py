@@ -27,7 +27,10 @@ DEFAULT_WITHIN_MS = 60_000
 
 
 def settle(cluster: Cluster, _: Literal[True], cause: int) -> None:
-    """Deliver in-flight messages, and any that they trigger, without firing active timers."""
+    """Deliver in-flight messages, and any that they trigger, until none are left.
+
+    Only passive timers, which just mark the passage of time, fire meanwhile.
+    """
     while loop.run_next_message(cluster):
         pass
 
@@ -45,7 +48,7 @@ def step(cluster: Cluster, count: int, cause: int) -> None:
 
 
 def _idle_reason(cluster: Cluster) -> str:
-    """Return why nothing is scheduled: "manual" if timers await a command, otherwise "quiet"."""
+    """Return why the cluster is idle: "manual" if a timer must be fired by command, else "quiet"."""
     manual = [key for key, timer in cluster.timers.items() if timer.due_us is None]
     armed = any(isinstance(key, tuple) and not cluster.is_suspended(key[0]) for key in manual)
     return "manual" if armed else "quiet"

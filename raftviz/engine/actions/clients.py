@@ -49,7 +49,7 @@ def target_node(cluster: Cluster, argument: RequestArgs, where: str) -> NodeId:
 
 
 def _client_name(cluster: Cluster, name: str, where: str) -> str:
-    """Return `name`, or raise LimitError if a client of that name would be one too many."""
+    """Return the client name `name`. Raise LimitError if it is new and exceeds the client limit."""
     others = dict.fromkeys((*cluster.clients, *cluster.actors))
     if name not in others and len(others) >= MAX_CLIENTS:
         raise LimitError(

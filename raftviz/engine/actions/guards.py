@@ -49,7 +49,7 @@ def require_running(cluster: Cluster, node_id: NodeId, where: str) -> NodeId:
 
 
 def require_supported(cluster: Cluster, name: str, known: Sequence[str], where: str) -> str:
-    """Return `name` if it is in `known`. Otherwise raise CommandError: the protocol lacks it."""
+    """Return `name` if it is among the protocol's supported names, `known`, or raise CommandError."""
     if name not in known:
         raise CommandError(
             kind="protocol.lacks",

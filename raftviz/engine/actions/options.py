@@ -85,7 +85,10 @@ def _set_for_node(
 
 
 def _install(cluster: Cluster, rules: Rules, own: Mapping[NodeId, Rules]) -> None:
-    """Switch the nodes to `rules`, or to their entry in `own`, preserving their state."""
+    """Recreate each node under the protocol rules `rules`, preserving its state.
+
+    `own` maps nodes to per-node rules, which take precedence.
+    """
     cluster.rules = rules
     cluster.node_rules = {
         node_id: overrides
@@ -103,6 +106,9 @@ def _without(options: Mapping[str, object], names: Container[str]) -> dict[str, 
 
 
 def _changes(node_id: NodeId, old: Mapping[str, object], new: Mapping[str, object]) -> list[Change]:
-    """Return the view change for a node's option overrides. An empty mapping is shown as None."""
+    """Return the cluster view change for a node's option overrides going from `old` to `new`.
+
+    An empty mapping is shown as None.
+    """
     path = ("nodes", node_id, "options")
     return [(path, dict(old) or None, dict(new) or None)] if old != new else []

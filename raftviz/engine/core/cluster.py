@@ -135,7 +135,7 @@ class Cluster:
         return self.node_rules.get(node_id, self.rules)
 
     def option_overrides(self, node_id: NodeId) -> dict[str, Any]:
-        """Return the options in which a node differs from the cluster."""
+        """Return the protocol options whose values on a node differ from the cluster-wide ones."""
         if node_id not in self.node_rules:
             return {}
         shared, own = self.rules.options(), self.node_rules[node_id].options()
@@ -165,7 +165,11 @@ class Cluster:
         return seq
 
     def boundary(self) -> None:
-        """Mark the end of a step: stop if requested, enforce the event limit, and save a due keyframe."""
+        """Finish a simulation step, saving a checkpoint (keyframe) if one is due.
+
+        Raise StopReached if the requested stop event was reached, or LimitError if there are too
+        many events.
+        """
         if self.last_seq >= self.stop_at:
             raise StopReached
         if self.last_seq > self.limit_at:

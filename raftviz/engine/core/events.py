@@ -148,7 +148,7 @@ class CheckResult:
     fields: CheckFields
 
     def data(self) -> ev.Verdict:
-        """Serialize the result, rendering its message in English."""
+        """Serialize a property check's result as event data, rendering its message in English."""
         message = self.fields["message"]
         return {**self.fields, "message": message if isinstance(message, str) else text(message)}
 
@@ -237,7 +237,7 @@ class Event:
         return dict(payload)
 
     def data_as(self, kind: ev.Kind[ev.D]) -> ev.D:
-        """Return `data` with the type that it has for `kind`, without checking the event's kind."""
+        """Return the event's `data` cast to the type for `kind`, without checking the event's kind."""
         return cast("ev.D", self.data)
 
     def data_if(self, *kinds: ev.Kind[ev.D]) -> ev.D | None:
@@ -268,7 +268,7 @@ class Event:
         }
 
     def row(self) -> dict[str, Any]:
-        """Return the event as a flat dict, without its changes."""
+        """Return the event's header fields and data as one flat dict, without its state changes."""
         return {
             "seq": self.seq,
             "time": self.time,
@@ -302,5 +302,8 @@ Handler = Callable[[_Context, Event, ev.D], _Result]
 def on(
     kind: ev.Kind[ev.D], handler: Handler[_Context, ev.D, _Result]
 ) -> tuple[str, Handler[_Context, Any, _Result]]:
-    """Return an item for a dispatch table. mypy checks that `handler` accepts the kind's data."""
+    """Return a (kind, handler) pair for an event dispatch table.
+
+    mypy checks that `handler` accepts the data of that event kind.
+    """
     return kind, handler

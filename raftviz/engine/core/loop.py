@@ -16,7 +16,10 @@ from raftviz.protocols import event_data as ev
 
 
 def run_next(cluster: Cluster, latest_us: int = NEVER) -> bool:
-    """Run the next scheduled item. Return False if none is due by `latest_us`."""
+    """Run the cluster's next scheduled item, such as a message delivery or a timer.
+
+    Return False if none is due by `latest_us`.
+    """
     found = cluster.scheduler.pop(latest_us)
     if found is None:
         return False
@@ -94,7 +97,10 @@ def arrive(cluster: Cluster, flight: InFlightMessage) -> None:
 
 
 def fire(cluster: Cluster, key: Key, cause: int | None) -> None:
-    """Fire a timer. `cause` is the event of the command that fired it, or None if it expired."""
+    """Fire a node's timer, or queue it if the node is suspended.
+
+    `cause` is the event number of the command that fired it, or None if it expired.
+    """
     assert isinstance(key, tuple)
     node_id, name = key
     timer = cluster.timers[key]

@@ -119,7 +119,7 @@ class Network:
         return {(a, b): side[a] != side[b] for a, b in self.pairs()}
 
     def copy(self) -> Network:
-        """Return an independent copy with the same RNG state."""
+        """Return an independent copy of the network, with the same links and RNG state."""
         other = Network(
             self.node_ids, self._latency_us, self._latency_rng.copy(), self._fault_rng.copy()
         )

@@ -39,7 +39,7 @@ class Stream:
         return self.next() < probability * 18446744073709551616.0
 
     def copy(self) -> Stream:
-        """Return an independent stream with the same state."""
+        """Return an independent copy of the RNG stream, with the same state."""
         return Stream(self._state)
 
 

@@ -49,7 +49,7 @@ class Scheduler:
         return None
 
     def pop(self, latest_us: int) -> tuple[int, Key] | None:
-        """Remove and return the next (time, key), or None if nothing is due by `latest_us`."""
+        """Pop the next scheduled (time, key), or return None if nothing is due by `latest_us`."""
         due = self.next_time()
         if due is None or due > latest_us:
             return None
@@ -58,7 +58,7 @@ class Scheduler:
         return due, key
 
     def pop_first(self, predicate: Callable[[Key], bool]) -> tuple[int, Key] | None:
-        """Remove and return the earliest (time, key) whose key satisfies `predicate`, or None."""
+        """Pop the earliest scheduled (time, key) whose key satisfies `predicate`, or return None."""
         skipped = []
         found = None
         while self.next_time() is not None:
@@ -73,7 +73,7 @@ class Scheduler:
         return found
 
     def copy(self) -> Scheduler:
-        """Return an independent copy without the stale entries."""
+        """Return an independent copy of the scheduler, without canceled or replaced entries."""
         other = Scheduler.__new__(Scheduler)
         live = self._live
         other._heap = [item for item in self._heap if live.get(item[2]) == item[1]]

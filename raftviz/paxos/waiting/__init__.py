@@ -24,7 +24,7 @@ Resume = Callable[[NodeId, NodeState], PaxosNode]
 
 
 def multi_paxos_waits(resume: Resume, situation: Situation) -> Iterator[Wait]:
-    """Return everything that is blocked in a Multi-Paxos cluster."""
+    """Return a diagnosis of each client, node and slot that is waiting in a Multi-Paxos cluster."""
     cluster = ClusterView(resume, situation)
     no_leader = leaders.explain_no_leader(cluster) if cluster.leader is None else None
 
@@ -55,7 +55,7 @@ def multi_paxos_waits(resume: Resume, situation: Situation) -> Iterator[Wait]:
 
 
 def single_decree_waits(resume: Resume, situation: Situation) -> Iterator[Wait]:
-    """Return everything that is blocked in a single-decree Paxos cluster."""
+    """Return a diagnosis of each client and node that is waiting in a single-decree Paxos cluster."""
     cluster = ClusterView(resume, situation)
 
     def explain_pending(node: PaxosNode, waiting: Pending) -> Reason:

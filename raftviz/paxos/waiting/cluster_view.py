@@ -46,7 +46,7 @@ class ClusterView(ReplicaView[PaxosNode]):
         return any(bugs.SHARED_BALLOTS in node.bugs for node in self.nodes.values())
 
     def leader_of(self, node: PaxosNode, leader: PaxosNode) -> PaxosNode:
-        """Return the leader that is relevant to `node`.
+        """Return the leader against which `node` is diagnosed.
 
         This is `leader`, unless a bug gave its ballot a second leader that `node` is or follows.
         """
@@ -56,7 +56,10 @@ class ClusterView(ReplicaView[PaxosNode]):
         return own if rivals else leader
 
     def rejection_reason(self, sender_id: NodeId, peer: NodeId) -> str:
-        """Return "paxos.ballot" if a copy of `peer` rejects `sender_id`'s ballot, otherwise "silent"."""
+        """Return the reason code "paxos.ballot" if `peer` would reject the ballot of `sender_id`.
+
+        Otherwise return "silent". The test runs on a copy of `peer`.
+        """
         copy = self.resume(peer, self.nodes[peer].state)
         replies = sent_messages(
             peer, copy.receive(sender_id, Prepare(ballot_of(self.nodes[sender_id]), 1))
@@ -175,5 +178,8 @@ def explain_lost_acceptances(
 
 
 def tally_params(tally: Tally, wanted: str) -> dict[str, int]:
-    """Return a tally's `count_with_status` and `needed` counts as phrase parameters."""
+    """Return the message parameters "have" and "needed" for a quorum tally.
+
+    "have" is the number of members whose status is `wanted`, and "needed" is the quorum size.
+    """
     return {"have": count_with_status(tally, wanted), "needed": tally.needed}

@@ -31,7 +31,7 @@ def has_pending_request(node: PaxosNode) -> bool:
 
 
 def cluster_wait(cluster: ClusterView) -> Wait:
-    """Return the cluster-wide `Wait`, which says whether a value is chosen and learned."""
+    """Return the cluster-wide diagnosis, which says whether a value is chosen and learned."""
     uninformed = [
         node_id for node_id, node in cluster.nodes.items() if not knows_chosen(node, SLOT)
     ]
@@ -154,7 +154,7 @@ def explain_unlearned(cluster: ClusterView, node: PaxosNode) -> Reason:
 
 
 def node_waits(cluster: ClusterView) -> Iterator[Wait]:
-    """Yield a `Wait` for each running node."""
+    """Yield a diagnosis of what each running node is waiting for."""
     for node_id, node in cluster.nodes.items():
         if node_id not in cluster.situation.stalled:
             yield _node_wait(cluster, node)
@@ -197,7 +197,7 @@ def _no_pending_predicate(node_id: NodeId) -> Callable[[Situation], bool]:
 
 
 def slot_waits(cluster: ClusterView) -> Iterator[Wait]:
-    """Yield a `Wait` for each node that has accepted a value but does not know if it is chosen."""
+    """Yield a diagnosis for each node that has accepted a value but does not know if it is chosen."""
     for node_id, node in cluster.nodes.items():
         if knows_chosen(node, SLOT) or node.state.persistent.slots.entry(SLOT) is None:
             continue

@@ -82,7 +82,7 @@ def _timeout_commands(node_id: NodeId, times: int) -> CommandSequence:
 
 
 def cluster_wait(cluster: ClusterView, no_leader: Reason | None) -> Wait:
-    """Return the cluster-wide `Wait`: the cluster has no leader, or its leader is blocked or idle."""
+    """Return the cluster-wide diagnosis: there is no leader, or the leader is blocked or idle."""
     if no_leader is not None:
         explanation = (phrase("paxos.waits.leader"), *no_leader.said)
         return Wait(
@@ -120,7 +120,7 @@ def _chooses_past_predicate(index: int) -> Callable[[Situation], bool]:
 
 
 def node_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
-    """Yield a `Wait` for each running node."""
+    """Yield a diagnosis of what each running node is waiting for."""
     for node_id, node in cluster.nodes.items():
         if node_id in cluster.situation.stalled:
             continue
@@ -135,7 +135,7 @@ def node_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]
 
 
 def _preparing_wait(cluster: ClusterView, node: PaxosNode, no_leader: Reason | None) -> Wait:
-    """Return the `Wait` for a node in phase 1, explaining which promises it lacks."""
+    """Return the diagnosis for a proposer in phase 1, explaining which promises it lacks."""
     node_id, leader = node.id, cluster.leader
     tally = promise_tally(cluster, node)
     explanation = phrase(
@@ -174,7 +174,10 @@ def _has_leader_predicate(node_id: NodeId) -> Callable[[Situation], bool]:
 
 
 def _wait_under_leader(cluster: ClusterView, node: PaxosNode, leader: PaxosNode) -> Wait:
-    """Return the `Wait` for a node while a leader exists: it is a stale leader, lagging or idle."""
+    """Return the diagnosis for a node in a cluster that has a leader.
+
+    It says that the node is a stale leader, is lagging or is idle.
+    """
     node_id, last = node.id, leader.state.volatile.commit_index
     topic = ("node", node_id)
     if node is not leader and is_leader(node.state):

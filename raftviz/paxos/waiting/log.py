@@ -28,9 +28,9 @@ MAX_WRITES = 5
 
 
 def slot_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
-    """Yield a `Wait` for the slots that each node does not know are chosen.
+    """Yield diagnoses that explain why each node does not know that its slots are chosen.
 
-    Adjacent slots with the same explanation share one wait.
+    Adjacent slots with the same explanation share one diagnosis.
     """
     for node_id, node in cluster.nodes.items():
         first, last = node.state.volatile.commit_index + 1, node.state.persistent.slots.last_index
@@ -46,7 +46,7 @@ def slot_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]
 def _group_key(
     cluster: ClusterView, node: PaxosNode, uncertain: Index, index: Index
 ) -> tuple[object, ...]:
-    """Return a grouping key made of everything that a slot's explanation depends on."""
+    """Return a key for grouping adjacent slots that are uncommitted for the same reason."""
     if _only_leader_knows(cluster, node, index):
         return (index < uncertain,)
     chosen = cluster.situation.committed(index)

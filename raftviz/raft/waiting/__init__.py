@@ -19,7 +19,10 @@ from raftviz.raft.waiting.cluster_view import ClusterView
 
 
 def waits(resume: Callable[[NodeId, NodeState], RaftNode], situation: Situation) -> Iterator[Wait]:
-    """Return everything that is blocked in a Raft cluster. `resume` creates a node from a state."""
+    """Return a diagnosis of each client, node and log entry that is waiting in a Raft cluster.
+
+    `resume` creates a node from a state.
+    """
     cluster = ClusterView(resume, situation)
     return with_last_resort(cluster.last_resort_commands(), _all_waits(cluster))
 

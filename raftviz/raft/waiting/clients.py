@@ -14,7 +14,7 @@ from raftviz.raft.waiting.cluster_view import ClusterView, current_term, quorum_
 
 
 def client_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
-    """Return a `Wait` for each client that awaits a reply."""
+    """Return a diagnosis for each client that awaits a reply, explaining the delay."""
     return cluster.client_waits(lambda request: _explain_request(cluster, request, no_leader))
 
 

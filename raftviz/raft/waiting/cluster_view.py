@@ -45,7 +45,7 @@ class ClusterView(Connections):
         """The leader with the highest term among the nodes that are up, or None."""
 
     def rejection_reason(self, sender_id: NodeId, peer: NodeId) -> str:
-        """Return "term" if `peer` is in a later term than `sender_id`, otherwise "silent"."""
+        """Return the code "term" if `peer` is in a later term than `sender_id`, else "silent"."""
         later = sender_id in self.nodes and current_term(self.nodes[peer]) > current_term(
             self.nodes[sender_id]
         )

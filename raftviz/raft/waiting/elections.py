@@ -143,7 +143,7 @@ def election_commands(cluster: ClusterView) -> list[CommandSequence]:
 
 
 def leaderless_wait(cluster: ClusterView, no_leader: Reason) -> Wait:
-    """Return the cluster-wide `Wait` for a cluster that has no leader."""
+    """Return the cluster-wide diagnosis that explains why the cluster has no leader."""
 
     def over(later: Situation) -> bool:
         return any(
@@ -182,7 +182,7 @@ def _stickiness_reason(state: NodeState) -> str:
 
 
 def candidate_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
-    """Yield a `Wait` for each candidate or pre-candidate, explaining which votes it lacks."""
+    """Yield a diagnosis for each candidate or pre-candidate, explaining which votes it lacks."""
     for node_id, node in cluster.nodes.items():
         votes = node.state.candidate
         if votes is None or not cluster.is_up(node_id):
@@ -219,7 +219,7 @@ def candidate_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[
 
 
 def _simulate_vote(cluster: ClusterView, node: Core, voter: NodeId) -> str:
-    """Send the candidate's request to a copy of `voter`, and return the reason in the reply."""
+    """Simulate a candidate's vote request on a copy of `voter`, and return the reply's reason code."""
     log, term = node.state.persistent.log, current_term(node)
     request: RequestVote | PreVote = RequestVote(term, node.id, log.last_index, log.last_term)
     if node.state.role is Role.PRECANDIDATE:

@@ -34,9 +34,9 @@ from raftviz.raft.waiting.elections import election_commands
 
 
 def entry_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
-    """Yield a `Wait` for the entries that each node does not know are committed.
+    """Yield diagnoses that explain why each node does not know that its entries are committed.
 
-    Adjacent entries with the same explanation share one wait.
+    Adjacent entries with the same explanation share one diagnosis.
     """
     for node_id, node in cluster.nodes.items():
         log = node.state.persistent.log
@@ -95,7 +95,10 @@ def _has_entry(cluster: ClusterView, node: Core, index: Index, term: Term | None
 
 
 def _group_boundaries(cluster: ClusterView, log: Log) -> Iterator[Index]:
-    """Yield the log indexes after which the explanation for an uncommitted entry may change."""
+    """Yield the indexes that split a log into ranges that are uncommitted for the same reason.
+
+    Each index is the last of its range.
+    """
     situation = cluster.situation
     yield situation.last_committed
     yield last_matching_index(
@@ -243,7 +246,10 @@ def _explain_without_leader(
 def _with_commit_commands(
     cluster: ClusterView, node: Core, ways: Iterable[CommandSequence]
 ) -> tuple[CommandSequence, ...]:
-    """Extend each election command sequence so that the new leader commits and notifies `node`."""
+    """Return each command sequence in `ways`, which elects a leader, with follow-up commands.
+
+    They make the new leader commit an entry and announce the commit to `node`.
+    """
     found = []
     for fix in ways:
         leader = fix[-1]["timeout"]
@@ -388,7 +394,11 @@ def _commit_commands(
 
 
 def _replica_tallies(cluster: ClusterView, leader: Core, index: Index) -> tuple[Tally, ...]:
-    """Return the replica tallies for the leader's entry at `index`: "counted", "there" or "none"."""
+    """Return quorum tallies of the nodes that hold the leader's entry at `index`.
+
+    A node is "counted" if the leader knows it has the entry, "there" if it has it without the
+    leader knowing, and otherwise "none".
+    """
     state = leader.state
     assert state.leader is not None
     term = state.persistent.log.term_at(index)
@@ -414,7 +424,10 @@ def _is_on_quorum(leader: Core, replicas: tuple[Tally, ...]) -> bool:
 
 
 def _explain_missing_replicas(replicas: tuple[Tally, ...]) -> Iterator[WaitPhrase]:
-    """Yield a phrase with the replicas present and needed, for member sets without a majority."""
+    """Yield a phrase saying how many replicas a log entry has and how many it needs.
+
+    Only member sets that lack a majority are reported.
+    """
     present = [len(count.members) - count_with_status(count, "none") for count in replicas]
     lacks = [held < count.needed for held, count in zip(present, replicas, strict=True)]
     if lacks == [True, True]:

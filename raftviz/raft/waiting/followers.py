@@ -21,7 +21,7 @@ from raftviz.raft.waiting.entries import last_index_matching_leader
 
 
 def follower_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
-    """Yield a `Wait` for each running member, saying whether it is leaderless, lagging or idle."""
+    """Yield a diagnosis for each running member, saying whether it is leaderless, lagging or idle."""
     for node_id, node in cluster.nodes.items():
         if node_id in cluster.situation.stalled or not node.configuration.members:
             continue
@@ -52,7 +52,7 @@ def _has_leader_predicate(node_id: NodeId, term: Term = 0) -> Callable[[Situatio
 
 
 def _follower_wait(cluster: ClusterView, node: Core) -> Iterator[Wait]:
-    """Yield a `Wait` saying whether a follower lags, does not follow the leader, or is idle."""
+    """Yield a diagnosis saying whether a follower lags, does not follow the leader, or is idle."""
     leader = cluster.leader
     if (
         leader is None
@@ -86,7 +86,7 @@ def _follower_wait(cluster: ClusterView, node: Core) -> Iterator[Wait]:
 def _not_following_wait(
     cluster: ClusterView, node: Core, leader: Core, way: CommandSequence
 ) -> Wait:
-    """Return the `Wait` for a node that has all the leader's entries but has not heard from it.
+    """Return the diagnosis for a node that has all the leader's entries but does not follow it.
 
     The node is the leader of an earlier term, follows another leader, or follows none.
     """
@@ -114,7 +114,7 @@ def _not_following_wait(
 
 
 def _idle_wait(cluster: ClusterView, node_id: NodeId, key: str, leader: NodeId) -> Wait:
-    """Return the `Wait` for a healthy node, which is only waiting for its next timer."""
+    """Return the diagnosis for a healthy node, saying that it only waits for its next timer."""
     manual = (phrase("timer.hand"),) if cluster.situation.manual_timers else ()
     why = Reason((phrase(key, node=node_id, leader=leader), *manual))
     return Wait(("node", node_id), why, lambda _: False)
@@ -131,7 +131,7 @@ def _has_entry_predicate(node_id: NodeId, index: Index, term: int) -> Callable[[
 
 
 def cluster_wait(cluster: ClusterView) -> Wait:
-    """Return the cluster-wide `Wait` for a cluster whose leader is blocked or idle."""
+    """Return the cluster-wide diagnosis that explains why the leader is blocked or idle."""
     leader = cluster.leader
     assert leader is not None
     alone = quorum_tallies(leader, {leader.id: "counted"})

@@ -15,7 +15,7 @@ from raftviz.raft.waiting.cluster_view import ClusterView, is_leader, log_end
 
 
 def membership_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
-    """Yield a `Wait` for the membership change in progress, if any.
+    """Yield a diagnosis of why a membership change is unfinished, if one is in progress.
 
     The change is read from the leader or, if there is none, from the node with the most up-to-date
     log.
@@ -83,7 +83,7 @@ def _explain_catch_up(
 
 
 def non_member_waits(cluster: ClusterView) -> Iterator[Wait]:
-    """Yield a `Wait` for each node outside the leader's cluster: not yet added, or removed."""
+    """Yield a diagnosis for each node outside the leader's cluster: not yet added, or removed."""
     leader = cluster.leader
     if leader is None or leader.state.leader is None:
         return
@@ -123,7 +123,10 @@ def _term(later: Situation, node_id: NodeId) -> int:
 
 
 def transfer_waits(cluster: ClusterView) -> Iterator[Wait]:
-    """Yield a `Wait` for the leadership transfer in progress, if any (dissertation §3.10)."""
+    """Yield a diagnosis of why a leadership transfer is unfinished, if one is in progress.
+
+    See dissertation §3.10.
+    """
     leader = cluster.leader
     state = leader.state.leader if leader else None
     if leader is None or state is None or state.transfer_to is None:

@@ -18,7 +18,10 @@ from raftviz.zab.waiting.cluster_view import ClusterView
 
 
 def waits(resume: Callable[[NodeId, NodeState], ZabNode], situation: Situation) -> Iterator[Wait]:
-    """Return everything that is blocked in a ZAB cluster. `resume` creates a node from a state."""
+    """Return a diagnosis of each client, node and transaction that is waiting in a ZAB cluster.
+
+    `resume` creates a node from a state.
+    """
     cluster = ClusterView(resume, situation)
     no_leader = leaders.explain_no_leader(cluster) if cluster.leader is None else None
 

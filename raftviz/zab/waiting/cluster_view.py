@@ -34,7 +34,7 @@ class ClusterView(ReplicaView[ZabNode]):
         """A node that has won a majority of votes, or None. Used while there is no leader."""
 
     def leader_of(self, node: ZabNode) -> ZabNode | None:
-        """Return the leader that is relevant to `node`, or None if the cluster has none.
+        """Return the leader against which `node` is diagnosed, or None if the cluster has none.
 
         This is the latest leader, unless a bug gave its epoch a second leader that `node` is or
         follows.
@@ -47,7 +47,10 @@ class ClusterView(ReplicaView[ZabNode]):
         return own if epoch_of(own) == epoch_of(leader) else leader
 
     def rejection_reason(self, sender_id: NodeId, peer: NodeId) -> str:
-        """Return "zab.epoch" if `peer` accepted a later epoch than `sender_id`'s, else "silent"."""
+        """Return the reason code "zab.epoch" if `peer` accepted a later epoch than `sender_id`.
+
+        Otherwise return "silent".
+        """
         accepted = self.nodes[peer].state.persistent.accepted_epoch
         sender_state = self.nodes[sender_id].state
         has_epoch = (
@@ -92,7 +95,7 @@ def knows_committed(node: ZabNode, index: Index) -> bool:
 
 
 def quorum_tally(node: ZabNode, counted: Collection[NodeId]) -> Tally:
-    """Return a quorum tally in which the given members are "counted" and the rest are "none"."""
+    """Return a tally of all members, marked "counted" if they are in `counted` and else "none"."""
     return Tally(
         node.quorum_size, {each: "counted" if each in counted else "none" for each in node.members}
     )

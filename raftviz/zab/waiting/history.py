@@ -13,9 +13,9 @@ from raftviz.zab.waiting.cluster_view import ClusterView, is_leader, knows_commi
 
 
 def transaction_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
-    """Yield a `Wait` for the transactions that each node does not know are committed.
+    """Yield diagnoses that explain why each node does not know that its transactions are committed.
 
-    Adjacent transactions with the same explanation share one wait.
+    Adjacent transactions with the same explanation share one diagnosis.
     """
     for node_id, node in cluster.nodes.items():
         first, last = node.state.volatile.commit_index + 1, node.history.last_index

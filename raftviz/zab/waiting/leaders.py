@@ -58,7 +58,7 @@ def _explain_prospective_leader(cluster: ClusterView, node: ZabNode) -> Reason:
 
 
 def cluster_wait(cluster: ClusterView, no_leader: Reason | None) -> Wait:
-    """Return the cluster-wide `Wait`: the cluster has no leader, or its leader is blocked or idle."""
+    """Return the cluster-wide diagnosis: there is no leader, or the leader is blocked or idle."""
     leader = cluster.leader
     if leader is None:
         assert no_leader is not None
@@ -99,7 +99,7 @@ def _commits_past_predicate(index: int) -> Callable[[Situation], bool]:
 
 
 def node_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]:
-    """Yield a `Wait` for each running node."""
+    """Yield a diagnosis of what each running node is waiting for."""
     for node_id, node in cluster.nodes.items():
         if node_id not in cluster.situation.stalled:
             yield (
@@ -110,7 +110,7 @@ def node_waits(cluster: ClusterView, no_leader: Reason | None) -> Iterator[Wait]
 
 
 def _leader_wait(cluster: ClusterView, node: ZabNode) -> Wait:
-    """Return the `Wait` for a leader, which is either idle or superseded by a newer leader."""
+    """Return the diagnosis for a leader, saying that it is idle or superseded by a newer leader."""
     leader = cluster.leader_of(node)
     assert leader is not None
     topic = ("node", node.id)
@@ -128,7 +128,7 @@ def _leader_wait(cluster: ClusterView, node: ZabNode) -> Wait:
 
 
 def _follower_wait(cluster: ClusterView, node: ZabNode, no_leader: Reason | None) -> Wait:
-    """Return the `Wait` for a node that is not an established leader, according to its phase."""
+    """Return the diagnosis of what a node that is not an established leader awaits in its phase."""
     node_id, leader = node.id, cluster.leader_of(node)
     topic = ("node", node_id)
     ways: tuple[CommandSequence, ...] = no_leader.ways if no_leader else ()
