@@ -1,4 +1,4 @@
-"""A small network for servers of any protocol: nothing happens unless a test says so, and every event is judged."""
+"""In-memory test network for any protocol. The test drives every step, and every event is checked."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ TIMING = Timing(150_000, 300_000, 50_000)
 
 
 class Letter(NamedTuple):
-    """A message on its way; nodes are numbered from 1."""
+    """An in-flight message. Nodes are numbered from 1."""
 
     source: int
     target: int
@@ -52,7 +52,7 @@ class Network:
         self.replies: dict[str, Reply] = {}
         self.down: set[int] = set()
         self.writes_left: dict[int, int] = {}
-        """After how many more writes to its disk a node crashes."""
+        """Number of disk writes after which each node crashes."""
         self.sent = 0
         self.seq = 0
         self.monitor = Monitor(self.names, CHECK_SUITES[protocol.check_suite])
@@ -102,14 +102,14 @@ class Network:
         flight = InFlightMessage(self.sent, self.names[number - 1], target, message, 0, 0, None, 0)
         self.tell("message_sent", number, flight)
 
-    # What a test does.
+    # Actions.
 
     def fire(self, number: int, timer: str = "election") -> None:
         self.timers[number].pop(timer, None)
         self.perform(number, self.nodes[number].timer(timer))
 
     def write(self, number: int, value: Any, client: str | None = None, serial: int = 1) -> None:
-        """The client of a value, unless it has another name, is called like it."""
+        """Send a write request to a node. The client name defaults to the value."""
         self.ask(number, {"op": "set", "key": "key", "value": value}, client or str(value), serial)
 
     def ask(self, number: int, operation: dict[str, Any], client: str, serial: int = 1) -> None:
@@ -118,7 +118,7 @@ class Network:
         self.perform(number, self.nodes[number].request(request))
 
     def hand(self, letter: Letter) -> None:
-        """A message arrives; it may come from nowhere, or once more."""
+        """Deliver a message, which may be forged or a duplicate, unless its target is down."""
         if letter.target not in self.down:
             source = self.names[letter.source - 1]
             node = self.nodes[letter.target]
@@ -127,7 +127,7 @@ class Network:
     def take(
         self, *kinds: str, source: int | None = None, target: int | None = None
     ) -> list[Letter]:
-        """Take messages out of the network: of these kinds (all where none is named), from and to a node."""
+        """Remove and return the in-flight messages that match the kinds, source and target given."""
         found = [
             letter
             for letter in self.letters
@@ -140,19 +140,20 @@ class Network:
         return found
 
     def deliver(self, *kinds: str, source: int | None = None, target: int | None = None) -> None:
-        """Let such messages arrive, and not what they bring about."""
+        """Deliver the matching messages, but not the messages sent in response."""
         for letter in self.take(*kinds, source=source, target=target):
             self.hand(letter)
 
     def settle(self, *among: int) -> None:
-        """Let all messages arrive until there are none, and those waits end that are awaited; messages from or to
-        others than `among` are lost.
+        """Deliver messages and fire awaited timers until none remain.
+
+        If `among` is given, messages to or from any other node are dropped.
         """
         while self.go_on(*among):
             pass
 
     def go_on(self, *among: int) -> bool:
-        """The next message arrives, or is lost, or else a wait ends; False where there is none."""
+        """Deliver or drop the next message, or else fire an awaited timer. Return False if idle."""
         nodes = among or tuple(self.numbers)
         if self.letters:
             letter = self.letters.pop(0)
@@ -167,7 +168,7 @@ class Network:
         return False
 
     def compact(self, number: int) -> None:
-        """Take a snapshot, where the protocol has them and one is worth it."""
+        """Take a snapshot if the protocol supports snapshots and there is anything to compact."""
         if "snapshot" in self.protocol.admin_commands:
             with contextlib.suppress(CommandError):
                 self.perform(number, self.nodes[number].order("snapshot", None))
@@ -182,7 +183,7 @@ class Network:
         self.down.discard(number)
         self.perform(number, self.nodes[number].start())
 
-    # What a test sees.
+    # Queries.
 
     def role(self, number: int) -> str:
         return self.nodes[number].state.role.value
@@ -194,6 +195,6 @@ class Network:
         return dict(self.nodes[number].state.volatile.state_machine)
 
     def outcome(self, client: str) -> str | None:
-        """What a client has heard."""
+        """Return the outcome of the latest reply to a client, or None if there is no reply."""
         reply = self.replies.get(client)
         return reply and reply.outcome

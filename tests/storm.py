@@ -1,4 +1,4 @@
-"""A run in which everything may go wrong, by the chance of a seed; then all is mended."""
+"""Seeded random fault injection for the test network."""
 
 from __future__ import annotations
 
@@ -8,20 +8,23 @@ import random
 from tests.lab import Network
 
 MORE = int(os.environ.get("RAFTVIZ_STORMS", "0"))
-"""How many runs `make bench` wishes in place of the few that tests have time for."""
+"""Number of runs requested by `make bench`, which overrides each test's small default."""
 
 
 def seeds(few: int) -> range:
-    """The seeds of a test's runs."""
+    """Return the seeds for a randomized test: `few` of them, unless RAFTVIZ_STORMS is set."""
     return range(MORE or few)
 
 
 def blow(
     lab: Network, seed: int, steps: int = 400, values: int | None = None, calm: float = 0
 ) -> None:
-    """Messages are lost, doubled and out of order, nodes cut off and crashed, and clients ask all the time, for one
-    of so many `values` or always another. In `calm` moments nothing else happens than that a message is on its
-    way. It ends early where a property falls.
+    """Inject random faults while clients write, then restart all crashed nodes.
+
+    Messages are dropped, duplicated and reordered, and nodes are partitioned and crashed. Clients
+    cycle through `values` distinct values, or write a new one each time by default. `calm` is the
+    probability that a step only handles an in-flight message. The run stops at the first safety
+    violation.
     """
     chance = random.Random(seed)
     apart: set[int] = set()

@@ -1,7 +1,7 @@
-"""Each deliberate mistake has a story in which the promise falls that it is said to break.
+"""Each injected bug has a story that violates the property that the bug is documented to break.
 
-A story is a lesson. Its steps expect, by event, whatever falls and the two facts that contradict
-each other; the same commands without the mistake break nothing.
+A story is a lesson whose steps expect each violation and the two events that contradict each other.
+Without the bug, the same commands violate nothing.
 """
 
 from __future__ import annotations
@@ -29,8 +29,7 @@ HARM = (
     "State Machine Safety",
     "Linearizability",
 )
-"""What must not happen, come what may: Figure 3, and what clients see. Laws of a single server
-tell earlier that something is wrong."""
+"""Top-level safety properties: Figure 3 and linearizability. Per-node invariants fail earlier."""
 
 Contradict = Callable[[dict[str, Any], dict[str, Any]], bool]
 
@@ -72,7 +71,7 @@ CONTRADICT: dict[str, Contradict] = {
         and one["value"] != other["value"]
     ),
 }
-"""How two events contradict each other, for each promise that a mistake breaks."""
+"""For each property, a predicate for whether two events contradict each other."""
 
 
 def story(name: str) -> Lesson:
@@ -90,8 +89,9 @@ def flat(event: Event) -> dict[str, Any]:
 
 
 def stated(run: Run, seq: int) -> bool:
-    """Whether the step in which an event happened expects it, and means no event before it; the
-    start needs no mention.
+    """Return whether the step containing an event has an expectation that first matches that event.
+
+    The start event always counts as expected.
     """
     if seq == 1:
         return True
@@ -107,8 +107,9 @@ def stated(run: Run, seq: int) -> bool:
 
 
 def without_the_mistake(lesson: Lesson) -> tuple[Simulation, int]:
-    """The same commands for a right algorithm, and how many of them it could not carry out: those
-    are left out.
+    """Run a lesson's commands without its bug, skipping any that are rejected.
+
+    Return the simulation and the number of skipped commands.
     """
     options = {k: v for k, v in lesson.cluster["options"].items() if k != "bugs"}
     sim = Simulation(**{**lesson.cluster, "options": options})
@@ -123,25 +124,25 @@ def without_the_mistake(lesson: Lesson) -> tuple[Simulation, int]:
 
 
 @pytest.mark.integration
-def test_every_mistake_that_does_harm_has_a_story_and_every_story_a_mistake():
+def test_stories_and_harmful_bugs_match_one_to_one():
     assert sorted(name for name in BUGS if name not in FIXED_BUGS) == STORIES
     for name in STORIES:
         assert (story(name).id, story(name).cluster["options"]["bugs"]) == (name, [name])
 
 
 @pytest.mark.parametrize("name", STORIES)
-def test_the_story_goes_as_it_is_told(name):
+def test_story_meets_its_expectations(name):
     assert [str(failure) for failure in told(name).failures] == []
 
 
 @pytest.mark.parametrize("name", STORIES)
-def test_what_does_harm_first_is_what_the_mistake_is_said_to_break(name):
+def test_first_major_violation_is_documented_property(name):
     fallen = [event.data["property"] for event in told(name).simulation.violations]
     assert next(each for each in fallen if each in HARM) == BUGS[name][0]
 
 
 @pytest.mark.parametrize("name", STORIES)
-def test_what_falls_and_the_two_facts_are_events_that_the_story_states(name):
+def test_story_expects_each_violation_and_its_two_events(name):
     run = told(name)
     seen: dict[str, None] = {}
     for event in run.simulation.violations:
@@ -154,7 +155,7 @@ def test_what_falls_and_the_two_facts_are_events_that_the_story_states(name):
 
 
 @pytest.mark.parametrize("name", STORIES)
-def test_the_two_facts_contradict_each_other(name):
+def test_cited_events_contradict_each_other(name):
     sim = told(name).simulation
     for event in sim.violations:
         promise = event.data["property"]
@@ -167,15 +168,15 @@ def test_the_two_facts_contradict_each_other(name):
 
 
 @pytest.mark.parametrize("name", STORIES)
-def test_the_story_ends_with_the_harm_done(name):
-    """The last step tells of the event by which a promise falls."""
+def test_story_ends_with_major_violation(name):
+    """The last step expects the violation event."""
     last = story(name).steps[-1].expect["event"]
     fell = [each for each in last if each["kind"] == "invariant_violated"]
     assert any(each["property"] in HARM for each in fell)
 
 
 @pytest.mark.parametrize("name", STORIES)
-def test_without_the_mistake_nothing_falls(name):
+def test_story_has_no_violations_without_bug(name):
     lesson = story(name)
     sim, left_out = without_the_mistake(lesson)
     assert [event.data for event in sim.violations] == []

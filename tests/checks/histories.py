@@ -1,9 +1,9 @@
-"""Histories of clients in a few words, and how they are judged slowly.
+"""A compact notation for client histories, and a brute-force linearizability check.
 
-"c1 set 1; c2 read; c1 ok; c2 ok 1" is what happened, in order. A client asks (`set V`, `cas E V`,
-`delete`, `read`, `local` for a local read), asks the same again (`again`), or is answered (`ok`,
-`ok V`, `mismatch V`, `failed`, `unknown`, and `late N …` for an answer to its request N). The key is
-x unless another one comes first (`c1 y set 1`), the node n1 unless one is named (`c1 again @n2`).
+"c1 set 1; c2 read; c1 ok; c2 ok 1" lists events in order. A client sends a request (`set V`, `cas E
+V`, `delete`, `read`, or `local` for a local read), retries it (`again`), or gets a reply (`ok`, `ok
+V`, `mismatch V`, `failed`, `unknown`, or `late N …` for a reply to its request N). The key defaults
+to x (override: `c1 y set 1`) and the node to n1 (override: `c1 again @n2`).
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ ASKS = ("set", "cas", "delete", "read", "local")
 
 
 class Script:
-    """Events of clients, numbered as a run would number them."""
+    """Builder for client events, numbered as in a real run."""
 
     def __init__(self) -> None:
         self.events: list[Event] = []
@@ -72,7 +72,7 @@ class Script:
 
 
 def written(text: str) -> Script:
-    """The script that a text tells."""
+    """Parse history notation into a script."""
     script = Script()
     for phrase in text.split(";"):
         client, *words = phrase.split()
@@ -96,7 +96,7 @@ ANSWERS = ("ok", "mismatch", "failed", "unknown")
 
 
 def request(verb: str, key: str, *values: Any) -> dict[str, Any]:
-    """What a client asks for, as events tell it."""
+    """Build a client request in the form that events use."""
     if verb in ("read", "local"):
         return {"op": "read", "key": key, "mode": "local" if verb == "local" else "linearizable"}
     asked: dict[str, Any] = {"op": verb, "key": key}
@@ -111,11 +111,11 @@ def history(text: str) -> ClientHistory:
     return ClientHistory.of(written(text).events)
 
 
-# The same question asked slowly: try every order.
+# Brute-force reference check that tries every order.
 
 
 def carry_out(asked: dict[str, Any], held: object) -> tuple[bool, object, object]:
-    """What a server does with a request: (whether it is done, what it answers, what is held then)."""
+    """Apply a request to a register, and return (success, response, new value)."""
     if asked["op"] == "set":
         return True, asked["value"], asked["value"]
     if asked["op"] == "delete":
@@ -132,7 +132,7 @@ def same(one: object, other: object) -> bool:
 
 
 def is_explained(order: Sequence[Operation], initial: object = None) -> bool:
-    """Whether operations on one key, done one after another, answer what clients were told."""
+    """Return whether running one key's operations in this order gives the replies that clients saw."""
     held = initial
     for operation in order:
         asked = {"op": operation.op, "value": operation.value, "expected": operation.expected}
@@ -141,14 +141,17 @@ def is_explained(order: Sequence[Operation], initial: object = None) -> bool:
             continue
         if operation.outcome != ("ok" if done else "mismatch"):
             return False
-        tells = operation.op in ("read", "delete") or not done  # others answer what they wrote
+        # other operations echo their own value
+        tells = operation.op in ("read", "delete") or not done
         if tells and not same(answer, operation.result):
             return False
     return True
 
 
 def respects_time(order: Sequence[Operation]) -> bool:
-    """Whether no operation comes after one that began when it had ended."""
+    """Return whether an order respects real time: no operation follows one that began after it
+    ended.
+    """
     return not any(
         later.returned is not None and later.returned.seq < earlier.invoked.seq
         for place, earlier in enumerate(order)
@@ -157,7 +160,10 @@ def respects_time(order: Sequence[Operation]) -> bool:
 
 
 def choices(operations: Sequence[Operation], by: int) -> Iterator[list[Operation]]:
-    """Every set of operations that may have happened: who was not answered by then may not have."""
+    """Yield each set of operations that may have taken effect.
+
+    Operations with no reply by event `by` are optional.
+    """
     ended = [op for op in operations if op.returned is not None and op.returned.seq <= by]
     loose = [op for op in operations if op not in ended]
     for number in range(1 << len(loose)):
@@ -167,8 +173,9 @@ def choices(operations: Sequence[Operation], by: int) -> Iterator[list[Operation
 def slowly_linearizable(
     operations: Sequence[Operation], initial: object = None, by: int = 2**63
 ) -> bool:
-    """Whether some order of operations on one key explains them, by trying all. Answers that came
-    after event `by` need not be explained.
+    """Return whether any order of one key's operations is a valid linearization, by brute force.
+
+    Operations with no reply by event `by` may be left out.
     """
     return any(
         respects_time(order) and is_explained(order, initial)
@@ -178,7 +185,7 @@ def slowly_linearizable(
 
 
 def assert_explains(verdict: Verdict, past: ClientHistory) -> None:
-    """The order of the verdict is one that a single copy can have taken."""
+    """Assert that a verdict's order is a valid linearization of the history."""
     assert respects_time(verdict.order)
     for key in dict.fromkeys(operation.key for operation in past.operations):
         mine = [operation for operation in verdict.order if operation.key == key]

@@ -1,4 +1,4 @@
-"""Writes event streams by hand: a few words an event, numbered as a run would number them."""
+"""Builder for synthetic event streams, numbered as in a real run."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from raftviz.protocols.base import Message
 
 
 def entry(index: int, term: int, value: object = "v", **more: object) -> dict[str, Any]:
-    """An entry that sets a key; `more` may say whose command it is, or be a configuration."""
+    """Build a log entry that sets a key. `more` may add session fields or make it a configuration."""
     if "configuration" in more:
         return {"index": index, "term": term, **more}
     return {"index": index, "term": term, "set": {"k": value}, **more}
@@ -23,7 +23,9 @@ def configuration(members: Sequence[str], old: Sequence[str] = ()) -> dict[str, 
 
 
 def only(broken: list[Violation], name: str, *facts: int) -> Violation:
-    """The one violation in broken, which must be of this name and between these two events."""
+    """Assert that the only violation is of the named property and cites the given events. Return
+    it.
+    """
     assert [violation.property for violation in broken] == [name], broken
     assert broken[0].facts == facts
     assert 1 <= facts[0] <= facts[1]
@@ -32,7 +34,7 @@ def only(broken: list[Violation], name: str, *facts: int) -> Violation:
 
 @dataclass
 class Written:
-    """What a node was made to hold, so that a `persisted` event can say it."""
+    """A node's state as built so far, for use in `persisted` events."""
 
     role: str = "follower"
     term: int = 0
@@ -52,7 +54,7 @@ class Written:
 
 
 class Stream:
-    """A monitor and the numbering of the events that it is fed."""
+    """A safety monitor with methods that feed it events and return the resulting violations."""
 
     def __init__(self, nodes: int = 3) -> None:
         self.monitor = Monitor([f"node{number}" for number in range(1, nodes + 1)])
@@ -85,7 +87,7 @@ class Stream:
     def of(self, node: str) -> Written:
         return self.written.setdefault(node, Written())
 
-    # A node's state.
+    # Node state.
 
     def term(self, node: str, to: int, why: str = "election") -> list[Violation]:
         self.of(node).term, self.of(node).voted_for = to, None
@@ -102,11 +104,11 @@ class Stream:
         return self.emit("role_changed", node, {"from": before, "to": to, "term": term, "why": why})
 
     def win(self, node: str, term: int) -> list[Violation]:
-        """A node becomes candidate and, in the latest event, leader."""
+        """Make a node a candidate and then the leader."""
         return self.role(node, "candidate", term) + self.role(node, "leader", term)
 
     def elect(self, node: str, term: int, voters: Sequence[str] = ()) -> list[Violation]:
-        """An election that node wins: all that it takes in terms, votes and roles, on disk."""
+        """Emit a full election won by `node`: terms, persisted votes and role changes."""
         broken = self.role(node, "follower", term) if self.of(node).role == "leader" else []
         broken += self.role(node, "candidate", term)
         for voter in (node, *voters):
@@ -153,7 +155,7 @@ class Stream:
     def configure(
         self, node: str, index: int, term: int, members: Sequence[str], old: Sequence[str] = ()
     ) -> list[Violation]:
-        """A leader appends a configuration, which is in force at once; what appending it broke."""
+        """Append a configuration entry on a leader, and return the violations caused by the append."""
         said = configuration(members, old)
         broken = self.append(node, index, term, why="configuration", configuration=said)
         data = {"index": index, **said, "why": "appended"}
@@ -163,11 +165,11 @@ class Stream:
     # Disks.
 
     def persist(self, node: str, **other: object) -> list[Violation]:
-        """All that a node holds is written to its disk, but for what is to be `other`."""
+        """Persist a node's current state, overriding any fields given in `other`."""
         return self.emit("persisted", node, {**self.of(node).data(), **other})
 
     def crash(self, node: str, saved: bool = True) -> list[Violation]:
-        """A node crashes, with all that it held on its disk unless said otherwise."""
+        """Crash a node, first persisting its state unless `saved` is false."""
         if saved:
             self.persist(node)
         self.of(node).role = "follower"
@@ -177,11 +179,11 @@ class Stream:
         return self.emit("restarted", node, {})
 
     def sent(self, source: str, target: str, message: Message, cause: int = 1) -> list[Violation]:
-        """A message sets out."""
+        """Emit a `message_sent` event."""
         flight = InFlightMessage(self.seq, source, target, message, 0, 10, None, self.seq + 1)
         return self.emit("message_sent", source, flight, cause=cause)
 
-    # What is known and done.
+    # Committing and applying.
 
     def index(
         self, node: str, what: str, to: int, why: str = "success", peer: str | None = None
@@ -193,7 +195,7 @@ class Stream:
         return self.index(node, "commitIndex", to, why)
 
     def count(self, node: str, to: int) -> list[Violation]:
-        """A leader commits by counting copies."""
+        """Advance a leader's commit index by counting replicas."""
         return self.commit(node, to, "majority")
 
     def apply(
@@ -206,7 +208,7 @@ class Stream:
         )
 
     def replicate(self, nodes: Sequence[str], index: int, term: int, value: object = "v") -> None:
-        """The same entry is appended, committed and applied on each of nodes."""
+        """Append, persist, commit and apply the same entry on each of `nodes`."""
         for node in nodes:
             assert self.append(node, index, term, value) == []
             assert self.persist(node) == []

@@ -1,6 +1,4 @@
-"""The deliberate mistakes of the option `bugs`: each is told of where it first contradicts something,
-which is well before the damage is done.
-"""
+"""Each injected bug is reported at its first invariant violation, before it causes real damage."""
 
 from __future__ import annotations
 
@@ -100,7 +98,7 @@ STORIES: dict[str, tuple[dict[str, Any], list[dict[str, Any]], list[str]]] = {
 
 
 def told(story: str, mistaken: bool) -> list[str]:
-    """The properties that fall in a story, in the order in which they do, each once."""
+    """Run a scenario, and return the distinct violated properties in order of first violation."""
     setting, commands, _ = STORIES[story]
     options = {**setting.get("options", {}), "bugs": [story] if mistaken else []}
     run = Simulation(**{"nodes": 3, "seed": 1, **setting, "options": options})
@@ -108,12 +106,12 @@ def told(story: str, mistaken: bool) -> list[str]:
         try:
             run.do(command)
         except Error:
-            assert not mistaken  # a right leader refuses to do it
+            assert not mistaken  # a correct leader rejects the command
     return list(dict.fromkeys(event.data["property"] for event in run.violations))
 
 
 @pytest.mark.parametrize("story", STORIES)
-def test_a_mistake_is_told_of_at_once_and_its_absence_is_not(story: str) -> None:
+def test_bug_is_detected_early_and_correct_run_is_clean(story: str) -> None:
     expected = STORIES[story][2]
     assert told(story, mistaken=True)[: len(expected)] == expected
     assert told(story, mistaken=False) == []

@@ -1,4 +1,4 @@
-"""Requests and answers become operations: when each began, when it ended, and what it came to."""
+"""Building operations, with start, end and outcome, from client requests and replies."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from tests.checks.histories import history, written
 
 
 def only(text: str) -> Operation:
-    """The one operation of a history, which may have happened."""
+    """Return the only operation in a history, not counting failed ones."""
     (operation,) = history(text).operations
     return operation
 
@@ -24,7 +24,7 @@ def at(seq: int) -> Instant:
     return Instant(seq, 10 * seq)
 
 
-def test_an_operation_is_a_request_with_its_answer() -> None:
+def test_operation_pairs_request_with_reply() -> None:
     assert only("c1 y cas 1 2 @n3; c1 ok 2 @n3") == Operation(
         client="c1",
         serial=1,
@@ -44,7 +44,7 @@ def test_an_operation_is_a_request_with_its_answer() -> None:
     assert waiting.reads and waiting.is_local_read and not only("c1 read").is_local_read
 
 
-def test_every_request_of_another_number_is_an_operation() -> None:
+def test_each_serial_number_is_separate_operation() -> None:
     ops = history("c1 set 1; c2 read; c2 ok null; c1 ok 1; c1 delete; c1 ok 1").operations
     assert [(op.client, op.serial, op.op) for op in ops] == [
         ("c1", 1, "set"),
@@ -58,29 +58,29 @@ def test_every_request_of_another_number_is_an_operation() -> None:
     ]
 
 
-def test_a_request_sent_again_is_the_same_operation() -> None:
+def test_retry_belongs_to_same_operation() -> None:
     operation = only("c1 set 1; c1 again @n2; c1 unknown; c1 again @n3; c1 ok 1 @n2")
     assert (operation.invoked, operation.returned) == (at(2), at(6))
     assert (operation.attempts, operation.node) == (3, "n2")
 
 
-def test_it_ends_with_its_first_answer() -> None:
+def test_operation_ends_at_first_reply() -> None:
     operation = only("c1 set 1; c1 ok 1; c1 again; c1 ok 1; c1 again; c1 failed; c1 unknown")
     assert (operation.returned, operation.outcome, operation.again) == (at(3), "ok", None)
 
 
-def test_a_compare_and_set_that_found_something_else_has_an_answer() -> None:
+def test_cas_mismatch_is_completed_operation() -> None:
     assert came_to("c1 cas 1 2; c1 mismatch 5") == [("mismatch", 5)]
 
 
-def test_what_failed_did_not_happen() -> None:
+def test_failed_operation_is_excluded() -> None:
     past = history("c1 set 1; c1 again @n2; c1 failed; c1 failed @n2")
     assert past.operations == []
     (failed,) = past.failed
     assert (failed.outcome, failed.returned, failed.attempts) == ("failed", at(5), 0)
 
 
-def test_what_failed_and_is_sent_again_begins_again() -> None:
+def test_retry_after_failure_restarts_operation() -> None:
     operation = only("c1 set 1; c1 failed; c1 again @n2")
     assert (operation.outcome, operation.invoked, operation.returned) == ("open", at(4), None)
     assert operation.attempts == 1
@@ -100,12 +100,12 @@ def test_what_failed_and_is_sent_again_begins_again() -> None:
         "c1 set 1; c1 again @n2; c1 failed @n2; c1 failed @n2",
     ],
 )
-def test_what_may_have_happened_stays_open(text: str) -> None:
+def test_operation_with_uncertain_outcome_stays_open(text: str) -> None:
     operation = only(text)
     assert (operation.outcome, operation.invoked, operation.returned) == ("open", at(2), None)
 
 
-def test_what_a_client_leaves_behind_stays_open() -> None:
+def test_abandoned_operation_stays_open() -> None:
     text = "c1 set 1; c1 set 2; c1 ok 2; c1 late 1 ok 1"
     assert came_to(text) == [("open", None), ("ok", 2)]
     assert came_to("c1 set 1; c1 set 2; c1 late 1 failed")[0] == ("open", None)
@@ -113,23 +113,23 @@ def test_what_a_client_leaves_behind_stays_open() -> None:
     assert came_to("c1 set 1; c1 again @n2; c1 failed @n2; c1 ok 1") == [("ok", 1)]
 
 
-def test_an_answered_read_that_is_sent_again_is_another_read() -> None:
+def test_retry_of_completed_read_is_new_operation() -> None:
     first, second = history("c1 read; c1 ok 1; c1 again; c1 ok 2").operations
     assert (first.result, first.invoked, first.returned) == (1, at(2), at(3))
     assert (second.result, second.invoked, second.returned) == (2, at(4), at(5))
     assert (first.serial, second.serial, second.attempts) == (1, 1, 1)
 
 
-def test_a_read_that_is_sent_again_may_be_answered_by_an_attempt_before() -> None:
+def test_retried_read_may_be_answered_by_earlier_attempt() -> None:
     text = "c1 read; c1 again @n2; c1 again @n3; c1 unknown; c1 ok 1 @n3; c1 again @n3; c1 ok 0 @n2"
     first, second = history(text).operations
     assert (first.result, second.result) == (1, 0)
-    assert second.invoked == at(3)  # when n2 was asked; n1 will not answer any more
+    assert second.invoked == at(3)  # when n2 was asked, because n1 can no longer reply
     _, second = history("c1 read; c1 again; c1 ok 1; c1 again; c1 ok 0").operations
-    assert second.invoked == at(2)  # nobody can tell which of the two was answered first
+    assert second.invoked == at(2)  # it is unknown which of the two attempts got the first reply
 
 
-def test_answers_to_one_write_that_differ_are_kept() -> None:
+def test_conflicting_replies_to_one_write_are_recorded() -> None:
     other = Answer(at(5), "n1", "ok", None)
     assert only("c1 delete; c1 ok 1; c1 again; c1 ok null").again == other
     assert only("c1 delete; c1 ok 1; c1 again; c1 ok null; c1 again; c1 ok 3").again == other
@@ -154,18 +154,20 @@ def test_answers_to_one_write_that_differ_are_kept() -> None:
         ("c1 read", None, None),
     ],
 )
-def test_what_an_operation_found_and_left(text: str, found: Held | None, left: Held | None) -> None:
+def test_operation_reports_value_found_and_value_left(
+    text: str, found: Held | None, left: Held | None
+) -> None:
     operation = only(text)
     assert (operation.found, operation.left) == (found, left)
 
 
-def test_an_answer_to_nothing_is_refused() -> None:
+def test_reply_without_request_is_rejected() -> None:
     events = written("c1 set 1; c1 ok 1").events
     with pytest.raises(ValueError, match="c1 is answered request 1, which it never sent"):
         ClientHistory.of([events[0], events[2]])
 
 
-def test_a_copy_goes_its_own_way() -> None:
+def test_copy_is_independent() -> None:
     events = written("c1 set 1; c1 ok 1; c1 set 2; c1 ok 2").events
     past = ClientHistory.of(events[:2])
     copy = past.copy()
@@ -177,10 +179,10 @@ def test_a_copy_goes_its_own_way() -> None:
     assert copy.operations == past.operations[:1]
 
 
-# What a run starts with.
+# Initial state.
 
 
-def test_given_logs_are_what_was_there_before() -> None:
+def test_given_logs_define_initial_state() -> None:
     log = [
         {"term": 1, "set": {"x": 1}},
         {"term": 1, "set": {"y": 2}},
@@ -207,7 +209,7 @@ def test_given_logs_are_what_was_there_before() -> None:
     assert past.copy().given == past.given and past.copy().initial == past.initial
 
 
-def test_a_given_snapshot_is_what_was_there_before() -> None:
+def test_given_snapshot_defines_initial_state() -> None:
     snapshot = {"index": 4, "term": 1, "stateMachine": {"x": 1}}
     run = Simulation(
         nodes=3, given={"node2": {"snapshot": snapshot, "log": [{"term": 1, "set": {"x": 2}}]}}
@@ -217,7 +219,7 @@ def test_a_given_snapshot_is_what_was_there_before() -> None:
     assert [(op.key, op.value, op.serial) for op in past.given] == [("x", 2, 5)]
 
 
-def test_a_run_that_starts_with_nothing() -> None:
+def test_initial_state_is_empty_by_default() -> None:
     run = Simulation(nodes=3)
     run.do({"timeout": "node1"})
     run.do({"settle": True})

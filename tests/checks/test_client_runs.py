@@ -1,4 +1,4 @@
-"""What clients see of real runs: linearizable whatever ails the cluster, and not where Raft is broken."""
+"""Linearizability of real runs: it holds under faults, and fails with injected bugs."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ LEASES = {**SAFE, "read_mode": "lease", "check_quorum": True, "leader_stickiness
 
 
 def trouble(chance: random.Random) -> dict[str, Any]:
-    """Something that a cluster must live with."""
+    """Return a random fault or recovery command."""
     node, other, *rest = chance.sample(NODES, 5)
     return chance.choice(
         [
@@ -42,7 +42,7 @@ def trouble(chance: random.Random) -> dict[str, Any]:
 
 
 def request(chance: random.Random, number: int) -> dict[str, Any]:
-    """Something that a client asks for. No two writes are the same, but for deletes."""
+    """Return a random client request. Every written value is unique."""
     client = {"client": chance.choice(["c1", "c2", "c3", "actor"])}
     if chance.random() < 0.3:
         client["to"] = chance.choice(NODES)
@@ -64,7 +64,7 @@ def request(chance: random.Random, number: int) -> dict[str, Any]:
 def troubled(
     seed: int, options: dict[str, Any], leave_out: tuple[str, ...] = (), rounds: int = 120
 ) -> Simulation:
-    """A run in which something ails all the time and clients keep asking."""
+    """Return a run with continuous random faults and client requests."""
     chance = random.Random(seed)
     run = Simulation(nodes=5, seed=seed, timers="auto", options=options)
     for number in range(rounds):
@@ -85,7 +85,7 @@ def troubled(
 
 @pytest.mark.parametrize("options", [SAFE, LEASES], ids=["read index", "leases"])
 @pytest.mark.parametrize("seed", campaign(range(5)))
-def test_a_troubled_run_is_linearizable(seed: int, options: dict[str, Any]) -> None:
+def test_run_with_faults_is_linearizable(seed: int, options: dict[str, Any]) -> None:
     run = troubled(seed, options)
     assert run.violations == []
     verdict = check_linearizability(run.events)
@@ -94,15 +94,15 @@ def test_a_troubled_run_is_linearizable(seed: int, options: dict[str, Any]) -> N
 
 
 @pytest.mark.parametrize("seed", campaign(range(5)))
-def test_without_sessions_it_is_so_while_nobody_asks_twice(seed: int) -> None:
+def test_run_without_sessions_is_linearizable_without_retries(seed: int) -> None:
     verdict = check_linearizability(troubled(seed, {}, leave_out=("retry", "client")).events)
     assert verdict.ok, verdict.message
     assert verdict.judged > 5
 
 
 @pytest.mark.slow
-def test_without_sessions_who_asks_twice_may_be_served_twice() -> None:
-    """Such runs need not be linearizable; where they are not, a command was executed twice."""
+def test_retries_without_sessions_can_execute_twice() -> None:
+    """Such runs may not be linearizable, and if so, a command must have executed twice."""
     violated = 0
     for seed in range(20):
         run = troubled(seed, {}, leave_out=("delete",))
@@ -119,7 +119,7 @@ def test_without_sessions_who_asks_twice_may_be_served_twice() -> None:
     assert violated > 3
 
 
-def test_troubled_runs_have_operations_that_come_to_everything_they_can() -> None:
+def test_runs_with_faults_cover_every_outcome() -> None:
     outcomes: Counter[str] = Counter()
     attempts: Counter[int] = Counter()
     for seed in range(5):
@@ -131,11 +131,11 @@ def test_troubled_runs_have_operations_that_come_to_everything_they_can() -> Non
     assert attempts[2] > 10 and attempts[3] > 0
 
 
-# Short runs in which a promise falls.
+# Short runs that violate linearizability.
 
 
 def led(*commands: dict[str, Any], **setting: Any) -> Simulation:
-    """Three nodes that node1 leads in term 1, and what is done then."""
+    """Elect node1 in a three-node cluster, then run the given commands."""
     run = Simulation(nodes=3, seed=1, **setting)
     for command in ({"timeout": "node1"}, {"settle": True}, *commands):
         run.do(command)
@@ -173,7 +173,7 @@ REPEATED = (
 
 
 def told(run: Simulation, **how: Any) -> str:
-    """What is said of a run, whose first fact is an event of a client."""
+    """Assert that a run has a linearizability violation citing client events. Return its message."""
     verdict = check_linearizability(run.events, **how)
     assert verdict.violation is not None, verdict.message
     for seq in verdict.violation.facts:
@@ -184,13 +184,13 @@ def told(run: Simulation, **how: Any) -> str:
 STALE = "client c3 read x = 1 after c1's write of 2 had been answered"
 
 
-def test_a_local_read_of_a_deposed_leader() -> None:
+def test_local_read_on_deposed_leader_is_stale() -> None:
     run = led(*DEPOSED, read("c3", to="node1", mode="local"))
     assert told(run) == STALE
     assert check_linearizability(run.events, local_reads=False).ok
 
 
-def test_a_leader_that_does_not_ask_whether_it_leads() -> None:
+def test_stale_local_read_bug_is_detected() -> None:
     run = led(*DEPOSED, read("c3", to="node1"), options={"bugs": ["stale-local-read"]})
     assert told(run, local_reads=False) == STALE
     assert check_linearizability(led(*DEPOSED, read("c3", to="node1")).events).ok
@@ -199,7 +199,7 @@ def test_a_leader_that_does_not_ask_whether_it_leads() -> None:
 @pytest.mark.parametrize(
     "options", [{}, {"client_sessions": True, "bugs": ["retry-twice"]}], ids=["none", "broken"]
 )
-def test_a_write_that_is_executed_again(options: dict[str, Any]) -> None:
+def test_write_executed_twice_is_detected(options: dict[str, Any]) -> None:
     message = (
         "client c3 read x = 1 after c2's write of 2 had been answered; c1's write of 1 had been "
         "sent twice"
@@ -209,13 +209,13 @@ def test_a_write_that_is_executed_again(options: dict[str, Any]) -> None:
 
 
 def given_logs() -> Simulation:
-    """A leader whose second and third entry are not known to be committed."""
+    """Return a cluster whose leader has three entries, of which only the first is committed."""
     log = [{"term": 1, "set": {"x": 1}}, {"term": 1, "set": {"x": 2}}, {"term": 1, "delete": "y"}]
     leader = {"state": "leader", "term": 2, "log": log, "commitIndex": 1}
     return Simulation(nodes=3, seed=1, given={"node1": leader, "node2": {"log": log[:1]}})
 
 
-def test_what_the_nodes_start_with_was_written_before() -> None:
+def test_given_entries_count_as_earlier_writes() -> None:
     run = given_logs()
     for command in (
         read("c1", to="node2", mode="local"),

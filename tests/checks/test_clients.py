@@ -1,4 +1,4 @@
-"""What clients are promised: commands that happen once, reads that are not stale, and one lease."""
+"""Client guarantees: exactly-once execution, no stale reads, and one lease at a time."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ LEASE = "One lease at a time"
 
 
 def with_session(again: bool = True) -> Stream:
-    """A command stands in two committed entries, and was executed at the first."""
+    """Return a stream in which two committed entries hold one command, and node1 applied the first."""
     run = Stream()
     run.elect("node1", 1, ["node2"])
     for index in (1, 2):
@@ -27,13 +27,13 @@ def with_session(again: bool = True) -> Stream:
     return run
 
 
-def test_a_repetition_is_recognised() -> None:
+def test_recognized_duplicate_is_legal_and_reaches_goal() -> None:
     run = with_session()
     assert run.apply("node1", 2, 1, client="c", serial=1, duplicate=True) == []
     assert run.monitor.reached["A repetition is recognised"] == run.seq
 
 
-def test_a_repetition_is_executed_again() -> None:
+def test_executing_duplicate_is_violation() -> None:
     run = with_session()
     executed = run.seq
     broken = only(run.apply("node1", 2, 1, client="c", serial=1), ONCE, executed, executed + 1)
@@ -42,7 +42,7 @@ def test_a_repetition_is_executed_again() -> None:
     )
 
 
-def test_every_server_executes_a_command_and_again_after_a_restart() -> None:
+def test_command_is_executed_once_per_node_and_restart() -> None:
     run = with_session()
     assert run.apply("node2", 1, 1, client="c", serial=1) == []
     run.crash("node2")
@@ -52,8 +52,8 @@ def test_every_server_executes_a_command_and_again_after_a_restart() -> None:
     assert run.apply("node2", 2, 1, client="c", serial=1, duplicate=True) == []
 
 
-def test_a_repetition_may_be_seen_before_the_execution() -> None:
-    """By a server whose snapshot covers the latter."""
+def test_duplicate_may_be_seen_before_original_execution() -> None:
+    """This happens on a node whose snapshot covers the original."""
     run = Stream()
     run.snapshot("node1", 1, 1, why="given")
     run.append("node1", 2, 1, client="c", serial=1)
@@ -64,12 +64,12 @@ def test_a_repetition_may_be_seen_before_the_execution() -> None:
     assert run.apply("node2", 1, 1, client="c", serial=1) == []
 
 
-def test_other_commands_are_others() -> None:
+def test_different_serial_is_not_duplicate() -> None:
     run = with_session(again=False)
     assert run.apply("node1", 2, 1, client="c", serial=2) == []
 
 
-def test_without_sessions_a_command_may_be_executed_twice() -> None:
+def test_command_may_execute_twice_without_sessions() -> None:
     run = Stream()
     for index in (1, 2):
         run.append("node1", index, 1)
@@ -80,7 +80,7 @@ def test_without_sessions_a_command_may_be_executed_twice() -> None:
     assert run.answers("node1", "c", 1, "w", cause=run.seq) == []
 
 
-def test_every_answer_is_the_first_one() -> None:
+def test_consistent_replies_to_retries_are_legal() -> None:
     run = with_session()
     assert run.answers("node1", "c", 1, "v", cause=run.seq) == []
     assert run.answers("node1", "c", 1, "v") == []
@@ -92,7 +92,9 @@ def test_every_answer_is_the_first_one() -> None:
     ("value", "outcome", "why"),
     [("w", "ok", None), (1, "ok", None), (True, "failed", "cas_mismatch")],
 )
-def test_an_answer_that_is_not_the_first_one(value: object, outcome: str, why: str | None) -> None:
+def test_reply_differing_from_first_is_violation(
+    value: object, outcome: str, why: str | None
+) -> None:
     run = with_session()
     run.answers("node1", "c", 1, True, cause=run.seq)
     first = run.seq
@@ -102,8 +104,8 @@ def test_an_answer_that_is_not_the_first_one(value: object, outcome: str, why: s
     )
 
 
-def test_an_answer_to_an_entry_without_a_session_is_another_matter() -> None:
-    """Sessions were switched off, and the command sent again."""
+def test_reply_for_entry_without_session_is_not_compared() -> None:
+    """Sessions were turned off before the command was retried."""
     run = with_session()
     run.answers("node1", "c", 1, "v", cause=run.seq)
     run.append("node1", 3, 1)
@@ -124,7 +126,7 @@ def committed(entries: int) -> Stream:
     return run
 
 
-def test_a_read_shows_what_was_committed_when_it_was_asked() -> None:
+def test_read_must_only_reflect_commits_before_request() -> None:
     run = committed(2)
     run.asks("c", 1)
     run.replicate(["node1", "node2"], 3, 1)
@@ -132,7 +134,7 @@ def test_a_read_shows_what_was_committed_when_it_was_asked() -> None:
 
 
 @pytest.mark.parametrize("why", ["read_index", "lease"])
-def test_a_read_that_lacks_a_committed_entry(why: str) -> None:
+def test_read_missing_committed_entry_is_violation(why: str) -> None:
     run = committed(2)
     second = run.seq - 3
     run.asks("c", 1)
@@ -144,19 +146,19 @@ def test_a_read_that_lacks_a_committed_entry(why: str) -> None:
 
 
 @pytest.mark.parametrize("asked", [{}, {"mode": "local"}])
-def test_a_local_read_may_be_stale(asked: dict[str, str]) -> None:
+def test_local_read_may_be_stale(asked: dict[str, str]) -> None:
     run = committed(2)
     run.asks("c", 1, **asked)
     assert run.answers("node3", "c", 1, "v", why="local", index=0) == []
 
 
-def test_a_read_that_was_to_be_linearizable_is_answered_locally() -> None:
+def test_linearizable_read_served_stale_locally_is_violation() -> None:
     run = committed(2)
     run.asks("c", 1, mode="linearizable")
     assert len(run.answers("node3", "c", 1, "v", why="local", index=0)) == 1
 
 
-def test_a_read_sent_again_may_show_what_its_first_attempt_would_have() -> None:
+def test_retried_read_is_checked_from_first_attempt() -> None:
     run = committed(1)
     run.asks("c", 1)
     run.replicate(["node1", "node2"], 2, 1)
@@ -164,7 +166,7 @@ def test_a_read_sent_again_may_show_what_its_first_attempt_would_have() -> None:
     assert run.answers("node1", "c", 1, "v", why="read_index", index=1) == []
 
 
-def test_the_next_read_must_show_what_has_been_committed_since() -> None:
+def test_next_read_must_reflect_later_commits() -> None:
     run = committed(1)
     run.asks("c", 1)
     run.answers("node1", "c", 1, "v", why="read_index", index=1)
@@ -173,7 +175,7 @@ def test_the_next_read_must_show_what_has_been_committed_since() -> None:
     assert len(run.answers("node1", "c", 2, "v", why="read_index", index=1)) == 1
 
 
-def test_reads_that_fail_and_late_answers_show_nothing() -> None:
+def test_failed_reads_and_late_replies_are_not_checked() -> None:
     run = committed(2)
     run.asks("c", 1)
     assert run.answers("node3", "c", 1, outcome="failed", why="not_leader") == []
@@ -181,7 +183,7 @@ def test_reads_that_fail_and_late_answers_show_nothing() -> None:
     assert run.answers("node3", "c", 1, "v", why="read_index", index=0) == []
 
 
-def test_a_write_is_no_read() -> None:
+def test_write_is_not_checked_for_staleness() -> None:
     run = committed(2)
     run.asks("c", 1, op="set", value="v")
     assert run.answers("node1", "c", 1, "v") == []
@@ -194,21 +196,21 @@ def holds(run: Stream, node: str, held: bool = True) -> list[object]:
     return list(run.emit("lease_changed", node, {"held": held, "why": "acknowledged"}))
 
 
-def test_leases_one_after_the_other() -> None:
+def test_consecutive_leases_are_legal() -> None:
     run = Stream()
     for node in ("node1", "node2", "node1"):
         assert holds(run, node) == []
         assert holds(run, node, held=False) == []
 
 
-def test_two_leases_at_once() -> None:
+def test_overlapping_leases_are_violation() -> None:
     run = Stream()
     holds(run, "node1")
     broken = run.emit("lease_changed", "node2", {"held": True, "why": "acknowledged"})
     assert only(broken, LEASE, 2, 3).message == "node2 won a lease while node1 holds one"
 
 
-def test_neither_a_crashed_server_nor_a_follower_holds_a_lease() -> None:
+def test_lease_ends_on_crash_or_step_down() -> None:
     run = Stream()
     run.elect("node1", 1, ["node2"])
     holds(run, "node1")
@@ -219,7 +221,7 @@ def test_neither_a_crashed_server_nor_a_follower_holds_a_lease() -> None:
     assert holds(run, "node3") == []
 
 
-def test_a_server_that_crashed_while_it_stood_still_does_so_no_longer() -> None:
+def test_crash_clears_paused_state() -> None:
     run = Stream()
     run.emit("paused", "node1", {})
     run.crash("node1")
@@ -228,18 +230,18 @@ def test_a_server_that_crashed_while_it_stood_still_does_so_no_longer() -> None:
     assert len(holds(run, "node2")) == 1
 
 
-def test_a_server_that_stands_still_has_a_lease_that_it_cannot_use() -> None:
+def test_lease_of_paused_node_does_not_conflict() -> None:
     run = Stream()
     holds(run, "node1")
     run.emit("paused", "node1", {})
     assert holds(run, "node2") == []
     assert run.answers("node2", "c", 1, "v", why="lease", index=0) == []
     run.emit("resumed", "node1", {})
-    run.time -= 1  # at the moment of going on, before its timers tell it
+    run.time -= 1  # the instant it resumes, before its timers fire
     assert holds(run, "node1", held=False) == []
 
 
-def test_a_lease_that_outlasts_a_pause() -> None:
+def test_using_lease_that_outlasted_pause_is_violation() -> None:
     run = Stream()
     holds(run, "node1")
     run.emit("paused", "node1", {})
@@ -256,7 +258,7 @@ def test_a_lease_that_outlasts_a_pause() -> None:
     assert len(holds(run, "node3")) == 1
 
 
-def test_at_the_very_moment_of_going_on_a_lease_may_not_have_lapsed_yet() -> None:
+def test_lease_does_not_conflict_at_instant_of_resuming() -> None:
     run = Stream()
     holds(run, "node1")
     run.emit("paused", "node1", {})

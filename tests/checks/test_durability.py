@@ -1,4 +1,6 @@
-"""What must be on disks before it is spoken of, and what leaders conclude from what they hear."""
+"""Durability checks: state is persisted before it is sent, and leaders count only persisted
+entries.
+"""
 
 from __future__ import annotations
 
@@ -46,7 +48,7 @@ def stored(match_index: int, term: int = 1) -> AppendEntriesReply:
         TimeoutNow(2, "node1"),
     ],
 )
-def test_a_message_speaks_of_a_term_that_is_not_on_disk(message: Message) -> None:
+def test_sending_unpersisted_term_is_violation(message: Message) -> None:
     run = Stream()
     run.term("node1", 1)
     run.persist("node1")
@@ -58,22 +60,24 @@ def test_a_message_speaks_of_a_term_that_is_not_on_disk(message: Message) -> Non
 
 
 @pytest.mark.parametrize("message", [PreVote(2, "node1", 0, 0), PreVoteReply(2, True)])
-def test_a_term_to_come_need_not_be_on_disk(message: Message) -> None:
+def test_pre_vote_term_need_not_be_persisted(message: Message) -> None:
     run = Stream()
     run.term("node1", 1)
     run.persist("node1")
     assert run.sent("node1", "node2", message) == []
 
 
-def test_an_older_term_is_on_disk_too() -> None:
-    """An answer to a stale request says the own term; a late message may say an older one."""
+def test_sending_older_term_is_legal() -> None:
+    """A reply to a stale request carries the node's own term. A late message may carry an older
+    one.
+    """
     run = Stream()
     run.term("node1", 2)
     run.persist("node1")
     assert run.sent("node1", "node2", AppendEntries(1, "node1", 0, 0, (), 0)) == []
 
 
-def test_a_vote_that_is_on_disk_may_be_told() -> None:
+def test_sending_persisted_vote_is_legal() -> None:
     run = Stream()
     run.elect("node1", 1, ["node2"])
     assert run.sent("node1", "node2", RequestVote(1, "node1", 0, 0)) == []
@@ -81,7 +85,7 @@ def test_a_vote_that_is_on_disk_may_be_told() -> None:
 
 
 @pytest.mark.parametrize("held", [None, "node3"])
-def test_a_vote_that_is_not_on_disk_is_told(held: str | None) -> None:
+def test_sending_unpersisted_vote_is_violation(held: str | None) -> None:
     run = Stream()
     run.term("node2", 1)
     run.votes("node2", "node1", 1)
@@ -92,7 +96,7 @@ def test_a_vote_that_is_not_on_disk_is_told(held: str | None) -> None:
     )
 
 
-def test_a_candidate_asks_for_votes_before_its_own_is_on_disk() -> None:
+def test_requesting_votes_before_persisting_own_vote_is_violation() -> None:
     run = Stream()
     run.term("node1", 1)
     run.persist("node1")
@@ -100,7 +104,7 @@ def test_a_candidate_asks_for_votes_before_its_own_is_on_disk() -> None:
     only(run.sent("node1", "node2", RequestVote(1, "node1", 0, 0)), PERSISTED, 3, 5)
 
 
-def test_an_older_vote_does_not_stand_for_one_of_this_term() -> None:
+def test_persisted_vote_from_older_term_does_not_count() -> None:
     run = Stream()
     run.elect("node1", 1, ["node2"])
     run.term("node2", 2)
@@ -108,14 +112,14 @@ def test_an_older_vote_does_not_stand_for_one_of_this_term() -> None:
     only(run.sent("node2", "node1", RequestVoteReply(2, True)), PERSISTED, run.seq - 1, run.seq)
 
 
-def test_a_newer_vote_does_not_stand_for_one_of_an_older_term() -> None:
+def test_persisted_vote_from_newer_term_does_not_count() -> None:
     run = Stream()
     run.elect("node1", 1, ["node2"])
     run.elect("node1", 2, ["node2"])
     only(run.sent("node2", "node1", RequestVoteReply(1, True)), PERSISTED, run.seq - 2, run.seq)
 
 
-def test_entries_are_acknowledged_before_they_are_on_disk() -> None:
+def test_acknowledging_unpersisted_entries_is_violation() -> None:
     run = Stream()
     run.elect("node1", 1, ["node2"])
     run.append("node2", 1, 1)
@@ -129,7 +133,7 @@ def test_entries_are_acknowledged_before_they_are_on_disk() -> None:
     )
 
 
-def test_the_disk_holds_another_log_than_the_acknowledged_one() -> None:
+def test_acknowledging_log_that_differs_from_disk_is_violation() -> None:
     run = Stream()
     for term in (1, 1):
         run.append("node2", len(run.of("node2").terms) + 1, term)
@@ -145,7 +149,7 @@ def test_the_disk_holds_another_log_than_the_acknowledged_one() -> None:
     assert run.sent("node2", "node1", stored(2, 2)) == []
 
 
-def test_a_log_that_shrinks_and_grows_again_alike_needs_no_writing() -> None:
+def test_reappending_identical_entries_needs_no_write() -> None:
     run = Stream()
     run.append("node2", 1, 1, "a")
     run.append("node2", 2, 1, "b")
@@ -156,7 +160,7 @@ def test_a_log_that_shrinks_and_grows_again_alike_needs_no_writing() -> None:
     assert run.sent("node2", "node1", stored(2)) == []
 
 
-def test_a_snapshot_is_acknowledged_before_it_is_on_disk() -> None:
+def test_acknowledging_unpersisted_snapshot_is_violation() -> None:
     run = Stream()
     run.elect("node1", 1, ["node2"])
     run.replicate(["node1"], 1, 1)
@@ -173,7 +177,7 @@ def test_a_snapshot_is_acknowledged_before_it_is_on_disk() -> None:
     )
 
 
-def test_the_disk_holds_another_log_than_the_snapshot_stands_for() -> None:
+def test_acknowledging_snapshot_that_differs_from_disk_is_violation() -> None:
     run = Stream()
     for node in ("node1", "node2"):
         run.append(node, 1, 1, node)
@@ -182,10 +186,11 @@ def test_the_disk_holds_another_log_than_the_snapshot_stands_for() -> None:
     assert run.commit("node1", 1) == []
     assert run.install("node2", 1, 1) == []
     assert len(run.sent("node2", "node1", InstallSnapshotReply(2, 1, 2))) == 1
-    assert run.sent("node2", "node1", InstallSnapshotReply(2, 9, 1)) == []  # it refuses a stale one
+    # rejects a stale snapshot
+    assert run.sent("node2", "node1", InstallSnapshotReply(2, 9, 1)) == []
 
 
-def test_a_disk_that_is_behind_holds_an_older_log() -> None:
+def test_stale_log_on_disk_is_detected_by_last_term() -> None:
     run = Stream()
     run.append("node2", 1, 1)
     run.append("node2", 2, 1)
@@ -196,7 +201,7 @@ def test_a_disk_that_is_behind_holds_an_older_log() -> None:
     assert len(run.sent("node2", "node1", stored(2, 2))) == 1
 
 
-def test_a_log_that_is_shorter_than_what_is_acknowledged() -> None:
+def test_acknowledging_beyond_end_of_log_is_violation() -> None:
     run = Stream()
     run.append("node2", 1, 1)
     run.append("node2", 2, 1)
@@ -205,7 +210,7 @@ def test_a_log_that_is_shorter_than_what_is_acknowledged() -> None:
     assert len(run.sent("node2", "node1", stored(2, 0))) == 1
 
 
-def test_it_is_told_once_until_the_node_restarts() -> None:
+def test_violation_is_reported_once_per_restart() -> None:
     run = Stream()
     run.term("node1", 1)
     for _ in range(2):
@@ -215,7 +220,7 @@ def test_it_is_told_once_until_the_node_restarts() -> None:
         run.restart("node1")
 
 
-def test_a_forged_message_is_nobodys() -> None:
+def test_injected_message_is_not_checked() -> None:
     run = Stream()
     run.emit("command", None, {"command": {"inject": {}}})
     command = run.seq
@@ -229,11 +234,12 @@ def test_a_forged_message_is_nobodys() -> None:
 
 
 ELECTED = 9
-"""The event by which node1 leads; the one before wrote node2's vote to its disk."""
+"""Sequence number of the event that makes node1 the leader. The one before persists node2's vote.
+"""
 
 
 def leader_of(nodes: int) -> Stream:
-    """node1 leads term 1 and has two entries of it on its disk."""
+    """Return a stream in which node1 is the leader for term 1 and has persisted two entries."""
     run = Stream(nodes)
     run.elect("node1", 1, ["node2"])
     assert run.seq == ELECTED
@@ -243,7 +249,7 @@ def leader_of(nodes: int) -> Stream:
     return run
 
 
-def test_a_majority_has_what_is_committed() -> None:
+def test_commit_with_majority_on_disk_is_legal() -> None:
     run = leader_of(3)
     for index in (1, 2):
         run.append("node2", index, 1)
@@ -251,7 +257,7 @@ def test_a_majority_has_what_is_committed() -> None:
     assert run.count("node1", 2) == []
 
 
-def test_an_entry_is_committed_that_only_the_leader_has() -> None:
+def test_commit_without_majority_is_violation() -> None:
     run = leader_of(3)
     broken = only(run.count("node1", 2), QUORUM, ELECTED - 1, run.seq)
     assert broken.message == (
@@ -259,7 +265,7 @@ def test_an_entry_is_committed_that_only_the_leader_has() -> None:
     )
 
 
-def test_an_entry_in_memory_is_not_counted() -> None:
+def test_unpersisted_entry_does_not_count_toward_quorum() -> None:
     run = leader_of(3)
     run.append("node2", 1, 1)
     run.persist("node2")
@@ -268,7 +274,7 @@ def test_an_entry_in_memory_is_not_counted() -> None:
     only(run.count("node1", 2), QUORUM, on_disk, run.seq)
 
 
-def test_the_leaders_own_entry_counts_only_when_it_is_on_disk() -> None:
+def test_leader_entry_counts_only_once_persisted() -> None:
     run = Stream(3)
     run.elect("node1", 1, ["node2"])
     run.append("node1", 1, 1)
@@ -281,7 +287,7 @@ def test_the_leaders_own_entry_counts_only_when_it_is_on_disk() -> None:
     assert [violation.property for violation in run.count("node1", 1)] == [QUORUM]
 
 
-def test_other_entries_at_the_index_are_not_counted() -> None:
+def test_conflicting_entries_do_not_count_toward_quorum() -> None:
     run = leader_of(3)
     for node in ("node2", "node3"):
         run.append(node, 1, 1)
@@ -290,7 +296,7 @@ def test_other_entries_at_the_index_are_not_counted() -> None:
     assert [violation.property for violation in run.count("node1", 2)] == [QUORUM]
 
 
-def test_half_of_an_even_number_is_no_majority() -> None:
+def test_half_of_even_cluster_is_not_quorum() -> None:
     run = leader_of(4)
     for index in (1, 2):
         run.append("node2", index, 1)
@@ -298,7 +304,7 @@ def test_half_of_an_even_number_is_no_majority() -> None:
     assert [violation.property for violation in run.count("node1", 2)] == [QUORUM]
 
 
-def test_an_entry_of_an_older_term_is_committed_by_counting() -> None:
+def test_committing_older_term_entry_by_counting_is_violation() -> None:
     run = Stream(3)
     run.elect("node1", 1, ["node2"])
     run.append("node1", 1, 1)
@@ -312,7 +318,7 @@ def test_an_entry_of_an_older_term_is_committed_by_counting() -> None:
     )
 
 
-def test_an_entry_of_an_older_term_is_committed_with_one_of_the_own() -> None:
+def test_committing_older_term_entry_indirectly_is_legal() -> None:
     run = Stream(3)
     run.elect("node1", 1, ["node2"])
     run.append("node1", 1, 1)
@@ -325,13 +331,13 @@ def test_an_entry_of_an_older_term_is_committed_with_one_of_the_own() -> None:
     assert run.count("node1", 2) == []
 
 
-def test_a_follower_need_not_count() -> None:
+def test_follower_commit_is_not_checked_for_quorum() -> None:
     run = leader_of(3)
     run.append("node2", 1, 1)
     assert run.commit("node2", 1) == []
 
 
-def test_a_leader_that_miscounts_is_told_of_once_a_term() -> None:
+def test_quorum_violation_is_reported_once_per_term() -> None:
     run = leader_of(3)
     assert len(run.count("node1", 1)) == 1
     assert run.count("node1", 2) == []
@@ -340,7 +346,7 @@ def test_a_leader_that_miscounts_is_told_of_once_a_term() -> None:
     assert len(run.count("node1", 3)) == 1
 
 
-def test_a_wiped_disk_holds_nothing_whatever_it_promised() -> None:
+def test_wiped_disk_does_not_count_toward_quorum() -> None:
     run = leader_of(3)
     for index in (1, 2):
         run.append("node2", index, 1)
@@ -349,7 +355,7 @@ def test_a_wiped_disk_holds_nothing_whatever_it_promised() -> None:
     only(run.count("node1", 2), QUORUM, run.seq - 1, run.seq)
 
 
-def test_what_a_snapshot_covers_is_on_disk() -> None:
+def test_compacted_entries_count_as_persisted() -> None:
     run = leader_of(3)
     for index in (1, 2):
         run.append("node2", index, 1)
@@ -364,14 +370,14 @@ def test_what_a_snapshot_covers_is_on_disk() -> None:
 # Leader knows what it believes.
 
 
-def test_a_follower_holds_what_the_leader_believes() -> None:
+def test_match_index_backed_by_follower_disk_is_legal() -> None:
     run = leader_of(3)
     run.append("node2", 1, 1)
     run.persist("node2")
     assert run.index("node1", "matchIndex", 1, peer="node2") == []
 
 
-def test_a_leader_believes_too_much() -> None:
+def test_match_index_beyond_follower_disk_is_violation() -> None:
     run = leader_of(3)
     run.append("node2", 1, 1)
     run.persist("node2")
@@ -385,26 +391,26 @@ def test_a_leader_believes_too_much() -> None:
     assert run.index("node1", "matchIndex", 2, peer="node2") == []
 
 
-def test_a_leader_believes_that_a_differing_log_agrees() -> None:
+def test_match_index_over_conflicting_log_is_violation() -> None:
     run = leader_of(3)
     run.append("node2", 1, 1, "other")
     run.persist("node2")
     only(run.index("node1", "matchIndex", 1, peer="node2"), BELIEF, run.seq - 1, run.seq)
 
 
-def test_a_leader_believes_in_more_than_it_has_itself() -> None:
+def test_match_index_beyond_leader_log_is_violation() -> None:
     run = leader_of(3)
     only(run.index("node1", "matchIndex", 3, peer="node2"), BELIEF, ELECTED - 1, run.seq)
 
 
-def test_a_follower_in_another_term_may_have_lost_what_it_acknowledged() -> None:
+def test_match_index_of_follower_in_later_term_is_not_checked() -> None:
     run = leader_of(3)
     run.term("node2", 2)
     run.persist("node2")
     assert run.index("node1", "matchIndex", 2, peer="node2") == []
 
 
-def test_a_leader_compares_what_its_snapshot_covers() -> None:
+def test_match_index_within_leader_snapshot_is_checked() -> None:
     run = leader_of(3)
     for index in (1, 2):
         run.append("node2", index, 1)
@@ -420,12 +426,12 @@ def test_a_leader_compares_what_its_snapshot_covers() -> None:
     assert len(run.index("node1", "matchIndex", 1, peer="node3")) == 1
 
 
-def test_a_server_of_which_nothing_was_heard_cannot_be_judged() -> None:
+def test_match_index_of_unknown_node_is_not_checked() -> None:
     run = leader_of(3)
     assert run.index("node1", "matchIndex", 2, peer="node9") == []
 
 
-# The same question asked slowly: a node's log and its disk as plain lists.
+# Naive reference model: a node's log and its disk as plain lists.
 
 STEPS = st.one_of(
     st.tuples(st.just("append"), st.sampled_from("ab")),
@@ -438,14 +444,14 @@ STEPS = st.one_of(
 
 @pytest.mark.integration
 @given(st.lists(STEPS, max_size=25))
-def test_what_is_on_disk_agrees_with_the_slow_check(steps: list[tuple[str, int | str]]) -> None:
+def test_persistence_check_agrees_with_naive_model(steps: list[tuple[str, int | str]]) -> None:
     run = Stream()
     memory: list[tuple[int, str]] = []
     disk: list[tuple[int, str]] = []
     covered = covered_on_disk = term = 0
     for step, how in steps:
         if step == "append":
-            term += 1  # so that no two entries are alike by mistake
+            term += 1  # keeps all entries distinct
             memory.append((term, str(how)))
             run.term("node2", term)
             assert run.append("node2", len(memory), term, how) == []

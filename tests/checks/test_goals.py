@@ -1,4 +1,4 @@
-"""Goals: what runs should come to, noticed when it first happens."""
+"""Coverage goals: situations that runs should reach, recorded when they first occur."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from tests.checks.stream import Stream, configuration
 from tests.checks.test_runs import LEASES, troubled_run
 
 
-def test_every_goal_says_what_it_is_and_where_it_is_written() -> None:
+def test_every_goal_has_unique_name_description_and_source() -> None:
     names = [goal.name for goal in GOALS]
     assert len(names) == len(dict.fromkeys(names))
     assert not set(names) & {promise.name for promise in PROPERTIES}
@@ -20,7 +20,7 @@ def test_every_goal_says_what_it_is_and_where_it_is_written() -> None:
         assert "§" in goal.source
 
 
-def test_a_goal_is_reached_once_by_the_first_event_that_does() -> None:
+def test_goal_records_first_event_that_reaches_it() -> None:
     run = Stream()
     assert run.monitor.reached == {}
     run.elect("node1", 1)
@@ -30,7 +30,7 @@ def test_a_goal_is_reached_once_by_the_first_event_that_does() -> None:
     assert run.monitor.reached["Two leaders at once"] == run.seq
 
 
-def test_what_is_given_at_the_start_is_no_success() -> None:
+def test_given_state_reaches_no_goals() -> None:
     run = Stream()
     run.snapshot("node1", 5, 1, why="given")
     run.append("node1", 6, 1, why="given")
@@ -41,7 +41,7 @@ def test_what_is_given_at_the_start_is_no_success() -> None:
     assert run.monitor.reached == {}
 
 
-def test_a_candidate_that_begins_is_not_one_that_begins_again() -> None:
+def test_failed_election_goal_needs_second_campaign() -> None:
     run = Stream()
     run.term("node1", 1, "higher_term")
     run.role("node1", "candidate", 2)
@@ -51,7 +51,7 @@ def test_a_candidate_that_begins_is_not_one_that_begins_again() -> None:
     assert run.monitor.reached == {"An election without a winner": run.seq}
 
 
-def test_an_older_entry_is_committed_only_with_one_of_the_leaders_own() -> None:
+def test_older_entry_goal_needs_commit_across_terms() -> None:
     run = Stream()
     run.elect("node1", 1, ["node2"])
     for node in ("node1", "node2"):
@@ -74,7 +74,7 @@ def test_an_older_entry_is_committed_only_with_one_of_the_leaders_own() -> None:
     assert run.monitor.reached["An older entry is committed"] == run.seq
 
 
-def test_a_copy_pursues_its_own_goals() -> None:
+def test_monitor_copy_tracks_goals_independently() -> None:
     run = Stream()
     twin = run.monitor.copy()
     run.elect("node1", 1)
@@ -82,7 +82,7 @@ def test_a_copy_pursues_its_own_goals() -> None:
     assert twin.reached == {}
 
 
-def test_a_fork_knows_what_was_reached_before_it() -> None:
+def test_fork_inherits_goals_reached_before_it() -> None:
     run = Simulation(nodes=3, seed=1)
     run.do({"timeout": "node1"})
     before = len(run.events)
@@ -119,7 +119,7 @@ ROUND = [
 
 
 def rounds(seed: int, **options: object) -> Simulation:
-    """A few rounds of everything that can be done to a cluster."""
+    """Return a run that repeats a varied sequence of commands three times."""
     run = Simulation(nodes=5, seed=seed, timers="auto", options=options)
     run.do({"advance": 500})
     for _ in range(3):
@@ -127,14 +127,14 @@ def rounds(seed: int, **options: object) -> Simulation:
             try:
                 run.do(command)
             except Error:
-                continue  # it does not apply as things stand
+                continue  # not valid in the current state
     assert run.violations == []
     return run
 
 
 @pytest.mark.slow
-def test_troubled_runs_together_reach_nearly_every_goal() -> None:
-    """Safety that is never put to the test would hold of anything."""
+def test_runs_with_faults_reach_nearly_every_goal() -> None:
+    """Safety checks prove little unless the runs reach the situations that test them."""
     runs = [troubled_run(seed) for seed in range(8)]
     runs.append(troubled_run(1, pre_vote=True, check_quorum=True))
     more = {"client_sessions": True, "snapshot_threshold": 2, "noop_on_election": True}
@@ -163,7 +163,7 @@ def test_troubled_runs_together_reach_nearly_every_goal() -> None:
         ),
     ],
 )
-def test_goals_of_a_leader(goal: str, kind: str, data: dict[str, object]) -> None:
+def test_leader_events_reach_their_goals(goal: str, kind: str, data: dict[str, object]) -> None:
     run = Stream()
     if kind == "role_changed":
         run.emit(kind, "node2", data)
@@ -174,7 +174,7 @@ def test_goals_of_a_leader(goal: str, kind: str, data: dict[str, object]) -> Non
 
 
 @pytest.mark.parametrize("kept", [0, 1])
-def test_entries_that_outlast_a_snapshot(kept: int) -> None:
+def test_entries_kept_after_snapshot_reach_goal(kept: int) -> None:
     run = Stream()
     run.elect("node1", 1, ["node2"])
     run.replicate(["node1", "node2"], 1, 1)

@@ -1,4 +1,4 @@
-"""The verdict on what clients saw: on small histories by name."""
+"""Linearizability verdicts for small, named histories."""
 
 from __future__ import annotations
 
@@ -73,7 +73,7 @@ LEGAL = {
     ),
 }
 
-# What c3 and c4 find contradicts each other, and no two answers alone do.
+# The results of c3 and c4 are contradictory, although no two replies alone are.
 TANGLED = (
     "c1 set 1; c2 set 2; c3 read; c4 read; c3 ok 1; c4 ok 2; c3 read; c4 cas 1 9; c3 ok 2; c4 ok 9"
 )
@@ -251,11 +251,11 @@ ILLEGAL = {
         (5, 7),
     ),
 }
-"""Name: (history, what is said of it, between which two events)."""
+"""Maps a name to (history, expected message, the two conflicting events)."""
 
 
 @pytest.mark.parametrize("name", LEGAL)
-def test_a_legal_history_is_accepted(name: str) -> None:
+def test_legal_history_is_accepted(name: str) -> None:
     past = history(LEGAL[name])
     verdict = check_linearizability(past)
     assert (verdict.outcome, verdict.violation) == ("ok", None), verdict
@@ -263,7 +263,7 @@ def test_a_legal_history_is_accepted(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", ILLEGAL)
-def test_an_illegal_history_is_told_of_by_two_events(name: str) -> None:
+def test_illegal_history_is_reported_with_two_events(name: str) -> None:
     text, message, facts = ILLEGAL[name]
     events = written(text).events
     verdict = check_linearizability(events)
@@ -274,7 +274,7 @@ def test_an_illegal_history_is_told_of_by_two_events(name: str) -> None:
     assert earlier.kind.startswith("client_") and later.kind.startswith("client_")
 
 
-def test_reads_that_are_promised_stale_need_not_count() -> None:
+def test_local_reads_can_be_excluded() -> None:
     past = history("c1 set 1; c1 ok 1; c2 local; c2 ok null; c2 read; c2 ok 1")
     assert check_linearizability(past).outcome == "violated"
     verdict = check_linearizability(past, local_reads=False)
@@ -283,14 +283,14 @@ def test_reads_that_are_promised_stale_need_not_count() -> None:
     assert check_linearizability(past, local_reads=False).outcome == "violated"
 
 
-def test_only_what_tells_of_its_key_is_judged() -> None:
+def test_unanswered_reads_are_not_checked() -> None:
     assert (
         check_linearizability(history("c1 set 1; c1 ok 1; c2 read; c3 read; c3 unknown")).judged
         == 1
     )
 
 
-def test_of_several_keys_the_one_that_fell_first_is_told_of() -> None:
+def test_earliest_violation_across_keys_is_reported() -> None:
     text = (
         "c1 a set 1; c1 ok 1; c1 b set 1; c1 ok 1; c2 b read; c3 a read; c2 ok null; c3 ok null;"
         "c1 c set 1; c1 ok 1; c1 c read; c1 ok 1"
@@ -299,7 +299,7 @@ def test_of_several_keys_the_one_that_fell_first_is_told_of() -> None:
     assert (verdict.key, verdict.facts, verdict.judged) == ("b", (5, 8), 6)
 
 
-def test_a_violation_comes_with_the_longest_order() -> None:
+def test_violation_includes_longest_valid_order() -> None:
     verdict = check_linearizability(
         history("c1 set 1; c1 ok 1; c2 set 2; c2 ok 2; c1 read; c1 ok 2; c2 read; c2 ok 1")
     )
@@ -312,7 +312,7 @@ def test_a_violation_comes_with_the_longest_order() -> None:
     assert (verdict.operation.client, verdict.operation.result) == ("c2", 1)
 
 
-def test_what_takes_too_long_is_undecided_and_a_violation_elsewhere_still_told() -> None:
+def test_search_limit_gives_undecided_but_other_keys_are_still_checked() -> None:
     many = ";".join(f"c{number} set {number}" for number in range(12))
     done = ";".join(f"c{number} ok {number}" for number in range(12))
     seen = ";".join(f"r{number} read" for number in range(12))
@@ -333,7 +333,7 @@ def test_what_takes_too_long_is_undecided_and_a_violation_elsewhere_still_told()
     assert (twofold.outcome, twofold.places) == ("undecided", 501)
 
 
-def test_writes_that_nobody_sees_are_no_work() -> None:
+def test_unobserved_writes_do_not_enlarge_search() -> None:
     many = ";".join(f"c{number} set {number}" for number in range(20))
     done = ";".join(f"c{number} ok {number}" for number in range(20))
     verdict = check_linearizability(history(f"{many};{done}; r read; r ok 3; r read; r ok 4"))
@@ -341,8 +341,8 @@ def test_writes_that_nobody_sees_are_no_work() -> None:
     assert verdict.places < 30
 
 
-def test_writes_without_an_answer_do_not_hide_what_is_impossible() -> None:
-    """A search that must be cut short still tells what holds however often they take effect."""
+def test_unanswered_writes_do_not_hide_impossible_read() -> None:
+    """A truncated search still reports violations that hold however often those writes take effect."""
     writes = ";".join(f"c{number} set {number % 7}; c{number} unknown" for number in range(40))
     swaps = ";".join(
         f"d{number} cas {number % 7} {number % 5}; d{number} unknown" for number in range(40)
@@ -358,6 +358,6 @@ def test_writes_without_an_answer_do_not_hide_what_is_impossible() -> None:
     assert check_linearizability(never, most_places=2_000).violation is not None
 
 
-def test_the_property_says_where_it_is_written() -> None:
+def test_property_has_description_and_source() -> None:
     assert LINEARIZABILITY.name == "Linearizability"
     assert LINEARIZABILITY.text.endswith(".") and "Herlihy" in LINEARIZABILITY.source

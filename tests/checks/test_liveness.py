@@ -1,4 +1,4 @@
-"""What must come about in the end, once all is mended."""
+"""Liveness properties, checked after all faults are healed."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ ALIKE = "Everyone catches up"
 
 
 def mended(seed: int = 1, **options: Any) -> Simulation:
-    """A run that had troubles, mended and left alone."""
+    """Return a run with random faults that has been healed and given time to recover."""
     run = troubled_run(seed, rounds=15, **options)
     run.do({"heal": True})
     for source in run.node_ids:
@@ -50,7 +50,7 @@ def leader_of(view: dict[str, Any]) -> str:
     return leader
 
 
-def test_the_promises_say_what_they_are() -> None:
+def test_liveness_properties_have_names_and_sources() -> None:
     assert [promise.name for promise in PROPERTIES] == [LEADER, STAY, ALIKE]
     for promise in PROPERTIES:
         assert promise.expectation is Expectation.EVENTUALLY
@@ -67,14 +67,14 @@ def test_the_promises_say_what_they_are() -> None:
     ],
 )
 @pytest.mark.parametrize("seed", campaign(range(3)))
-def test_a_mended_run_comes_to_a_good_end(seed: int, options: dict[str, Any]) -> None:
+def test_healed_run_satisfies_liveness(seed: int, options: dict[str, Any]) -> None:
     run = mended(seed, **options)
     assert run.violations == []
     assert found(run.view(), run) == []
     assert answered_writes(run.events)
 
 
-def test_a_cluster_that_was_cut_in_two_is_not_mended() -> None:
+def test_partition_with_two_leaders_is_violation() -> None:
     run = mended()
     rest = [node for node in run.node_ids if node != leader_of(run.view())]
     run.do({"isolate": leader_of(run.view())})
@@ -84,12 +84,12 @@ def test_a_cluster_that_was_cut_in_two_is_not_mended() -> None:
     assert message.count("leads term") == 2 and any(node in message for node in rest)
 
 
-def test_a_cluster_without_a_leader() -> None:
+def test_cluster_without_leader_is_violation() -> None:
     run = Simulation(nodes=3, seed=1)
     assert found(run.view(), run) == [(LEADER, "no server leads, and the highest term is 0")]
 
 
-def test_a_leader_of_an_older_term_than_another_servers() -> None:
+def test_leader_with_outdated_term_is_violation() -> None:
     run = mended()
     view = run.view()
     leader = leader_of(view)
@@ -100,7 +100,7 @@ def test_a_leader_of_an_older_term_than_another_servers() -> None:
     assert message.endswith(f"the highest term is {view['nodes'][other]['term']}")
 
 
-def test_nothing_is_promised_without_a_majority() -> None:
+def test_liveness_is_not_required_without_majority() -> None:
     run = Simulation(nodes=3, seed=1)
     run.do({"crash": "node1"})
     assert found(run.view(), run) != []
@@ -108,7 +108,7 @@ def test_nothing_is_promised_without_a_majority() -> None:
     assert found(run.view(), run) == []
 
 
-def test_nothing_is_promised_without_both_majorities() -> None:
+def test_liveness_is_not_required_without_both_majorities() -> None:
     run = Simulation(nodes=3, seed=1)
     view = run.view()
     for node in view["nodes"].values():
@@ -119,7 +119,7 @@ def test_nothing_is_promised_without_both_majorities() -> None:
     assert found(view, run) != []
 
 
-def test_a_server_that_was_removed_need_not_follow() -> None:
+def test_removed_node_need_not_catch_up() -> None:
     run = mended(noop_on_election=True)
     removed = next(node for node in run.node_ids if node != leader_of(run.view()))
     run.do({"remove_node": removed})
@@ -130,7 +130,7 @@ def test_a_server_that_was_removed_need_not_follow() -> None:
 
 
 @pytest.mark.parametrize("options", [{}, {"client_sessions": True}])
-def test_an_answered_write_that_is_gone(options: dict[str, bool]) -> None:
+def test_lost_acknowledged_write_is_violation(options: dict[str, bool]) -> None:
     run = mended(**options)
     view = copy.deepcopy(run.view())
     leader = view["nodes"][leader_of(view)]
@@ -144,7 +144,7 @@ def test_an_answered_write_that_is_gone(options: dict[str, bool]) -> None:
     )
 
 
-def test_an_answered_write_that_is_not_committed_any_more() -> None:
+def test_uncommitted_acknowledged_write_is_violation() -> None:
     run = mended()
     view = run.view()
     write = answered_writes(run.events)[-1]
@@ -152,14 +152,14 @@ def test_an_answered_write_that_is_not_committed_any_more() -> None:
     assert STAY in dict(found(view, run))
 
 
-def test_what_a_snapshot_covers_is_there() -> None:
+def test_compacted_write_counts_as_present() -> None:
     run = mended(snapshot_threshold=1)
     leader = run.state(leader_of(run.view()))
     assert leader["log"] == [] and leader["snapshot"]["index"] == leader["commitIndex"]
     assert found(run.view(), run) == []
 
 
-def test_a_repetition_is_answered_for_the_entry_that_was_executed() -> None:
+def test_reply_to_duplicate_maps_to_executed_entry() -> None:
     run = Simulation(nodes=3, seed=1, options={"client_sessions": True})
     for command in (
         {"timeout": "node1"},
@@ -180,7 +180,7 @@ def test_a_repetition_is_answered_for_the_entry_that_was_executed() -> None:
     assert found(run.view(), run) == []
 
 
-def test_reads_and_refusals_are_no_writes() -> None:
+def test_reads_and_rejections_are_not_acknowledged_writes() -> None:
     run = Simulation(nodes=3, seed=1, options={"noop_on_election": True})
     run.do({"write": {"key": "k", "value": "a", "to": "node2"}})
     run.do({"timeout": "node1"})
@@ -190,7 +190,7 @@ def test_reads_and_refusals_are_no_writes() -> None:
     assert answered_writes(run.events) == []
 
 
-def test_a_server_that_does_not_catch_up() -> None:
+def test_lagging_node_is_violation() -> None:
     run = mended()
     leader = leader_of(run.view())
     slow = next(node for node in run.node_ids if node != leader)
@@ -206,7 +206,7 @@ def test_a_server_that_does_not_catch_up() -> None:
     )
 
 
-def test_state_machines_that_come_to_other_values() -> None:
+def test_diverged_state_machines_are_violation() -> None:
     run = mended()
     view = run.view()
     node = next(node for node in run.node_ids if node != leader_of(view))

@@ -1,4 +1,4 @@
-"""Changes of members: one at a time, and no two majorities that could miss each other."""
+"""Membership checks: one change at a time, and no disjoint majorities."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ THREE = FIVE[:3]
 
 
 def leading(nodes: int = 3) -> Stream:
-    """node1 leads term 1 and has committed an entry of it together with node2 and node3."""
+    """Return a stream in which node1 leads term 1 and has committed an entry on three nodes."""
     run = Stream(nodes)
     run.elect("node1", 1, ["node2", "node3"])
     store(run, ["node1", "node2", "node3"], 1)
@@ -23,14 +23,14 @@ def leading(nodes: int = 3) -> Stream:
 
 
 def store(run: Stream, nodes: list[str], index: int, **more: object) -> None:
-    """The nodes have the entry at index on their disks, as followers if they do not yet."""
+    """Persist the entry at `index` on each node, appending it first where it is missing."""
     for node in nodes:
         if len(run.of(node).terms) < index:
             assert run.append(node, index, 1, **more) == []
         assert run.persist(node) == []
 
 
-def test_a_server_joins_and_another_one_leaves() -> None:
+def test_sequential_add_and_remove_are_legal() -> None:
     run = leading(5)
     assert run.configure("node1", 2, 1, FIVE[:4]) == []
     run.persist("node1")
@@ -39,7 +39,7 @@ def test_a_server_joins_and_another_one_leaves() -> None:
     assert run.configure("node1", 3, 1, FIVE[1:4]) == []
 
 
-def test_a_change_before_the_last_one_is_committed() -> None:
+def test_change_before_previous_one_commits_is_violation() -> None:
     run = leading(3)
     run.configure("node1", 2, 1, FIVE[:4])
     first = run.seq - 1
@@ -49,19 +49,21 @@ def test_a_change_before_the_last_one_is_committed() -> None:
     )
 
 
-def test_two_servers_at_once() -> None:
+def test_adding_two_nodes_at_once_is_violation() -> None:
     run = leading()
     broken = only(run.configure("node1", 2, 1, FIVE), ONE, 1, run.seq - 1)
     assert broken.message == "node1 began a change of members at index 2 of 2 servers at once"
 
 
-def test_one_server_in_the_place_of_another_is_two() -> None:
+def test_replacing_node_counts_as_two_changes() -> None:
     run = leading()
     only(run.configure("node1", 2, 1, ["node1", "node2", "node4"]), ONE, 1, run.seq - 1)
 
 
-def test_a_change_before_anything_of_the_term_is_committed() -> None:
-    """The mistake of 2015: what an earlier leader appended may still be in force elsewhere."""
+def test_change_before_commit_in_current_term_is_violation() -> None:
+    """The bug found in 2015: an earlier leader's configuration may still be in effect on other
+    nodes.
+    """
     run = leading()
     run.elect("node2", 2, ["node3"])
     elected = run.seq
@@ -71,7 +73,7 @@ def test_a_change_before_anything_of_the_term_is_committed() -> None:
     )
 
 
-def test_a_change_through_a_joint_configuration() -> None:
+def test_change_through_joint_configuration_is_legal() -> None:
     run = leading()
     assert run.configure("node1", 2, 1, ["node4", "node5"], THREE) == []
     run.persist("node1")
@@ -84,14 +86,14 @@ def test_a_change_through_a_joint_configuration() -> None:
     assert run.configure("node1", 3, 1, ["node4", "node5"]) == []
 
 
-def test_a_joint_configuration_may_begin_before_anything_of_the_term_is_committed() -> None:
+def test_joint_change_may_start_before_commit_in_current_term() -> None:
     run = leading()
     run.elect("node2", 2, ["node3"])
     assert run.configure("node2", 2, 2, ["node4"], THREE) == []
 
 
 def in_joint() -> Stream:
-    """A joint configuration at index 2 is committed, and so must be left."""
+    """Return a stream with a committed joint configuration at index 2."""
     run = leading()
     run.configure("node1", 2, 1, ["node1", "node4"], THREE)
     run.persist("node1")
@@ -110,7 +112,7 @@ def in_joint() -> Stream:
         (THREE, [], "to node1, node2, node3, while that to node1, node4 was under way"),
     ],
 )
-def test_a_joint_configuration_is_left_for_another(
+def test_leaving_joint_configuration_for_wrong_one_is_violation(
     members: list[str], old: list[str], wrong: str
 ) -> None:
     run = in_joint()
@@ -119,7 +121,7 @@ def test_a_joint_configuration_is_left_for_another(
     assert broken.message == f"node1 began a change of members at index 3 {wrong}"
 
 
-def test_a_joint_configuration_with_other_old_members() -> None:
+def test_joint_configuration_with_wrong_old_members_is_violation() -> None:
     run = leading()
     (broken,) = run.configure("node1", 2, 1, ["node4"], THREE[:2])
     assert broken.message.endswith(
@@ -127,7 +129,7 @@ def test_a_joint_configuration_with_other_old_members() -> None:
     )
 
 
-def test_a_joint_configuration_needs_both_majorities() -> None:
+def test_joint_commit_needs_new_majority() -> None:
     run = leading()
     run.configure("node1", 2, 1, ["node4", "node5", "node6"], THREE)
     run.persist("node1")
@@ -139,7 +141,7 @@ def test_a_joint_configuration_needs_both_majorities() -> None:
     )
 
 
-def test_a_joint_configuration_needs_the_old_majority_too() -> None:
+def test_joint_commit_needs_old_majority() -> None:
     run = leading()
     run.configure("node1", 2, 1, ["node1", "node4", "node5"], THREE)
     run.persist("node1")
@@ -151,7 +153,7 @@ def test_a_joint_configuration_needs_the_old_majority_too() -> None:
     assert broken.message.endswith("which 1 of node1, node2, node3 has on disk")
 
 
-def test_a_configuration_counts_from_the_moment_it_is_in_the_log() -> None:
+def test_configuration_takes_effect_when_appended() -> None:
     run = leading()
     run.configure("node1", 2, 1, FIVE[:4])
     run.persist("node1")
@@ -163,7 +165,7 @@ def test_a_configuration_counts_from_the_moment_it_is_in_the_log() -> None:
     )
 
 
-def test_a_leader_that_leaves_does_not_count_itself() -> None:
+def test_removed_leader_does_not_count_itself() -> None:
     run = leading()
     assert run.configure("node1", 2, 1, ["node2", "node3"]) == []
     run.persist("node1")
@@ -172,7 +174,7 @@ def test_a_leader_that_leaves_does_not_count_itself() -> None:
     assert broken.property == QUORUM
 
 
-def test_a_truncated_configuration_is_no_longer_in_force() -> None:
+def test_truncated_configuration_no_longer_applies() -> None:
     run = leading()
     run.configure("node1", 2, 1, FIVE[:4])
     run.persist("node1")
@@ -188,7 +190,7 @@ def test_a_truncated_configuration_is_no_longer_in_force() -> None:
     assert run.count("node1", 2) == []
 
 
-def test_a_configuration_that_was_not_on_disk_is_gone_after_a_crash() -> None:
+def test_unpersisted_configuration_is_lost_in_crash() -> None:
     run = leading()
     run.configure("node1", 2, 1, FIVE[:4])
     run.crash("node1", saved=False)
@@ -203,7 +205,7 @@ def test_a_configuration_that_was_not_on_disk_is_gone_after_a_crash() -> None:
     assert run.configure("node1", 3, 2, FIVE[:4]) == []
 
 
-def test_a_node_obeys_another_configuration_than_its_latest() -> None:
+def test_using_outdated_configuration_is_violation() -> None:
     run = leading()
     run.configure("node1", 2, 1, FIVE[:4])
     appended = run.seq - 1
@@ -215,12 +217,12 @@ def test_a_node_obeys_another_configuration_than_its_latest() -> None:
     )
 
 
-def test_a_follower_appends_what_its_leader_decided() -> None:
+def test_follower_append_of_configuration_is_not_checked() -> None:
     run = leading()
     assert run.append("node2", 2, 1, configuration=configuration(FIVE)) == []
 
 
-def test_members_that_are_given_at_the_start() -> None:
+def test_given_members_define_quorum() -> None:
     run = Stream(5)
     for node in FIVE:
         data = {"index": 0, **configuration(THREE), "why": "given"}
@@ -234,7 +236,7 @@ def test_members_that_are_given_at_the_start() -> None:
     assert run.configure("node1", 2, 1, FIVE[:4]) == []
 
 
-def test_a_wiped_disk_knows_only_who_was_there_at_the_start() -> None:
+def test_wiped_node_reverts_to_initial_members() -> None:
     run = Stream(5)
     data = {"index": 0, **configuration(THREE), "why": "given"}
     run.emit("configuration_changed", "node1", data)
@@ -248,7 +250,7 @@ def test_a_wiped_disk_knows_only_who_was_there_at_the_start() -> None:
     assert "2 of node1, node2, node3, node4, node5" in broken.message
 
 
-def test_a_newcomer_learns_the_members_from_a_snapshot() -> None:
+def test_new_node_learns_members_from_snapshot() -> None:
     run = leading()
     run.snapshot("node1", 1, 1)
     run.persist("node1")
@@ -263,7 +265,7 @@ def test_a_newcomer_learns_the_members_from_a_snapshot() -> None:
     assert broken.message.endswith("which 1 of node1, node2, node3, new has on disk")
 
 
-def test_a_newcomer_decides_nothing_by_itself() -> None:
+def test_new_node_cannot_commit_alone() -> None:
     run = Stream()
     run.emit("node_added", "new", {})
     run.elect("new", 1)

@@ -1,4 +1,4 @@
-"""The laws that every node keeps by itself, on streams made by hand: legal ones pass, others are caught."""
+"""Per-node invariants on synthetic event streams: legal streams pass, and illegal ones are caught."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from raftviz.raft.messages import AppendEntries, RequestVoteReply
 from tests.checks.stream import Stream, only
 
 
-def test_a_term_that_falls() -> None:
+def test_term_decrease_is_violation() -> None:
     run = Stream()
     run.term("node1", 3)
     broken = only(run.term("node1", 2), "Terms never fall", 2, 3)
@@ -17,7 +17,7 @@ def test_a_term_that_falls() -> None:
     assert run.term("node1", 2) == []
 
 
-def test_a_term_that_falls_across_a_crash() -> None:
+def test_term_decrease_across_crash_is_violation() -> None:
     run = Stream()
     run.term("node1", 3)
     run.crash("node1")
@@ -26,7 +26,7 @@ def test_a_term_that_falls_across_a_crash() -> None:
 
 
 @pytest.mark.parametrize("kind", ["crashed", "restarted"])
-def test_a_term_that_a_crash_forgets(kind: str) -> None:
+def test_losing_persisted_term_is_violation(kind: str) -> None:
     run = Stream()
     run.term("node1", 3)
     run.persist("node1")
@@ -34,8 +34,7 @@ def test_a_term_that_a_crash_forgets(kind: str) -> None:
     only(run.emit(kind, "node1", {}, forgotten), "Terms never fall", 2, 4)
 
 
-def test_a_term_that_nobody_knew_of_may_be_forgotten_in_a_crash() -> None:
-    """It was on no disk yet, and in no message."""
+def test_unpersisted_unsent_term_may_be_lost_in_crash() -> None:
     run = Stream()
     run.term("node1", 2)
     run.persist("node1")
@@ -45,7 +44,7 @@ def test_a_term_that_nobody_knew_of_may_be_forgotten_in_a_crash() -> None:
     assert run.term("node1", 3) == []
 
 
-def test_a_term_that_was_told_must_not_be_forgotten_though_no_disk_had_it() -> None:
+def test_losing_sent_term_in_crash_is_violation() -> None:
     run = Stream()
     run.term("node1", 3)
     told = run.seq
@@ -53,7 +52,7 @@ def test_a_term_that_was_told_must_not_be_forgotten_though_no_disk_had_it() -> N
     only(run.crash("node1", saved=False), "Terms never fall", told, run.seq)
 
 
-def test_a_crash_leaves_a_node_in_the_term_on_its_disk() -> None:
+def test_crash_reverts_to_persisted_term() -> None:
     run = Stream()
     run.term("node1", 2)
     run.persist("node1")
@@ -62,7 +61,7 @@ def test_a_crash_leaves_a_node_in_the_term_on_its_disk() -> None:
     assert run.term("node1", 3) == []
 
 
-def test_a_term_that_falls_on_the_disk() -> None:
+def test_term_decrease_on_disk_is_violation() -> None:
     run = Stream()
     run.term("node1", 3)
     run.persist("node1")
@@ -70,7 +69,7 @@ def test_a_term_that_falls_on_the_disk() -> None:
     assert broken.message == "the term on the disk of node1 fell from 3 to 2"
 
 
-def test_a_wiped_disk_may_forget_the_term_but_a_second_vote_is_seen() -> None:
+def test_wipe_may_reset_term_but_second_vote_is_violation() -> None:
     run = Stream()
     run.term("node1", 3)
     run.votes("node1", "node2", 3)
@@ -86,7 +85,7 @@ def test_a_wiped_disk_may_forget_the_term_but_a_second_vote_is_seen() -> None:
 
 
 @pytest.mark.parametrize("lost", [0, 1])
-def test_a_crash_leaves_a_node_with_the_log_on_its_disk(lost: int) -> None:
+def test_crash_reverts_to_persisted_log(lost: int) -> None:
     run = Stream()
     run.elect("node1", 1, ["node2"])
     run.replicate(["node1", "node2"], 1, 1)
@@ -104,7 +103,7 @@ def test_a_crash_leaves_a_node_with_the_log_on_its_disk(lost: int) -> None:
         run.append("node2", 3, 2)
 
 
-def test_nodes_that_start_in_the_middle() -> None:
+def test_nodes_with_given_state_are_legal() -> None:
     run = Stream()
     for node in ("node1", "node2"):
         assert run.append(node, 1, 1, "a", why="given") == []
@@ -118,14 +117,14 @@ def test_nodes_that_start_in_the_middle() -> None:
     assert run.apply("node3", 1, 1, "a") == []
 
 
-def test_a_leader_that_starts_in_the_middle_is_not_asked_how_it_won() -> None:
+def test_given_leader_is_not_checked_for_completeness() -> None:
     run = Stream()
     run.append("node1", 1, 1, why="given")
     run.commit("node1", 1, why="given")
     assert run.role("node2", "leader", 3, why="given") == []
 
 
-def test_nodes_that_start_with_different_committed_entries() -> None:
+def test_conflicting_given_commits_are_violation() -> None:
     run = Stream()
     run.append("node1", 1, 1, "a", why="given")
     run.commit("node1", 1, why="given")
@@ -133,14 +132,14 @@ def test_nodes_that_start_with_different_committed_entries() -> None:
     only(run.commit("node2", 1, why="given"), "State Machine Safety", 3, 5)
 
 
-def test_two_votes_in_one_term() -> None:
+def test_two_votes_in_one_term_are_violation() -> None:
     run = Stream()
     run.votes("node1", "node2", 1)
     broken = only(run.votes("node1", "node3", 1), "One vote a term", 2, 3)
     assert broken.message == "node1 voted for node3 in term 1, having voted for node2 in it"
 
 
-def test_two_votes_in_one_term_across_a_crash() -> None:
+def test_two_votes_in_one_term_across_crash_are_violation() -> None:
     run = Stream()
     run.term("node1", 1)
     run.votes("node1", "node2", 1)
@@ -149,7 +148,7 @@ def test_two_votes_in_one_term_across_a_crash() -> None:
     only(run.votes("node1", "node3", 1), "One vote a term", 3, 7)
 
 
-def test_a_vote_that_nobody_knew_of_may_be_given_again_after_a_crash() -> None:
+def test_unpersisted_unsent_vote_may_be_recast_after_crash() -> None:
     run = Stream()
     run.term("node1", 1)
     run.votes("node1", "node2", 1)
@@ -160,7 +159,7 @@ def test_a_vote_that_nobody_knew_of_may_be_given_again_after_a_crash() -> None:
     only(run.votes("node1", "node2", 1), "One vote a term", 6, 8)
 
 
-def test_a_vote_that_was_left_out_of_what_was_written_may_be_given_again() -> None:
+def test_vote_omitted_from_write_may_be_recast() -> None:
     run = Stream()
     run.term("node1", 1)
     run.votes("node1", "node2", 1)
@@ -170,7 +169,7 @@ def test_a_vote_that_was_left_out_of_what_was_written_may_be_given_again() -> No
     assert run.votes("node1", "node3", 1) == []
 
 
-def test_a_vote_is_not_on_disk_because_of_a_write_from_before_it() -> None:
+def test_earlier_write_does_not_persist_later_vote() -> None:
     run = Stream()
     run.term("node1", 2)
     run.votes("node1", "node2", 2)
@@ -179,7 +178,7 @@ def test_a_vote_is_not_on_disk_because_of_a_write_from_before_it() -> None:
     assert run.votes("node1", "node3", 2) == []
 
 
-def test_a_vote_that_was_told_counts_though_no_disk_had_it() -> None:
+def test_sent_vote_counts_even_if_unpersisted() -> None:
     run = Stream()
     run.term("node1", 1)
     run.votes("node1", "node2", 1)
@@ -189,7 +188,7 @@ def test_a_vote_that_was_told_counts_though_no_disk_had_it() -> None:
     only(run.votes("node1", "node3", 1), "One vote a term", 3, 7)
 
 
-def test_repeated_refused_and_later_votes_are_legal() -> None:
+def test_repeated_denied_and_later_votes_are_legal() -> None:
     run = Stream()
     assert run.votes("node1", "node2", 1) == []
     assert run.votes("node1", "node2", 1) == []
@@ -198,14 +197,14 @@ def test_repeated_refused_and_later_votes_are_legal() -> None:
     assert run.votes("node2", "node3", 1) == []
 
 
-def test_a_commit_index_beyond_the_log() -> None:
+def test_commit_index_beyond_log_is_violation() -> None:
     run = Stream()
     run.append("node1", 1, 1)
     broken = only(run.commit("node1", 2), "commitIndex within the log", 2, 3)
     assert broken.message == "node1 moved commitIndex to 2, but its log ends at index 1"
 
 
-def test_a_commit_index_that_falls() -> None:
+def test_commit_index_decrease_is_violation() -> None:
     run = Stream()
     run.append("node1", 1, 1)
     run.append("node1", 2, 1)
@@ -213,7 +212,7 @@ def test_a_commit_index_that_falls() -> None:
     only(run.commit("node1", 1), "commitIndex within the log", 4, 5)
 
 
-def test_a_commit_index_falls_by_a_restart() -> None:
+def test_commit_index_may_decrease_after_restart() -> None:
     run = Stream()
     run.append("node1", 1, 1)
     run.append("node1", 2, 1)
@@ -223,7 +222,7 @@ def test_a_commit_index_falls_by_a_restart() -> None:
     assert run.commit("node1", 1) == []
 
 
-def test_committed_entries_removed() -> None:
+def test_truncating_committed_entries_is_violation() -> None:
     run = Stream()
     run.append("node1", 1, 1)
     run.append("node1", 2, 1)
@@ -232,21 +231,21 @@ def test_committed_entries_removed() -> None:
     only(run.truncate("node1", 1, 1), "commitIndex within the log", 4, 6)
 
 
-def test_committed_entries_written_over() -> None:
+def test_overwriting_committed_entries_is_violation() -> None:
     run = Stream()
     run.append("node1", 1, 1)
     run.commit("node1", 1)
     only(run.append("node1", 1, 2), "commitIndex within the log", 3, 4)
 
 
-def test_applied_before_committed() -> None:
+def test_applying_before_commit_is_violation() -> None:
     run = Stream()
     run.append("node1", 1, 1)
     broken = only(run.apply("node1", 1, 1), "commitIndex within the log", 1, 3)
     assert broken.message == "node1 applied the entry at index 1, but its commitIndex is 0"
 
 
-def test_applied_out_of_order() -> None:
+def test_applying_out_of_order_is_violation() -> None:
     run = Stream()
     run.append("node1", 1, 1)
     run.append("node1", 2, 1)
@@ -254,7 +253,7 @@ def test_applied_out_of_order() -> None:
     only(run.apply("node1", 2, 1), "commitIndex within the log", 1, 5)
 
 
-def test_applied_twice() -> None:
+def test_applying_twice_is_violation() -> None:
     run = Stream()
     run.append("node1", 1, 1)
     run.commit("node1", 1)
@@ -262,7 +261,7 @@ def test_applied_twice() -> None:
     only(run.apply("node1", 1, 1), "commitIndex within the log", 4, 5)
 
 
-def test_roles_go_the_ways_of_figure_4() -> None:
+def test_role_transitions_of_figure_4_are_legal() -> None:
     run = Stream()
     for role in ("precandidate", "follower", "precandidate", "candidate", "precandidate"):
         assert run.role("node1", role, 1, why="election_timeout") == []
@@ -280,7 +279,7 @@ def test_roles_go_the_ways_of_figure_4() -> None:
         (["candidate", "leader"], "precandidate"),
     ],
 )
-def test_roles_go_no_other_way(before: list[str], role: str) -> None:
+def test_other_role_transitions_are_violations(before: list[str], role: str) -> None:
     run = Stream()
     for earlier in before:
         assert run.role("node1", earlier, 1) == []
@@ -290,7 +289,7 @@ def test_roles_go_no_other_way(before: list[str], role: str) -> None:
     assert broken.message == f"node1 was {was} and became {role}"
 
 
-def test_a_crash_makes_a_leader_a_follower() -> None:
+def test_crash_resets_leader_to_follower() -> None:
     run = Stream()
     run.elect("node1", 1)
     run.crash("node1")
@@ -299,7 +298,7 @@ def test_a_crash_makes_a_leader_a_follower() -> None:
 
 
 @pytest.mark.parametrize("overwritten", [False, True])
-def test_a_committed_entry_that_the_server_does_not_know_to_be_committed(overwritten: bool) -> None:
+def test_removing_entry_committed_by_another_node_is_violation(overwritten: bool) -> None:
     run = Stream()
     run.elect("node1", 1, ["node2"])
     run.replicate(["node1"], 1, 1)
@@ -312,7 +311,7 @@ def test_a_committed_entry_that_the_server_does_not_know_to_be_committed(overwri
     )
 
 
-def test_an_entry_in_the_place_of_a_committed_one_may_go() -> None:
+def test_removing_entry_that_conflicts_with_committed_one_is_legal() -> None:
     run = Stream()
     run.elect("node1", 2, ["node2"])
     run.replicate(["node1", "node2"], 1, 2)
@@ -320,7 +319,7 @@ def test_an_entry_in_the_place_of_a_committed_one_may_go() -> None:
     assert run.truncate("node3", 1, 1) == []
 
 
-def test_a_log_with_a_hole_cannot_come_from_a_run() -> None:
+def test_gap_in_log_raises_error() -> None:
     run = Stream()
     with pytest.raises(ValueError, match="entry 2 does not follow 0"):
         run.append("node1", 2, 1)
@@ -329,16 +328,16 @@ def test_a_log_with_a_hole_cannot_come_from_a_run() -> None:
 @pytest.mark.parametrize(
     "kind", ["message_delayed", "timer_cancelled", "vote_counted", "link_changed"]
 )
-def test_other_kinds_are_passed_over(kind: str) -> None:
+def test_unrelated_event_kinds_are_ignored(kind: str) -> None:
     assert Stream().emit(kind, "node1", {"nothing": "of", "what": "others need"}) == []
 
 
-def test_nextIndex_is_a_guess_and_passed_over() -> None:
+def test_next_index_is_not_checked() -> None:
     run = Stream()
     assert run.index("node1", "nextIndex", 99) == []
 
 
-def test_a_copy_goes_its_own_way() -> None:
+def test_monitor_copy_is_independent() -> None:
     run = Stream()
     run.elect("node1", 1)
     run.append("node1", 1, 1, "a")
@@ -360,7 +359,7 @@ def test_a_copy_goes_its_own_way() -> None:
     assert run.term("node2", 2) == []
 
 
-def test_a_copy_serves_clients_of_its_own() -> None:
+def test_monitor_copy_tracks_clients_independently() -> None:
     run = Stream()
     for index in (1, 2):
         run.append("node1", index, 1, client="c", serial=1)

@@ -1,4 +1,4 @@
-"""A disk that is set back breaks what its server promised, and the checks know what it holds."""
+"""Restoring an old backup can violate safety, and the checks track the restored disk."""
 
 from __future__ import annotations
 
@@ -14,25 +14,27 @@ ALONE: list[dict[str, Any]] = [
     {"timeout": "node3"},
     SETTLE,
 ]
-"""node3, which has missed everything, asks node2 for its vote."""
+"""Commands that make node3, which has missed everything, ask node2 for its vote."""
 
 
 def broken(*commands: dict[str, Any]) -> list[tuple[str, str]]:
-    """The promises that fall when node2 is set back, each with what is told of it."""
+    """Run the commands, restore node2, let node3 campaign, and return (property, message)
+    violations.
+    """
     run = Simulation(3)
     for command in (*commands, {"restore": "node2"}, *ALONE):
         run.do(command)
     return [(event.data["property"], event.data["message"]) for event in run.violations]
 
 
-def test_an_old_copy_leads_to_two_leaders_in_one_term() -> None:
+def test_stale_backup_causes_two_leaders_in_one_term() -> None:
     assert broken({"backup": "node2"}, {"isolate": "node3"}, {"timeout": "node1"}, SETTLE) == [
         ("One vote a term", "node2 voted for node3 in term 1, having voted for node1 in it"),
         ("Election Safety", "node3 became leader of term 1, which node1 already led"),
     ]
 
 
-def test_an_old_copy_leads_to_the_loss_of_a_committed_entry() -> None:
+def test_stale_backup_loses_committed_entry() -> None:
     elected = ({"timeout": "node1"}, SETTLE, {"isolate": "node3"})
     assert broken(*elected, {"backup": "node2"}, WRITE, SETTLE) == [
         (
@@ -42,13 +44,13 @@ def test_an_old_copy_leads_to_the_loss_of_a_committed_entry() -> None:
     ]
 
 
-def test_a_copy_that_lacks_nothing_breaks_nothing() -> None:
+def test_up_to_date_backup_is_safe() -> None:
     elected = ({"timeout": "node1"}, SETTLE, {"isolate": "node3"})
     assert broken(*elected, WRITE, SETTLE, {"backup": "node2"}) == []
 
 
 def leader_that_was_told(entries: int) -> Stream:
-    """node1 leads; node2 has its entries on disk, and was copied after the first."""
+    """Return a stream in which node2 has node1's entries on disk and was backed up after the first."""
     run = Stream(5)
     run.elect("node1", 1, ["node2", "node3"])
     for index in range(1, entries + 1):
@@ -60,7 +62,7 @@ def leader_that_was_told(entries: int) -> Stream:
     return run
 
 
-def test_a_leader_that_counts_on_what_was_set_back_is_told_of() -> None:
+def test_counting_entries_lost_by_restore_is_violation() -> None:
     run = leader_that_was_told(2)
     run.append("node3", 1, 1)
     run.append("node3", 2, 1)
@@ -74,7 +76,7 @@ def test_a_leader_that_counts_on_what_was_set_back_is_told_of() -> None:
     only(run.count("node1", 2), "Commit by quorum", restored, run.seq)
 
 
-def test_what_is_written_after_a_disk_was_set_back_is_judged_from_there() -> None:
+def test_writes_after_restore_are_checked_against_restored_disk() -> None:
     run = leader_that_was_told(3)
     run.crash("node2")
     run.emit("disk_restored", "node2", {"term": 1, "votedFor": "node1"})

@@ -1,4 +1,4 @@
-"""The verdict on what clients saw, against a slow check that tries every order, and on long histories."""
+"""The linearizability search, compared with brute force and run on long histories."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ STEPS = st.lists(
 
 
 def small_history(steps: list[tuple[str, str, str, object, object]], most: int = 5) -> Script:
-    """A script of at most `most` operations, with answers that mostly make no sense."""
+    """Build a script of at most `most` operations, with arbitrary and mostly inconsistent replies."""
     script = Script()
     waiting: dict[str, str] = {}
     asked = 0
@@ -66,7 +66,7 @@ def small_history(steps: list[tuple[str, str, str, object, object]], most: int =
 @pytest.mark.integration
 @settings(max_examples=400)
 @given(STEPS)
-def test_the_verdict_agrees_with_trying_every_order(
+def test_verdict_agrees_with_brute_force(
     steps: list[tuple[str, str, str, object, object]],
 ) -> None:
     check_against_all_orders(ClientHistory.of(small_history(steps).events))
@@ -90,7 +90,7 @@ def check_against_all_orders(past: ClientHistory) -> Verdict:
 
 
 def check_blame(verdict: Verdict, operations: list[Operation]) -> None:
-    """What is blamed is the first answer that no order explains; what was answered before, one does."""
+    """Assert that the verdict blames the first reply that no order can explain."""
     blamed, facts = verdict.operation, verdict.facts
     assert blamed is not None and blamed.returned is not None and facts is not None
     assert facts[0] < facts[1]
@@ -110,13 +110,13 @@ def check_blame(verdict: Verdict, operations: list[Operation]) -> None:
 
 
 def touches(operation: Operation, value: object) -> bool:
-    """Whether an operation found a value or may have left it."""
+    """Return whether an operation observed a value or may have written it."""
     held = (operation.found, operation.left)
     return any(one is not None and same(one.value, value) for one in held)
 
 
 def as_write(operation: Operation) -> Operation:
-    """A write of the value that an operation shows to have been there."""
+    """Convert an operation into a write of the value that it wrote or observed."""
     shown = operation.left or operation.found
     assert shown is not None
     return replace(operation, op="set", value=shown.value, outcome="ok")
@@ -125,7 +125,7 @@ def as_write(operation: Operation) -> Operation:
 def real_register(
     choose: Callable[[int], int], clients: int, count: int, values: int = 5
 ) -> Script:
-    """A history that one register went through. `choose(n)` chooses a number below n."""
+    """Generate a valid history by simulating a register. `choose(n)` returns a number below n."""
     script = Script()
     held: object = None
     asked: dict[str, dict[str, Any]] = {}
@@ -165,7 +165,7 @@ def real_register(
 @pytest.mark.slow
 @settings(max_examples=150)
 @given(st.data())
-def test_what_a_register_did_is_accepted_and_what_it_did_not_judged_as_slowly(
+def test_register_histories_pass_and_forged_ones_agree_with_brute_force(
     data: st.DataObject,
 ) -> None:
     def choose(below: int) -> int:
@@ -179,7 +179,7 @@ def test_what_a_register_did_is_accepted_and_what_it_did_not_judged_as_slowly(
 
 
 def forge(script: Script, choose: Callable[[int], int], values: int) -> list[Event] | None:
-    """The events with the answer to one read changed, if there is one."""
+    """Return the events with the result of one read altered, or None if no read completed."""
     reads = {
         (event.data["client"], event.data["serial"])
         for event in script.events
@@ -202,7 +202,7 @@ def forge(script: Script, choose: Callable[[int], int], values: int) -> list[Eve
 
 
 @pytest.mark.slow
-def test_long_histories_of_a_register_are_accepted_and_forged_ones_mostly_not() -> None:
+def test_long_register_histories_pass_and_most_forged_ones_fail() -> None:
     caught = places = 0
     for seed in range(60):
         choose = random.Random(seed).randrange
@@ -219,8 +219,8 @@ def test_long_histories_of_a_register_are_accepted_and_forged_ones_mostly_not() 
     assert places < 12_000
 
 
-def test_the_work_grows_with_the_length_and_not_faster() -> None:
-    """Thousands of operations on one key, few at a time, one open all the while."""
+def test_search_work_is_linear_in_history_length() -> None:
+    """Thousands of operations on one key, with low concurrency and one open throughout."""
     choose = random.Random(1).randrange
     script = Script()
     script.ask("slow", request("set", "x", -1))

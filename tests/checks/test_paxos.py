@@ -1,4 +1,4 @@
-"""What falls when servers of Paxos break a rule: that rule, and no other that still holds."""
+"""An injected Paxos bug violates the matching safety property and no other."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def passes(source: str, target: str) -> Command:
     return {"deliver": {"from": source, "to": target}}
 
 
-#: node3 promises the same ballot to two servers.
+#: node3 promises the same ballot to two nodes.
 SHARED = [
     asks("node1", 1), asks("node2", 2), passes("node1", "node3"), passes("node3", "node1"),
     passes("node2", "node3"), passes("node3", "node2"),
@@ -32,13 +32,13 @@ ONE_VALUE, DURABLE = "One value per ballot", "Durable before told"
     [
         # x=1 has two acceptances in the ballot, and x=2 one.
         ("shared-ballots", [*SHARED, passes("node1", "node3"), passes("node3", "node1")], ONE_VALUE),
-        # Each value has one.
+        # Each value has one acceptance.
         (
             "shared-ballots",
             [*SHARED, {"drop": "all"}, {"timeout": "node1"}, passes("node1", "node3"), passes("node3", "node1")],
             ONE_VALUE,
         ),
-        # Who has promised may forget that; the proposer has the promise all the same.
+        # The acceptor forgets its promise, but the proposer still receives it.
         (
             "forget-promise",
             [asks("node1", 1), passes("node1", "node2"), {"crash": "node2"}, {"restart": "node2"},
@@ -47,7 +47,9 @@ ONE_VALUE, DURABLE = "One value per ballot", "Durable before told"
         ),
     ],
 )  # fmt: skip
-def test_only_the_broken_promise_falls(mistake: str, commands: list[Command], falls: str) -> None:
+def test_only_expected_property_is_violated(
+    mistake: str, commands: list[Command], falls: str
+) -> None:
     simulation = Simulation(nodes=3, seed=1, protocol="paxos", options={"bugs": [mistake]})
     for command in commands:
         simulation.do(command)

@@ -1,4 +1,4 @@
-"""The monitor on real runs: silent on what Raft does, and as sharp as a slow check that looks at everything."""
+"""The safety monitor on real runs: no false positives, and the same findings as naive checks."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ TROUBLE = [
 
 
 def is_possible(run: Simulation, command: dict[str, Any]) -> bool:
-    """Whether the node is in a state in which the command means something."""
+    """Return whether a command is valid in its target node's current state."""
     name, node = next(iter(command.items()))
     if name not in ("crash", "restart", "pause", "resume"):
         return True
@@ -45,7 +45,7 @@ def is_possible(run: Simulation, command: dict[str, Any]) -> bool:
 
 
 def troubled_run(seed: int, rounds: int = 30, **options: bool) -> Simulation:
-    """Five nodes with automatic timers, of which something ails all the time."""
+    """Return a five-node run with automatic timers and continuous random faults."""
     chance = random.Random(seed)
     run = Simulation(nodes=5, seed=seed, timers="auto", options=options)
     for number in range(rounds):
@@ -58,8 +58,8 @@ def troubled_run(seed: int, rounds: int = 30, **options: bool) -> Simulation:
     return run
 
 
-def test_a_fork_knows_who_the_members_were_at_the_start() -> None:
-    """Not all nodes that are there by then: a newcomer counts from its configuration on."""
+def test_fork_retains_initial_members() -> None:
+    """A new node counts as a member only once a configuration includes it."""
     run = Simulation(nodes=3, seed=1, options={"noop_on_election": True})
     for command in (
         {"timeout": "node1"},
@@ -78,7 +78,7 @@ def test_a_fork_knows_who_the_members_were_at_the_start() -> None:
     assert fork.violations == []
 
 
-def test_a_disk_that_stands_still_breaks_nothing() -> None:
+def test_stalled_disk_causes_no_violation() -> None:
     run = Simulation(nodes=3, seed=1, options={"noop_on_election": True})
     for command in (
         {"timeout": "node1"},
@@ -105,7 +105,7 @@ def test_a_disk_that_stands_still_breaks_nothing() -> None:
 
 @pytest.mark.parametrize("seed", campaign(range(8), fast=2))
 @pytest.mark.integration
-def test_a_troubled_run_breaks_nothing(seed: int) -> None:
+def test_run_with_faults_has_no_violations(seed: int) -> None:
     run = troubled_run(seed)
     assert run.violations == []
     kinds = {event.kind for event in run.events}
@@ -114,15 +114,15 @@ def test_a_troubled_run_breaks_nothing(seed: int) -> None:
 
 @pytest.mark.parametrize("seed", campaign(range(4)))
 @pytest.mark.integration
-def test_careful_elections_break_nothing_either(seed: int) -> None:
+def test_run_with_pre_vote_and_check_quorum_has_no_violations(seed: int) -> None:
     run = troubled_run(seed, pre_vote=True, check_quorum=True)
     assert run.violations == []
     roles = {event.data["to"] for event in run.events if event.kind == "role_changed"}
     assert roles == {"follower", "precandidate", "candidate", "leader"}
 
 
-def test_a_promise_is_no_vote() -> None:
-    """Who would vote for two in one term has voted for none, and may vote for a third."""
+def test_pre_vote_does_not_count_as_vote() -> None:
+    """A node that grants pre-votes to two candidates may still vote for a third."""
     run = Stream()
     run.role("node1", "precandidate", 1, why="election_timeout")
     for candidate in ("node1", "node2"):
@@ -134,8 +134,8 @@ def test_a_promise_is_no_vote() -> None:
     assert broken.property == "One vote a term"
 
 
-def test_a_precandidate_leads_nothing() -> None:
-    """It may lose entries, like any follower; only leaders keep all of theirs."""
+def test_precandidate_may_truncate_its_log() -> None:
+    """Only leaders must never remove entries."""
     run = Stream()
     run.elect("node1", 1)
     run.append("node1", 1, 1)
@@ -145,7 +145,7 @@ def test_a_precandidate_leads_nothing() -> None:
 
 
 @pytest.mark.integration
-def test_troubled_runs_get_into_the_corners_that_the_rules_are_about() -> None:
+def test_runs_with_faults_cover_truncations_restarts_and_votes() -> None:
     kinds = [event.kind for seed in range(8) for event in troubled_run(seed).events]
     assert kinds.count("log_truncated") > 0
     assert kinds.count("restarted") > 3
@@ -153,7 +153,7 @@ def test_troubled_runs_get_into_the_corners_that_the_rules_are_about() -> None:
 
 
 def changed(event: Event, node: str | None = None, **data: Any) -> Event:
-    """The event with other data, and perhaps of another node."""
+    """Return a copy of an event with updated data and, optionally, a different node."""
     return Event(
         event.seq,
         event.time,
@@ -168,7 +168,10 @@ LEASES = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
 
 
 def real_events(without: str | None = None, read: bool = False) -> list[Event]:
-    """An election, two writes and a heartbeat, in order, perhaps without a node, or with a read."""
+    """Return the events of an election, two writes and a heartbeat.
+
+    The node `without` is isolated, and `read` adds a final read.
+    """
     run = Simulation(nodes=3, seed=1, options={"client_sessions": True, **LEASES})
     if without is not None:
         run.do({"isolate": without})
@@ -189,7 +192,7 @@ def real_events(without: str | None = None, read: bool = False) -> list[Event]:
 
 
 def find(events: list[Event], kind: str, node: str, **data: Any) -> int:
-    """Where in events the first one of this kind, node and data stands."""
+    """Return the position of the first event with the given kind, node and data."""
     for place, event in enumerate(events):
         if event.kind == kind and event.node == node and event.data.items() >= data.items():
             return place
@@ -197,19 +200,19 @@ def find(events: list[Event], kind: str, node: str, **data: Any) -> int:
 
 
 def forged(events: list[Event], kind: str, node: str, data: dict[str, Any], **other: Any) -> None:
-    """Change the data of an event of events to say something other."""
+    """Overwrite fields of the first matching event in `events`."""
     place = find(events, kind, node, **data)
     events[place] = changed(events[place], **other)
 
 
 def also(events: list[Event], place: int, kind: str, node: str, **data: Any) -> None:
-    """Insert another event after the one at a place."""
+    """Insert a new event after position `place`."""
     event = events[place]
     events.insert(place + 1, Event(event.seq, event.time + 1, kind, node, 1, data))
 
 
 def tampered(name: str) -> list[Event]:
-    """A real run with one event forged, so that it breaks the property of this name first."""
+    """Return a real run's events, altered so that the named property is the first one violated."""
     read = name == "Reads are not stale"
     apart = name in ("Leader Completeness", "Commit by quorum")
     events = real_events("node3" if apart else None, read)
@@ -264,7 +267,7 @@ def tampered(name: str) -> list[Event]:
 
 
 @pytest.mark.parametrize("name", [promise.name for promise in PROPERTIES])
-def test_one_forged_event_in_a_real_run_is_found(name: str) -> None:
+def test_single_forged_event_is_detected(name: str) -> None:
     events = tampered(name)
     monitor = Monitor(["node1", "node2", "node3"])
     broken = next(found for event in events if (found := monitor.observe(event)))
@@ -273,8 +276,8 @@ def test_one_forged_event_in_a_real_run_is_found(name: str) -> None:
     assert all(fact in known for fact in broken[0].facts)
 
 
-def test_a_violation_is_an_event_of_the_run_whose_cause_is_the_culprit() -> None:
-    """A leader's stray AppendEntries, put into the network by hand, makes logs differ."""
+def test_violation_event_is_caused_by_offending_event() -> None:
+    """An injected AppendEntries that appears to come from the leader makes the logs diverge."""
     run = Simulation(nodes=3, seed=1)
     run.do({"timeout": "node1"})
     run.do({"settle": True})
@@ -300,7 +303,7 @@ def test_a_violation_is_an_event_of_the_run_whose_cause_is_the_culprit() -> None
     assert told.cause == culprit.seq
 
 
-# The same question asked slowly: look at all logs that ever were, again after every event.
+# Naive reference check: after every event, compare all logs that have ever existed.
 
 
 def naive_log_matching(logs: list[list[tuple[int, str]]]) -> bool:
@@ -324,7 +327,7 @@ def naive_log_matching(logs: list[list[tuple[int, str]]]) -> bool:
         max_size=14,
     )
 )
-def test_log_matching_agrees_with_the_slow_check(steps: list[tuple[str, int, int, str]]) -> None:
+def test_log_matching_agrees_with_naive_check(steps: list[tuple[str, int, int, str]]) -> None:
     run = Stream()
     logs: dict[str, list[tuple[int, str]]] = {"node1": [], "node2": [], "node3": []}
     ever: list[list[tuple[int, str]]] = []
@@ -347,8 +350,8 @@ def test_log_matching_agrees_with_the_slow_check(steps: list[tuple[str, int, int
         st.tuples(st.sampled_from(["node1", "node2", "node3"]), st.integers(0, 3)), max_size=12
     )
 )
-def test_leader_completeness_agrees_with_the_slow_check(steps: list[tuple[str, int]]) -> None:
-    """Elections (0) in rising terms, and commits (1 to 3) by the node that led last."""
+def test_leader_completeness_agrees_with_naive_check(steps: list[tuple[str, int]]) -> None:
+    """Step 0 is an election in a new term. Steps 1 to 3 append, replicate and commit on the leader."""
     run = Stream()
     logs: dict[str, list[int]] = {"node1": [], "node2": [], "node3": []}
     committed: dict[int, tuple[int, ...]] = {}

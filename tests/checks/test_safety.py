@@ -1,4 +1,4 @@
-"""Each property holds of a legal stream and is broken by exactly the streams that contradict it."""
+"""Each Raft safety property accepts legal event streams and rejects those that violate it."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ FIGURE_3 = [
 ]
 
 
-def test_the_five_of_figure_3_come_first_and_every_property_tells_its_source() -> None:
+def test_figure_3_properties_come_first_and_all_have_sources() -> None:
     assert [promise.name for promise in PROPERTIES[:5]] == FIGURE_3
     for promise in PROPERTIES:
         assert promise.expectation is Expectation.ALWAYS
@@ -24,7 +24,7 @@ def test_the_five_of_figure_3_come_first_and_every_property_tells_its_source() -
         assert "Raft" in promise.source
 
 
-def test_a_whole_legal_run_breaks_nothing() -> None:
+def test_legal_run_has_no_violations() -> None:
     run = Stream()
     assert run.elect("node1", 1, ["node2", "node3"]) == []
     run.replicate(["node1", "node2"], 1, 1, "a")
@@ -44,7 +44,7 @@ def test_a_whole_legal_run_breaks_nothing() -> None:
     assert run.apply("node1", 2, 2, "b") == []
 
 
-def test_two_leaders_of_one_term() -> None:
+def test_two_leaders_in_one_term_are_violation() -> None:
     run = Stream()
     run.elect("node1", 1)
     first = run.seq
@@ -54,7 +54,7 @@ def test_two_leaders_of_one_term() -> None:
     assert broken.node == "node2"
 
 
-def test_two_leaders_of_different_terms_are_legal_and_so_is_a_second_candidate() -> None:
+def test_leaders_in_different_terms_and_extra_candidates_are_legal() -> None:
     run = Stream()
     assert run.elect("node1", 1) == []
     assert run.elect("node2", 2) == []
@@ -63,7 +63,7 @@ def test_two_leaders_of_different_terms_are_legal_and_so_is_a_second_candidate()
     assert run.role("node1", "follower", 2) == []
 
 
-def test_a_leader_truncates_its_log() -> None:
+def test_leader_truncating_log_is_violation() -> None:
     run = Stream()
     run.elect("node1", 1)
     elected = run.seq
@@ -72,7 +72,7 @@ def test_a_leader_truncates_its_log() -> None:
     assert "node1 leads term 1" in broken.message
 
 
-def test_a_leader_writes_over_an_entry() -> None:
+def test_leader_overwriting_entry_is_violation() -> None:
     run = Stream()
     run.append("node1", 1, 1, "old")
     run.elect("node1", 2)
@@ -80,7 +80,7 @@ def test_a_leader_writes_over_an_entry() -> None:
     only(run.append("node1", 1, 2, "new"), "Leader Append-Only", elected, elected + 1)
 
 
-def test_a_follower_may_truncate() -> None:
+def test_follower_may_truncate() -> None:
     run = Stream()
     run.append("node1", 1, 1)
     run.elect("node1", 2)
@@ -89,7 +89,7 @@ def test_a_follower_may_truncate() -> None:
 
 
 @pytest.mark.parametrize("value", ["w", 1, True])
-def test_logs_that_differ_below_an_entry_of_the_same_index_and_term(value: object) -> None:
+def test_logs_differing_before_matching_entry_are_violation(value: object) -> None:
     run = Stream()
     run.append("node1", 1, 1, "v" if value == "w" else (True if value == 1 else 1.0))
     run.append("node1", 2, 2)
@@ -100,13 +100,13 @@ def test_logs_that_differ_below_an_entry_of_the_same_index_and_term(value: objec
     assert "term 2 at index 2" in broken.message
 
 
-def test_different_commands_in_an_entry_of_the_same_index_and_term() -> None:
+def test_different_commands_at_same_index_and_term_are_violation() -> None:
     run = Stream()
     run.append("node1", 1, 1, "a")
     only(run.append("node2", 1, 1, "b"), "Log Matching", 2, 3)
 
 
-def test_a_log_that_was_written_over_goes_on() -> None:
+def test_overwritten_log_can_grow_again() -> None:
     run = Stream()
     for index in (1, 2, 3):
         run.append("node1", index, 1, "old")
@@ -119,7 +119,7 @@ def test_a_log_that_was_written_over_goes_on() -> None:
     assert run.append("node2", 3, 2, "new") == []
 
 
-def test_a_log_that_went_astray_is_told_of_once() -> None:
+def test_diverged_log_is_reported_once() -> None:
     run = Stream()
     for index in (1, 2, 3):
         run.append("node1", index, 1, "a")
@@ -128,7 +128,7 @@ def test_a_log_that_went_astray_is_told_of_once() -> None:
     assert run.append("node2", 3, 1, "a") == []
 
 
-def test_logs_are_compared_with_logs_that_are_gone() -> None:
+def test_logs_are_compared_with_earlier_logs() -> None:
     run = Stream()
     run.append("node1", 1, 1, "a")
     run.truncate("node1", 1, 1)
@@ -136,7 +136,7 @@ def test_logs_are_compared_with_logs_that_are_gone() -> None:
     assert "an earlier log of it" in broken.message
 
 
-def test_a_leader_without_a_committed_entry() -> None:
+def test_leader_missing_committed_entry_is_violation() -> None:
     run = Stream()
     run.elect("node1", 1, ["node2"])
     run.replicate(["node1", "node2"], 1, 1)
@@ -149,7 +149,7 @@ def test_a_leader_without_a_committed_entry() -> None:
     )
 
 
-def test_a_leader_with_another_entry_where_one_is_committed() -> None:
+def test_leader_conflicting_with_committed_entry_is_violation() -> None:
     run = Stream()
     run.elect("node1", 3, ["node2"])
     for node in ("node1", "node2"):
@@ -163,14 +163,14 @@ def test_a_leader_with_another_entry_where_one_is_committed() -> None:
     assert "at index 1" in broken.message
 
 
-def test_entries_that_a_higher_term_committed_are_not_asked_of_a_lower_one() -> None:
+def test_earlier_leader_need_not_have_commits_from_later_terms() -> None:
     run = Stream()
     run.elect("node1", 5, ["node2"])
     run.replicate(["node1", "node2"], 1, 5)
     assert run.elect("node3", 4) == []
 
 
-def test_a_commit_that_a_later_leader_lacks() -> None:
+def test_late_commit_missing_from_later_leader_is_violation() -> None:
     run = Stream()
     run.elect("node1", 1, ["node2"])
     run.append("node1", 1, 1)
@@ -180,7 +180,7 @@ def test_a_commit_that_a_later_leader_lacks() -> None:
     assert "node3 was elected leader of term 2 without it" in broken.message
 
 
-def test_a_commit_in_whose_place_a_later_leader_has_another_entry() -> None:
+def test_late_commit_conflicting_with_later_leader_is_violation() -> None:
     run = Stream()
     run.append("node3", 1, 0, "other")
     run.append("node3", 2, 0)
@@ -191,7 +191,7 @@ def test_a_commit_in_whose_place_a_later_leader_has_another_entry() -> None:
     only(run.commit("node1", 1), "Leader Completeness", elected, elected + 1)
 
 
-def test_a_late_commit_that_a_later_leader_has() -> None:
+def test_late_commit_held_by_later_leader_is_legal() -> None:
     run = Stream()
     run.elect("node1", 1, ["node2"])
     for index in (1, 2):
@@ -202,7 +202,7 @@ def test_a_late_commit_that_a_later_leader_has() -> None:
     assert run.commit("node1", 2) == []
 
 
-def test_figure_8_with_old_terms_counted_breaks_completeness_then_state_machines() -> None:
+def test_figure_8_bug_violates_completeness_then_state_machine_safety() -> None:
     run = Stream(5)
     everyone = [f"node{number}" for number in range(1, 6)]
     run.elect("node1", 1, everyone[1:])
@@ -219,7 +219,7 @@ def test_figure_8_with_old_terms_counted_breaks_completeness_then_state_machines
     assert run.append("node3", 2, 2) == []
     assert run.commit("node1", 1) == []
     assert run.apply("node1", 1, 1) == []
-    assert run.commit("node1", 2) == []  # the mistake: nothing contradicts it yet
+    assert run.commit("node1", 2) == []  # the bug, which nothing contradicts yet
     committed = run.seq
     assert run.apply("node1", 2, 2) == []
     applied = run.seq
@@ -237,7 +237,7 @@ def test_figure_8_with_old_terms_counted_breaks_completeness_then_state_machines
     assert broken.message == "node2 applied another entry at index 2 than node1 did"
 
 
-def test_different_entries_applied() -> None:
+def test_applying_different_entries_is_violation() -> None:
     run = Stream()
     run.append("node1", 1, 1, "a")
     run.commit("node1", 1)
@@ -250,7 +250,7 @@ def test_different_entries_applied() -> None:
     assert run.apply("node2", 2, 2, "c") == []
 
 
-def test_a_restarted_node_applies_again_and_may_differ_from_itself() -> None:
+def test_applying_different_entry_after_restart_is_violation() -> None:
     run = Stream()
     run.append("node1", 1, 1, "a")
     run.commit("node1", 1)

@@ -1,4 +1,4 @@
-"""Snapshots: what they cover stays part of the log, and must have been committed."""
+"""Snapshot checks: compacted entries still count as part of the log and must have been committed."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ INDEXES = "commitIndex within the log"
 
 
 def compacted(entries: int = 3, upto: int = 2) -> Stream:
-    """node1 and node2 hold some committed entries; node1 has a snapshot of the first ones."""
+    """Return a stream with committed entries on node1 and node2, compacted on node1 through `upto`."""
     run = Stream()
     run.elect("node1", 1, ["node2"])
     for index in range(1, entries + 1):
@@ -22,7 +22,7 @@ def compacted(entries: int = 3, upto: int = 2) -> Stream:
     return run
 
 
-def test_a_log_goes_on_after_a_snapshot() -> None:
+def test_log_can_grow_after_snapshot() -> None:
     run = compacted()
     assert run.append("node1", 4, 1) == []
     assert run.persist("node1") == []
@@ -34,14 +34,14 @@ def test_a_log_goes_on_after_a_snapshot() -> None:
     assert run.append("node1", 5, 1) == []
 
 
-def test_entries_are_compared_with_what_a_snapshot_covers() -> None:
+def test_entries_are_compared_with_compacted_entries() -> None:
     run = compacted()
     run.append("node3", 1, 1, "v1")
     broken = run.append("node3", 2, 1, "other")
     assert [violation.property for violation in broken] == ["Log Matching"]
 
 
-def test_a_snapshot_taken_of_what_is_not_applied() -> None:
+def test_snapshot_of_unapplied_entries_is_violation() -> None:
     run = Stream()
     run.elect("node1", 1, ["node2"])
     run.replicate(["node1", "node2"], 1, 1)
@@ -53,7 +53,7 @@ def test_a_snapshot_taken_of_what_is_not_applied() -> None:
     )
 
 
-def test_a_follower_far_behind_takes_the_snapshot_over_and_goes_on() -> None:
+def test_lagging_follower_can_install_snapshot_and_continue() -> None:
     run = compacted()
     assert run.append("node3", 1, 1, "v1") == []
     assert run.install("node3", 2, 1) == []
@@ -64,14 +64,16 @@ def test_a_follower_far_behind_takes_the_snapshot_over_and_goes_on() -> None:
     assert run.elect("node3", 2) == []
 
 
-def test_a_snapshot_is_not_written_over() -> None:
+def test_overwriting_compacted_entry_raises_error() -> None:
     run = compacted()
     with pytest.raises(ValueError, match="entry 2 does not follow"):
         run.append("node1", 2, 1)
 
 
-def test_a_snapshot_of_other_entries_than_were_committed_is_told_of_no_further() -> None:
-    """Its state machine has been told of; what it covers agrees with another such log."""
+def test_snapshot_of_diverged_entries_is_not_reported_again() -> None:
+    """The divergence was reported when it was applied, and the snapshot matches another diverged
+    log.
+    """
     run = compacted()
     for node in ("node3", "node4"):
         for index in (1, 2):
@@ -85,7 +87,7 @@ def test_a_snapshot_of_other_entries_than_were_committed_is_told_of_no_further()
     assert run.index("node3", "matchIndex", 1, peer="node4") == []
 
 
-def test_a_snapshot_says_how_much_is_committed() -> None:
+def test_installed_snapshot_sets_commit_index() -> None:
     run = compacted()
     run.install("node3", 2, 1)
     installed = run.seq
@@ -93,7 +95,7 @@ def test_a_snapshot_says_how_much_is_committed() -> None:
     assert broken.message == "the commitIndex of node3 fell from 2 to 1"
 
 
-def test_what_follows_a_snapshot_may_stay() -> None:
+def test_entries_after_installed_snapshot_may_be_kept() -> None:
     run = compacted()
     for index in (1, 2, 3):
         run.append("node3", index, 1, f"v{index}")
@@ -103,7 +105,7 @@ def test_what_follows_a_snapshot_may_stay() -> None:
     assert run.apply("node3", 3, 1, "v3") == []
 
 
-def test_committed_entries_after_a_snapshot_are_discarded_with_it() -> None:
+def test_discarding_committed_entries_on_install_is_violation() -> None:
     run = compacted()
     committed = run.seq - 5
     for index in (1, 2, 3):
@@ -112,7 +114,7 @@ def test_committed_entries_after_a_snapshot_are_discarded_with_it() -> None:
     assert "node3 removed its entry at index 3, which node1 took" in broken.message
 
 
-def test_a_log_that_differs_goes_with_all_of_it() -> None:
+def test_conflicting_log_may_be_discarded_on_install() -> None:
     run = compacted()
     for index in (1, 2, 3):
         run.append("node3", index, 0, "never")
@@ -120,7 +122,7 @@ def test_a_log_that_differs_goes_with_all_of_it() -> None:
     assert run.append("node3", 3, 1, "v3") == []
 
 
-def test_a_snapshot_of_what_was_never_committed() -> None:
+def test_snapshot_beyond_commit_index_is_violation() -> None:
     run = compacted()
     broken = run.install("node3", 4, 1)
     latest = run.seq - 6
@@ -130,12 +132,12 @@ def test_a_snapshot_of_what_was_never_committed() -> None:
     )
 
 
-def test_a_snapshot_where_nothing_is_committed() -> None:
+def test_snapshot_before_any_commit_is_violation() -> None:
     run = Stream()
     only(run.install("node3", 1, 1), SAFETY, 1, 2)
 
 
-def test_a_snapshot_that_ends_with_another_entry_than_was_committed() -> None:
+def test_snapshot_conflicting_with_committed_entry_is_violation() -> None:
     run = compacted()
     broken = run.install("node3", 2, 7)
     assert [violation.property for violation in broken] == [SAFETY]
@@ -146,7 +148,7 @@ def test_a_snapshot_that_ends_with_another_entry_than_was_committed() -> None:
     assert broken[0].facts[1] == run.seq
 
 
-def test_an_older_snapshot_sets_nobody_back() -> None:
+def test_installing_older_snapshot_is_violation() -> None:
     run = compacted()
     run.emit("command", None, {"command": {"settle": True}})
     broken = run.install("node2", 2, 1, kept=1)
@@ -156,7 +158,7 @@ def test_an_older_snapshot_sets_nobody_back() -> None:
     )
 
 
-def test_a_crash_leaves_the_snapshot_and_what_it_says() -> None:
+def test_snapshot_survives_crash() -> None:
     run = compacted()
     run.crash("node1")
     run.restart("node1")
@@ -164,7 +166,7 @@ def test_a_crash_leaves_the_snapshot_and_what_it_says() -> None:
     assert run.apply("node1", 3, 1, "v3") == []
 
 
-def test_a_crash_does_not_set_commitIndex_back_behind_the_snapshot() -> None:
+def test_commit_index_below_snapshot_after_crash_is_violation() -> None:
     run = compacted()
     run.crash("node1")
     run.restart("node1")
@@ -173,7 +175,7 @@ def test_a_crash_does_not_set_commitIndex_back_behind_the_snapshot() -> None:
 
 
 @pytest.mark.parametrize("index", [1, 2])
-def test_what_the_snapshot_covers_is_not_applied_again(index: int) -> None:
+def test_reapplying_compacted_entry_is_violation(index: int) -> None:
     run = compacted()
     run.crash("node1")
     run.restart("node1")
@@ -182,8 +184,8 @@ def test_what_the_snapshot_covers_is_not_applied_again(index: int) -> None:
     assert [violation.property for violation in broken] == [INDEXES]
 
 
-def test_a_snapshot_that_was_not_on_disk_is_gone_after_a_crash() -> None:
-    """The entries that it covered are back, and are committed and applied again."""
+def test_unpersisted_snapshot_is_lost_in_crash() -> None:
+    """The entries that it covered are restored, then committed and applied again."""
     run = Stream()
     run.elect("node1", 1, ["node2"])
     for index in (1, 2, 3):
@@ -199,12 +201,12 @@ def test_a_snapshot_that_was_not_on_disk_is_gone_after_a_crash() -> None:
     assert run.append("node1", 4, 2) == []
 
 
-def test_a_leader_whose_log_begins_with_a_snapshot_has_what_it_covers() -> None:
+def test_compacted_entries_count_for_leader_completeness() -> None:
     run = compacted()
     assert run.elect("node1", 2, ["node2"]) == []
 
 
-def test_a_leader_with_only_a_snapshot_lacks_what_comes_after() -> None:
+def test_leader_missing_commits_after_its_snapshot_is_violation() -> None:
     run = compacted()
     committed = run.seq - 5
     run.install("node3", 2, 1)
@@ -218,7 +220,7 @@ def given(run: Stream, node: str, index: int = 5, term: int = 2) -> list[Violati
     return run.snapshot(node, index, term, why="given")
 
 
-def test_nodes_that_start_with_the_same_snapshot() -> None:
+def test_nodes_may_start_with_same_snapshot() -> None:
     run = Stream()
     for node in ("node1", "node2"):
         assert given(run, node) == []
@@ -234,14 +236,14 @@ def test_nodes_that_start_with_the_same_snapshot() -> None:
     assert run.index("node1", "matchIndex", 3, peer="node2") == []
 
 
-def test_a_snapshot_of_less_than_one_that_was_given() -> None:
+def test_snapshot_within_given_snapshot_is_legal() -> None:
     run = Stream()
     given(run, "node1")
     assert run.install("node3", 3, 1) == []
     assert run.install("node3", 5, 2) == []
 
 
-def test_nobody_can_tell_what_a_snapshot_on_a_disk_covers() -> None:
+def test_unknown_contents_of_given_snapshot_match_any_log() -> None:
     run = Stream()
     given(run, "node2")
     run.persist("node2")
@@ -255,7 +257,7 @@ def test_nobody_can_tell_what_a_snapshot_on_a_disk_covers() -> None:
 
 
 @pytest.mark.parametrize("first", ["snapshot", "log"])
-def test_one_starts_with_a_snapshot_and_one_with_the_log_that_it_covers(first: str) -> None:
+def test_given_snapshot_is_compatible_with_given_log(first: str) -> None:
     run = Stream()
 
     def whole_log() -> None:
@@ -288,7 +290,7 @@ def test_one_starts_with_a_snapshot_and_one_with_the_log_that_it_covers(first: s
     assert len(run.append("node3", 6, 2, "other")) == 1
 
 
-def test_snapshots_that_cannot_both_be_committed() -> None:
+def test_conflicting_given_snapshots_are_violation() -> None:
     run = Stream()
     given(run, "node1", 5, 2)
     broken = only(given(run, "node2", 5, 3), SAFETY, 2, 3)
@@ -298,7 +300,7 @@ def test_snapshots_that_cannot_both_be_committed() -> None:
     )
 
 
-def test_a_snapshot_of_very_many_entries_costs_nothing() -> None:
+def test_huge_given_snapshot_is_cheap() -> None:
     run = Stream()
     assert given(run, "node1", 2**53) == []
     assert run.persist("node1") == []

@@ -1,4 +1,4 @@
-"""The promises of ZAB: a legal run breaks none, and each is caught when it is broken."""
+"""ZAB safety properties: a legal run passes, and each kind of violation is caught."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.checks.stream import Stream
 
 
 class Answer:
-    """An answer on its way."""
+    """Stub reply message."""
 
     REPLY: ClassVar = True
 
@@ -24,7 +24,10 @@ class Answer:
 
 
 class Run(Stream):
-    """Events of a cluster of ZAB. A transaction is written as 1-1; its index is its place in the history."""
+    """Builder for ZAB event streams.
+
+    A transaction is written as a zxid such as 1-1, and its index is its position in the history.
+    """
 
     def __init__(self) -> None:
         super().__init__()
@@ -91,8 +94,10 @@ class Run(Stream):
 
 
 def legal() -> Run:
-    """node1 leads epoch 1; node3 misses its second transaction, and node1 alone has the third. Then node2 leads
-    epoch 2.
+    """Return a legal run over two epochs.
+
+    node1 leads epoch 1. node3 misses the second transaction, and only node1 has the third. Then
+    node2 leads epoch 2.
     """
     run = Run()
     run.enter(1, "node1", "node2", "node3")
@@ -154,7 +159,7 @@ def back_in_time(run: Run) -> None:
 
 
 def too_early(run: Run) -> None:
-    """node1 leads epoch 3 without having delivered what node2 has."""
+    """Make node1 broadcast in epoch 3 without having delivered everything that node2 has."""
     run.store("node2", "2-2")
     run.store("node1", "2-2")
     run.deliver("node2", 4)
@@ -164,7 +169,7 @@ def too_early(run: Run) -> None:
 
 
 def too_late(run: Run) -> None:
-    """node2 delivers its own last transaction when node1 has begun to broadcast without it."""
+    """Make node2 deliver its last transaction after node1 has started broadcasting without it."""
     run.enter(3, "node1", "node3")
     run.lead("node1", 3)
     run.store("node1", "3-1")
@@ -213,7 +218,7 @@ CAUGHT: dict[Callable[[Run], None], str] = {
 
 
 @pytest.mark.parametrize("wrong", CAUGHT, ids=lambda wrong: wrong.__name__)
-def test_a_legal_run_breaks_nothing_and_a_wrong_one_is_caught(wrong: Callable[[Run], None]) -> None:
+def test_legal_run_passes_and_each_violation_is_caught(wrong: Callable[[Run], None]) -> None:
     run = legal()
     assert run.broken == []
     before = run.seq
@@ -223,11 +228,11 @@ def test_a_legal_run_breaks_nothing_and_a_wrong_one_is_caught(wrong: Callable[[R
     assert 1 <= earlier <= later and before < later
 
 
-def test_each_promise_has_a_run_that_breaks_it() -> None:
+def test_every_property_has_violating_run() -> None:
     assert {each.name for each in PROPERTIES} == {*CAUGHT.values()}
 
 
-def test_an_old_leader_may_broadcast_for_the_first_time_when_a_later_one_has() -> None:
+def test_old_leader_may_first_broadcast_after_newer_leader() -> None:
     run = Run()
     run.enter(1, "node1", "node2", "node3")
     run.lead("node1", 1)
@@ -240,7 +245,7 @@ def test_an_old_leader_may_broadcast_for_the_first_time_when_a_later_one_has() -
     assert run.broken == []
 
 
-def test_a_monitor_goes_on_from_an_earlier_moment() -> None:
+def test_monitor_resumes_from_mark() -> None:
     run = legal()
     mark = run.monitor.mark()
     run.store("node2", "2-2")
@@ -252,7 +257,7 @@ def test_a_monitor_goes_on_from_an_earlier_moment() -> None:
     assert run.broken == []
 
 
-def test_what_is_given_at_the_start_is_taken_as_it_is() -> None:
+def test_given_state_is_accepted() -> None:
     run = Run()
     run.tell("snapshot_taken", "node1", {"index": 5, "term": 2, "why": "given"})
     run.histories["node1"] = ["", "", "", "", "2-3"]
@@ -269,6 +274,6 @@ def test_what_is_given_at_the_start_is_taken_as_it_is() -> None:
     assert run.broken == []
 
 
-def test_a_history_is_sought_no_further_back_than_its_start() -> None:
-    """A mistake can have a server remove more than it has."""
+def test_negative_prefix_index_is_unknown() -> None:
+    """An injected bug can make a node remove more transactions than it has."""
     assert Prefixes().at(EMPTY, -1) == UNKNOWN

@@ -1,4 +1,4 @@
-"""Runs that many tests look at, each with much going on."""
+"""Eventful simulation runs shared by many tests."""
 
 from __future__ import annotations
 
@@ -115,12 +115,12 @@ UPHEAVAL: list[dict[str, Any]] = [
 
 
 def upheaval(seed: int = 3, upto: int | None = None) -> Simulation:
-    """Members change, logs are compacted, leases are held, disks stall, and a client acts by itself."""
+    """Return a run with membership changes, compaction, leases, disk stalls and a retrying client."""
     return _run(quiet_before_upheaval(seed), UPHEAVAL[:upto])
 
 
 def quiet_before_upheaval(seed: int = 3) -> Simulation:
-    """Three nodes with every extension that may be on at once."""
+    """Return a fresh three-node cluster with many compatible Raft extensions enabled."""
     options = {
         "leader_stickiness": True,
         "check_quorum": True,
@@ -148,7 +148,7 @@ ROLLBACK: list[dict[str, Any]] = [
 
 
 def any_options(chance: random.Random) -> dict[str, Any]:
-    """Options at random, each of them now and then."""
+    """Return a random combination of Raft options."""
     switches = (
         "leader_stickiness", "pre_vote", "check_quorum", "noop_on_election", "conflict_hints", "client_sessions",
     )  # fmt: skip
@@ -164,7 +164,7 @@ def any_options(chance: random.Random) -> dict[str, Any]:
 
 
 def any_command(chance: random.Random, simulation: Simulation) -> dict[str, Any]:
-    """Any command, some of them senseless; what brings a run forward more often than faults."""
+    """Return a random, possibly invalid command, favoring normal operation over faults."""
     nodes = simulation.node_ids
     one, other = chance.sample([*nodes, "node7"], 2)
     client = {"key": "x", "client": chance.choice(("ann", "ben"))}
@@ -187,7 +187,7 @@ def any_command(chance: random.Random, simulation: Simulation) -> dict[str, Any]
 
 
 def rollback() -> Simulation:
-    """Three nodes; what node1 wrote alone is overwritten when it comes back."""
+    """Return a three-node run in which node1's unreplicated entry is overwritten when it rejoins."""
     sim = Simulation(3)
     for command in ROLLBACK:
         sim.do(command)
@@ -195,15 +195,13 @@ def rollback() -> Simulation:
 
 
 def storm(seed: int = 3, timers: str = "auto", upto: int | None = None) -> Simulation:
-    """A five-node run through every kind of trouble; what cannot be done as things stand is left
-    out, the same each time.
-    """
+    """Return a five-node run with many kinds of faults. Rejected commands are skipped."""
     sim = Simulation(5, seed=seed, timers=timers, options={"conflict_hints": True})
     return _run(sim, STORM[:upto])
 
 
 def two_leaders_of_one_term() -> Simulation:
-    """What an implementation that votes twice comes to, and some time after it."""
+    """Return a run in which the vote-twice bug elects two leaders, continued past the violation."""
     sim = Simulation(3, seed=1, options={"bugs": ["vote-twice"]})
     for command in ({"timeout": "node1"}, {"timeout": "node2"}, {"deliver": {"to": "node3"}}):
         sim.do(command)
@@ -226,7 +224,7 @@ def dump(sim: Simulation) -> list[dict[str, Any]]:
 
 
 def lines(simulation: Simulation, *commands: dict[str, Any]) -> list[str]:
-    """The state after these commands, without the names of the nodes."""
+    """Run the commands, and return each node's state line without its name."""
     for command in commands:
         simulation.do(command)
     return [line.split(": ", 1)[1][1:-1] for line in simulation.state_lines()]

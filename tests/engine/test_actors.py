@@ -1,5 +1,7 @@
-"""Clients that act by themselves (dissertation §6.2): they follow redirects, lose patience, ask
-elsewhere, and in the end know whether their command was done, was not, or may have been.
+"""Autonomous clients (dissertation §6.2).
+
+They follow redirects, time out, retry on other nodes, and end with the outcome ok, failed or
+unknown.
 """
 
 from __future__ import annotations
@@ -18,7 +20,7 @@ WRITE = {"write": {"key": "x", "value": 1, "client": "ann"}}
 
 
 def led(patience: float = 100, tries: int = 4, leader: str = "node1", **options) -> Simulation:
-    """A cluster that a node leads, and the actor ann, who does not know which."""
+    """Return a cluster with a leader and the autonomous client ann, who does not know the leader."""
     sim = Simulation(3, timing={"latency": [10, 10]}, options=options)
     sim.do({"timeout": leader})
     sim.do({"settle": True})
@@ -31,7 +33,7 @@ def ann(sim: Simulation) -> dict[str, Any]:
 
 
 def asked(sim: Simulation) -> list[tuple[str, int]]:
-    """Whom ann asked, with the number of the attempt."""
+    """Return (node, attempt number) for each of ann's requests."""
     return [
         (event.node, event.data["attempt"])
         for event in sim.events
@@ -48,7 +50,7 @@ def kinds(sim: Simulation) -> list[str]:
 
 
 class TestRedirects:
-    def test_it_asks_the_first_node_and_goes_where_it_is_sent(self):
+    def test_client_tries_first_node_and_follows_redirect(self):
         sim = led(leader="node3")
         sim.do(WRITE)
         assert asked(sim) == [("node1", 1)]
@@ -58,14 +60,14 @@ class TestRedirects:
         assert (ann(sim)["outcome"], ann(sim)["attempt"]) == ("ok", 2)
         assert sim.state("node3")["stateMachine"] == {"x": 1}
 
-    def test_with_a_hint_it_loses_no_time(self):
+    def test_client_follows_hint_without_delay(self):
         sim = led(leader="node3")
         sim.do(WRITE)
         before = sim.now_us
         sim.do({"step": 1})
         assert (asked(sim)[-1], sim.now_us) == (("node3", 2), before)
 
-    def test_without_one_it_waits_a_little_and_asks_the_next(self):
+    def test_client_backs_off_and_tries_next_node_without_hint(self):
         sim = Simulation(3)
         sim.do({"client": {"client": "ann", "patience": 1000, "tries": 3}})
         sim.do(WRITE)
@@ -73,14 +75,14 @@ class TestRedirects:
         assert asked(sim) == [("node1", 1), ("node2", 2), ("node3", 3)]
         assert sim.now_us == 2 * BACKOFF_US
 
-    def test_it_remembers_who_answered(self):
+    def test_client_remembers_last_node_that_responded(self):
         sim = led(leader="node3")
         sim.do(WRITE)
         sim.do({"settle": True})
         sim.do({"write": {"key": "y", "value": 2, "client": "ann"}})
         assert asked(sim)[-1] == ("node3", 1)
 
-    def test_it_asks_whom_it_is_told_to(self):
+    def test_client_uses_explicit_target(self):
         sim = led(leader="node2")
         sim.do({"write": {"key": "x", "value": 1, "client": "ann", "to": "node2"}})
         assert asked(sim) == [("node2", 1)]
@@ -88,7 +90,7 @@ class TestRedirects:
         sim.do(WRITE)
         assert asked(sim)[-1] == ("node2", 1), "and goes back to who has answered"
 
-    def test_having_given_up_it_begins_where_it_was_last(self):
+    def test_client_resumes_at_last_node_after_giving_up(self):
         sim = Simulation(3)
         sim.do({"client": {"client": "ann", "tries": 2}})
         sim.do(WRITE)
@@ -96,7 +98,7 @@ class TestRedirects:
         sim.do(WRITE)
         assert [node for node, _ in asked(sim)] == ["node1", "node2", "node2"]
 
-    def test_a_node_that_is_down_is_a_refusal_without_a_hint(self):
+    def test_crashed_node_counts_as_rejection_without_hint(self):
         sim = led(leader="node2")
         sim.do({"crash": "node1"})
         sim.do(WRITE)
@@ -106,8 +108,8 @@ class TestRedirects:
         assert answers == ["unreachable", None]
         assert ann(sim)["outcome"] == "ok"
 
-    def test_a_hint_to_the_node_just_asked_is_none(self):
-        """Else it would go round in circles without time passing."""
+    def test_hint_to_same_node_is_ignored(self):
+        """Otherwise the client would loop without time passing."""
         sim = Simulation(3, given={"node1": {"term": 1, "leader": "node1"}})
         sim.do({"client": {"client": "ann", "patience": 1000, "tries": 2}})
         sim.do(WRITE)
@@ -115,7 +117,7 @@ class TestRedirects:
         sim.do({"step": 1})
         assert (asked(sim)[-1], sim.now_us) == (("node2", 2), BACKOFF_US)
 
-    def test_a_leader_that_hands_over_names_its_successor(self):
+    def test_transferring_leader_redirects_to_successor(self):
         sim = led()
         sim.do({"transfer": {"to": "node2"}})
         sim.do(WRITE)
@@ -123,8 +125,8 @@ class TestRedirects:
         sim.do({"settle": True})
         assert (ann(sim)["outcome"], ann(sim)["to"]) == ("ok", "node2")
 
-    def test_two_who_send_it_to_each_other_do_not_use_its_tries_up_at_once(self):
-        """So it is between the order to hand over and the election."""
+    def test_redirect_loop_does_not_exhaust_attempts_immediately(self):
+        """Such a loop exists between the transfer command and the election."""
         sim = led(patience=1000, tries=5)
         sim.do({"transfer": {"to": "node2"}})
         sim.do(WRITE)
@@ -138,7 +140,7 @@ class TestRedirects:
 
 
 class TestPatience:
-    def test_silence_makes_it_ask_elsewhere(self):
+    def test_client_tries_another_node_after_timeout(self):
         sim = led(patience=100, leader="node1")
         sim.do({"isolate": "node1"})
         sim.do(WRITE)
@@ -150,7 +152,7 @@ class TestPatience:
         assert asked(sim)[:2] == [("node1", 1), ("node2", 2)]
         assert asked(sim)[2] == ("node1", 3), "which sends it to the leader that it knows of"
 
-    def test_it_lasts_anew_with_each_attempt(self):
+    def test_timeout_restarts_with_each_attempt(self):
         sim = led(patience=100, tries=2)
         sim.do({"isolate": "node1"})
         sim.do(WRITE)
@@ -158,7 +160,7 @@ class TestPatience:
         assert asked(sim)[-1] == ("node2", 2)
         assert kinds(sim).count("client_timed_out") == 1
 
-    def test_an_answer_ends_it(self):
+    def test_reply_cancels_timeout(self):
         sim = led(patience=100)
         sim.do(WRITE)
         sim.do({"settle": True})
@@ -167,15 +169,15 @@ class TestPatience:
         assert "client_timed_out" not in kinds(sim)
         assert asked(sim) == [("node1", 1)]
 
-    def test_messages_alone_do_not_try_it(self):
-        """`settle` lets messages arrive, and no timer fire: patience is one."""
+    def test_settle_does_not_fire_client_timeout(self):
+        """`settle` delivers messages but fires no timers, and the client timeout is a timer."""
         sim = led(patience=5)
         sim.do(WRITE)
         sim.do({"settle": True})
         assert kinds(sim) == ["client_request", "client_reply"]
         assert ann(sim)["outcome"] == "ok"
 
-    def test_an_answer_to_an_earlier_attempt_is_an_answer(self):
+    def test_reply_to_earlier_attempt_completes_request(self):
         sim = led(patience=15, tries=9, client_sessions=True)
         sim.do(WRITE)
         sim.do({"advance": 16})
@@ -185,7 +187,7 @@ class TestPatience:
         sim.do({"advance": 1000})
         assert asked(sim) == [("node1", 1)], "and there is nothing to ask again"
 
-    def test_a_request_that_waits_at_a_paused_node_is_not_lost(self):
+    def test_request_to_paused_node_is_not_lost(self):
         sim = led(patience=1000)
         sim.do({"pause": "node1"})
         sim.do(WRITE)
@@ -195,13 +197,13 @@ class TestPatience:
 
 
 class TestThreeOutcomes:
-    def test_ok(self):
+    def test_outcome_is_ok_after_commit(self):
         sim = led()
         sim.do(WRITE)
         sim.do({"settle": True})
         assert (ann(sim)["outcome"], ann(sim)["value"]) == ("ok", 1)
 
-    def test_failed_where_no_attempt_can_have_had_an_effect(self):
+    def test_outcome_is_failed_if_no_attempt_could_take_effect(self):
         sim = Simulation(3)
         sim.do({"client": {"client": "ann", "tries": 3}})
         sim.do(WRITE)
@@ -215,7 +217,7 @@ class TestThreeOutcomes:
             "client": "ann", "serial": 1, "outcome": "failed", "attempts": 3,
         }  # fmt: skip
 
-    def test_unknown_where_one_may_have(self):
+    def test_outcome_is_unknown_if_an_attempt_may_have_taken_effect(self):
         sim = led(patience=50, tries=2)
         sim.do({"isolate": "node1"})
         sim.do(WRITE)
@@ -223,20 +225,20 @@ class TestThreeOutcomes:
         assert (ann(sim)["outcome"], ann(sim)["why"]) == ("unknown", "gave_up")
         assert len(sim.state("node1")["log"]) == 1, "it may be committed yet"
 
-    def test_unknown_where_the_leader_that_took_it_steps_down(self):
+    def test_outcome_is_unknown_if_accepting_leader_steps_down(self):
         sim = led(patience=1000, tries=1)
         sim.do({"isolate": "node1"})
         sim.do(WRITE)
         sim.do({"inject": {"type": "RequestVote", "from": "node2", "to": "node1", "term": 9}})
         assert (ann(sim)["outcome"], ann(sim)["why"]) == ("unknown", "gave_up")
 
-    def test_unknown_where_the_leader_that_took_it_crashes(self):
+    def test_outcome_is_unknown_if_accepting_leader_crashes(self):
         sim = led(patience=1000, tries=1)
         sim.do(WRITE)
         sim.do({"crash": "node1"})
         assert ann(sim)["outcome"] == "unknown"
 
-    def test_failed_where_a_node_crashes_that_had_refused_it(self):
+    def test_outcome_is_failed_if_rejecting_node_crashes(self):
         sim = Simulation(3)
         sim.do({"client": {"client": "ann", "tries": 2}})
         sim.do(WRITE)
@@ -244,7 +246,7 @@ class TestThreeOutcomes:
         sim.do({"settle": True})
         assert (ann(sim)["outcome"], ann(sim)["to"]) == ("failed", "node2")
 
-    def test_what_an_earlier_node_says_late_does_not_end_a_later_attempt(self):
+    def test_late_reply_from_earlier_node_does_not_end_later_attempt(self):
         sim = led(patience=100, tries=2)
         sim.do({"isolate": "node1"})
         sim.do({"timeout": "node2"})
@@ -259,7 +261,7 @@ class TestThreeOutcomes:
         assert (ann(sim)["outcome"], ann(sim)["to"]) == ("ok", "node2")
 
     @pytest.mark.parametrize("first", ["unknown", "ok"])
-    def test_a_refusal_to_a_repetition_does_not_undo_what_may_have_happened(self, first):
+    def test_rejected_retry_has_unknown_outcome(self, first):
         sim = led()
         sim.do({"write": {"key": "x", "value": 1, "client": "bob"}})
         if first == "ok":
@@ -270,15 +272,15 @@ class TestThreeOutcomes:
         bob = sim.view()["clients"]["bob"]
         assert (bob["outcome"], bob["why"]) == ("unknown", "not_leader")
 
-    def test_a_refused_comparison_is_an_answer(self):
-        """The command was executed; that it changed nothing is its result."""
+    def test_cas_mismatch_is_not_retried(self):
+        """The command was executed, and the mismatch is its result."""
         sim = led()
         sim.do({"cas": {"key": "x", "expected": 5, "value": 6, "client": "ann"}})
         sim.do({"settle": True})
         assert (ann(sim)["outcome"], ann(sim)["why"]) == ("failed", "cas_mismatch")
         assert asked(sim) == [("node1", 1)]
 
-    def test_a_client_that_does_not_act_takes_the_first_answer(self):
+    def test_manual_client_does_not_follow_redirects(self):
         sim = led(leader="node3")
         sim.do({"write": {"key": "x", "value": 1, "client": "bob", "to": "node1"}})
         sim.do({"settle": True})
@@ -288,8 +290,8 @@ class TestThreeOutcomes:
 
 class TestRetries:
     @pytest.mark.parametrize(("sessions", "value"), [(True, 2), (False, 1)])
-    def test_the_same_command_again_is_executed_once_only_under_sessions(self, sessions, value):
-        """§6.3: the first attempt is committed by a leader that crashes before it can answer."""
+    def test_retry_is_executed_once_only_with_sessions(self, sessions, value):
+        """§6.3: the leader replicates the first attempt but crashes before it can reply."""
         sim = led(patience=30, tries=5, client_sessions=sessions)
         sim.do(WRITE)
         sim.do({"deliver": {"to": "node2"}})
@@ -303,7 +305,7 @@ class TestRetries:
         assert (ann(sim)["outcome"], ann(sim)["to"]) == ("ok", "node2")
         assert sim.state("node2")["stateMachine"] == {"x": value}
 
-    def test_it_keeps_its_serial_number_until_it_asks_for_something_else(self):
+    def test_retries_reuse_serial_number(self):
         sim = led(leader="node2")
         sim.do(WRITE)
         sim.do({"settle": True})
@@ -311,7 +313,7 @@ class TestRetries:
         serials = [e.data["serial"] for e in sim.events if e.kind == "client_request"]
         assert serials == [1, 1, 2]
 
-    def test_it_asks_no_more_than_it_may(self):
+    def test_client_gives_up_after_max_attempts(self):
         sim = Simulation(3)
         sim.do({"client": {"client": "ann", "tries": 5}})
         sim.do(WRITE)
@@ -320,7 +322,7 @@ class TestRetries:
         assert kinds(sim)[-1] == "client_gave_up"
         assert kinds(sim).count("client_gave_up") == 1
 
-    def test_by_hand_it_can_be_made_to_ask_at_once(self):
+    def test_retry_command_resends_immediately(self):
         sim = led(patience=1000)
         sim.do({"isolate": "node1"})
         sim.do(WRITE)
@@ -329,7 +331,7 @@ class TestRetries:
 
 
 class TestTheCommand:
-    def test_patience_0_makes_it_an_ordinary_client_again(self):
+    def test_zero_timeout_disables_automatic_retries(self):
         sim = led(leader="node3")
         sim.do({"isolate": "node3"})
         sim.do(WRITE)
@@ -339,7 +341,7 @@ class TestTheCommand:
         sim.do({"write": {"key": "x", "value": 1, "client": "ann", "to": "node1"}})
         assert ann(sim)["outcome"] == "failed"
 
-    def test_nor_does_patience_run_out_then(self):
+    def test_zero_timeout_cancels_pending_timeout(self):
         sim = led()
         sim.do({"isolate": "node1"})
         sim.do(WRITE)
@@ -347,7 +349,7 @@ class TestTheCommand:
         sim.do({"advance": 60_000})
         assert (ann(sim)["outcome"], asked(sim)) == ("waiting", [("node1", 1)])
 
-    def test_it_may_be_told_to_ask_nobody_in_particular_though_there_is_no_leader(self):
+    def test_autonomous_client_needs_no_target_without_leader(self):
         sim = Simulation(3)
         with pytest.raises(CommandError, match="write: there is no leader to ask"):
             sim.do({"write": {"key": "x", "value": 1, "client": "bob"}})
@@ -370,7 +372,7 @@ class TestTheCommand:
             ),
         ],
     )
-    def test_what_does_not_fit_is_refused(self, argument, error):
+    def test_invalid_client_settings_are_rejected(self, argument, error):
         sim = Simulation(3)
         before = dump(sim)
         with pytest.raises(CommandError) as caught:
@@ -378,7 +380,7 @@ class TestTheCommand:
         assert str(caught.value) == error
         assert dump(sim) == before
 
-    def test_there_are_not_more_clients_than_sessions_can_be_kept_for(self):
+    def test_number_of_clients_is_limited(self):
         sim = Simulation(3)
         for number in range(MAX_CLIENTS):
             sim.do({"client": {"client": f"c{number}"}})
@@ -391,7 +393,7 @@ class TestTheCommand:
                 f"{command}.client: there are 50 clients already; let one of them ask again"
             )
 
-    def test_actors_are_part_of_a_fork(self):
+    def test_fork_includes_autonomous_clients(self):
         sim = led(patience=50, tries=3)
         sim.do({"isolate": "node1"})
         sim.do(WRITE)

@@ -1,4 +1,4 @@
-"""Bad input of any kind: one clear error that names the place and the remedy, nothing changed."""
+"""Invalid input raises one error that gives the location and a hint, and changes nothing."""
 
 from __future__ import annotations
 
@@ -66,7 +66,7 @@ WRONG = [
 
 
 @pytest.mark.parametrize(("command", "message"), WRONG, ids=[m for _, m in WRONG])
-def test_a_wrong_command_is_refused_by_name_and_changes_nothing(command, message):
+def test_invalid_command_is_rejected_and_changes_nothing(command, message):
     sim = Simulation(3)
     events, view = len(sim.events), sim.view()
     with pytest.raises(Error) as caught:
@@ -118,18 +118,18 @@ MADE_WRONG = [
 
 
 @pytest.mark.parametrize(("arguments", "message"), MADE_WRONG, ids=[m for _, m in MADE_WRONG])
-def test_a_cluster_that_cannot_be_is_refused_by_name(arguments, message):
+def test_invalid_cluster_settings_are_rejected(arguments, message):
     with pytest.raises(Error) as caught:
         Simulation(**arguments)
     assert message in str(caught.value)
 
 
-def test_every_command_has_an_action_a_help_line_and_a_schema():
+def test_every_command_has_action_help_and_role():
     assert COMMANDS.keys() == ACTIONS.keys()
     assert all(spec.help and spec.who in ("presenter", "viewer") for spec in COMMANDS.values())
 
 
-def test_the_published_schema_accepts_what_we_accept_and_refuses_what_we_refuse():
+def test_published_schema_agrees_with_validator():
     validator = jsonschema.Draft202012Validator(json_schema())
     for command in STORM:
         validate(command)
@@ -144,7 +144,7 @@ def test_the_published_schema_accepts_what_we_accept_and_refuses_what_we_refuse(
                 assert not validator.is_valid(command), command
 
 
-def test_given_states_stand_as_given_and_go_on():
+def test_cluster_starts_from_given_state_and_makes_progress():
     sim = Simulation(
         3,
         given={
@@ -167,7 +167,7 @@ def test_given_states_stand_as_given_and_go_on():
     assert sim.violations == []
 
 
-def test_names_of_ones_own_appear_in_voted_for():
+def test_custom_node_names_appear_in_voted_for():
     sim = Simulation(["ann", "bob", "cy"])
     sim.do({"timeout": "ann"})
     assert sim.state_lines()[0] == "ann: {state: candidate, term: 1, votedFor: ann, log: []}"

@@ -1,4 +1,4 @@
-"""Descriptions of protocols: they name nothing that is not there, and leave nothing out."""
+"""Protocol descriptions are complete and refer only to things that exist."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ EACH = pytest.mark.parametrize("protocol", PROTOCOLS.values(), ids=PROTOCOLS)
 
 
 @EACH
-def test_its_names_are_known_to_those_who_use_them(protocol: Description) -> None:
+def test_description_refers_only_to_known_names(protocol: Description) -> None:
     assert set(protocol.requests) <= set(MESSAGE_TYPES)
     assert set(protocol.replies) <= set(protocol.requests)
     assert set(protocol.admin_commands) <= COMMANDS.keys()
@@ -31,7 +31,7 @@ def test_its_names_are_known_to_those_who_use_them(protocol: Description) -> Non
 
 
 @EACH
-def test_a_new_cluster_looks_as_described(protocol: Description) -> None:
+def test_new_cluster_matches_description(protocol: Description) -> None:
     simulation = Simulation(protocol=protocol.name)
     node = simulation.state("node1")
     described = [field.name for field in protocol.fields]
@@ -45,8 +45,8 @@ def test_a_new_cluster_looks_as_described(protocol: Description) -> None:
     )
 
 
-def test_what_a_protocol_lacks_is_refused_by_name(monkeypatch: pytest.MonkeyPatch) -> None:
-    """A protocol comes with its description: here one that is Raft with less in it, and other words."""
+def test_unsupported_features_are_rejected_by_name(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Register a reduced copy of Raft with different labels, using only a description."""
     fields = [replace(each, label="ballot" if each.name == "term" else "") for each in RAFT.fields]
     little = replace(
         RAFT,

@@ -1,4 +1,4 @@
-"""The same seed and commands give the same events, byte for byte, wherever they run."""
+"""The same seed and commands produce byte-identical events in any process."""
 
 from __future__ import annotations
 
@@ -45,12 +45,12 @@ def test_events_do_not_depend_on_the_hash_seed(hash_seed, root):
     assert run.stdout.strip() == digest()
 
 
-def test_another_seed_gives_another_run():
+def test_different_seeds_give_different_runs():
     assert dump(storm(seed=3)) != dump(storm(seed=4))
 
 
-def test_a_run_reaches_every_kind_of_event():
-    """Otherwise the tests over this run would prove less than they seem to."""
+def test_shared_runs_cover_every_event_kind():
+    """Otherwise, tests based on these runs would prove less than they appear to."""
     from raftviz.engine.core.events import KINDS
 
     ballots = stories.run("multipaxos: the old leader takes part in a later ballot")

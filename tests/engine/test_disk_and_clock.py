@@ -1,4 +1,4 @@
-"""A disk that stalls (Fig. 2, State: written before answered), and clocks that run fast or slow."""
+"""Stalled disks (Fig. 2, State: persist before responding) and clock drift."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from tests.engine.runs import dump
 
 
 def led(nodes=3, timers="manual", **options) -> Simulation:
-    """A cluster that node1 leads in term 1, nothing in flight."""
+    """Return a cluster with node1 as the leader for term 1 and no messages in flight."""
     sim = Simulation(nodes, timers=timers, timing={"latency": [10, 10]}, options=options)
     sim.do({"timeout": "node1"})
     sim.do({"settle": True})
@@ -31,7 +31,7 @@ def in_flight(sim: Simulation, **wanted) -> list[dict]:
 
 
 class TestAStalledDisk:
-    def test_a_node_goes_on_until_it_has_to_write(self):
+    def test_node_keeps_running_until_it_needs_to_write(self):
         sim = led()
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"heartbeat": "node1"})
@@ -39,7 +39,7 @@ class TestAStalledDisk:
         assert len(in_flight(sim, **{"from": "node2"})) == 1, "a heartbeat changes nothing durable"
         assert sim.state("node2")["stalled"] and not sim.state("node2")["paused"]
 
-    def test_nothing_leaves_before_it_is_written(self):
+    def test_no_message_is_sent_before_write_completes(self):
         sim = led()
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"write": {"key": "x", "value": 1}})
@@ -52,7 +52,7 @@ class TestAStalledDisk:
         assert sim.state("node2")["disk"]["lastIndex"] == 1
         assert len(in_flight(sim, **{"from": "node2"})) == 1
 
-    def test_what_is_done_before_the_write_and_after_it_keeps_its_order_and_its_causes(self):
+    def test_stall_preserves_event_order_and_causes(self):
         sims = [led(), led()]
         sims[0].do({"pause": {"disk": "node2"}})
         for sim in sims:
@@ -68,8 +68,8 @@ class TestAStalledDisk:
             sims[1].events[e.cause - 1].kind for e in plain
         ]
 
-    def test_a_leader_whose_disk_stalls_answers_nobody(self):
-        """It must have its own entry on disk before it sends it on."""
+    def test_leader_with_stalled_disk_sends_nothing(self):
+        """The leader must persist an entry before replicating it."""
         sim = led()
         sim.do({"pause": {"disk": "node1"}})
         sim.do({"write": {"key": "x", "value": 1}})
@@ -78,7 +78,7 @@ class TestAStalledDisk:
         sim.do({"settle": True})
         assert sim.view()["clients"]["client"]["outcome"] == "ok"
 
-    def test_inputs_wait_in_their_order(self):
+    def test_inputs_are_queued_in_order(self):
         sim = led()
         sim.do({"pause": {"disk": "node2"}})
         for value in (1, 2, 3):
@@ -98,7 +98,7 @@ class TestAStalledDisk:
         ]
         assert delivered[:3] == [1, 2, 3]
 
-    def test_it_may_stall_again_with_inputs_still_waiting(self):
+    def test_disk_can_stall_again_with_inputs_still_queued(self):
         sim = led()
         sim.do({"pause": {"disk": "node2"}})
         for value in (1, 2):
@@ -112,7 +112,7 @@ class TestAStalledDisk:
         sim.do({"resume": {"disk": "node2"}})
         assert sim.state("node2")["disk"]["lastIndex"] == 2
 
-    def test_what_was_not_written_before_a_crash_is_lost(self):
+    def test_crash_loses_pending_write(self):
         sim = led()
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"write": {"key": "x", "value": 1}})
@@ -129,7 +129,7 @@ class TestAStalledDisk:
         assert len(sim.state("node2")["log"]) == 1
         assert sim.violations == []
 
-    def test_a_vote_that_was_not_written_is_not_given(self):
+    def test_unpersisted_vote_is_never_sent(self):
         sim = Simulation(3, timing={"latency": [10, 10]})
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"timeout": "node1"})
@@ -144,7 +144,7 @@ class TestAStalledDisk:
         assert sim.state("node2")["votedFor"] == 3
         assert sim.violations == [], "nobody ever heard of the first vote"
 
-    def test_the_disk_goes_on_standing_still_after_a_restart(self):
+    def test_disk_stays_stalled_after_restart(self):
         sim = led()
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"crash": "node2"})
@@ -154,7 +154,7 @@ class TestAStalledDisk:
         sim.do({"settle": True})
         assert sim.state("node2")["disk"]["lastIndex"] == 0
 
-    def test_a_majority_without_it_goes_on(self):
+    def test_majority_commits_without_stalled_node(self):
         sim = led()
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"write": {"key": "x", "value": 1}})
@@ -162,7 +162,7 @@ class TestAStalledDisk:
         assert sim.state("node1")["commitIndex"] == 1
         assert sim.state("node1")["matchIndex"] == {"node2": 0, "node3": 1}
 
-    def test_timers_that_run_out_meanwhile_wait_too(self):
+    def test_timers_that_expire_during_stall_are_deferred(self):
         sim = led(timers="auto")
         sim.do({"pause": {"disk": "node1"}})
         sim.do({"write": {"key": "x", "value": 1}})
@@ -173,18 +173,18 @@ class TestAStalledDisk:
         events = sim.do({"step": 1})
         assert [e.data["name"] for e in events if e.kind == "timer_fired"] == ["heartbeat"]
 
-    def test_a_timer_that_is_disarmed_by_what_follows_the_write_does_not_fire(self):
+    def test_timer_canceled_after_write_does_not_fire(self):
         sim = Simulation(3, timers="auto", options={"bugs": ["majority-minus-one"]})
         sim.do({"pause": {"disk": "node1"}})
         sim.do({"timeout": "node1"})
         sim.do({"isolate": "node1"})
-        sim.do({"advance": 400})  # its election timer runs out while it waits
+        sim.do({"advance": 400})  # the election timer expires during the stall
         sim.do({"resume": {"disk": "node1"}})
         assert sim.state("node1")["state"] == "leader", "its own vote is enough, by mistake"
         sim.do({"advance": 1})
         assert "election" not in sim.state("node1")["timers"]
 
-    def test_a_node_that_waits_for_its_disk_takes_no_command(self):
+    def test_node_blocked_on_disk_rejects_commands(self):
         sim = led()
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"timeout": "node2"})
@@ -202,7 +202,7 @@ class TestAStalledDisk:
                 "let the disk go on first: resume: {disk: node2}"
             )
 
-    def test_a_message_cannot_be_delivered_to_it_by_hand(self):
+    def test_manual_delivery_to_blocked_node_is_rejected(self):
         sim = led()
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"timeout": "node2"})
@@ -210,7 +210,7 @@ class TestAStalledDisk:
         with pytest.raises(CommandError, match="deliver: node2 waits for its disk"):
             sim.do({"deliver": {"to": "node2"}})
 
-    def test_a_request_of_a_client_waits_as_well(self):
+    def test_client_request_is_queued_during_stall(self):
         sim = led()
         sim.do({"pause": {"disk": "node1"}})
         sim.do({"write": {"key": "x", "value": 1}})
@@ -220,7 +220,7 @@ class TestAStalledDisk:
         sim.do({"settle": True})
         assert sim.view()["clients"]["reader"]["outcome"] == "ok"
 
-    def test_a_paused_node_whose_disk_goes_on_writes_and_then_stands_still(self):
+    def test_paused_node_stays_paused_when_its_disk_resumes(self):
         sim = led()
         sim.do({"pause": "node2"})
         sim.do({"pause": {"disk": "node2"}})
@@ -257,7 +257,7 @@ class TestAStalledDisk:
             ),
         ],
     )
-    def test_what_cannot_be_is_refused(self, commands, error):
+    def test_invalid_disk_commands_are_rejected(self, commands, error):
         sim = led()
         for command in commands[:-1]:
             sim.do(command)
@@ -267,7 +267,7 @@ class TestAStalledDisk:
         assert str(caught.value) == error
         assert dump(sim) == before
 
-    def test_a_fork_taken_while_it_stalls_goes_its_own_way(self):
+    def test_fork_during_stall_is_independent(self):
         sim = led()
         sim.do({"pause": {"disk": "node2"}})
         sim.do({"write": {"key": "x", "value": 1}})
@@ -286,7 +286,7 @@ class TestClocks:
         return int(timer["due"] - timer["set"])
 
     @pytest.mark.parametrize(("rate", "wait"), [(2, 25_000), (0.5, 100_000), (1.25, 40_000)])
-    def test_a_timer_lasts_as_long_as_the_node_thinks(self, rate, wait):
+    def test_timer_duration_scales_with_clock_rate(self, rate, wait):
         sim = led(timers="auto")
         sim.do({"clock": {"node": "node1", "rate": rate}})
         assert sim.state("node1")["clock"] == rate
@@ -294,7 +294,7 @@ class TestClocks:
         sim.do({"heartbeat": "node1"})
         assert self.due(sim, "node1", "heartbeat") == wait
 
-    def test_a_fast_clock_makes_an_impatient_follower(self):
+    def test_fast_clock_shortens_election_timeout(self):
         sim = Simulation(3, seed=4, timers="auto")
         sim.do({"clock": {"node": "node3", "rate": 10}})
         sim.do({"timeout": "node3"})
@@ -305,7 +305,7 @@ class TestClocks:
         sim.do({"settle": True})
         assert 15_000 <= self.due(sim, "node3", "election") <= 30_000
 
-    def test_passive_timers_follow_the_same_clock(self):
+    def test_passive_timers_use_node_clock(self):
         sim = led(leader_stickiness=True)
         sim.do({"clock": {"node": "node2", "rate": 2}})
         sim.do({"heartbeat": "node1"})
@@ -313,13 +313,13 @@ class TestClocks:
         assert self.due(sim, "node2", "leader_contact") == 75_000
         assert self.due(sim, "node3", "leader_contact") == 150_000
 
-    def test_messages_take_no_notice_of_it(self):
+    def test_clock_rate_does_not_affect_message_latency(self):
         sim = led()
         sim.do({"clock": {"node": "node1", "rate": 10}})
         sim.do({"heartbeat": "node1"})
         assert {m["arrives"] - m["sent"] for m in in_flight(sim)} == {10_000}
 
-    def test_it_can_be_set_right_again(self):
+    def test_clock_rate_can_be_reset(self):
         sim = led(timers="auto")
         sim.do({"clock": {"node": "node1", "rate": 2}})
         events = sim.do({"clock": {"node": "node1", "rate": 1}})
@@ -327,8 +327,8 @@ class TestClocks:
         sim.do({"heartbeat": "node1"})
         assert self.due(sim, "node1", "heartbeat") == 50_000
 
-    def test_another_clock_draws_the_same_chances(self):
-        """The draw is made first and then stretched, so that nothing else shifts."""
+    def test_clock_rate_does_not_change_random_draws(self):
+        """The timeout is drawn first and then scaled, so other draws are unaffected."""
         sims = [Simulation(3, seed=9, timers="auto") for _ in range(2)]
         sims[0].do({"clock": {"node": "node2", "rate": 2}})
         waits = []
@@ -355,7 +355,7 @@ class TestClocks:
             ({"node": "node1"}, "clock: rate is missing; give a number from 0.1 to 10"),
         ],
     )
-    def test_what_does_not_fit_is_refused(self, argument, error):
+    def test_invalid_clock_commands_are_rejected(self, argument, error):
         sim = led()
         before = dump(sim)
         with pytest.raises(CommandError) as caught:
@@ -363,8 +363,8 @@ class TestClocks:
         assert str(caught.value) == error
         assert dump(sim) == before
 
-    def test_clocks_that_differ_within_the_bound_do_not_break_a_lease(self):
-        """§6.4.1: a lease is a tenth shorter than what the others promised by their own clocks."""
+    def test_lease_is_safe_within_clock_drift_bound(self):
+        """§6.4.1: a lease is 10% shorter than the time for which followers deny votes."""
         leases = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
         for rates in ((1, 1.1), (0.91, 1)):
             sim = led(**leases)
@@ -372,7 +372,7 @@ class TestClocks:
                 if rate != 1:
                     sim.do({"clock": {"node": node, "rate": rate}})
             sim.do({"heartbeat": "node1"})
-            sim.do({"deliver": {"to": "node2"}})  # at once: its promise ends as early as can be
+            sim.do({"deliver": {"to": "node2"}})  # no delay, so its timer expires earliest
             sim.do({"deliver": {"from": "node2"}})
             lease = sim.state("node1")["timers"]["lease_b"]
             promise = sim.state("node2")["timers"]["leader_contact"]

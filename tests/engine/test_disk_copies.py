@@ -1,4 +1,4 @@
-"""A node's disk is copied, and set back to the copy."""
+"""Backing up and restoring a node's disk."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def persistent(sim, node="node2"):
     return state["term"], state["votedFor"], len(state["log"])
 
 
-def test_what_was_written_since_the_copy_is_gone():
+def test_restore_discards_writes_since_backup():
     sim = after(*ELECT, *WRITE, {"backup": "node2"}, *WRITE, {"timeout": "node3"}, {"settle": True})
     assert persistent(sim) == (2, 3, 2)
     sim.do({"restore": "node2"})
@@ -37,14 +37,14 @@ def test_what_was_written_since_the_copy_is_gone():
     assert persistent(sim) == (1, 1, 1)
 
 
-def test_a_node_that_is_down_starts_with_the_copy():
+def test_restore_starts_crashed_node_from_backup():
     sim = after({"backup": "node2"}, *ELECT, {"crash": "node2"}, {"restore": "node2"})
     assert persistent(sim) == (0, None, 0)
     assert [event.kind for event in sim.events if event.node == "node2"].count("crashed") == 1
     assert not sim.state("node2")["crashed"]
 
 
-def test_the_latest_copy_counts_and_stays():
+def test_latest_backup_is_used_and_can_be_restored_again():
     sim = after({"backup": "node2"}, *ELECT, {"backup": "node2"}, *WRITE, {"wipe": "node2"})
     sim.do({"restore": "node2"})
     assert persistent(sim) == (1, 1, 0)
@@ -55,20 +55,20 @@ def test_the_latest_copy_counts_and_stays():
     assert persistent(sim) == (1, 1, 0)
 
 
-def test_a_copy_holds_what_is_on_the_disk_and_not_what_waits_for_it():
+def test_backup_excludes_pending_writes():
     sim = after(*ELECT, {"pause": {"disk": "node2"}}, *WRITE, {"backup": "node2"})
     assert len(sim.state("node2")["log"]) == 1
     assert sim.state("node2")["backup"]["lastIndex"] == 0
 
 
-def test_a_server_that_joined_later_belongs_to_nothing_again():
+def test_restoring_backup_from_before_join_clears_membership():
     sim = after(*ELECT, *WRITE, {"add_node": "node4"}, {"backup": "node4"}, {"settle": True})
     assert "node4" in sim.state("node4")["members"]
     sim.do({"restore": "node4"})
     assert sim.state("node4")["members"] == []
 
 
-def test_there_must_be_a_copy():
+def test_restore_requires_backup():
     sim = after({"backup": "node1"})
     with pytest.raises(CommandError) as refused:
         sim.do({"restore": "node2"})
@@ -78,7 +78,7 @@ def test_there_must_be_a_copy():
     )
 
 
-def test_copies_are_kept_by_forks_and_shown_only_where_there_are_any():
+def test_backups_survive_forks_and_are_shown_only_if_present():
     sim = after(*ELECT, {"backup": "node2"}, *WRITE, {"restore": "node2"}, *WRITE)
     assert "backup" not in sim.state("node1")
     as_it_stands = sim.fork()

@@ -1,4 +1,4 @@
-"""Two nodes that overtake each other: every step is right, and nothing comes of it until they are left alone."""
+"""The `duel` command: two nodes keep preempting each other, safely but without progress."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ DUEL = {"duel": ["node1", "node2"]}
 
 
 def proposed(simulation: Simulation) -> list[int]:
-    """The terms in which somebody told the others something, in order, each once."""
+    """Return the distinct terms of all Accept and AppendEntries requests, in order."""
     told = [
         event.data["term"]
         for event in simulation.events
@@ -30,7 +30,7 @@ def proposed(simulation: Simulation) -> list[int]:
     ("protocol", "terms"),
     [("paxos", [11, 12, 21, 22]), ("multipaxos", [11, 12, 21, 22]), ("raft", [1, 2, 3, 4])],
 )
-def test_each_overtakes_the_other_until_time_goes_on(
+def test_nodes_preempt_each_other_until_cluster_settles(
     protocol: str, terms: list[int], nodes: int
 ) -> None:
     simulation = Simulation(nodes, protocol=protocol)
@@ -45,14 +45,14 @@ def test_each_overtakes_the_other_until_time_goes_on(
     assert simulation.violations == []
 
 
-def test_no_chance_of_the_network_ends_it() -> None:
+def test_duel_is_independent_of_random_latency() -> None:
     for seed in range(20):
         simulation = Simulation(protocol="paxos", seed=seed, timing={"latency": [1, 80]})
         simulation.do(DUEL)
         assert proposed(simulation) == [11, 12, 21, 22]
 
 
-def test_it_can_go_on_for_ever_and_ends_by_itself_where_timers_run() -> None:
+def test_duel_can_repeat_and_ends_with_automatic_timers() -> None:
     simulation = Simulation(protocol="paxos", timers="auto")
     for _ in range(5):
         simulation.do(DUEL)
@@ -60,7 +60,7 @@ def test_it_can_go_on_for_ever_and_ends_by_itself_where_timers_run() -> None:
     simulation.do({"run_until": {"committed": 1, "within": 200}})
 
 
-def test_a_duel_can_be_taken_up_in_its_middle() -> None:
+def test_duel_can_be_forked_midway() -> None:
     simulation = Simulation(protocol="paxos")
     simulation.do(DUEL)
     middle = simulation.fork(at=len(simulation.events) // 2)
@@ -84,7 +84,7 @@ def test_a_duel_can_be_taken_up_in_its_middle() -> None:
         ),
     ],
 )
-def test_what_is_no_duel_is_refused(before: list[Any], duel: list[str], message: str) -> None:
+def test_invalid_duel_is_rejected(before: list[Any], duel: list[str], message: str) -> None:
     simulation = Simulation(protocol="paxos")
     for command in before:
         simulation.do(command)

@@ -1,4 +1,4 @@
-"""PreVote (dissertation §9.6), CheckQuorum (§6.2) and leadership transfer (§3.10), whole clusters of them."""
+"""PreVote (dissertation §9.6), CheckQuorum (§6.2) and leadership transfer (§3.10) in a cluster."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ ELECTION_US = (150_000, 300_000)
 
 
 def led(nodes=3, **options) -> Simulation:
-    """A cluster that node1 leads in term 1, nothing in flight."""
+    """Return a cluster with node1 as the leader for term 1 and no messages in flight."""
     sim = Simulation(nodes, timing={"latency": [10, 10]}, options=options)
     sim.do({"timeout": "node1"})
     sim.do({"settle": True})
@@ -20,7 +20,7 @@ def led(nodes=3, **options) -> Simulation:
 
 
 def running(seed=1, nodes=3, **options) -> tuple[Simulation, str]:
-    """A cluster with automatic timers and its leader."""
+    """Return a cluster with automatic timers, and the name of its leader."""
     sim = Simulation(nodes, seed=seed, timers="auto", options=options)
     sim.do({"run_until": {"leader": True}})
     sim.do({"advance": 100})
@@ -50,7 +50,7 @@ def client(sim: Simulation, name: str = "client"):
 @pytest.mark.parametrize("times", [1, 2, 5])
 class TestANodeComesBack:
     def away(self, times: int, **options) -> Simulation:
-        """node3 is cut off while its timer runs out `times` times."""
+        """Return a cluster in which node3 is isolated and has timed out `times` times."""
         sim = led(**options)
         sim.do({"isolate": "node3"})
         for _ in range(times):
@@ -60,7 +60,7 @@ class TestANodeComesBack:
             sim.do({"settle": True})
         return sim
 
-    def test_with_prevote_it_disturbs_nobody(self, times):
+    def test_rejoining_node_does_not_disrupt_leader_with_pre_vote(self, times):
         sim = self.away(times, pre_vote=True)
         assert (sim.state("node3")["state"], sim.state("node3")["term"]) == ("precandidate", 1)
         sim.do({"heal": True})
@@ -78,7 +78,7 @@ class TestANodeComesBack:
             "follower",
         ]
 
-    def test_without_it_is_so_many_terms_ahead_and_deposes_the_leader(self, times):
+    def test_rejoining_node_deposes_leader_without_pre_vote(self, times):
         sim = self.away(times)
         assert (sim.state("node3")["state"], sim.state("node3")["term"]) == ("candidate", 1 + times)
         sim.do({"heal": True})
@@ -88,7 +88,7 @@ class TestANodeComesBack:
         assert sim.state("node1")["term"] == 1 + times
         assert roles(sim, "node1")[-1] == ("follower", "higher_term")
 
-    def test_stickiness_alone_does_not_help_it(self, times):
+    def test_stickiness_alone_does_not_protect_leader(self, times):
         sim = self.away(times, leader_stickiness=True)
         sim.do({"heal": True})
         sim.do({"heartbeat": "node1"})
@@ -98,7 +98,7 @@ class TestANodeComesBack:
 
 class TestPreVote:
     @pytest.mark.parametrize("seed", range(5))
-    def test_with_timers_of_its_own_the_leader_leads_on_in_its_term(self, seed):
+    def test_leader_keeps_its_term_with_automatic_timers(self, seed):
         sim, leader = running(seed, nodes=5, pre_vote=True)
         term = sim.state(leader)["term"]
         away = others(sim, leader)[0]
@@ -111,7 +111,7 @@ class TestPreVote:
         assert {sim.state(name)["term"] for name in sim.node_ids} == {term}
 
     @pytest.mark.parametrize("seed", range(5))
-    def test_a_leader_that_is_gone_is_replaced(self, seed):
+    def test_crashed_leader_is_replaced(self, seed):
         sim, leader = running(seed, nodes=5, pre_vote=True)
         sim.do({"crash": leader})
         sim.do({"run_until": {"leader": True, "within": 3000}})
@@ -123,7 +123,7 @@ class TestPreVote:
             ("leader", "majority"),
         ]
 
-    def test_a_majority_that_would_vote_is_not_a_majority_of_votes(self):
+    def test_pre_vote_majority_still_requires_real_votes(self):
         sim = Simulation(3, options={"pre_vote": True})
         sim.do({"timeout": "node1"})
         sim.do({"deliver": {"type": "PreVote", "reply": False}})
@@ -134,8 +134,8 @@ class TestPreVote:
         sim.do({"settle": True})
         assert leaders(sim) == ["node1"] and sim.violations == []
 
-    def test_two_may_be_promised_the_same_vote_and_one_gets_it(self):
-        """A yes binds nobody: it is no vote, so nothing is broken by a second one."""
+    def test_node_grants_several_pre_votes_but_only_one_vote(self):
+        """A pre-vote is not binding, so granting a second one is safe."""
         sim = Simulation(3, timing={"latency": [10, 10]}, options={"pre_vote": True})
         sim.do({"timeout": "node1"})
         sim.do({"timeout": "node2"})
@@ -146,7 +146,7 @@ class TestPreVote:
         sim.do({"settle": True})
         assert len(leaders(sim)) == 1 and sim.violations == []
 
-    def test_a_precandidate_that_crashes_comes_back_as_a_follower(self):
+    def test_crashed_precandidate_restarts_as_follower(self):
         sim = Simulation(3, options={"pre_vote": True})
         sim.do({"timeout": "node1"})
         sim.do({"crash": "node1"})
@@ -154,7 +154,7 @@ class TestPreVote:
         state = sim.state("node1")
         assert (state["state"], state["term"], state["votedFor"]) == ("follower", 0, None)
 
-    def test_turned_off_in_between_it_campaigns_at_its_next_timeout(self):
+    def test_precandidate_campaigns_at_next_timeout_if_pre_vote_is_disabled(self):
         sim = Simulation(3, options={"pre_vote": True})
         sim.do({"timeout": "node1"})
         sim.do({"option": {"pre_vote": False}})
@@ -166,7 +166,7 @@ class TestPreVote:
 
 class TestCheckQuorum:
     @pytest.mark.parametrize("seed", range(5))
-    def test_a_leader_cut_off_steps_down_in_its_term(self, seed):
+    def test_isolated_leader_steps_down_in_same_term(self, seed):
         sim, leader = running(seed, nodes=5, check_quorum=True)
         term, since = sim.state(leader)["term"], len(sim.events)
         cut_us = sim.now_us
@@ -178,20 +178,20 @@ class TestCheckQuorum:
         assert down.time - cut_us <= 2 * ELECTION_US[0]
         assert "heartbeat" not in sim.state(leader)["timers"]
 
-    def test_without_it_leads_on_for_nobody(self):
+    def test_isolated_leader_keeps_leading_without_check_quorum(self):
         sim, leader = running()
         sim.do({"isolate": leader})
         sim.do({"advance": 2000})
         assert sim.state(leader)["state"] == "leader" and len(leaders(sim)) == 2
 
-    def test_with_a_majority_in_reach_it_leads_on(self):
+    def test_leader_with_reachable_majority_keeps_leading(self):
         sim, leader = running(nodes=5, check_quorum=True)
         away = others(sim, leader)[:2]
         sim.do({"partition": [others(sim, *away), away]})
         sim.do({"advance": 3000})
         assert leader in leaders(sim) and ("follower", "check_quorum") not in roles(sim, leader)
 
-    def test_its_clients_learn_that_they_do_not_know(self):
+    def test_pending_write_gets_unknown_outcome_on_step_down(self):
         sim = led(check_quorum=True)
         sim.do({"timer": {"node": "node1", "name": "check_quorum"}})
         sim.do({"isolate": "node1"})
@@ -202,7 +202,7 @@ class TestCheckQuorum:
 
 
 class TestTransfer:
-    def test_to_one_that_has_everything(self):
+    def test_transfer_to_up_to_date_node(self):
         sim = led()
         sim.do({"transfer": {"to": "node3"}})
         assert sim.state("node1")["transferTo"] == "node3"
@@ -212,7 +212,7 @@ class TestTransfer:
         assert sim.state("node1")["transferTo"] is None
         assert "transfer" not in sim.state("node1")["timers"]
 
-    def test_to_one_that_lags_it_gets_the_entries_first(self):
+    def test_transfer_to_lagging_node_replicates_entries_first(self):
         sim = led()
         sim.do({"isolate": "node3"})
         for value in range(3):
@@ -231,7 +231,7 @@ class TestTransfer:
         assert sent.count("TimeoutNow") == 1
 
     @pytest.mark.parametrize("seed", range(3))
-    def test_to_one_that_is_down_it_is_given_up_after_an_election_timeout(self, seed):
+    def test_transfer_to_crashed_node_aborts_after_election_timeout(self, seed):
         sim, leader = running(seed)
         target = others(sim, leader)[0]
         sim.do({"crash": target})
@@ -251,7 +251,7 @@ class TestTransfer:
 
     @pytest.mark.parametrize("seed", range(3))
     @pytest.mark.parametrize("option", ["leader_stickiness", "pre_vote", "check_quorum"])
-    def test_other_care_does_not_stand_in_its_way(self, seed, option):
+    def test_other_election_extensions_do_not_block_transfer(self, seed, option):
         sim, leader = running(seed, nodes=5, **{option: True})
         target = others(sim, leader)[0]
         term = sim.state(leader)["term"]
@@ -261,7 +261,7 @@ class TestTransfer:
         sim.do({"advance": 1000})
         assert leaders(sim) == [target] and sim.violations == []
 
-    def test_a_write_meanwhile_is_refused_with_the_target_as_a_hint(self):
+    def test_write_during_transfer_is_rejected_with_target_as_hint(self):
         sim = led()
         sim.do({"transfer": {"to": "node2"}})
         sim.do({"write": {"key": "x", "value": 1, "to": "node1"}})
@@ -279,7 +279,7 @@ class TestTransfer:
             ([{"pause": "node1"}], "node2", "transfer: node1 stands still; resume node1 first"),
         ],
     )
-    def test_what_cannot_be_is_refused_and_changes_nothing(self, before, target, message):
+    def test_invalid_transfer_is_rejected_and_changes_nothing(self, before, target, message):
         sim = led()
         for command in before:
             sim.do(command)
@@ -291,7 +291,7 @@ class TestTransfer:
 
 
 class TestQuorumLossBehindOneLink:
-    """After Omni-Paxos (EuroSys 2023): of all links only those of one follower are left."""
+    """Quorum loss as in Omni-Paxos (EuroSys 2023): only the links of one follower remain."""
 
     def star(self, **options) -> tuple[Simulation, str]:
         sim = Simulation(5, seed=4, timers="auto", options=options)
@@ -305,7 +305,7 @@ class TestQuorumLossBehindOneLink:
                     sim.do({"cut": [a, b]})
         return sim, hub
 
-    def test_prevote_alone_stands_still(self):
+    def test_cluster_stalls_with_pre_vote_alone(self):
         sim, hub = self.star(pre_vote=True)
         old = leaders(sim)
         sim.do({"write": {"key": "x", "value": 1}})
@@ -313,7 +313,7 @@ class TestQuorumLossBehindOneLink:
         assert leaders(sim) == old and hub not in old
         assert client(sim)["outcome"] == "waiting", "it leads, and no majority hears it"
 
-    def test_with_check_quorum_the_one_that_reaches_all_takes_over(self):
+    def test_hub_node_takes_over_with_check_quorum(self):
         sim, hub = self.star(pre_vote=True, check_quorum=True)
         sim.do({"run_until": {"leader": hub, "within": 5000}})
         sim.do({"write": {"key": "x", "value": 1, "to": hub}})

@@ -1,4 +1,6 @@
-"""Events carry every change; the journal takes a simulation to any moment, and forks leave it be."""
+"""The journal: events record every state change, any moment can be restored, and forks are
+isolated.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +27,7 @@ from tests.engine.runs import (
 
 @pytest.fixture(autouse=True)
 def frequent_keyframes(monkeypatch):
-    """Keyframes so dense that every kind of restart is met."""
+    """Take keyframes often enough that tests replay from many different positions."""
     monkeypatch.setattr(journal, "KEYFRAME_EVENTS", 40)
 
 
@@ -44,7 +46,7 @@ def fold(events, view=None):
         pytest.param(quiet_before_upheaval(), UPHEAVAL, id="upheaval"),
     ],
 )
-def test_the_changes_of_all_events_add_up_to_what_the_cluster_shows(sim, commands):
+def test_applying_all_changes_reproduces_current_view(sim, commands):
     view = empty_view()
     for command in commands:
         try:
@@ -56,7 +58,7 @@ def test_the_changes_of_all_events_add_up_to_what_the_cluster_shows(sim, command
 
 
 @pytest.mark.parametrize("run", [storm, upheaval])
-def test_changes_applied_backwards_lead_back_to_nothing(run):
+def test_undoing_all_changes_gives_empty_view(run):
     sim = run()
     view = fold(sim.events)
     states = []
@@ -67,7 +69,7 @@ def test_changes_applied_backwards_lead_back_to_nothing(run):
 
 
 @pytest.mark.parametrize("run", [storm, upheaval])
-def test_seq_is_contiguous_time_never_falls_and_causes_lead_to_a_command(run):
+def test_events_are_ordered_and_caused_by_commands(run):
     sim = run()
     assert [event.seq for event in sim.events] == list(range(1, len(sim.events) + 1))
     times = [event.time for event in sim.events]
@@ -83,7 +85,7 @@ def test_seq_is_contiguous_time_never_falls_and_causes_lead_to_a_command(run):
     assert {sim.events[root - 1].kind for root in roots.values()} == {"command"}
 
 
-def test_view_at_shows_every_moment():
+def test_view_at_matches_replayed_changes():
     sim = storm(upto=9)
     view = empty_view()
     for event in sim.events:
@@ -94,7 +96,7 @@ def test_view_at_shows_every_moment():
     assert {**sim.view_at(len(sim.events)), "time": sim.now_us} == sim.view()
 
 
-def test_time_stands_still_where_a_property_falls():
+def test_run_to_stops_at_violation():
     sim = two_leaders_of_one_term()
     assert "Election Safety" in [event.data["property"] for event in sim.violations]
     again = Simulation(3, seed=1, options={"bugs": ["vote-twice"]})
@@ -110,12 +112,12 @@ def test_time_stands_still_where_a_property_falls():
 
 
 class TestForget:
-    """Events that are let go of are made anew, the same as before."""
+    """Evicted events are regenerated identically."""
 
     @pytest.mark.integration
     @pytest.mark.parametrize("run", [storm, upheaval, two_leaders_of_one_term])
     @pytest.mark.parametrize("keeping", [0, 12])
-    def test_all_events_are_there_still(self, monkeypatch, run, keeping):
+    def test_evicted_events_remain_accessible(self, monkeypatch, run, keeping):
         monkeypatch.setattr(journal, "EXTRA_KEYFRAME_EVENTS", 10)
         monkeypatch.setattr(journal, "MAX_CACHED_BLOCKS", 2)
         sim, other = run(), run()
@@ -131,7 +133,7 @@ class TestForget:
 
     @pytest.mark.integration
     @pytest.mark.parametrize("run", [storm, upheaval])
-    def test_they_are_the_same_events_and_can_be_used_as_a_list(self, run):
+    def test_events_compare_equal_and_behave_like_list_after_eviction(self, run):
         sim = run()
         events = list(sim.events)
         sim.forget()
@@ -141,7 +143,7 @@ class TestForget:
         assert events[:5] + sim.events == [*events[:5], *events]
         assert pickle.loads(pickle.dumps(sim.events)) == events
 
-    def test_a_run_goes_on_and_forgets_again(self):
+    def test_run_continues_across_repeated_evictions(self):
         sim, other = (Simulation(5, seed=3, timers="auto") for _ in range(2))
         for _ in range(20):
             sim.do({"advance": 100})
@@ -161,7 +163,7 @@ class TestForget:
 class TestFork:
     @pytest.mark.integration
     @pytest.mark.parametrize(("run", "upto", "every"), [(storm, 8, 5), (upheaval, None, 151)])
-    def test_a_fork_at_any_event_stands_as_the_journal_says(self, run, upto, every):
+    def test_fork_at_any_event_matches_view_at(self, run, upto, every):
         sim = run(upto=upto)
         whole = dump(sim)
         for seq in range(1, len(sim.events) + 1, every):
@@ -171,8 +173,8 @@ class TestFork:
             view = fork.view()
             assert {**view, "time": 0} == {**sim.view_at(seq), "time": 0}
 
-    def test_a_fork_goes_on_as_the_original_did(self):
-        """From any moment of a command, letting the time pass that passed gives the same events."""
+    def test_fork_continues_like_original(self):
+        """Forking mid-command and running to the same time produces the same events."""
         sim = Simulation(3, seed=5, timers="auto")
         sim.do({"advance": 900})
         whole = dump(sim)
@@ -183,8 +185,8 @@ class TestFork:
             assert dump(fork) == whole
 
     @pytest.mark.parametrize("step", [23, slow(1)])
-    def test_what_was_done_on_a_fork_leads_to_where_it_stands(self, step):
-        """So it can be saved, wherever in a long command it was taken."""
+    def test_fork_survives_pickling_at_any_event(self, step):
+        """A fork can be saved even if it was taken in the middle of a long command."""
         sim = Simulation(3, seed=5, timers="auto")
         sim.do({"advance": 2000})
         whole = dump(sim)
@@ -194,8 +196,8 @@ class TestFork:
             again = pickle.loads(pickle.dumps(fork))
             assert (dump(again), again.now_us) == (whole[:seq], fork.now_us), seq
 
-    def test_a_fork_begins_at_the_time_of_its_event(self, monkeypatch):
-        """Also where a keyframe that is there for speed alone stands before it in the same command."""
+    def test_fork_starts_at_time_of_its_event(self, monkeypatch):
+        """This holds even after an extra keyframe within the same command."""
         monkeypatch.setattr(journal, "KEYFRAME_EVENTS", 1000)
         monkeypatch.setattr(journal, "EXTRA_KEYFRAME_EVENTS", 10)
         sim = Simulation(3, seed=5, timers="auto")
@@ -204,7 +206,7 @@ class TestFork:
             assert sim.fork(at=event.seq).now_us == event.time
 
     @pytest.mark.parametrize("at", [1, 2])
-    def test_a_fork_at_the_start_of_a_long_run_begins_anew(self, at):
+    def test_fork_at_start_of_long_run_matches_fresh_run(self, at):
         sim = Simulation(3, seed=5, timers="auto")
         sim.do({"advance": 900})
         assert len(sim.events) > 2 * journal.KEYFRAME_EVENTS
@@ -215,14 +217,14 @@ class TestFork:
         assert fork.command_log == [{"run_to": 500_000}]
         assert dump(fork.fork(at=at)) == dump(fresh)[:at]
 
-    def test_a_fork_at_a_keyframe_knows_all_that_was_done(self):
+    def test_fork_at_keyframe_has_complete_command_log(self):
         sim = upheaval(upto=20)
         whole = dump(sim)
         for kept in sim._journal.keyframes[1:]:
             fork = sim.fork(at=kept.seq)
             assert dump(pickle.loads(pickle.dumps(fork))) == whole[: kept.seq]
 
-    def test_fork_and_original_do_not_touch_each_other(self):
+    def test_fork_and_original_are_independent(self):
         sim = storm(upto=6)
         before, view = dump(sim), sim.view()
         fork = sim.fork()
@@ -233,7 +235,7 @@ class TestFork:
         sim.do({"advance": 500})
         assert dump(sim.fork()) == dump(sim)
 
-    def test_a_fork_of_a_fork_and_its_command_log(self):
+    def test_fork_of_fork_matches_its_parent(self):
         sim = storm(upto=8)
         first = sim.fork(at=len(sim.events) * 2 // 3)
         first.do({"advance": 100})
@@ -245,7 +247,7 @@ class TestFork:
         third.do({"advance": 333})
         assert dump(third) == dump(second)
 
-    def test_a_fork_after_a_property_fell_tells_of_it_as_the_original_did(self):
+    def test_fork_reports_same_violations_as_original(self):
         sim = two_leaders_of_one_term()
         whole = dump(sim)
         seqs = [event.seq for event in sim.violations]
@@ -259,7 +261,7 @@ class TestFork:
         assert dump(late) == whole
 
     @pytest.mark.parametrize("at", [0, -1, 10**6, "3", 1.5, True])
-    def test_a_fork_at_no_event_is_refused(self, at):
+    def test_fork_at_invalid_event_is_rejected(self, at):
         with pytest.raises(CommandError, match="there is no event"):
             storm(upto=1).fork(at=at)
 
@@ -277,7 +279,7 @@ class TestAtomicity:
         ],
     )
     @pytest.mark.parametrize("withheld", [False, True])
-    def test_a_command_that_fails_changes_nothing(self, command, withheld):
+    def test_failed_command_changes_nothing(self, command, withheld):
         sim = Simulation(3, seed=2, timers="auto", max_events=3000)
         sim.do({"advance": 400})
         if withheld:
@@ -291,8 +293,8 @@ class TestAtomicity:
         twin.do({"advance": 300})
         assert dump(sim) == dump(twin), "and what follows is as if it had never been tried"
 
-    def test_time_that_passed_over_a_paused_node_comes_back_too(self):
-        """What waits at a paused node happens without an event, and is undone all the same."""
+    def test_failed_command_rolls_back_time_on_paused_node(self):
+        """Inputs queue at a paused node without emitting events, and must still be rolled back."""
         sim = Simulation(1, seed=2, timers="auto")
         sim.do({"pause": "node1"})
         for wanted in ({"step": 5}, {"run_until": {"leader": True}}):
@@ -309,7 +311,7 @@ class TestAtomicity:
             one.do({"step": 1})
         assert dump(fork) == dump(sim)
 
-    def test_one_command_may_not_cause_events_without_end(self):
+    def test_events_per_command_are_limited(self):
         sim = Simulation(3, seed=2, timers="auto", max_events=500)
         with pytest.raises(LimitError, match="more events than one command may"):
             sim.do({"advance": 60_000})
@@ -318,7 +320,7 @@ class TestAtomicity:
             sim.run_to(60_000_000, max_events=200)
         assert len(sim.events) < 10 and sim.now_us == 0
 
-    def test_time_passes_without_a_commands_event_and_is_logged_once(self):
+    def test_run_to_emits_no_command_event_and_is_logged_once(self):
         sim = Simulation(3, seed=2, timers="auto")
         for time_us in range(33_000, 400_000, 33_000):
             assert all(event.kind != "command" for event in sim.run_to(time_us))

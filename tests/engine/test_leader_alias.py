@@ -1,4 +1,4 @@
-"""`leader` in place of a node: whoever leads when the command is carried out, and its name in the log."""
+"""The `leader` alias resolves to the current leader, whose name is recorded in the command log."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.server.room_helpers import sandbox
 
 
 def led(**more) -> Simulation:
-    """node2 leads, and has committed an entry."""
+    """Return a cluster in which node2 is the leader and has committed an entry."""
     simulation = Simulation(nodes=3, **more)
     for command in ({"timeout": "node2"}, {"settle": True}, {"write": {"key": "x", "value": 1}}):
         simulation.do(command)
@@ -45,7 +45,7 @@ def led(**more) -> Simulation:
     ],
     ids=str,
 )  # fmt: skip
-def test_the_log_has_the_name_of_the_leader(command: dict, done: dict) -> None:
+def test_command_log_records_resolved_leader(command: dict, done: dict) -> None:
     simulation, same = led(options={"membership": "joint"}), led(options={"membership": "joint"})
     simulation.do(command)
     assert simulation.command_log[-1]["command"] == done
@@ -53,7 +53,7 @@ def test_the_log_has_the_name_of_the_leader(command: dict, done: dict) -> None:
     assert [e.to_json() for e in simulation.events] == [e.to_json() for e in same.events]
 
 
-def test_of_two_leaders_that_of_the_later_term_is_meant() -> None:
+def test_alias_prefers_leader_with_later_term() -> None:
     simulation = led()
     simulation.do({"isolate": "leader"})
     simulation.do({"timeout": "node1"})
@@ -72,7 +72,7 @@ def test_of_two_leaders_that_of_the_later_term_is_meant() -> None:
 
 
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
-def test_an_election_is_waited_for_although_an_old_leader_still_leads(protocol: str) -> None:
+def test_run_until_elected_waits_for_new_leader(protocol: str) -> None:
     simulation = Simulation(nodes=3, protocol=protocol, timers="auto")
     wish = {"run_until": {"elected": True, "within": 5000}}
     simulation.do(wish)
@@ -84,7 +84,7 @@ def test_an_election_is_waited_for_although_an_old_leader_still_leads(protocol: 
     assert simulation.state("leader")["term"] > first
 
 
-def test_a_saved_run_means_the_same_leader_whatever_the_rules() -> None:
+def test_saved_session_records_resolved_leader() -> None:
     simulation = led()
     simulation.do({"crash": "leader"})
     back = session.loads(session.dumps(session.Session.of(simulation)))
@@ -92,8 +92,8 @@ def test_a_saved_run_means_the_same_leader_whatever_the_rules() -> None:
     assert back.line().simulation.command_log == simulation.command_log
 
 
-def test_a_node_that_has_that_name_is_meant_by_it() -> None:
-    """Programs and sessions of earlier versions may have called one so."""
+def test_node_named_leader_takes_precedence_over_alias() -> None:
+    """Existing programs and saved sessions may use that name for a node."""
     added, made = led(), Simulation(nodes=["leader", "b", "c"])
     added.do({"add_node": "leader"})
     for command in ({"timeout": "b"}, {"settle": True}):
@@ -104,7 +104,7 @@ def test_a_node_that_has_that_name_is_meant_by_it() -> None:
         assert down == ["leader"]
 
 
-def test_a_node_of_that_name_in_a_saved_session_stays_one() -> None:
+def test_node_named_leader_survives_session_load() -> None:
     old = session.save(session.Session.of(led()))
     (branch,) = old["branches"]
     branch["log"] += [{"command": {"add_node": "leader"}}, {"command": {"crash": "leader"}}]
@@ -131,7 +131,7 @@ steps:
 """
 
 
-def test_a_lesson_speaks_of_the_leader() -> None:
+def test_lesson_supports_leader_alias() -> None:
     lesson = lessons.loads(LESSON, "led.yaml")
     run = lessons.run(lesson)
     assert run.ok
@@ -142,7 +142,7 @@ def test_a_lesson_speaks_of_the_leader() -> None:
     assert titles[1:] == ["One leads", "It is gone"]
 
 
-def test_a_room_does_as_well() -> None:
+def test_room_supports_leader_alias() -> None:
     steered = sandbox(Limits())
     steered.do({"timeout": "node1"})
     steered.do({"settle": True})
@@ -150,14 +150,14 @@ def test_a_room_does_as_well() -> None:
     assert steered.room.active.simulation.command_log[-1]["command"] == {"crash": "node1"}
 
 
-def test_without_a_leader_the_sides_follow_the_order_of_the_nodes() -> None:
+def test_split_follows_node_order_without_leader() -> None:
     simulation = Simulation(nodes=5)
     simulation.do({"split": [2, 3]})
     done = {"partition": [["node1", "node2"], ["node3", "node4", "node5"]]}
     assert simulation.command_log[-1]["command"] == done
 
 
-def test_sides_that_do_not_make_the_cluster_are_refused() -> None:
+def test_split_sizes_must_add_up_to_cluster_size() -> None:
     with pytest.raises(
         CommandError, match=r"split: the sides have 4 nodes together, and the cluster has 3"
     ):

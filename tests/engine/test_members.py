@@ -1,4 +1,4 @@
-"""Servers that join and leave (dissertation §4), whole clusters of them, and options that contradict."""
+"""Membership changes in a full cluster (dissertation §4), and conflicting options."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from tests.engine.runs import dump
 
 
 def led(nodes: Any = 3, timers: str = "manual", **options) -> Simulation:
-    """A cluster that node1 leads in term 1, an entry of that term committed everywhere."""
+    """Return a cluster led by node1 in term 1, with an entry from that term committed on all nodes."""
     sim = Simulation(
         nodes,
         timers=timers,
@@ -32,7 +32,7 @@ def beat(sim: Simulation, leader: str = "node1") -> None:
 
 
 def changed(sim: Simulation, command: dict[str, Any], leader: str = "node1") -> Simulation:
-    """Carry out a change of members, and let everybody learn that it is committed."""
+    """Run a membership change until all members know that it is committed."""
     sim.do(command)
     sim.do({"settle": True})
     beat(sim, leader)
@@ -40,7 +40,7 @@ def changed(sim: Simulation, command: dict[str, Any], leader: str = "node1") -> 
 
 
 def refused(sim: Simulation, command: dict[str, Any], kind: type[Exception] = CommandError) -> str:
-    """Why a command is refused; nothing has changed then."""
+    """Assert that a command is rejected without changing anything, and return the error message."""
     before, view = dump(sim), sim.view()
     with pytest.raises(kind) as caught:
         sim.do(command)
@@ -49,7 +49,7 @@ def refused(sim: Simulation, command: dict[str, Any], kind: type[Exception] = Co
 
 
 class TestJoining:
-    def test_a_name_that_is_new_makes_a_server(self):
+    def test_adding_new_name_creates_node(self):
         sim = led()
         events = sim.do({"add_node": "node4"})
         assert sim.node_ids == ("node1", "node2", "node3", "node4")
@@ -64,7 +64,7 @@ class TestJoining:
         )
         assert state["timers"] == {}, "it waits to be spoken to"
 
-    def test_it_catches_up_and_is_a_member(self):
+    def test_new_node_catches_up_and_becomes_member(self):
         sim = changed(led(), {"add_node": "node4"})
         members = ["node1", "node2", "node3", "node4"]
         assert [sim.state(node)["members"] for node in sim.node_ids] == [members] * 4
@@ -72,14 +72,14 @@ class TestJoining:
         assert sim.state("node4")["commitIndex"] == 2
         assert sim.violations == []
 
-    def test_it_may_lead_then(self):
+    def test_new_node_can_become_leader(self):
         sim = changed(led(), {"add_node": "node4"})
         sim.do({"crash": "node1"})
         sim.do({"timeout": "node4"})
         sim.do({"settle": True})
         assert sim.state("node4")["state"] == "leader"
 
-    def test_it_catches_up_by_a_snapshot_where_entries_are_gone(self):
+    def test_new_node_catches_up_from_snapshot(self):
         sim = led()
         for value in range(3):
             sim.do({"write": {"key": "x", "value": value}})
@@ -90,7 +90,7 @@ class TestJoining:
         assert sim.state("node4")["stateMachine"] == {"x": 2}
         assert sim.state("node4")["members"] == list(sim.node_ids)
 
-    def test_a_server_that_cannot_be_reached_is_given_up(self):
+    def test_unreachable_learner_is_dropped_and_can_be_added_again(self):
         sim = led()
         sim.do({"add_node": "node4"})
         sim.do({"isolate": "node4"})
@@ -102,18 +102,18 @@ class TestJoining:
         changed(sim, {"add_node": "node4"})
         assert sim.state("node1")["members"] == list(sim.node_ids), "it is there, and may try again"
 
-    def test_links_and_partitions_know_it(self):
+    def test_new_node_can_be_partitioned(self):
         sim = led()
         sim.do({"add_node": "node4"})
         sim.do({"partition": [["node1", "node2", "node3"], ["node4"]]})
         assert sim.view()["links"]["node1>node4"]["cut"]
 
-    def test_who_left_may_come_back(self):
+    def test_removed_node_can_rejoin(self):
         sim = changed(led(), {"remove_node": "node3"})
         changed(sim, {"add_node": "node3"})
         assert sim.state("node3")["members"] == ["node1", "node2", "node3"]
 
-    def test_a_fork_from_before_does_not_know_it_and_one_from_after_does(self):
+    def test_fork_includes_new_node_only_after_it_was_added(self):
         sim = led()
         before = len(sim.events)
         changed(sim, {"add_node": "node4"})
@@ -124,8 +124,8 @@ class TestJoining:
         assert fork.state("node1")["members"] == ["node1", "node2", "node3"]
         assert fork.violations == []
 
-    def test_founders_are_not_taken_for_more_than_they_are_after_a_fork(self):
-        """A learner that was given up is no member, whoever looks back."""
+    def test_fork_does_not_treat_dropped_learner_as_initial_member(self):
+        """A dropped learner is not a member, even when the checks are rebuilt for a fork."""
         sim = led(membership="joint")
         sim.do({"add_node": "node4"})
         sim.do({"drop": "all"})
@@ -135,7 +135,7 @@ class TestJoining:
         fork.do({"reconfigure": ["node1", "node2"]})
         assert fork.violations == []
 
-    def test_in_virtual_time_it_all_happens_by_itself(self):
+    def test_membership_change_completes_with_automatic_timers(self):
         sim = Simulation(3, seed=5, timers="auto", options={"noop_on_election": True})
         sim.do({"run_until": {"leader": True}})
         sim.do({"advance": 200})
@@ -148,15 +148,15 @@ class TestJoining:
 
 
 class TestLeaving:
-    def test_who_is_removed_runs_on_and_may_not_know(self):
-        """§4.2.2: the leader sends it nothing any more."""
+    def test_removed_node_keeps_running_unaware_of_removal(self):
+        """§4.2.2: the leader stops sending to a removed node."""
         sim = changed(led(), {"remove_node": "node3"})
         assert sim.state("node1")["members"] == ["node1", "node2"]
         assert sim.state("node3")["members"] == ["node1", "node2", "node3"]
         assert not sim.state("node3")["crashed"]
         assert "node3" not in sim.state("node1")["nextIndex"]
 
-    def test_it_can_disturb_unless_servers_stick_to_their_leader(self):
+    def test_removed_node_disrupts_cluster_without_stickiness(self):
         """§4.2.3."""
         for sticky, term in ((False, 2), (True, 1)):
             sim = changed(led(leader_stickiness=sticky), {"remove_node": "node3"})
@@ -164,7 +164,7 @@ class TestLeaving:
             sim.do({"settle": True})
             assert sim.state("node1")["term"] == term
 
-    def test_a_leader_that_removes_itself_leads_until_that_is_committed(self):
+    def test_leader_that_removes_itself_leads_until_commit(self):
         sim = led()
         sim.do({"remove_node": "node1"})
         assert sim.state("node1")["state"] == "leader"
@@ -173,7 +173,7 @@ class TestLeaving:
         assert sim.state("node2")["commitIndex"] == 2, "it had told them"
         assert sim.state("node2")["members"] == ["node2", "node3"]
 
-    def test_joint_consensus_may_enter_servers_that_are_not_there_yet(self):
+    def test_joint_consensus_creates_missing_nodes(self):
         sim = led(membership="joint")
         changed(sim, {"reconfigure": ["node1", "node4", "node5"]})
         beat(sim)
@@ -185,7 +185,7 @@ class TestLeaving:
         )
         assert "no de" not in sim.node_ids
 
-    def test_joint_consensus_replaces_a_majority_at_once(self):
+    def test_joint_consensus_replaces_majority_at_once(self):
         sim = led(["node1", "node2", "node3", "node4", "node5"], membership="joint")
         changed(sim, {"reconfigure": ["node1", "node4", "node5"]})
         beat(sim)
@@ -202,7 +202,7 @@ class TestLeaving:
         assert sim.state("node5")["oldMembers"] == []
         assert sim.violations == []
 
-    def test_a_read_that_waits_for_a_majority_is_answered_when_the_leader_is_one_by_itself(self):
+    def test_pending_read_completes_when_leader_becomes_sole_member(self):
         sim = led(2)
         sim.do({"isolate": "node2"})
         sim.do({"read": {"key": "x"}})
@@ -212,19 +212,19 @@ class TestLeaving:
 
 
 class TestWhatIsRefused:
-    def test_a_member_cannot_join_again(self):
+    def test_existing_member_cannot_be_added(self):
         assert refused(led(), {"add_node": "node2"}) == (
             "add_node: node2 is a member already; name a server that is not"
         )
 
     @pytest.mark.parametrize("name", ["4", "no de", "-x", "n" * 21, "ärger"])
-    def test_a_new_server_needs_a_name_that_nodes_can_have(self, name):
+    def test_new_node_needs_valid_name(self, name):
         assert refused(led(), {"add_node": name}) == (
             f"add_node: {name!r} is no name for a node; "
             "use a letter, then letters, digits, - and _, at most 20 in all"
         )
 
-    def test_there_are_nine_servers_at_most(self):
+    def test_cluster_is_limited_to_nine_nodes(self):
         sim = Simulation(9, options={"noop_on_election": True})
         sim.do({"timeout": "node1"})
         sim.do({"settle": True})
@@ -235,7 +235,7 @@ class TestWhatIsRefused:
         sim.do({"settle": True})
         assert refused(sim, {"add_node": "node10"}, LimitError).endswith("; name one of node9")
 
-    def test_members_change_only_where_somebody_leads(self):
+    def test_membership_change_requires_leader(self):
         for command in (
             {"add_node": "node4"},
             {"remove_node": "node3"},
@@ -246,7 +246,7 @@ class TestWhatIsRefused:
             assert refused(sim, command).startswith(f"{name}: there is no leader to ask")
             assert sim.node_ids == ("node1", "node2", "node3")
 
-    def test_a_leader_that_stands_still_takes_no_orders(self):
+    def test_paused_leader_rejects_membership_change(self):
         sim = led()
         sim.do({"pause": "node1"})
         assert refused(sim, {"add_node": "node4"}) == (
@@ -288,16 +288,16 @@ class TestWhatIsRefused:
             ),
         ],
     )  # fmt: skip
-    def test_a_removed_node_and_an_unknown_one_are_no_members(self, command, error):
+    def test_removed_and_unknown_nodes_are_not_members(self, command, error):
         sim = changed(led(), {"remove_node": "node3"})
         assert refused(sim, command) == error
 
-    def test_the_only_member_cannot_leave(self):
+    def test_last_member_cannot_be_removed(self):
         assert refused(led(1), {"remove_node": "node1"}) == (
             "remove_node: node1 is the only member; add another one first"
         )
 
-    def test_none_before_an_entry_of_the_term_is_committed(self):
+    def test_change_is_rejected_before_commit_in_current_term(self):
         sim = Simulation(3)
         sim.do({"timeout": "node1"})
         sim.do({"settle": True})
@@ -325,7 +325,7 @@ class TestWhatIsRefused:
 
 class TestContradictions:
     @pytest.mark.parametrize("has", [{}, {"check_quorum": True}, {"leader_stickiness": True}])
-    def test_a_lease_needs_check_quorum_and_stickiness(self, has):
+    def test_lease_requires_check_quorum_and_stickiness(self, has):
         missing = "leader_stickiness" if "check_quorum" in has else "check_quorum"
         error = (
             f"options.read_mode: a lease needs {missing}; "
@@ -339,7 +339,7 @@ class TestContradictions:
             == error
         )
 
-    def test_what_a_lease_needs_cannot_be_turned_off(self):
+    def test_lease_prerequisites_cannot_be_turned_off(self):
         sim = Simulation(
             3, options={"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
         )
@@ -351,14 +351,14 @@ class TestContradictions:
         sim.do({"option": {"read_mode": "linearizable", "check_quorum": False}})
         assert sim.options["check_quorum"] is False
 
-    def test_a_read_by_lease_needs_leases(self):
+    def test_lease_read_requires_lease_mode(self):
         assert refused(led(), {"read": {"key": "x", "mode": "lease"}}) == (
             "read.mode: leaders keep no lease; "
             "set the options read_mode: lease, check_quorum and leader_stickiness"
         )
 
     @pytest.mark.parametrize("under_way", ["catching up", "not committed"])
-    def test_how_members_change_stays_while_they_do(self, under_way):
+    def test_membership_mode_cannot_change_during_reconfiguration(self, under_way):
         sim = led()
         if under_way == "catching up":
             sim.do({"add_node": "node4"})
@@ -371,7 +371,7 @@ class TestContradictions:
         sim.do({"option": {"membership": "single", "pre_vote": True}})
         assert sim.options["pre_vote"]
 
-    def test_once_it_is_committed_it_may_be_chosen_anew(self):
+    def test_membership_mode_can_change_after_commit(self):
         sim = changed(led(), {"remove_node": "node3"})
         sim.do({"option": {"membership": "joint"}})
         changed(sim, {"reconfigure": ["node1", "node3"]})
@@ -392,13 +392,13 @@ class TestContradictions:
             ),
         ],
     )
-    def test_an_unknown_bug_is_refused(self, bugs, error):
+    def test_unknown_bug_is_rejected(self, bugs, error):
         with pytest.raises(OptionError) as caught:
             Simulation(3, options={"bugs": bugs})
         assert str(caught.value).startswith(error)
         assert refused(Simulation(3), {"option": {"bugs": bugs}}, OptionError).startswith(error)
 
-    def test_bugs_stand_in_the_order_of_their_list(self):
+    def test_bugs_are_deduplicated_in_canonical_order(self):
         sim = Simulation(3, options={"bugs": ["vote-twice", "forget-vote", "vote-twice"]})
         assert sim.options["bugs"] == ["forget-vote", "vote-twice"]
 
@@ -429,7 +429,7 @@ class TestContradictions:
             ),
         ],
     )
-    def test_values_that_do_not_fit_are_refused(self, option, error):
+    def test_invalid_option_values_are_rejected(self, option, error):
         with pytest.raises(OptionError) as caught:
             Simulation(3, options=option)
         assert str(caught.value) == error

@@ -1,4 +1,4 @@
-"""Directed links, seen through the Python face."""
+"""Directed network links, tested through the Python API."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def cuts(sim):
     return sorted(name for name, link in sim.view()["links"].items() if link["cut"])
 
 
-def test_a_message_takes_its_latency():
+def test_message_arrives_after_link_latency():
     sim = made(latency=(7, 9))
     sim.do({"timeout": "node1"})
     sim.do({"advance": 6.9})
@@ -34,7 +34,7 @@ def test_a_message_takes_its_latency():
     assert all(reply for _, reply, _, _ in in_flight(sim))
 
 
-def test_a_message_sent_over_a_cut_link_dies_half_way():
+def test_message_on_cut_link_is_dropped_halfway():
     sim = made()
     sim.do({"cut": {"from": "node1", "to": "node3"}})
     sim.do({"timeout": "node1"})
@@ -48,7 +48,7 @@ def test_a_message_sent_over_a_cut_link_dies_half_way():
 
 
 @pytest.mark.parametrize(("cut_after", "arrives"), [(4, False), (6, True)])
-def test_a_cut_takes_what_has_not_passed_the_middle(cut_after, arrives):
+def test_cut_drops_only_messages_before_midpoint(cut_after, arrives):
     sim = made()
     sim.do({"timeout": "node1"})
     sim.do({"advance": cut_after})
@@ -57,7 +57,7 @@ def test_a_cut_takes_what_has_not_passed_the_middle(cut_after, arrives):
     assert (("node1", "node2") in ends(sim, "message_delivered")) is arrives
 
 
-def test_mending_in_time_saves_what_was_on_its_way():
+def test_healing_before_midpoint_saves_message():
     sim = made()
     sim.do({"timeout": "node1"})
     sim.do({"cut": ["node1", "node2"]})
@@ -77,13 +77,13 @@ def test_mending_in_time_saves_what_was_on_its_way():
             {"partition": [["node1", "node2"], ["node3"]]},
             ["node1>node3", "node2>node3", "node3>node1", "node3>node2"],
         ),
-        (  # nodes in no group are alone
+        (  # nodes in no group are isolated
             {"partition": [["node1", "node2"]]},
             ["node1>node3", "node2>node3", "node3>node1", "node3>node2"],
         ),
     ],
 )
-def test_cuts(command, cut):
+def test_commands_cut_expected_links(command, cut):
     sim = made()
     sim.do(command)
     assert cuts(sim) == cut
@@ -91,7 +91,7 @@ def test_cuts(command, cut):
     assert sim.view()["links"] == {}
 
 
-def test_a_new_partition_replaces_the_old_one():
+def test_new_partition_replaces_old_one():
     sim = made()
     sim.do({"partition": [["node1"], ["node2", "node3"]]})
     sim.do({"partition": [["node1", "node2"], ["node3"]]})
@@ -108,14 +108,14 @@ def test_a_new_partition_replaces_the_old_one():
         ),
     ],
 )
-def test_heal_mends_what_it_names(heal, left):
+def test_heal_restores_only_named_links(heal, left):
     sim = made()
     sim.do({"partition": [["node1"], ["node2"], ["node3"]]})
     sim.do({"heal": heal})
     assert cuts(sim) == left
 
 
-def test_loss_strikes_as_often_as_said():
+def test_messages_are_lost_at_configured_rate():
     sim = made(2)
     sim.do({"link": {"from": "node1", "to": "node2", "loss": 0.25}})
     for _ in range(400):
@@ -135,7 +135,7 @@ def test_duplication_delivers_twice():
     assert sim.state("node1")["state"] == "leader"
 
 
-def test_latency_of_one_link_one_way():
+def test_link_latency_applies_to_one_link_only():
     sim = made()
     sim.do({"link": {"from": "node1", "to": "node2", "latency": [100, 100]}})
     sim.do({"timeout": "node1"})
@@ -144,7 +144,7 @@ def test_latency_of_one_link_one_way():
 
 
 class TestMessagesInFlight:
-    def test_deliver_is_now_and_in_the_order_in_which_they_are_due(self):
+    def test_deliver_is_immediate_and_in_arrival_order(self):
         sim = made(latency=(10, 20), seed=4)
         sim.do({"timeout": "node1"})
         sim.do({"deliver": {"to": "node3"}})
@@ -152,7 +152,7 @@ class TestMessagesInFlight:
         sim.do({"deliver": {"reply": True}})
         assert sim.state("node1")["state"] == "leader"
 
-    def test_deliver_over_a_cut_is_a_loss(self):
+    def test_deliver_over_cut_link_drops_message(self):
         sim = made()
         sim.do({"isolate": "node3"})
         sim.do({"timeout": "node1"})
@@ -170,7 +170,7 @@ class TestMessagesInFlight:
         sim.do({"advance": 10})
         assert ends(sim, "message_delivered") == [("node1", "node2"), ("node1", "node2")]
 
-    def test_copies_do_not_multiply_without_end(self):
+    def test_duplication_is_limited_by_max_in_flight_messages(self):
         sim = made()
         sim.do({"timeout": "node1"})
         with pytest.raises(LimitError, match="would be in flight"):
@@ -179,7 +179,7 @@ class TestMessagesInFlight:
         assert len(in_flight(sim)) == 512
 
     @pytest.mark.parametrize("command", ["deliver", "drop", "duplicate"])
-    def test_a_selector_that_fits_nothing_says_what_is_there(self, command):
+    def test_unmatched_selector_error_lists_in_flight_messages(self, command):
         sim = made()
         with pytest.raises(CommandError, match="no message is in flight"):
             sim.do({command: "all"})
@@ -187,7 +187,7 @@ class TestMessagesInFlight:
         with pytest.raises(CommandError, match="in flight: RequestVote node1→node2"):
             sim.do({command: {"from": "node2"}})
 
-    def test_settle_lets_no_timer_fire(self):
+    def test_settle_fires_no_timers(self):
         sim = Simulation(3, seed=1, timers="auto", timing={"latency": [400, 400]})
         sim.do({"timeout": "node1"})
         sim.do({"settle": True})
@@ -196,7 +196,7 @@ class TestMessagesInFlight:
         assert sim.state("node1")["state"] == "leader"
 
 
-def test_streams_are_independent_and_even():
+def test_rng_streams_are_independent_and_uniform():
     one, two = stream(7, "latency"), stream(7, "timeouts")
     first = [one.between(0, 9) for _ in range(2000)]
     assert first != [two.between(0, 9) for _ in range(2000)]
@@ -205,7 +205,7 @@ def test_streams_are_independent_and_even():
     assert min(first) == 0 and max(first) == 9
 
 
-def test_all_links_become_slow_and_lossy_and_are_as_usual_again():
+def test_network_command_sets_and_resets_all_links():
     sim = made(latency=(10, 10))
     sim.do({"cut": {"from": "node1", "to": "node3"}})
     sim.do({"network": {"latency": [50, 50], "loss": 0.5}})
@@ -222,6 +222,6 @@ def test_all_links_become_slow_and_lossy_and_are_as_usual_again():
     assert ends(sim, "message_delivered") == [("node1", "node2")]
 
 
-def test_a_latency_from_high_to_low_is_refused():
+def test_reversed_latency_range_is_rejected():
     with pytest.raises(CommandError, match=r"network\.latency: 80 is more than 50"):
         made().do({"network": {"latency": [80, 50]}})

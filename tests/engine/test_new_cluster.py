@@ -1,4 +1,4 @@
-"""A majority is gone for good, and an administrator lets one server go on alone."""
+"""`force_new_cluster`: recovery from a single node after the permanent loss of a majority."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def after(*commands, nodes=3, **cluster) -> Simulation:
 
 
 LEFT = [*ELECT, *write(1), *write(2), {"crash": "node1"}, {"crash": "node2"}]
-"""node3 has both entries and knows the first to be committed."""
+"""node3 has both entries and knows that the first is committed."""
 
 
 def forced(sim):
@@ -35,7 +35,7 @@ def broken(sim):
     return [event.data["property"] for event in sim.violations]
 
 
-def test_the_server_leads_by_itself_and_commits_all_that_it_has():
+def test_forced_node_leads_alone_and_commits_its_whole_log():
     sim = after(*LEFT, {"force_new_cluster": "node3"})
     state = sim.state("node3")
     assert (state["state"], state["term"], state["members"]) == ("leader", 2, ["node3"])
@@ -46,8 +46,8 @@ def test_the_server_leads_by_itself_and_commits_all_that_it_has():
     assert sim.view()["clients"]["client"]["outcome"] == "ok"
 
 
-def test_servers_that_are_left_or_new_join_it():
-    """What only they had is overwritten by the new cluster's log."""
+def test_surviving_and_new_nodes_can_join_forced_cluster():
+    """The new cluster's log overwrites entries that only the joining nodes had."""
     isolated = [{"isolate": "node4"}, *write(1), {"heal": True}]
     sim = after(*ELECT, *isolated, *({"crash": f"node{n}"} for n in (1, 2, 3)), nodes=5)
     sim.do({"force_new_cluster": "node4"})
@@ -62,7 +62,7 @@ def test_servers_that_are_left_or_new_join_it():
     assert sim.state("node6")["members"] == ["node4", "node5", "node6"]
 
 
-def test_what_it_lacks_is_lost_and_the_checks_say_so():
+def test_lost_committed_entry_is_reported_as_violation():
     sim = after(*ELECT, *write(1), {"isolate": "node3"}, *write(2), {"crash": "node1"})
     sim.do({"force_new_cluster": "node3"})
     assert forced(sim) == {"from": 0, "to": 1, "others": 1, "ahead": "node2"}
@@ -71,7 +71,7 @@ def test_what_it_lacks_is_lost_and_the_checks_say_so():
     )
 
 
-def test_when_the_others_come_back_there_are_two_clusters():
+def test_returning_old_members_cause_split_brain():
     sim = after(*LEFT, {"force_new_cluster": "node3"}, {"restart": "node1"}, {"restart": "node2"})
     assert broken(sim) == []
     sim.do({"timeout": "node1"})
@@ -80,7 +80,7 @@ def test_when_the_others_come_back_there_are_two_clusters():
     assert broken(sim)[0] == "Election Safety"
 
 
-def test_a_leader_without_followers_may_go_on_alone_too():
+def test_leader_without_followers_can_force_new_cluster():
     waiting = {"write": {"key": "x", "value": 1}}
     sim = after(*ELECT, {"crash": "node2"}, {"crash": "node3"}, waiting, SETTLE)
     sim.do({"force_new_cluster": "node1"})
@@ -105,7 +105,7 @@ def test_a_leader_without_followers_may_go_on_alone_too():
         ),
     ],
 )
-def test_who_cannot_go_on_alone(commands, node, message):
+def test_invalid_force_new_cluster_is_rejected(commands, node, message):
     sim = after(*commands)
     before = len(sim.events)
     with pytest.raises(CommandError) as refused:

@@ -1,4 +1,4 @@
-"""The table of a node's fields: all that depends on it goes by it, and what cannot is held to it here."""
+"""The table of node fields agrees with views, the lesson schema and the browser's types."""
 
 from __future__ import annotations
 
@@ -33,13 +33,13 @@ ON_THE_PAGE = {
     Holds.OPTIONS: "Record<string, any>",
     Holds.TIMERS: "Record<string, Timer>",
 }
-"""The type that the page has for what a field holds."""
+"""JSDoc type for each field type."""
 
 OF_THE_PAGE = ["heard"]
-"""What the page itself adds to a node."""
+"""Node fields that the browser code adds."""
 
 
-def test_a_view_has_the_fields_of_the_table_in_their_order() -> None:
+def test_view_has_table_fields_in_order() -> None:
     simulation = Simulation()
     usual = [field.name for field in FIELDS if not field.optional]
     assert list(simulation.state("node1")) == usual
@@ -48,7 +48,7 @@ def test_a_view_has_the_fields_of_the_table_in_their_order() -> None:
     assert list(simulation.state("node1")) == [field.name for field in FIELDS]
 
 
-def test_a_lesson_may_give_what_the_table_says() -> None:
+def test_given_schema_matches_table() -> None:
     assert {field.name for field in FIELDS if field.given} == set(GIVEN_SCHEMA["properties"])
 
 
@@ -60,7 +60,7 @@ def on_the_page() -> dict[str, str]:
     return {name: kind for kind, name in re.findall(r"@property \{(.+)\} \[?(\w+)\]?", typedef)}
 
 
-def test_the_page_knows_every_field_of_a_node(on_the_page: dict[str, str]) -> None:
+def test_browser_types_cover_every_node_field(on_the_page: dict[str, str]) -> None:
     def line(field: Field) -> str:
         name = f"[{field.name}]" if field.optional else field.name
         return f" * @property {{{ON_THE_PAGE[field.type]}}} {name}"

@@ -1,4 +1,4 @@
-"""Options of one node alone, as while a cluster is upgraded node by node."""
+"""Per-node option overrides, as used in a rolling upgrade."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def after(*commands, nodes=3, **cluster) -> Simulation:
 
 
 def own(sim):
-    """What each node has of its own."""
+    """Return each node's option overrides."""
     return [sim.state(node).get("options") for node in sim.node_ids]
 
 
@@ -31,14 +31,14 @@ def roles_after_timeouts(sim):
     return [sim.state(node)["state"] for node in sim.node_ids]
 
 
-def test_one_node_goes_by_its_own():
+def test_override_affects_only_one_node():
     sim = after(ASKS)
     assert own(sim) == [{"pre_vote": True}, None, None]
     assert sim.options["pre_vote"] is False
     assert roles_after_timeouts(sim) == ["precandidate", "candidate", "candidate"]
 
 
-def test_a_rolling_upgrade_ends_with_an_option_of_the_cluster():
+def test_override_on_all_nodes_becomes_cluster_option():
     sim = Simulation(3)
     for node in sim.node_ids:
         for command in ({"crash": node}, {"option": {"node": node, "pre_vote": True}}):
@@ -51,7 +51,7 @@ def test_a_rolling_upgrade_ends_with_an_option_of_the_cluster():
     assert roles_after_timeouts(sim) == ["precandidate"] * 3
 
 
-def test_what_all_get_takes_the_place_of_what_one_had():
+def test_cluster_option_replaces_node_override():
     sim = after(ASKS, {"option": {"node": "node1", "max_inflight": 2}})
     sim.do({"option": {"pre_vote": False}})
     assert own(sim) == [{"max_inflight": 2}, None, None]
@@ -67,13 +67,13 @@ def test_what_all_get_takes_the_place_of_what_one_had():
         [{"backup": "node1"}, {"restore": "node1"}],
     ],
 )
-def test_a_node_that_starts_again_keeps_its_own(commands):
+def test_override_survives_restart(commands):
     sim = after(ASKS, *commands)
     assert own(sim)[0] == {"pre_vote": True}
     assert roles_after_timeouts(sim)[0] == "precandidate"
 
 
-def test_forks_sessions_and_other_rules_keep_them():
+def test_overrides_survive_forks_sessions_and_variants():
     sim = after(ASKS, {"timeout": "node1"}, {"option": {"node": "node2", "check_quorum": True}})
     for seq in range(1, len(sim.events) + 1):
         fork = sim.fork(at=seq)
@@ -94,7 +94,7 @@ def test_forks_sessions_and_other_rules_keep_them():
     ]
 
 
-def test_a_mistake_may_be_that_of_one_node():
+def test_bug_can_be_injected_into_one_node():
     """Only node3 votes twice."""
     voters = {}
     for forgetful in ("node2", "node3"):
@@ -121,7 +121,7 @@ def test_a_mistake_may_be_that_of_one_node():
         ({}, {}, "option: no option is named; give {node: node1, name: value}"),
     ],
 )
-def test_what_one_node_cannot_have_alone(options, cluster, message):
+def test_invalid_node_overrides_are_rejected(options, cluster, message):
     sim = Simulation(3, options=cluster)
     before = sim.view(), len(sim.events)
     with pytest.raises(Error) as refused:
@@ -130,7 +130,7 @@ def test_what_one_node_cannot_have_alone(options, cluster, message):
     assert (sim.view(), len(sim.events)) == before
 
 
-def test_leases_need_every_server():
+def test_lease_requires_stickiness_on_every_node():
     steady = {"check_quorum": True, "leader_stickiness": True}
     sim = after({"option": steady}, {"option": {"node": "node2", "leader_stickiness": False}})
     with pytest.raises(Error, match="a lease needs leader_stickiness"):

@@ -1,4 +1,4 @@
-"""Crashes, pauses, options, hand-made messages, and what clients are told."""
+"""Crashes, pauses, options, injected messages and client replies."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from raftviz.errors import CommandError, ScriptError
 
 
 def led(nodes=3, **more) -> Simulation:
-    """A cluster that node1 leads in term 1, nothing in flight."""
+    """Return a cluster with node1 as the leader for term 1 and no messages in flight."""
     sim = Simulation(nodes, timing={"latency": [10, 10]}, **more)
     sim.do({"timeout": "node1"})
     sim.do({"settle": True})
@@ -22,7 +22,7 @@ def client(sim, name="client"):
 
 
 class TestCrash:
-    def test_term_vote_and_log_survive_and_nothing_else(self):
+    def test_only_term_vote_and_log_survive_crash(self):
         sim = led()
         sim.do({"write": {"key": "x", "value": 1}})
         sim.do({"settle": True})
@@ -34,7 +34,7 @@ class TestCrash:
         sim.do({"restart": "node1"})
         assert sim.state("node1")["timers"].keys() == {"election"}
 
-    def test_the_state_lines_say_who_does_not_run(self):
+    def test_state_lines_mark_crashed_and_paused_nodes(self):
         sim = led()
         sim.do({"crash": "node1"})
         sim.do({"pause": "node2"})
@@ -42,21 +42,21 @@ class TestCrash:
         assert first.endswith("log: []} // crashed") and second.endswith("log: []} // paused")
         assert third.endswith("log: []}")
 
-    def test_wipe_loses_the_disk_too(self):
+    def test_wipe_erases_persistent_state(self):
         sim = led()
         sim.do({"wipe": "node2"})
         sim.do({"restart": "node2"})
         state = sim.state("node2")
         assert (state["term"], state["votedFor"], state["log"]) == (0, None, [])
 
-    def test_what_reaches_a_crashed_node_is_lost(self):
+    def test_message_to_crashed_node_is_dropped(self):
         sim = led()
         sim.do({"crash": "node2"})
         sim.do({"heartbeat": "node1"})
         sim.do({"settle": True})
         assert [e.data["why"] for e in sim.events if e.kind == "message_dropped"] == ["crash"]
 
-    def test_a_client_that_waits_for_a_crashed_node_does_not_know(self):
+    def test_pending_request_has_unknown_outcome_after_crash(self):
         sim = led()
         sim.do({"write": {"key": "x", "value": 1}})
         sim.do({"crash": "node1"})
@@ -76,7 +76,7 @@ class TestCrash:
             ({"timer": {"node": "node1", "name": "coffee"}}, "its timers are: heartbeat"),
         ],
     )
-    def test_what_makes_no_sense_is_refused(self, command, message):
+    def test_commands_invalid_for_node_state_are_rejected(self, command, message):
         sim = led()
         sim.do({"crash": "node3"})
         with pytest.raises(CommandError, match=message):
@@ -84,7 +84,7 @@ class TestCrash:
 
 
 class TestPause:
-    def test_what_reaches_a_paused_node_waits_in_order(self):
+    def test_messages_to_paused_node_are_queued(self):
         sim = led()
         sim.do({"pause": "node2"})
         sim.do({"write": {"key": "x", "value": 1}})
@@ -95,7 +95,7 @@ class TestPause:
         sim.do({"settle": True})
         assert len(sim.state("node2")["log"]) == 2
 
-    def test_its_timers_fire_when_it_goes_on(self):
+    def test_paused_leader_steps_down_after_resuming(self):
         sim = Simulation(3, seed=1, timers="auto")
         sim.do({"run_until": {"leader": True}})
         leader = next(n for n in sim.node_ids if sim.state(n)["state"] == "leader")
@@ -107,7 +107,7 @@ class TestPause:
         sim.do({"advance": 100})
         assert sim.state(leader)["state"] == "follower"
 
-    def test_a_request_waits_and_a_delivery_is_refused(self):
+    def test_paused_node_queues_requests_and_rejects_manual_delivery(self):
         sim = led()
         sim.do({"pause": "node1"})
         sim.do({"write": {"key": "x", "value": 1, "to": "node1"}})
@@ -122,14 +122,14 @@ class TestPause:
 
 
 class TestClients:
-    def test_a_write_is_answered_when_applied(self):
+    def test_write_completes_when_applied(self):
         sim = led()
         sim.do({"write": {"key": "x", "value": 5}})
         assert client(sim)["outcome"] == "waiting"
         sim.do({"settle": True})
         assert (client(sim)["outcome"], client(sim)["value"]) == ("ok", 5)
 
-    def test_the_leader_is_asked_when_nobody_is_named(self):
+    def test_request_goes_to_leader_by_default(self):
         sim = Simulation(3)
         with pytest.raises(CommandError, match="there is no leader to ask"):
             sim.do({"write": {"key": "x", "value": 5}})
@@ -137,7 +137,7 @@ class TestClients:
         sim.do({"write": {"key": "x", "value": 5}})
         assert client(sim)["to"] == "node1"
 
-    def test_a_follower_refuses_and_names_the_leader(self):
+    def test_follower_rejects_write_with_leader_hint(self):
         sim = led()
         sim.do({"write": {"key": "x", "value": 5, "to": "node2"}})
         got = client(sim)
@@ -170,7 +170,7 @@ class TestClients:
         sim.do({"settle": True})
         assert sim.state("node1")["stateMachine"] == {}
 
-    def test_a_deposed_leader_tells_unknown(self):
+    def test_deposed_leader_reports_unknown_outcome(self):
         sim = led()
         sim.do({"isolate": "node1"})
         sim.do({"write": {"key": "x", "value": 5}})
@@ -185,7 +185,7 @@ class TestClients:
 
 
 class TestOptionsAndInjection:
-    def test_an_option_holds_from_now_on(self):
+    def test_option_change_takes_effect_mid_run(self):
         sim = led()
         sim.do({"option": {"noop_on_election": True}})
         sim.do({"timeout": "node2"})
@@ -193,7 +193,7 @@ class TestOptionsAndInjection:
         assert sim.state("node2")["log"] == [{"index": 1, "term": 2, "noop": True}]
         assert sim.options["noop_on_election"] is True
 
-    def test_a_hand_made_message_is_received(self):
+    def test_injected_message_is_delivered(self):
         sim = led()
         events = sim.inject(
             {"type": "RequestVote", "from": "node3", "to": "node2", "term": 9, "lastLogIndex": 4}
@@ -201,7 +201,7 @@ class TestOptionsAndInjection:
         assert sim.state("node2")["votedFor"] == 3
         assert [e.kind for e in events][:3] == ["command", "message_sent", "message_delivered"]
 
-    def test_an_entry_by_hand(self):
+    def test_injected_entry_is_appended_and_applied(self):
         sim = Simulation(3)
         entry = {"index": 1, "term": 4, "set": {"x": 1}}
         message = {"type": "AppendEntries", "from": "node2", "to": "node1", "term": 4}
@@ -221,14 +221,14 @@ class TestOptionsAndInjection:
             ({"reply": True}, "voteGranted is missing"),
         ],
     )
-    def test_a_malformed_message_is_refused(self, change, message):
+    def test_malformed_message_is_rejected(self, change, message):
         good = {"type": "RequestVote", "from": "node1", "to": "node2", "term": 1}
         with pytest.raises(CommandError, match=message):
             Simulation(3).inject({**good, **change})
 
 
 class TestRunUntil:
-    def test_it_stops_at_the_moment(self):
+    def test_run_until_stops_as_soon_as_condition_holds(self):
         sim = Simulation(3, seed=2, timers="auto")
         events = sim.do({"run_until": {"leader": True}})
         kinds = [e.kind for e in events]
@@ -239,12 +239,12 @@ class TestRunUntil:
         "wanted",
         [{"committed": 1}, {"state": {"node2": "follower"}}, {"quiet": True}, {"leader": "node1"}],
     )
-    def test_what_it_may_wait_for(self, wanted):
+    def test_run_until_accepts_each_condition(self, wanted):
         sim = led()
         sim.do({"write": {"key": "x", "value": 1}})
         sim.do({"run_until": wanted})
 
-    def test_it_says_what_did_not_come_about(self):
+    def test_run_until_error_names_unmet_condition(self):
         with pytest.raises(ScriptError, match="20 ms were not enough for a leader"):
             Simulation(3, timers="auto").do({"run_until": {"leader": True, "within": 20}})
         with pytest.raises(ScriptError, match="timers are manual"):

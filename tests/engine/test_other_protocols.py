@@ -1,4 +1,4 @@
-"""What holds of every protocol but Raft in a simulation: chance, forks, and what is refused."""
+"""Paxos, Multi-Paxos and ZAB in a simulation: random runs, forks and unsupported features."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ EACH = pytest.mark.parametrize("protocol", ["paxos", "multipaxos", "zab"])
 
 
 def busy(protocol: str, seed: int) -> Simulation:
-    """Servers that run by themselves for some seconds, with clients, bad links and crashes."""
+    """Return a run of several seconds with automatic timers, clients, lossy links and crashes."""
     simulation = Simulation(nodes=5, protocol=protocol, seed=seed, timers="auto")
     simulation.do({"network": {"loss": 0.1, "duplicate": 0.1}})
     for turn in range(12):
@@ -28,7 +28,7 @@ def busy(protocol: str, seed: int) -> Simulation:
         simulation.do({"advance": 300})
         simulation.do({"crash" if turn % 2 == 0 else "restart": f"node{turn // 4 + 1}"})
     simulation.do({"network": {"loss": 0, "duplicate": 0}})
-    for node in simulation.node_ids:  # who restarts knows what is chosen once somebody asks
+    for node in simulation.node_ids:  # a read makes restarted nodes learn the chosen value
         simulation.do({"read": {"key": "a", "client": f"last{node}", "to": node}})
         simulation.do({"advance": 1000})
     return simulation
@@ -36,7 +36,7 @@ def busy(protocol: str, seed: int) -> Simulation:
 
 @EACH
 @pytest.mark.parametrize("seed", campaign(range(4)))
-def test_servers_that_run_by_themselves_agree(protocol: str, seed: int) -> None:
+def test_nodes_converge_under_faults(protocol: str, seed: int) -> None:
     simulation = busy(protocol, seed)
     assert not simulation.violations
     assert simulation.linearizability(local_reads=False).ok
@@ -46,7 +46,7 @@ def test_servers_that_run_by_themselves_agree(protocol: str, seed: int) -> None:
 
 
 @EACH
-def test_changes_lead_to_the_state_and_a_run_comes_out_the_same(protocol: str) -> None:
+def test_run_is_deterministic_and_changes_reproduce_state(protocol: str) -> None:
     simulation = busy(protocol, 1)
     shown, told = simulation.view(), simulation.view_at(len(simulation.events))
     assert {**told, "time": 0} == {**shown, "time": 0}
@@ -58,7 +58,7 @@ def test_changes_lead_to_the_state_and_a_run_comes_out_the_same(protocol: str) -
 
 
 @EACH
-def test_what_there_is_only_for_raft_is_refused_by_name(protocol: str) -> None:
+def test_raft_only_features_are_rejected_by_name(protocol: str) -> None:
     simulation = Simulation(protocol=protocol)
     simulation.do({"write": {"key": "k", "value": 1, "to": "node1"}})
     name = {"paxos": "Paxos", "multipaxos": "Multi-Paxos", "zab": "ZAB"}[protocol]

@@ -1,4 +1,4 @@
-"""The reference of the commands: what it says can be done."""
+"""The command reference has runnable examples and correct defaults."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from raftviz.engine.reference import reference
 
 ANN_WRITES = {"write": {"key": "x", "value": 1, "client": "ann"}}
 
-# What must have happened before an example can be carried out.
+# Setup commands that each example needs.
 BEFORE = {
     "restart": [{"crash": "node1"}],
     "restore": [{"backup": "node1"}],
@@ -30,7 +30,7 @@ BEFORE = {
 
 
 @pytest.mark.parametrize("name", COMMANDS)
-def test_an_example_can_be_carried_out(name):
+def test_example_runs(name):
     lease = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
     members = {"noop_on_election": True, "membership": "joint"}
     sim = Simulation(3, options={**lease, **members})
@@ -43,6 +43,6 @@ def test_an_example_can_be_carried_out(name):
     sim.do(yaml.safe_load(line))
 
 
-def test_what_is_left_out_is_as_it_says():
+def test_reference_states_actual_defaults():
     assert f"`within` ms at most ({DEFAULT_WITHIN_MS:,})" in reference("run_until")
     assert f"({DEFAULT_TIMEOUT_MS}), `tries` times at most ({DEFAULT_TRIES})" in reference("client")

@@ -1,4 +1,6 @@
-"""Runs in numbers: how the protocols compare, and what a new leader repairs."""
+"""Run statistics: message and election counts across protocols, and entries repaired by a new
+leader.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +39,7 @@ def run(protocol: str, commands: list[dict[str, Any]]) -> Simulation:
 
 
 def first(simulation: Simulation, kind: str, node: str, to: str | None = None) -> int:
-    """The number of the first such event of a node."""
+    """Return the sequence number of a node's first matching event."""
     return next(
         event.seq
         for event in simulation.events
@@ -46,26 +48,27 @@ def first(simulation: Simulation, kind: str, node: str, to: str | None = None) -
 
 
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos"])
-def test_four_messages_make_a_leader(protocol: str) -> None:
+def test_election_takes_four_messages(protocol: str) -> None:
     simulation = run(protocol, LEAD)
     elected = simulation.counts(first(simulation, "role_changed", "node1", "leader"))
     assert elected == Counts(messages=4, elections=1, won=1, repaired=0)
 
 
-def test_zab_pays_for_its_phases_with_messages() -> None:
-    """Six votes, then ten messages to agree on an epoch and a history; then all are told that they are up to date."""
+def test_zab_phases_take_extra_messages() -> None:
+    """Six votes, ten messages to agree on an epoch and a history, then two UpToDate messages."""
     simulation = Simulation(protocol="zab", timing={"latency": [10, 10]})
     for command in LEAD:
         simulation.do(command)
     elected = simulation.counts(first(simulation, "role_changed", "node1", "leader"))
     assert elected == Counts(messages=16, elections=1, won=1, repaired=0)
     assert simulation.counts().messages == 18
-    for command in (write("key"), {"settle": True}):  # followers are told at once what is committed
+    # followers are notified of commits immediately
+    for command in (write("key"), {"settle": True}):
         simulation.do(command)
     assert simulation.counts().messages == 18 + 6
 
 
-def test_a_server_that_was_cut_off_comes_back_to_the_leader_of_zab() -> None:
+def test_isolated_zab_node_rejoins_existing_leader() -> None:
     simulation = run("zab", PARTITION)
     healed = [event.seq for event in simulation.events if event.kind == "command"][1 + HEAL_AT]
     caught_up = first(simulation, "applied", "node3")
@@ -89,14 +92,14 @@ ALL_CRASH = [{verb: f"node{n}"} for verb in ("crash", "restart") for n in (1, 2,
     ],
     ids=["alone and in vain", "two at once", "a split vote", "after a restart", "cut short"],
 )
-def test_each_term_ballot_or_round_in_which_somebody_seeks_a_leader_is_an_election(
+def test_each_contested_term_ballot_or_round_counts_as_one_election(
     commands: list[dict[str, Any]], elections: dict[str, int]
 ) -> None:
     assert {name: run(name, commands).counts().elections for name in elections} == elections
 
 
 @pytest.mark.parametrize("seed", [1, 2])
-def test_a_server_of_zab_that_finds_the_leader_at_once_holds_no_election(seed: int) -> None:
+def test_zab_node_finding_existing_leader_is_not_an_election(seed: int) -> None:
     simulation = Simulation(protocol="zab", nodes=5, timers="auto", seed=seed)
     simulation.do({"advance": 2_000})
     first_leader = simulation.leader
@@ -112,7 +115,7 @@ def test_a_server_of_zab_that_finds_the_leader_at_once_holds_no_election(seed: i
     ("protocol", "before", "messages", "round_trips"),
     [("raft", LEAD, 4, 1), ("multipaxos", LEAD, 4, 1), ("paxos", [], 8, 2), ("zab", LEAD, 4, 1)],
 )
-def test_what_one_write_costs(
+def test_messages_and_round_trips_per_write(
     protocol: str, before: list[dict[str, Any]], messages: int, round_trips: int
 ) -> None:
     counts = run(protocol, [*before, write("key"), {"settle": True}]).counts()
@@ -129,7 +132,7 @@ AGAIN: dict[str, dict[str, Any]] = {"written": write("key"), "sent": {"retry": {
     ("protocol", "before", "round_trips"),
     [("raft", LEAD, 1), ("multipaxos", LEAD, 1), ("paxos", [], 2), ("zab", LEAD, 1)],
 )
-def test_a_write_that_was_sent_twice_costs_what_it_took_to_carry_it_out(
+def test_round_trips_of_retried_write_are_counted_once(
     protocol: str, before: list[dict[str, Any]], round_trips: int, again: str
 ) -> None:
     for between in ([{"settle": True}], []):
@@ -149,21 +152,21 @@ CAS = {"cas": {"key": "key", "expected": 5, "value": 2}}
         ("raft", [*LEAD, write("x", to="node2"), write("key"), {"settle": True}], 1, None),
         ("raft", [*LEAD, write("key"), {"crash": "node1"}], None, "unknown"),
         ("paxos", [write("key"), {"settle": True}, write("x"), {"settle": True}], None, "failed"),
-        # Who is still waiting matters more than who was refused.
+        # A waiting client takes precedence over a rejected one.
         ("raft", [*LEAD, write("key"), write("x", to="node2", client="ann")], None, None),
-        # A client that acts by itself goes where it is sent.
+        # An autonomous client follows the redirect.
         ("raft", [*LEAD, {"client": {"client": "client"}}, write("x", to="node2")], None, None),
         ("raft", [*LEAD, write("key"), {"settle": True}, CAS, {"settle": True}], 1, None),
     ],
 )
-def test_after_a_refusal_it_says_why_there_is_nothing_to_count(
+def test_failure_explains_missing_round_trip_count(
     protocol: str, commands: list[dict[str, Any]], round_trips: int | None, failure: str | None
 ) -> None:
     counts = run(protocol, commands).counts()
     assert (counts.round_trips, counts.failure) == (round_trips, failure)
 
 
-def test_after_a_duel_the_count_is_that_of_the_client_who_won() -> None:
+def test_round_trips_after_duel_are_those_of_winning_client() -> None:
     for seed in range(1, 5):
         simulation = Simulation(protocol="paxos", seed=seed)
         simulation.do({"duel": ["node1", "node2"]})
@@ -176,9 +179,7 @@ def test_after_a_duel_the_count_is_that_of_the_client_who_won() -> None:
     ("protocol", "next_leader", "messages"),
     [("raft", "node1", 13), ("multipaxos", "node1", 13), ("multipaxos", "node3", 8)],
 )
-def test_what_it_takes_to_bring_back_a_node_that_was_cut_off(
-    protocol: str, next_leader: str, messages: int
-) -> None:
+def test_messages_to_catch_up_isolated_node(protocol: str, next_leader: str, messages: int) -> None:
     simulation = run(protocol, [*PARTITION, {"timeout": next_leader}, {"settle": True}])
     healed = [event.seq for event in simulation.events if event.kind == "command"][1 + HEAL_AT]
     caught_up = first(simulation, "applied", "node3")
@@ -196,9 +197,10 @@ BACK = [write("d", to="node2"), {"settle": True}, {"heal": True}, {"heartbeat": 
 @pytest.mark.parametrize(
     ("protocol", "commands", "repaired"),
     [
-        # Two gaps are filled, and what follows them is proposed again.
+        # Two gaps are filled, and the slot after them is proposed again.
         ("multipaxos", [*ONLY_THE_THIRD_ARRIVES, {"settle": True}, {"crash": "node1"}, *NEXT], 3),
-        # Raft cuts off all that the old leader had alone; Paxos writes over what is in the way.
+        # Raft truncates all of the old leader's unreplicated entries. Paxos overwrites only
+        # conflicts.
         ("raft", [*LEFT_BEHIND, *NEXT, *BACK, {"settle": True}], 3),
         ("multipaxos", [*LEFT_BEHIND, *NEXT, *BACK, {"settle": True}], 1),
         (
@@ -206,10 +208,10 @@ BACK = [write("d", to="node2"), {"settle": True}, {"heal": True}, {"heartbeat": 
             [*LEFT_BEHIND, *NEXT, {"timeout": "node3"}, {"settle": True}, *BACK, {"settle": True}],
             3,
         ),
-        # An entry that a majority has, but nobody knows it: Raft leaves it as it is.
+        # A majority has the entry, but no node knows that. Raft leaves it as is.
         ("raft", [*LEAD, write("a"), {"deliver": "all"}, {"crash": "node1"}, *NEXT], 0),
         ("multipaxos", [*LEAD, write("a"), {"deliver": "all"}, {"crash": "node1"}, *NEXT], 1),
-        # Another one that the new leader itself learns of only now.
+        # The same, but the new leader does not have the entry.
         (
             "multipaxos",
             [
@@ -218,7 +220,7 @@ BACK = [write("d", to="node2"), {"settle": True}, {"heal": True}, {"heartbeat": 
             ],
             1,
         ),
-        # A snapshot brings many entries at once.
+        # A snapshot repairs many entries at once.
         (
             "raft",
             [
@@ -230,7 +232,7 @@ BACK = [write("d", to="node2"), {"settle": True}, {"heal": True}, {"heartbeat": 
         ),
     ],
 )
-def test_what_a_new_leader_repairs(
+def test_entries_repaired_by_new_leader_are_counted(
     protocol: str, commands: list[dict[str, Any]], repaired: int
 ) -> None:
     assert run(protocol, commands).counts().repaired == repaired

@@ -1,4 +1,4 @@
-"""What waits, and for what: a table of situations, and that what is said to help does."""
+"""Stall diagnosis for Raft: each scenario is explained, and the suggested fix works."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def crash_all(*nodes):
     return [*({"crash": node} for node in nodes), *({"restart": node} for node in nodes)]
 
 
-#: Figure 8 (c): S1 leads term 4, and its entry of term 2 is on three of five servers.
+#: Figure 8 (c): S1 is the leader for term 4, and its term 2 entry is on three of five nodes.
 FIGURE_8 = {
     "node1": {"state": "leader", "term": 4, "log": [1, 2], "commitIndex": 1,
               "nextIndex": {"node4": 2, "node5": 2},
@@ -58,7 +58,7 @@ JOINT = {"membership": "joint", "noop_on_election": True}
 
 LEASE = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
 
-#: What stands, what is asked about, what is said of it, and what ends it.
+#: Each row: cluster settings, commands, subject, expected explanation, and suggested fix.
 SITUATIONS = {
     "nobody has stood for election": (
         {}, [], ("cluster",),
@@ -293,18 +293,18 @@ SITUATIONS = {
 
 
 @pytest.mark.parametrize("name", SITUATIONS)
-def test_what_waits_says_for_what_and_what_ends_it(name):
+def test_diagnosis_gives_reason_and_fix(name):
     assert_said(SITUATIONS[name])
 
 
 @pytest.mark.parametrize(
     "name", [name for name in SITUATIONS if SITUATIONS[name][4] and name != "nothing to do"]
 )
-def test_what_is_said_to_help_helps(name):
+def test_suggested_fix_ends_stall(name):
     assert_helps(SITUATIONS[name])
 
 
-def test_timers_that_run_by_themselves_need_nobody():
+def test_automatic_timers_need_no_suggested_fix():
     sim = run({"timers": "auto"}, [{"run_until": {"leader": True}}, SETTLE])
     leader = next(node for node in sim.node_ids if sim.state(node)["state"] == "leader")
     follower = next(node for node in sim.node_ids if node != leader)
@@ -315,7 +315,7 @@ def test_timers_that_run_by_themselves_need_nobody():
     assert news.passes and not news.helps
 
 
-def test_every_event_of_the_past_can_be_asked_and_asking_changes_nothing():
+def test_diagnosis_works_at_any_past_event_without_side_effects():
     sim = run(
         {}, [*elected(), *written(client="ann"), *beat(), {"crash": "node1"}, *elected("node2")]
     )
@@ -345,14 +345,14 @@ def test_every_event_of_the_past_can_be_asked_and_asking_changes_nothing():
 
 
 def entry_term(state, index):
-    """The term of a node's entry, as its visible state tells it: 0 for none, None within a snapshot."""
+    """Return the term of a node's entry at `index`: 0 if it is missing, None if it is compacted."""
     base = state["snapshot"]["index"] if state["snapshot"] else 0
     log = state["log"][max(0, index - base - 1) :] if index > base else None
     return None if log is None else log[0]["term"] if log else 0
 
 
 def tells_roles_right(said, nodes):
-    """Whether a sentence agrees with who leads, and with whom a follower takes for its leader."""
+    """Return whether a diagnosis sentence matches the nodes' roles and their known leaders."""
     node, leader = (nodes.get(said.params.get(name)) for name in ("node", "leader"))
     if said.key == "waits.follower.idle":
         return (node["state"], node["leader"]) == ("follower", said.params["leader"])
@@ -365,7 +365,7 @@ def tells_roles_right(said, nodes):
 
 
 def is_true(said, about, nodes):
-    """Whether a sentence about an entry agrees with what can be seen, counted here by hand."""
+    """Return whether a diagnosis sentence about an entry matches an independent count of the logs."""
     _, server, _, last = about
     leads = [
         state for state in nodes.values() if state["state"] == "leader" and not state["crashed"]
@@ -401,7 +401,7 @@ OPTIONS = (
 
 
 def chosen(chance, sim):
-    """Any command, some of them senseless."""
+    """Return a random command, which may be invalid in the current state."""
     one, other = chance.sample([*sim.node_ids, "node7"], 2)
     client = chance.choice(("ann", "ben"))
     return chance.choice((
@@ -415,7 +415,7 @@ def chosen(chance, sim):
 
 
 @pytest.mark.parametrize("seed", campaign(range(8), fast=2))
-def test_in_any_run_all_that_waits_is_told_and_what_helps_is_true(seed):
+def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
     chance = random.Random(seed)
     sim = Simulation(chance.choice((1, 3, 4, 5)), seed=seed, options=OPTIONS[seed % len(OPTIONS)])
     sim.do({"timeout": "node1"})
@@ -456,12 +456,12 @@ def test_in_any_run_all_that_waits_is_told_and_what_helps_is_true(seed):
     assert helped
 
 
-#: A leader that waits for ever for the answer to a request that is lost, by mistake.
+#: Injected bug: the leader waits forever for the reply to a lost request.
 LOST_PROBE = {"options": {"bugs": ["wait-for-lost-probe"], "max_inflight": 1}}
 PROBES = [{"timeout": "node1"}, {"deliver": {"reply": False}}, {"deliver": {"type": "RequestVote"}},
           {"write": {"key": "x", "value": 1}}]  # fmt: skip
 
-#: What else there is to be told, each at the end of its commands.
+#: Extra scenarios whose final states cover the remaining phrases.
 MOMENTS = [
     ({}, [{"crash": "node1"}, {"crash": "node2"}, {"pause": "node3"}]),
     ({}, [{"pause": {"disk": "node2"}}, {"pause": {"disk": "node3"}}, {"timeout": "node1"}, SETTLE]),
@@ -524,7 +524,7 @@ MOMENTS = [
 
 
 @pytest.mark.integration
-def test_every_phrase_is_told_where_something_waits():
+def test_every_diagnosis_phrase_is_used():
     moments = [
         (run(made, commands), None) for made, commands, *_ in (*SITUATIONS.values(), *MOMENTS)
     ]

@@ -1,7 +1,8 @@
-"""What the tests of "why?" share, whatever the protocol: a situation, what is said of it, and whether that helps.
+"""Helpers for the stall diagnosis tests of all protocols.
 
-A situation is how the cluster is made, its commands, what is asked about, words of the answer, and what ends the
-wait: commands, "passes", or None where nothing does.
+A situation is a tuple of cluster settings, commands, the subject to diagnose, a pattern for the
+explanation, and the expected fix. The fix is a list of commands, "passes" if the wait ends by
+itself, or None if nothing ends it.
 """
 
 from __future__ import annotations
@@ -26,7 +27,7 @@ def told(answer, lang="en"):
 
 
 def assert_said(situation):
-    """That the answer has these words, and names what ends the wait."""
+    """Assert that a situation's diagnosis has the expected explanation and fix."""
     made, commands, about, words, ends = situation
     answers = {answer.about: answer for answer in reversed(run(made, commands).waiting())}
     assert about in answers, list(answers)
@@ -37,7 +38,7 @@ def assert_said(situation):
 
 
 def is_over(sim, about, words):
-    """Whether what waited, and was told so, has what it waited for."""
+    """Return whether the wait of the subject `about`, diagnosed earlier as `words`, has ended."""
     if about[0] == "client":
         return sim.view()["clients"][about[1]]["outcome"] != "waiting"
     if about[0] == "entry" and "deletes" not in words:
@@ -46,7 +47,7 @@ def is_over(sim, about, words):
 
 
 def carry_out(sim, helps):
-    """Do what is said to help, as a person would."""
+    """Run the suggested commands, letting the cluster settle before and after each."""
     sim.do(SETTLE)
     for command in helps:
         sim.do(command)
@@ -54,7 +55,7 @@ def carry_out(sim, helps):
 
 
 def assert_helps(situation):
-    """That what ends the wait does so."""
+    """Assert that a situation's expected fix ends the wait."""
     made, commands, about, _, ends = situation
     sim = run(made, commands)
     words = next(told(answer) for answer in sim.waiting() if answer.about == about)
@@ -63,7 +64,7 @@ def assert_helps(situation):
 
 
 def keys_of(value):
-    """The keys of a sentence, and of those in its places."""
+    """Yield the catalog keys of a sentence and of its nested sentences."""
     if isinstance(value, Sentence):
         yield value.key
         for each in value.params.values():
@@ -71,7 +72,10 @@ def keys_of(value):
 
 
 def never_told(moments, *stems):
-    """The phrases that begin so, and that none of these moments brings up: runs, each with an event or None."""
+    """Return the catalog keys with the given prefixes that no diagnosis uses.
+
+    `moments` holds (simulation, sequence number) pairs, where None means the current state.
+    """
     told_of = set()
     for sim, seq in moments:
         for answer in sim.waiting(seq):

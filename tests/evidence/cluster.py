@@ -1,7 +1,7 @@
-"""A cluster as the tests of a well-known course on distributed systems treat one (MIT 6.5840, Raft).
+"""Test harness modeled on the Raft lab of MIT 6.5840.
 
-Commands are started at whoever leads, servers are taken off the network and crash, and what servers
-apply is looked at from outside. Time is virtual: waiting costs nothing.
+Tests submit commands to the leader, disconnect and crash nodes, and observe what the nodes apply.
+Time is virtual, so waiting is free.
 """
 
 from __future__ import annotations
@@ -13,22 +13,23 @@ from raftviz import Simulation
 from raftviz.engine.core.rng import stream
 
 ELECTION_MS = 600
-"""Long enough for an election to come to its end: two of the longest timeouts."""
+"""Enough time for an election to finish: twice the maximum election timeout."""
 
 PATIENCE_MS = 10_000
-"""How long a command may take to be agreed on, with everything that may go wrong meanwhile."""
+"""Maximum time to reach agreement on a command, allowing for faults."""
 
 
 class Started(NamedTuple):
-    """A command that a leader has put into its log."""
+    """Log position of a command that a leader has accepted."""
 
     index: int
     term: int
 
 
 class Cluster:
-    """`servers` servers and what the test wants of them. `unreliable` links lose, delay and double
-    messages. Draws of the test's own come from `chance`.
+    """A simulated cluster with the operations that the lab's tests use.
+
+    `unreliable` links drop, delay and duplicate messages. `chance` is the test's own RNG.
     """
 
     def __init__(
@@ -39,20 +40,20 @@ class Cluster:
         self.connected = dict.fromkeys(self.servers, True)
         self.chance = stream(seed, "test")
         self.applied: dict[str, dict[int, Any]] = {server: {} for server in self.servers}
-        """What each server has applied since it started: index → value."""
+        """Values that each node has applied since it started, by index."""
         self.covered = dict.fromkeys(self.servers, 0)
-        """Up to where a server's state came from a snapshot, not from entries."""
+        """Last index that each node restored from a snapshot instead of applying."""
         self.roles = dict.fromkeys(self.servers, "follower")
-        """What each server is; "down" if it does not run."""
+        """Each node's role, or "down" if it has crashed."""
         self.terms = dict.fromkeys(self.servers, 0)
         self.agreed: dict[int, Any] = {}
-        """What any server has ever applied: no other may apply anything else there."""
+        """Values ever applied by any node, by index. No node may apply a different value there."""
         self._seen = 0
         self._commands = 0
         if unreliable:
             self.make_unreliable()
 
-    # The world.
+    # Time and faults.
 
     def wait(self, ms: float) -> None:
         self.sim.do({"advance": ms})
@@ -80,7 +81,7 @@ class Cluster:
         self._look()
 
     def make_unreliable(self, longest_ms: int = 27) -> None:
-        """A tenth of all messages is lost, another comes twice, and they overtake each other."""
+        """Make all links drop 10% of messages, duplicate 10%, and reorder them."""
         self._set_links({"latency": [0, longest_ms], "loss": 0.1, "duplicate": 0.1})
 
     def make_reliable(self) -> None:
@@ -93,15 +94,15 @@ class Cluster:
                     self.sim.do({"link": {"from": source, "to": target, **settings}})
 
     def pick(self, servers: Iterable[str] | None = None) -> str:
-        """One of the servers by chance."""
+        """Return a random node from `servers`, or from the whole cluster."""
         among = list(self.servers if servers is None else servers)
         return among[self.chance.between(0, len(among) - 1)]
 
     def after(self, server: str, steps: int) -> str:
-        """The server that comes so many places after another, round the ring."""
+        """Return the node `steps` positions after another, wrapping around."""
         return self.servers[(self.servers.index(server) + steps) % len(self.servers)]
 
-    # Looking.
+    # Queries.
 
     def is_up(self, server: str) -> bool:
         return self.roles[server] != "down"
@@ -113,7 +114,7 @@ class Cluster:
         return [s for s in self.servers if self.connected[s] and self.is_up(s)]
 
     def one_leader(self) -> str:
-        """Wait until there is a leader among those connected; never two in one term."""
+        """Wait for a leader among the connected nodes and return it. Assert at most one per term."""
         for _ in range(10):
             self.wait(self.chance.between(450, 550))
             by_term: dict[int, list[str]] = {}
@@ -129,13 +130,13 @@ class Cluster:
         return not any(self.leads(server) for server in self.up_and_connected())
 
     def one_term(self) -> int:
-        """The term that all who are connected agree on."""
+        """Assert that all connected nodes are in the same term, and return it."""
         terms = {self.terms[server] for server in self.up_and_connected()}
         assert len(terms) == 1, terms
         return terms.pop()
 
     def _look(self) -> None:
-        """Take note of what happened since the last look, and that nobody applies anything else."""
+        """Process new events, asserting that all nodes apply the same values in order."""
         events = self.sim.events
         for event in events[self._seen :]:
             server = event.node
@@ -156,7 +157,7 @@ class Cluster:
             elif event.kind == "crashed":
                 self.roles[server] = "down"
                 self.applied[server] = {}
-                snapshot = self.sim.state(server)["snapshot"]  # as it is now down, on its disk
+                snapshot = self.sim.state(server)["snapshot"]  # crashed, so this is its disk state
                 self.covered[server] = snapshot["index"] if snapshot else 0
         self._seen = len(events)
 
@@ -164,7 +165,7 @@ class Cluster:
         return max(self.covered[server], *self.applied[server], 0)
 
     def committed(self, index: int) -> int:
-        """How many servers have applied the entry at `index`."""
+        """Return the number of nodes that have applied the entry at `index`."""
         self._look()
         return sum(
             index in self.applied[server] or 0 < index <= self.covered[server]
@@ -172,7 +173,7 @@ class Cluster:
         )
 
     def requests(self, since: int = 0, to: str | None = None) -> int:
-        """How many RPCs were sent after event `since`, answers not counted."""
+        """Return the number of RPC requests sent after event `since`."""
         return sum(
             event.kind == "message_sent"
             and not event.data["reply"]
@@ -181,7 +182,7 @@ class Cluster:
         )
 
     def entries_sent(self, since: int = 0) -> int:
-        """How many log entries AppendEntries have carried after event `since`."""
+        """Return the number of log entries sent in AppendEntries after event `since`."""
         return sum(
             len(event.data["entries"])
             for event in self.sim.events[since:]
@@ -193,16 +194,18 @@ class Cluster:
     # Commands.
 
     def value(self) -> int:
-        """A value that no other command has."""
+        """Return a new unique command value."""
         self._commands += 1
         return self._commands
 
     def start(self, server: str, value: int | None = None) -> Started | None:
-        """Hand a command to a server; where it stands if the server took it, as a leader does."""
+        """Submit a command to a node, and return its log position, or None if the node did not
+        accept it.
+        """
         if not self.is_up(server):
             return None
         value = self.value() if value is None else value
-        # Clients are few; each gives up what it had asked before.
+        # Clients are limited, so they are reused, abandoning any earlier request.
         client = f"c{value % 40}"
         self.sim.do({"write": {"key": "x", "value": value, "to": server, "client": client}})
         self._look()
@@ -214,9 +217,9 @@ class Cluster:
         return None
 
     def agree(self, servers: int, retry: bool = True, value: int | None = None) -> int:
-        """A command is agreed on by at least so many servers; its index.
+        """Submit a command, wait until at least `servers` nodes apply it, and return its index.
 
-        With `retry` it is started again wherever a leader is found, if it was lost.
+        With `retry`, a lost command is submitted again to the current leader.
         """
         value = self.value() if value is None else value
         begun = self.sim.now_us
@@ -235,7 +238,7 @@ class Cluster:
         raise AssertionError(f"no agreement on {value} in {PATIENCE_MS} ms")
 
     def is_agreed(self, index: int, value: int, servers: int, within_ms: int = 2000) -> bool:
-        """Whether so many servers apply this value at `index` before long."""
+        """Return whether at least `servers` nodes apply `value` at `index` within the time limit."""
         for _ in range(within_ms // 20):
             if self.committed(index) >= servers:
                 return bool(self.agreed[index] == value)
@@ -243,12 +246,12 @@ class Cluster:
         return False
 
     def log_lengths(self) -> list[int]:
-        """How many entries each server's log holds, beyond its snapshot."""
+        """Return the number of entries in each node's log, excluding its snapshot."""
         return [len(self.sim.state(server)["log"]) for server in self.servers]
 
-    # The end.
+    # Teardown.
 
     def finish(self) -> None:
-        """All that must hold of any run."""
+        """Assert that the run had no safety violations."""
         self._look()
         assert self.sim.violations == []

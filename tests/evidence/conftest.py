@@ -1,4 +1,4 @@
-"""Clusters for the tests of the course: whatever a test does, in the end nothing may have fallen."""
+"""Cluster fixture for the MIT 6.5840 tests."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from tests.evidence.cluster import Cluster
 
 @pytest.fixture
 def made() -> Iterator[Callable[..., Cluster]]:
-    """Make clusters; each is held to its promises when the test is over."""
+    """Yield a cluster factory, and check each cluster for safety violations after the test."""
     clusters: list[Cluster] = []
 
     def make(servers: int, **more: Any) -> Cluster:

@@ -1,4 +1,4 @@
-"""Random runs in which much goes wrong and much is achieved all the same."""
+"""Random runs that make progress despite many faults."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from raftviz.engine.core.rng import Stream, stream
 def busy_run(
     seed: int, rounds: int = 60, nodes: int = 5, wild: bool = False, **options: Any
 ) -> Simulation:
-    """Clients write all the time; every now and then something fails, and later works again.
+    """Return a run with continuous client writes and intermittent faults.
 
-    A wild run changes members, takes snapshots, hands leadership over and stalls disks besides.
+    A `wild` run also has membership changes, snapshots, leadership transfers and disk stalls.
     """
     sim = Simulation(nodes, seed=seed, timers="auto", options=options)
     chance = stream(seed, "busy run")
@@ -22,7 +22,7 @@ def busy_run(
         for command in (*_trouble(sim, chance), *change, _write(sim, chance, number)):
             try:
                 sim.do(command)
-            except Error:  # what cannot be, as things stand, is left out
+            except Error:  # skip commands that are invalid in the current state
                 continue
         sim.do({"advance": chance.between(5, 120)})
     return sim

@@ -1,4 +1,4 @@
-"""A cluster by hand: the few things that these tests do and look at, under short names."""
+"""Shorthand for driving and inspecting a manually controlled cluster."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ from raftviz.engine.core.events import Event
 
 
 class Scene:
-    """A simulation whose timers fire when a test says so, each message taking 10 ms."""
+    """A simulation with manual timers and a fixed latency of 10 ms."""
 
     def __init__(self, nodes: int | Sequence[str] = 3, **more: Any) -> None:
         more.setdefault("timing", {"latency": [10, 10]})
         self.sim = Simulation(nodes, **more)
 
-    # Doing.
+    # Actions.
 
     def do(self, *commands: Mapping[str, Any]) -> Scene:
         for command in commands:
@@ -27,7 +27,7 @@ class Scene:
         return self.do({"settle": True})
 
     def elect(self, node: str) -> Scene:
-        """Its election timer fires, and the messages that follow arrive."""
+        """Fire a node's election timer, let the cluster settle, and assert that the node won."""
         self.do({"timeout": node}).settle()
         assert self.role(node) == "leader"
         return self
@@ -39,7 +39,7 @@ class Scene:
         where = {} if to is None else {"to": to}
         return self.do({"write": {"key": "x", "value": value, "client": client, **where}})
 
-    # Looking.
+    # Queries.
 
     def role(self, node: str) -> str:
         role: str = self.sim.state(node)["state"]
@@ -50,7 +50,7 @@ class Scene:
         return term
 
     def terms(self, node: str) -> list[int]:
-        """The terms of its log."""
+        """Return the term of each entry in a node's log."""
         return [entry["term"] for entry in self.sim.state(node)["log"]]
 
     def logs(self) -> list[list[int]]:
@@ -63,12 +63,16 @@ class Scene:
         return [node for node in self.sim.node_ids if self.role(node) == "leader"]
 
     def client(self, name: str = "client") -> tuple[str, Any, str | None]:
-        """What a client was told: outcome, value, why."""
+        """Return a client's latest reply as (outcome, value, why)."""
         shown = self.sim.view()["clients"][name]
         return shown["outcome"], shown["value"], shown["why"]
 
     def sent(self, since: int = 0, **facts: Any) -> list[Event]:
-        """Messages sent after event `since`, whose data have these facts (`source` for "from")."""
+        """Return the `message_sent` events after event `since` whose data matches the keyword
+        arguments.
+
+        Use `source` for "from" and `target` for "to".
+        """
         wanted = {{"source": "from", "target": "to"}.get(k, k): v for k, v in facts.items()}
         return [
             event
@@ -79,7 +83,7 @@ class Scene:
 
     @property
     def now(self) -> int:
-        """How many events there are."""
+        """The number of events so far."""
         return len(self.sim.events)
 
     def is_safe(self) -> bool:

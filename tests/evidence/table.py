@@ -1,7 +1,7 @@
-"""Every rule of Figure 2, and every claim of §5.1 to §5.6 and §8, with the tests that show it.
+"""Map from each rule in Figure 2 and each claim in §5.1 to §5.6 and §8 to the tests that cover it.
 
-A rule is named by its place in the figure, a claim by its section and what it says in short. A test
-is named as `file::Class::test`, files by the short names in FILES.
+Rules are keyed by their position in the figure, and claims by section and summary. Tests are
+written as `file::Class::test`, using the short file names in FILES.
 """
 
 from __future__ import annotations

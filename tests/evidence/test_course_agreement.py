@@ -1,4 +1,4 @@
-"""The agreement tests of the course's Raft lab (3B), in virtual time and with several seeds."""
+"""The agreement tests of the MIT 6.5840 Raft lab (3B), in virtual time and with several seeds."""
 
 from __future__ import annotations
 
@@ -24,8 +24,9 @@ def test_basic_agreement(made: Make, seed: int) -> None:
 @pytest.mark.parametrize("pipelined", [False, True])
 @pytest.mark.parametrize("seed", SEEDS)
 def test_entry_count(made: Make, seed: int, pipelined: bool) -> None:
-    """Each entry travels to each follower once with pipelining; without, again with each heartbeat
-    that leaves before its answer is there.
+    """With pipelining, each entry is sent to each follower once.
+
+    Without it, every heartbeat sent before the reply arrives repeats the entry.
     """
     cluster = made(3, seed=seed, **({"max_inflight": 4} if pipelined else {}))
     cluster.agree(3)
@@ -69,7 +70,7 @@ def test_failure_of_leaders(made: Make, seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_agreement_after_a_follower_reconnects(made: Make, seed: int) -> None:
+def test_agreement_after_follower_reconnects(made: Make, seed: int) -> None:
     cluster = made(3, seed=seed)
     cluster.agree(3)
     follower = cluster.after(cluster.one_leader(), 1)
@@ -95,7 +96,7 @@ def test_no_agreement_if_too_many_followers_disconnect(made: Make, seed: int) ->
     cluster.wait(2 * ELECTION_MS)
     assert cluster.committed(2) == 0
     cluster.connect(*away)
-    # Those who were away may have elected one of them, and index 2 be forgotten.
+    # The disconnected nodes may have elected a leader that discarded index 2.
     started = cluster.start(cluster.one_leader())
     assert started is not None and started.index in (2, 3)
     cluster.agree(5)
@@ -114,8 +115,8 @@ def test_concurrent_starts(made: Make, seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_rejoin_of_a_partitioned_leader(made: Make, seed: int) -> None:
-    """It has appended commands alone; when it is back, they are gone."""
+def test_rejoin_of_partitioned_leader(made: Make, seed: int) -> None:
+    """Commands that the leader appended while partitioned are discarded when it rejoins."""
     cluster = made(3, seed=seed)
     cluster.agree(3)
     first = cluster.one_leader()
@@ -135,12 +136,12 @@ def test_rejoin_of_a_partitioned_leader(made: Make, seed: int) -> None:
 
 @pytest.mark.parametrize("hints", [False, True])
 @pytest.mark.parametrize("seed", campaign(range(1, 4)))
-def test_a_leader_backs_up_quickly_over_incorrect_logs(made: Make, seed: int, hints: bool) -> None:
+def test_leader_backs_up_quickly_over_incorrect_logs(made: Make, seed: int, hints: bool) -> None:
     cluster = made(5, seed=seed, conflict_hints=hints)
     cluster.agree(5)
     first = cluster.one_leader()
     others = [cluster.after(first, steps) for steps in (2, 3, 4)]
-    cluster.disconnect(*others)  # the leader and one follower stay together
+    cluster.disconnect(*others)  # the leader and one follower stay connected
     _start_many(cluster, first)
     cluster.wait(ELECTION_MS / 2)
     cluster.disconnect(first, cluster.after(first, 1))
@@ -162,9 +163,9 @@ def test_a_leader_backs_up_quickly_over_incorrect_logs(made: Make, seed: int, hi
         for event in cluster.sim.events[before:]
         if event.kind == "index_changed" and event.data["why"] == "refused"
     ]
-    if hints:  # for each follower and each term in which its log differs
+    if hints:  # one step per follower and conflicting term
         assert len(steps_back) <= 4 * 3
-    else:  # for each entry in which it does
+    else:  # one step per conflicting entry
         assert 50 <= len(steps_back) <= 50 + 100 + 100 + 4
 
 

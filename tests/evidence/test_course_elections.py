@@ -1,4 +1,4 @@
-"""The election tests of the course's Raft lab (3A), in virtual time and with several seeds."""
+"""The election tests of the MIT 6.5840 Raft lab (3A), in virtual time and with several seeds."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ Make = Callable[..., Cluster]
 
 @pytest.mark.parametrize("seed", SEEDS)
 def test_initial_election(made: Make, seed: int) -> None:
-    """A leader is elected, and without failures it stays."""
+    """A leader is elected and stays in place as long as nothing fails."""
     cluster = made(3, seed=seed)
     leader = cluster.one_leader()
     term = cluster.one_term()
@@ -26,13 +26,13 @@ def test_initial_election(made: Make, seed: int) -> None:
 
 @pytest.mark.parametrize("seed", SEEDS)
 def test_re_election(made: Make, seed: int) -> None:
-    """After a network failure there is another leader; without a quorum there is none."""
+    """A new leader is elected after a network failure, but only if there is a quorum."""
     cluster = made(3, seed=seed)
     first = cluster.one_leader()
     cluster.disconnect(first)
     second = cluster.one_leader()
     assert second != first
-    cluster.connect(first)  # who led before does not disturb who leads now
+    cluster.connect(first)  # the old leader does not disrupt the new one
     assert cluster.one_leader() == second
     assert not cluster.leads(first)
     cluster.disconnect(second, cluster.after(second, 1))
@@ -46,7 +46,7 @@ def test_re_election(made: Make, seed: int) -> None:
 
 @pytest.mark.parametrize("seed", SEEDS)
 def test_many_elections(made: Make, seed: int) -> None:
-    """Again and again three of seven are cut off: the others lead on, or elect."""
+    """Repeatedly disconnect three of seven nodes. The rest keep their leader or elect one."""
     cluster = made(7, seed=seed)
     cluster.one_leader()
     for _ in range(10):

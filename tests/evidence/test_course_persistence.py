@@ -1,5 +1,6 @@
-"""The persistence tests of the course's Raft lab (3C), in virtual time and with several seeds:
-crashes, the run of Figure 8 by chance, unreliable networks, and churn.
+"""The persistence tests of the MIT 6.5840 Raft lab (3C), in virtual time and with several seeds.
+
+They cover crashes, a randomized Figure 8, unreliable networks and churn.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ Make = Callable[..., Cluster]
 
 @pytest.mark.parametrize("seed", SEEDS)
 def test_persist_1(made: Make, seed: int) -> None:
-    """Everybody restarts, then leaders and followers in turn."""
+    """Restart all nodes, then leaders and followers in turn."""
     cluster = made(3, seed=seed)
     cluster.agree(3)
     cluster.crash(*cluster.servers)
@@ -42,7 +43,7 @@ def test_persist_1(made: Make, seed: int) -> None:
 
 @pytest.mark.parametrize("seed", SEEDS)
 def test_persist_2(made: Make, seed: int) -> None:
-    """Majorities that have one server in common, which has restarted in between."""
+    """Successive majorities overlap in one node, which restarts in between."""
     cluster = made(5, seed=seed)
     for _ in range(5):
         cluster.agree(5)
@@ -79,7 +80,7 @@ def test_persist_3(made: Make, seed: int) -> None:
 @pytest.mark.parametrize("noop", [False, True])
 @pytest.mark.parametrize("seed", SEEDS)
 def test_figure_8(made: Make, seed: int, noop: bool) -> None:
-    """Leaders crash with entries half replicated, over and over, three servers being up."""
+    """Repeatedly crash leaders with partly replicated entries, keeping three nodes up."""
     cluster = made(5, seed=seed, noop_on_election=noop)
     cluster.agree(1)
     for _ in range(400):
@@ -118,7 +119,7 @@ def _a_leader(cluster: Cluster) -> str:
 
 @pytest.mark.parametrize("seed", SEEDS)
 def test_figure_8_unreliable(made: Make, seed: int) -> None:
-    """The same, servers being cut off instead, with messages that come late and out of order."""
+    """Like `test_figure_8`, but with disconnects instead of crashes, and late, reordered messages."""
     cluster = made(5, seed=seed, unreliable=True, conflict_hints=True)
     cluster.agree(1)
     for number in range(120):
@@ -139,12 +140,12 @@ def test_figure_8_unreliable(made: Make, seed: int) -> None:
 
 @dataclass
 class Asker:
-    """A client that starts a command with every server, waits for a while, and starts the next."""
+    """A client that submits a command to every node, waits a while, and submits the next."""
 
     waits_for: list[tuple[Started, int]] = field(default_factory=list)
     rounds: int = 0
     got: list[int] = field(default_factory=list)
-    """The values that were agreed on where it had been told that they stood."""
+    """Values that were committed at the index that the leader reported."""
 
     def act(self, cluster: Cluster) -> None:
         for started, value in list(self.waits_for):
@@ -163,7 +164,7 @@ class Asker:
 @pytest.mark.parametrize("unreliable", [False, True], ids=["reliable", "unreliable"])
 @pytest.mark.parametrize("seed", SEEDS)
 def test_churn(made: Make, seed: int, unreliable: bool) -> None:
-    """Servers come and go under three clients; what these were promised is there in the end."""
+    """Nodes come and go while three clients write. Every acknowledged write must survive."""
     cluster = made(5, seed=seed, unreliable=unreliable, conflict_hints=True)
     askers = [Asker() for _ in range(3)]
     for _ in range(20):

@@ -1,4 +1,4 @@
-"""The snapshot tests of the course's Raft lab (3D), in virtual time and with several seeds."""
+"""The snapshot tests of the MIT 6.5840 Raft lab (3D), in virtual time and with several seeds."""
 
 from __future__ import annotations
 
@@ -11,10 +11,10 @@ from tests.evidence.cluster import Cluster
 
 SEEDS = campaign(range(1, 4))
 INTERVAL = 10
-"""A server takes a snapshot after so many entries."""
+"""Number of applied entries after which a node takes a snapshot."""
 
 LONGEST_LOG = 3 * INTERVAL
-"""A log that is compacted holds no more: what came since the snapshot, and what was under way."""
+"""Maximum length of a compacted log: entries since the snapshot, plus those in flight."""
 
 Make = Callable[..., Cluster]
 
@@ -45,7 +45,7 @@ def test_snapshots_basic(made: Make, seed: int) -> None:
 )
 @pytest.mark.parametrize("seed", SEEDS)
 def test_install_snapshot(made: Make, seed: int, away: str | None, unreliable: bool) -> None:
-    """One server is away while the others take snapshots; it needs theirs when it is back."""
+    """A node that is absent while the others compact needs their snapshot when it returns."""
     options = {"snapshot_threshold": INTERVAL, "conflict_hints": True}
     cluster = made(3, seed=seed, unreliable=unreliable, **options)
     cluster.agree(3)
@@ -86,7 +86,7 @@ def come_back(cluster: Cluster, victim: str, away: str | None) -> None:
 
 @pytest.mark.parametrize("seed", SEEDS)
 def test_crash_all(made: Make, seed: int) -> None:
-    """All crash at once and go on from their snapshots."""
+    """All nodes crash at once and recover from their snapshots."""
     cluster = made(3, seed=seed, snapshot_threshold=INTERVAL)
     cluster.agree(3)
     for _ in range(5):
@@ -100,8 +100,8 @@ def test_crash_all(made: Make, seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_a_snapshot_survives_a_second_crash(made: Make, seed: int) -> None:
-    """All crash right after a snapshot, before anything follows it, and then once more."""
+def test_snapshot_survives_second_crash(made: Make, seed: int) -> None:
+    """All nodes crash twice right after a snapshot, before any further entry is appended."""
     cluster = made(3, seed=seed)
     last = [cluster.agree(3) for _ in range(5)][-1]
     for server in cluster.servers:

@@ -1,4 +1,4 @@
-"""Figure 7: the logs that a leader of term 8 may find, and how it makes them its own (§5.3)."""
+"""Figure 7: the follower logs that a term 8 leader may find, and how it repairs them (§5.3)."""
 
 from __future__ import annotations
 
@@ -18,12 +18,12 @@ FOLLOWERS = {
     "e": [1, 1, 1, 4, 4, 4, 4],
     "f": [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
 }
-# How often each refuses AppendEntries until the logs agree: one by one, and with hints.
+# Number of AppendEntries that each follower rejects until the logs match: (without, with) hints.
 REFUSALS = {"a": (1, 1), "b": (6, 1), "c": (0, 0), "d": (0, 0), "e": (5, 2), "f": (7, 2)}
 
 
 def figure_7(hints: bool = False, leads: bool = True) -> Scene:
-    """All seven servers, node "leader" leading term 8, or about to campaign for it."""
+    """Return the seven nodes, with "leader" either leading term 8 or about to campaign for it."""
     leader = {"state": "leader", "term": 8} if leads else {"term": 7}
     given = {
         "leader": {**leader, "log": LEADER},
@@ -34,7 +34,7 @@ def figure_7(hints: bool = False, leads: bool = True) -> Scene:
 
 @pytest.mark.parametrize("hints", [False, True], ids=["one by one", "hints"])
 @pytest.mark.parametrize("follower", FOLLOWERS)
-def test_refusals_until_the_logs_agree(follower: str, hints: bool) -> None:
+def test_rejections_until_logs_match(follower: str, hints: bool) -> None:
     scene = figure_7(hints).beat("leader")
     assert scene.terms(follower)[: len(LEADER)] == LEADER
     refused = scene.sent(source=follower, type="AppendEntries", reply=True, success=False)
@@ -43,8 +43,8 @@ def test_refusals_until_the_logs_agree(follower: str, hints: bool) -> None:
     assert scene.is_safe()
 
 
-def test_extra_entries_stay_until_the_leader_appends() -> None:
-    """A heartbeat conflicts with nothing: c and d keep what follows the leader's last entry."""
+def test_extra_entries_stay_until_leader_appends() -> None:
+    """A heartbeat conflicts with nothing, so c and d keep their entries beyond the leader's log."""
     scene = figure_7().beat("leader").beat("leader")
     assert scene.terms("c") == FOLLOWERS["c"] and scene.terms("d") == FOLLOWERS["d"]
     scene.write("new", to="leader").settle()
@@ -56,8 +56,8 @@ def test_extra_entries_stay_until_the_leader_appends() -> None:
     assert scene.is_safe()
 
 
-def test_who_could_have_voted_for_the_leader() -> None:
-    """a, b, e and f: with itself that makes five of seven. c has a longer log, d a later last term."""
+def test_only_followers_without_newer_logs_vote_for_leader() -> None:
+    """a, b, e and f vote, for five of seven in all. c has a longer log, and d a later last term."""
     scene = figure_7(leads=False).do({"timeout": "leader"}, {"deliver": {"from": "leader"}})
     votes = {
         event.node: (event.data["voteGranted"], event.data["reason"])
@@ -69,6 +69,6 @@ def test_who_could_have_voted_for_the_leader() -> None:
     assert scene.role("leader") == "leader" and scene.term("leader") == 8
 
 
-def test_the_specification_allows_it_all() -> None:
+def test_trace_conforms_to_spec() -> None:
     scene = figure_7(leads=False).elect("leader").write("new", to="leader").settle()
     assert len(list(keep(obey(trace(scene.sim.events))))) > 50

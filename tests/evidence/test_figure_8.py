@@ -15,8 +15,11 @@ FIRST = {"term": 1, "log": [1]}
 
 
 def until_c(**options: object) -> Scene:
-    """(a) S1 leads term 2 and replicates index 2 to S2; (b) S5 leads term 3 with another index 2;
-    (c) S1 leads term 4 and replicates index 2 of term 2 to S3.
+    """Run Figure 8 through step (c).
+
+    - (a) S1 leads term 2 and replicates index 2 to S2.
+    - (b) S5 leads term 3 with a different entry at index 2.
+    - (c) S1 leads term 4 and replicates its term 2 entry at index 2 to S3.
     """
     scene = Scene(SERVERS, given=dict.fromkeys(SERVERS, FIRST), options=options)
     # (a)
@@ -30,7 +33,7 @@ def until_c(**options: object) -> Scene:
     assert voters == ["S3", "S4"]
     scene.write("three", to="S5").do({"crash": "S5"}, {"drop": "all"})
     assert scene.logs() == [[1, 2], [1, 2], [1], [1], [1, 3]]
-    # (c): what S1 tries in term 3 is refused, as S3 and S4 have voted in it.
+    # (c): S1 loses in term 3 because S3 and S4 have already voted in it.
     scene.do({"heal": True}, {"restart": "S1"}, {"timeout": "S1"}).settle()
     assert (scene.role("S1"), scene.term("S1")) == ("candidate", 3)
     scene.do({"timeout": "S1"}, {"deliver": {"from": "S1", "reply": False}})
@@ -43,7 +46,7 @@ def until_c(**options: object) -> Scene:
 
 
 def replicate(scene: Scene, peer: str) -> None:
-    """S1's AppendEntries and their answers go back and forth between it and one follower."""
+    """Exchange AppendEntries and replies between S1 and one follower until it has S1's log."""
     there, back = {"from": "S1", "to": peer}, {"from": peer, "to": "S1"}
     while scene.terms(peer)[: len(scene.terms("S1"))] != scene.terms("S1"):
         scene.do({"deliver": there}, {"deliver": back})
@@ -52,14 +55,14 @@ def replicate(scene: Scene, peer: str) -> None:
 
 
 def overwritten(scene: Scene) -> Scene:
-    """(d) S1 crashes, and S5 leads term 5 with the votes of S2, S3 and S4."""
+    """Run step (d): S1 crashes, and S5 wins term 5 with votes from S2, S3 and S4."""
     scene.do({"drop": "all"}, {"crash": "S1"}, {"restart": "S5"}, {"timeout": "S5"}).settle()
-    if scene.role("S5") != "leader":  # what it tried in term 4 was refused
+    if scene.role("S5") != "leader":  # it lost in term 4
         scene.elect("S5")
     return scene
 
 
-def test_c_an_older_entry_on_a_majority_is_not_committed() -> None:
+def test_c_older_entry_on_majority_is_not_committed() -> None:
     scene = until_c()
     assert scene.sim.state("S1")["matchIndex"]["S2"] == 2
     assert scene.sim.state("S1")["matchIndex"]["S3"] == 2
@@ -67,7 +70,7 @@ def test_c_an_older_entry_on_a_majority_is_not_committed() -> None:
     assert scene.is_safe()
 
 
-def test_d_it_may_still_be_overwritten() -> None:
+def test_d_older_entry_can_still_be_overwritten() -> None:
     scene = overwritten(until_c())
     assert (scene.leaders(), scene.term("S5")) == (["S5"], 5)
     assert scene.logs()[1:] == [[1, 3], [1, 3], [1, 3], [1, 3]]
@@ -77,7 +80,7 @@ def test_d_it_may_still_be_overwritten() -> None:
     assert len(list(keep(obey(trace(scene.sim.events))))) > 50
 
 
-def test_e_an_entry_of_the_current_term_commits_it() -> None:
+def test_e_current_term_entry_commits_older_entry() -> None:
     scene = until_c().do({"drop": "all"}).write("four", to="S1")
     for peer in ("S2", "S3"):
         replicate(scene, peer)
@@ -93,7 +96,7 @@ def test_e_an_entry_of_the_current_term_commits_it() -> None:
     assert len(list(keep(obey(trace(scene.sim.events))))) > 50
 
 
-def test_with_the_mistake_of_counting_older_terms_safety_falls_at_d() -> None:
+def test_commit_old_terms_bug_violates_safety_at_d() -> None:
     scene = until_c(bugs=["commit-old-terms"])
     assert scene.committed()[0] == 2
     with pytest.raises(RejectedError) as caught:
@@ -110,5 +113,5 @@ def test_with_the_mistake_of_counting_older_terms_safety_falls_at_d() -> None:
 
 
 def fallen(scene: Scene) -> set[str]:
-    """The properties that the checks have seen fall."""
+    """Return the names of the violated properties."""
     return {event.data["property"] for event in scene.sim.violations}

@@ -1,4 +1,4 @@
-"""§5.1, Raft basics, and §5.2, Leader election: one test for each claim (table.py has them all)."""
+"""One test for each claim in §5.1, Raft basics, and §5.2, Leader election. table.py lists them."""
 
 from __future__ import annotations
 
@@ -24,14 +24,14 @@ class TestBasics:
     """§5.1."""
 
     @pytest.mark.parametrize("seed", SEEDS)
-    def test_normally_there_is_one_leader_and_all_others_follow(self, seed):
+    def test_normal_operation_has_one_leader_and_only_followers(self, seed):
         sim = running(seed)
         sim.do({"advance": 2000})
         roles = sorted(sim.state(node)["state"] for node in sim.node_ids)
         assert roles == ["follower"] * 4 + ["leader"]
 
     def test_followers_are_passive(self):
-        """They issue no requests, they answer: nothing that a follower sends is a request."""
+        """Followers only send replies, never requests."""
         sim = running(1)
         sim.do({"write": {"key": "x", "value": 1}})
         sim.do({"advance": 1000})
@@ -42,13 +42,13 @@ class TestBasics:
             if event.kind == "message_sent" and role.get(event.node, "follower") == "follower":
                 assert event.data["reply"]
 
-    def test_a_follower_redirects_the_client_to_the_leader(self):
+    def test_follower_redirects_client_to_leader(self):
         scene = Scene().elect("node2").write(1, to="node3")
         assert scene.client() == ("failed", None, "not_leader")
         assert scene.sim.view()["clients"]["client"]["hint"] == "node2"
         assert scene.logs() == [[], [], []]
 
-    def test_terms_are_consecutive_integers_and_begin_with_an_election(self):
+    def test_terms_are_consecutive_and_begin_with_election(self):
         sim = running(2)
         for _ in range(4):
             (leader,) = [n for n in sim.node_ids if sim.state(n)["state"] == "leader"]
@@ -63,7 +63,7 @@ class TestBasics:
         others = [e for e in sim.events if e.kind == "term_changed" and e not in begun]
         assert all(e.data["to"] in firsts for e in others), "nobody else makes a term"
 
-    def test_a_split_vote_ends_a_term_without_a_leader_and_a_new_term_begins(self):
+    def test_split_vote_ends_term_without_leader(self):
         scene = Scene(4).do({"timeout": "node1"}, {"timeout": "node2"})
         scene.do({"deliver": {"from": "node1", "to": "node3"}})
         scene.do({"deliver": {"from": "node2", "to": "node4"}}).settle()
@@ -72,8 +72,8 @@ class TestBasics:
         assert scene.leaders() == ["node1"] and scene.term("node1") == 2
 
     @pytest.mark.parametrize("seed", SEEDS)
-    def test_at_most_one_leader_in_a_term(self, seed):
-        """Candidates that campaign all at once: each term that comes of it has one leader or none."""
+    def test_at_most_one_leader_per_term(self, seed):
+        """Even when all nodes campaign at once, each term has at most one leader."""
         sim = Simulation(5, seed=seed, timers="auto", timing={"election_timeout": [30, 40]})
         sim.do({"advance": 3000})
         won = [(e.data["term"], e.node) for e in sim.events
@@ -81,7 +81,7 @@ class TestBasics:
         assert len({term for term, _ in won}) == len(won)
         assert sim.violations == []
 
-    def test_the_current_term_increases_monotonically(self):
+    def test_current_term_increases_monotonically(self):
         sim = running(3)
         sim.do({"isolate": "node1"})
         sim.do({"advance": 1500})
@@ -97,7 +97,7 @@ class TestBasics:
                     terms[event.node] = new
         assert max(terms.values()) > 2
 
-    def test_the_larger_term_wins_whenever_servers_communicate(self):
+    def test_larger_term_wins_when_nodes_communicate(self):
         scene = Scene(given={"node1": {"term": 1}, "node2": {"term": 5}, "node3": {"term": 3}})
         scene.do({"timeout": "node1"}).settle()
         assert [scene.term(n) for n in ("node1", "node2", "node3")] == [5, 5, 3]
@@ -105,14 +105,14 @@ class TestBasics:
         assert [scene.term(n) for n in ("node1", "node2", "node3")] == [6, 6, 6]
 
     @pytest.mark.parametrize("role", ["candidate", "leader"])
-    def test_a_candidate_or_leader_out_of_date_reverts_to_follower_at_once(self, role):
+    def test_outdated_candidate_or_leader_reverts_to_follower(self, role):
         lab = Lab(term=1).timeout()
         if role == "leader":
             lab.vote("s2")
         lab.append("s3", term=7)
         assert (lab.role, lab.term) == (Role.FOLLOWER, 7)
 
-    def test_a_request_with_a_stale_term_is_rejected(self):
+    def test_request_with_stale_term_is_rejected(self):
         scene = Scene(given={"node2": {"term": 9}}).do({"timeout": "node1"})
         scene.do({"deliver": {"to": "node2"}})
         (reply,) = scene.sent(source="node2", reply=True)
@@ -124,7 +124,7 @@ class TestBasics:
         lab.elected().write()
         assert [s.target for s in lab.all(Send)] == ["s2", "s3", "s4", "s5"]
 
-    def test_a_request_that_got_no_answer_is_sent_again(self):
+    def test_unanswered_request_is_retried(self):
         scene = Scene().elect("node1").write(1)
         scene.do({"drop": {"to": "node2"}}).settle()
         assert scene.terms("node2") == []
@@ -135,11 +135,11 @@ class TestBasics:
 class TestElection:
     """§5.2."""
 
-    def test_servers_start_as_followers(self):
+    def test_nodes_start_as_followers(self):
         sim = Simulation(5, timers="auto")
         assert {sim.state(node)["state"] for node in sim.node_ids} == {"follower"}
 
-    def test_a_server_remains_a_follower_while_it_receives_valid_rpcs(self):
+    def test_node_remains_follower_while_it_receives_valid_rpcs(self):
         sim = running(4)
         sim.do({"advance": 200})
         before = len(sim.events)
@@ -147,8 +147,8 @@ class TestElection:
         changed = {"role_changed", "term_changed", "voted"}
         assert not [event for event in sim.events[before:] if event.kind in changed]
 
-    def test_leaders_send_heartbeats_to_all_followers_to_maintain_their_authority(self):
-        """Without them, a follower campaigns, however well it is."""
+    def test_leader_loses_authority_without_heartbeats(self):
+        """Without heartbeats, even a healthy follower starts an election."""
         sim = running(5, nodes=3)
         (leader,) = [n for n in sim.node_ids if sim.state(n)["state"] == "leader"]
         term = sim.state(leader)["term"]
@@ -158,7 +158,7 @@ class TestElection:
         assert all(sim.state(node)["term"] > term for node in others)
 
     @pytest.mark.parametrize("seed", SEEDS)
-    def test_a_follower_that_hears_nothing_for_an_election_timeout_begins_an_election(self, seed):
+    def test_follower_starts_election_after_timeout(self, seed):
         sim = Simulation(3, seed=seed, timers="auto", timing={"election_timeout": [150, 300]})
         sim.do({"partition": [["node1"], ["node2"], ["node3"]]})
         sim.do({"advance": 300})
@@ -167,32 +167,32 @@ class TestElection:
         assert sorted(begun) == ["node1", "node2", "node3"]
         assert all(150_000 <= time <= 300_000 for time in begun.values())
 
-    def test_a_candidate_wins_with_votes_from_a_majority_of_the_full_cluster(self):
-        """Of five servers, two that are up cannot elect anybody; three can."""
+    def test_candidate_needs_majority_of_full_cluster(self):
+        """Two running nodes out of five cannot elect a leader, but three can."""
         scene = Scene(5).do({"crash": "node3"}, {"crash": "node4"}, {"crash": "node5"})
         scene.do({"timeout": "node1"}).settle()
         assert scene.role("node1") == "candidate"
         scene.do({"restart": "node3"}).elect("node1")
 
-    def test_votes_must_be_for_the_same_term(self):
+    def test_votes_must_be_for_same_term(self):
         lab = Lab(size=5).timeout().timeout().vote("s2", term=1).vote("s3", term=1)
         assert lab.role is Role.CANDIDATE
         assert lab.vote("s2").vote("s3").role is Role.LEADER
 
-    def test_one_vote_a_term_first_come_first_served(self):
+    def test_one_vote_per_term_first_come_first_served(self):
         scene = Scene().do({"timeout": "node1"}, {"timeout": "node2"})
         scene.do({"deliver": {"from": "node2", "to": "node3"}})
         scene.do({"deliver": {"from": "node1", "to": "node3"}})
         votes = [(e.data["to"], e.data["voteGranted"]) for e in scene.sent(source="node3")]
         assert votes == [("node2", True), ("node1", False)]
 
-    def test_a_vote_is_kept_across_a_crash(self):
+    def test_vote_survives_crash(self):
         scene = Scene().do({"timeout": "node1"}, {"deliver": {"to": "node3"}})
         scene.do({"crash": "node3"}, {"restart": "node3"}, {"timeout": "node2"})
         scene.do({"deliver": {"from": "node2", "to": "node3"}})
         assert scene.sent(source="node3", target="node2")[0].data["voteGranted"] is False
 
-    def test_a_new_leader_sends_heartbeats_to_prevent_new_elections(self):
+    def test_new_leader_sends_heartbeats_to_prevent_new_elections(self):
         lab = Lab(size=5).timeout().vote("s2").vote("s3")
         beats = lab.all(Send)
         assert [s.target for s in beats] == ["s2", "s3", "s4", "s5"]
@@ -201,15 +201,13 @@ class TestElection:
     @pytest.mark.parametrize(
         ("term", "role", "success"), [(1, Role.CANDIDATE, False), (2, Role.FOLLOWER, True)]
     )
-    def test_a_candidate_yields_to_a_leader_of_its_term_and_not_to_an_older(
-        self, term, role, success
-    ):
+    def test_candidate_yields_only_to_leader_of_current_term(self, term, role, success):
         lab = Lab(term=1).timeout().append("s2", term=term)
         assert (lab.role, lab.term, lab.answer().success) == (role, 2, success)
 
     @pytest.mark.parametrize("seed", SEEDS)
     def test_random_timeouts_resolve_split_votes(self, seed):
-        """All five start at once and need to be told apart; with one fixed timeout they never are."""
+        """All five nodes start together. With one fixed timeout, the tie is never broken."""
         timing = {"election_timeout": [150, 300], "latency": [10, 10]}
         sim = Simulation(5, seed=seed, timers="auto", timing=timing)
         sim.do({"run_until": {"leader": True, "within": 3000}})
@@ -218,12 +216,12 @@ class TestElection:
         alike.do({"advance": 3000})
         assert {alike.state(node)["state"] for node in alike.node_ids} == {"candidate"}
 
-    def test_each_candidate_restarts_its_timeout_at_the_start_of_an_election(self):
+    def test_candidate_restarts_timeout_at_start_of_election(self):
         lab = Lab().timeout()
         assert SetTimer("election", 150_000, 300_000) in lab.effects
         assert SetTimer("election", 150_000, 300_000) in lab.timeout().effects
 
-    def test_timeouts_are_chosen_from_the_whole_interval(self):
+    def test_timeouts_are_drawn_from_whole_interval(self):
         sim = Simulation(9, seed=1, timers="auto", timing={"election_timeout": [150, 300]})
         sim.do({"partition": [[node] for node in sim.node_ids]})
         sim.do({"advance": 20_000})

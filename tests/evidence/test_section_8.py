@@ -1,11 +1,11 @@
-"""§8, Client interaction: one test for each claim (table.py has them all)."""
+"""One test for each claim in §8, Client interaction. table.py lists them."""
 
 from __future__ import annotations
 
 from tests.evidence.scene import Scene
 
 
-def test_a_client_that_asks_any_server_is_sent_to_the_leader():
+def test_any_follower_redirects_client_to_leader():
     scene = Scene(5).elect("node3")
     for node in ("node1", "node2", "node4", "node5"):
         scene.write(1, to=node, client=node)
@@ -15,26 +15,28 @@ def test_a_client_that_asks_any_server_is_sent_to_the_leader():
     assert scene.client()[0] == "ok"
 
 
-def test_a_request_to_a_crashed_leader_fails_and_the_client_tries_another_server():
+def test_client_tries_another_node_after_leader_crash():
     scene = Scene().elect("node1").do({"crash": "node1"}).write(1, to="node1")
     assert scene.client() == ("failed", None, "unreachable")
     scene.elect("node2").do({"retry": {"to": "node2"}}).settle()
     assert scene.client()[:2] == ("ok", 1)
 
 
-def test_a_client_whose_leader_crashed_does_not_know_the_outcome():
+def test_outcome_is_unknown_if_leader_crashes():
     scene = Scene().elect("node1").write(1).do({"crash": "node1"})
     assert scene.client() == ("unknown", None, "crashed")
 
 
-def test_without_serial_numbers_a_retried_command_is_executed_twice():
-    """The leader commits and crashes before it answers; the client's retry is a second entry."""
+def test_retried_command_executes_twice_without_serial_numbers():
+    """The leader replicates the entry but crashes before replying, so the retry adds a second
+    entry.
+    """
     scene = Scene().elect("node1").write("a").do({"deliver": {"to": "node2"}}, {"crash": "node1"})
     scene.elect("node2").do({"retry": {"to": "node2"}}).settle()
     assert [entry["set"] for entry in scene.sim.state("node2")["log"]] == [{"x": "a"}, {"x": "a"}]
 
 
-def test_with_serial_numbers_it_is_executed_once_and_answered_again():
+def test_retried_command_executes_once_with_serial_numbers():
     options = {"client_sessions": True}
     scene = Scene(options=options).elect("node1").write("a")
     scene.do({"deliver": {"to": "node2"}}, {"crash": "node1"})
@@ -48,8 +50,8 @@ def test_with_serial_numbers_it_is_executed_once_and_answered_again():
     assert scene.client()[:2] == ("ok", "a") and len(scene.terms("node2")) == logged
 
 
-def test_a_deposed_leader_does_not_answer_a_read():
-    """It does not know of its deposition; a majority would have to confirm it, and does not."""
+def test_deposed_leader_does_not_serve_read():
+    """The old leader does not know that it was deposed, but no majority confirms its leadership."""
     scene = Scene().elect("node1").write("old").settle().do({"isolate": "node1"})
     scene.elect("node2").write("new", to="node2").settle()
     assert scene.leaders() == ["node1", "node2"]
@@ -61,7 +63,7 @@ def test_a_deposed_leader_does_not_answer_a_read():
     assert scene.client("reader")[:2] == ("ok", "new")
 
 
-def test_before_a_read_the_leader_exchanges_heartbeats_with_a_majority():
+def test_leader_exchanges_heartbeats_with_majority_before_read():
     scene = Scene(5).elect("node1").write(1).settle()
     now = scene.now
     scene.do({"read": {"key": "x", "client": "reader"}})
@@ -71,7 +73,7 @@ def test_before_a_read_the_leader_exchanges_heartbeats_with_a_majority():
         assert scene.client("reader")[0] == outcome
 
 
-def test_an_acknowledgement_of_an_earlier_round_does_not_confirm_a_read():
+def test_acknowledgment_of_earlier_round_does_not_confirm_read():
     scene = Scene().elect("node1").write(1).settle().do({"heartbeat": "node1"})
     scene.do({"deliver": {"reply": False}})
     scene.do({"read": {"key": "x", "client": "reader"}})
@@ -81,8 +83,10 @@ def test_an_acknowledgement_of_an_earlier_round_does_not_confirm_a_read():
     assert scene.client("reader")[:2] == ("ok", 1)
 
 
-def test_a_new_leader_finds_out_what_is_committed_before_it_answers_a_read():
-    """node2 holds the committed entry, but cannot know that it is; reading must wait, or be stale."""
+def test_new_leader_learns_commit_index_before_serving_read():
+    """node2 has the entry but cannot know that it is committed, so an immediate read could be
+    stale.
+    """
     scene = Scene().elect("node1").write("a").settle().do({"crash": "node1"}).elect("node2")
     assert scene.sim.state("node2")["commitIndex"] == 0
     scene.do({"read": {"key": "x", "client": "reader"}}).settle()
@@ -91,7 +95,7 @@ def test_a_new_leader_finds_out_what_is_committed_before_it_answers_a_read():
     assert scene.client("reader")[0] == "ok"
 
 
-def test_a_blank_entry_at_the_start_of_its_term_tells_it_at_once():
+def test_noop_entry_lets_new_leader_serve_reads_immediately():
     options = {"noop_on_election": True}
     scene = Scene(options=options).elect("node1").write("a").settle().do({"crash": "node1"})
     scene.elect("node2")

@@ -1,4 +1,4 @@
-"""The table of rules is whole, and each test that it names is there."""
+"""The table of rules is complete, and every test that it names exists."""
 
 from __future__ import annotations
 
@@ -16,15 +16,15 @@ NUMBERED = {
     "Candidates": 4,
     "Leaders": 4,
 }
-"""How many rules each part of Figure 2 has."""
+"""Number of rules in each part of Figure 2."""
 
 SHOWN_ELSEWHERE = ("paper",)
-"""Files that show more than the rules."""
+"""Files that also contain tests that the table does not list."""
 
 
 @cache
 def members_of(short: str) -> list[str]:
-    """The tests of a file, as the table names them."""
+    """Return a file's test names in the form that the table uses."""
     found = []
     for node in ast.parse((ROOT / FILES[short]).read_text("utf-8")).body:
         members = node.body if isinstance(node, ast.ClassDef) else [node]
@@ -38,7 +38,7 @@ def members_of(short: str) -> list[str]:
 
 
 def named() -> dict[str, list[str]]:
-    """Every rule and claim, and its tests."""
+    """Return a map from every rule and claim to its tests."""
     claims = {
         f"{section}, {claim}": tests
         for section, told in SECTIONS.items()
@@ -66,7 +66,7 @@ def test_every_section_is_in_the_table() -> None:
     assert list(SECTIONS) == sections and all(SECTIONS.values())
 
 
-def test_every_rule_has_tests_and_they_are_there() -> None:
+def test_every_rule_has_existing_tests() -> None:
     missing = [
         f"{rule}: there is no {test}"
         for rule, tests in named().items()
@@ -76,7 +76,7 @@ def test_every_rule_has_tests_and_they_are_there() -> None:
     assert not missing, "\n".join(missing)
 
 
-def test_every_test_of_the_evidence_is_in_the_table() -> None:
+def test_every_evidence_test_is_in_the_table() -> None:
     shown = {test for tests in named().values() for test in tests}
     forgotten = [
         test

@@ -1,4 +1,4 @@
-"""Short stories for mistakes: the commands that they are told with, and what each of them must show."""
+"""Command shorthands and assertions for short scenarios that expose injected bugs."""
 
 from __future__ import annotations
 
@@ -52,14 +52,19 @@ def without_the_mistake(schedule: Schedule) -> Schedule:
 
 
 def hold_story(protocol: str, bug: str, commands: list[Command]) -> None:
-    """The mistake breaks what it is said to break, and that makes a lesson; without it nothing breaks."""
+    """Assert that the commands violate a bug's documented property, but only with that bug
+    injected.
+    """
     wanted = properties_violated_by(bug, protocol)
     trial = play(schedule(protocol, commands, bug), wanted)
     hold_finding(trial, schedule(protocol, commands), wanted)
 
 
 def hold_finding(trial: Trial, right: Schedule, wanted: tuple[str, ...]) -> None:
-    """One of `wanted` falls, and that makes a lesson; nothing falls in `right`, the same without the mistake."""
+    """Assert that a trial violates one of `wanted` and converts to a passing lesson.
+
+    `right` is the same schedule without the bug, and must have no violations.
+    """
     assert trial.found is not None, [each.property for each in trial.broken]
     assert is_fair(right)
     assert play(right, wanted).broken == play(right).broken == ()

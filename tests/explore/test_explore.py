@@ -1,4 +1,4 @@
-"""The search finds what is wrong, finds nothing where nothing is, and finds the same every time."""
+"""The search finds injected bugs, has no false positives, and is deterministic."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from tests.campaigns import campaign
 from tests.explore.stories import without_the_mistake
 
 SOON = ["vote-twice", "majority-minus-one", "vote-without-log-check", "forget-log-tail"]
-"""Mistakes that a few schedules find."""
+"""Bugs that are found within a few schedules."""
 
 
 def hunt(bug: str, workers: int = 1, seed: int = 1, events: int = 300_000) -> Report:
@@ -40,7 +40,7 @@ def hunt(bug: str, workers: int = 1, seed: int = 1, events: int = 300_000) -> Re
 
 
 @pytest.mark.parametrize("bug", campaign([*SOON, "accept-stale-term"], fast=2))
-def test_a_mistake_is_found_and_what_was_found_is_a_lesson_that_holds(bug: str) -> None:
+def test_bug_is_found_and_exported_as_passing_lesson(bug: str) -> None:
     finding = hunt(bug).finding
     assert finding is not None and finding.found.property in properties_violated_by(bug)
     assert len(finding.schedule.commands) <= min(25, finding.commands)
@@ -56,7 +56,7 @@ def test_a_mistake_is_found_and_what_was_found_is_a_lesson_that_holds(bug: str) 
 
 
 @pytest.mark.parametrize("bug", campaign(FIXED_BUGS))
-def test_a_mistake_that_stops_a_cluster_is_found_and_named(bug: str) -> None:
+def test_liveness_bug_is_found_and_named(bug: str) -> None:
     finding = hunt(bug, events=100_000).finding
     assert finding is not None and finding.ending is not None
     assert finding.mistakes == (bug,), "without it the same cluster goes on"
@@ -65,7 +65,7 @@ def test_a_mistake_that_stops_a_cluster_is_found_and_named(bug: str) -> None:
     assert bug in yaml.safe_load(text)["summary"]
 
 
-def test_of_two_mistakes_the_one_that_stops_the_cluster_is_named() -> None:
+def test_liveness_finding_names_responsible_bug_of_two() -> None:
     options = {"bugs": ["stale-local-read", "never-refill"]}
     finding = search(
         SearchConfig(1, None, options, properties_violated_by("never-refill")), 20_000
@@ -73,7 +73,7 @@ def test_of_two_mistakes_the_one_that_stops_the_cluster_is_named() -> None:
     assert finding is not None and finding.mistakes == ("never-refill",)
 
 
-def test_every_kind_of_fault_is_mended_before_a_cluster_is_judged() -> None:
+def test_all_faults_are_healed_before_liveness_check() -> None:
     sim = Simulation(3)
     for command in (
         {"timeout": "node1"},
@@ -88,22 +88,22 @@ def test_every_kind_of_fault_is_mended_before_a_cluster_is_judged() -> None:
 
 
 @pytest.mark.slow
-def test_without_mistakes_a_mended_cluster_goes_on() -> None:
+def test_search_finds_no_liveness_violation_without_bugs() -> None:
     report = search(SearchConfig(seed=3, properties=LIVENESS_PROPERTIES), events=60_000)
     assert report.finding is None and report.schedules > 20
 
 
 @pytest.mark.slow
-def test_without_mistakes_nothing_is_found_and_the_runs_come_to_something() -> None:
+def test_search_without_bugs_finds_nothing_and_reaches_goals() -> None:
     report = search(SearchConfig(seed=2), events=60_000)
-    # A tree that would be too much for the rest is not begun.
+    # A tree search that might exceed the remaining budget is not started.
     assert report.finding is None and 60_000 - tree.MAX_EVENTS < report.events <= 60_000
     for goal in ("A leader", "A commit", "An entry is truncated", "A server restarts"):
         assert report.reached[goal] > 0, "a search that never comes to this proves nothing"
 
 
 @pytest.mark.slow
-def test_the_same_seed_finds_the_same_with_any_number_of_workers() -> None:
+def test_result_is_independent_of_worker_count() -> None:
     one, two = (hunt("forget-log-tail", workers) for workers in (1, 2))
     assert one == two and one.finding is not None
     other = hunt("forget-log-tail", seed=7)
@@ -112,7 +112,7 @@ def test_the_same_seed_finds_the_same_with_any_number_of_workers() -> None:
 
 
 @pytest.mark.integration
-def test_a_budget_is_never_overdrawn() -> None:
+def test_budget_is_never_exceeded() -> None:
     whole = search(SearchConfig(seed=3), 20_000)
     assert whole.events <= 20_000 < whole.events + 20_000
     short = search(SearchConfig(seed=3), whole.events - 1)
@@ -120,21 +120,21 @@ def test_a_budget_is_never_overdrawn() -> None:
     assert search(SearchConfig(seed=3), 1).schedules == 0
 
 
-def test_what_is_told_is_the_first_schedule_by_its_number() -> None:
+def test_lowest_numbered_failing_schedule_is_reported() -> None:
     aim = SearchConfig(1, None, {"bugs": ["vote-without-log-check"]}, ("Leader Completeness",))
     report = search(aim, events=300_000)
     first = next(number for number in range(1, 1000) if explore(number, aim).found)
     assert report.finding is not None and report.finding.number == first == report.schedules
 
 
-def test_a_schedule_is_played_again_to_the_same_end() -> None:
+def test_replaying_schedule_gives_same_result() -> None:
     aim = SearchConfig(1, None, {"bugs": ["forget-log-tail"]}, ("Leader Completeness",))
     trial = next(t for n in range(1, 200) if (t := explore(n, aim)).found)
     again = play(trial.schedule, ("Leader Completeness",))
     assert again.found == trial.found and again.events == trial.events
 
 
-def test_shrinking_keeps_the_property_and_only_makes_shorter() -> None:
+def test_shrinking_keeps_violation_and_is_minimal() -> None:
     aim = SearchConfig(3, None, {"bugs": ["vote-without-log-check"]}, ("Leader Completeness",))
     trial = next(t for n in range(1, 200) if (t := explore(n, aim)).found)
     best = shrink(trial, "Leader Completeness", ("bugs",))
@@ -148,7 +148,7 @@ def test_shrinking_keeps_the_property_and_only_makes_shorter() -> None:
 
 
 def cluster_of(number: int, aim: SearchConfig) -> dict[str, object]:
-    """Return the cluster of a schedule, without carrying the schedule out."""
+    """Return a schedule's cluster settings without running the schedule."""
     chance = rng.stream(aim.seed, f"schedule {number}")
     return swarm.draw(chance, number, aim.nodes, aim.options, aim.faults, aim.protocol).cluster
 
@@ -165,12 +165,12 @@ LEASE = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
         SearchConfig(properties=properties_violated_by("never-refill")),
     ],
 )
-def test_no_tree_grows_where_it_could_not_find_what_is_looked_for(aim: SearchConfig) -> None:
+def test_tree_search_is_skipped_where_it_cannot_find_target(aim: SearchConfig) -> None:
     assert explore(TREE_INTERVAL, aim).schedule.cluster == cluster_of(TREE_INTERVAL, aim)
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)
-def test_without_mistakes_nothing_falls_in_a_tree(protocol: str) -> None:
+def test_tree_search_finds_nothing_without_bugs(protocol: str) -> None:
     trial = explore(4 * TREE_INTERVAL, SearchConfig(protocol=protocol))
     assert trial.found is None and is_fair(trial.schedule)
     assert trial.events > 10 * len(play(trial.schedule).schedule.commands)
@@ -178,8 +178,8 @@ def test_without_mistakes_nothing_falls_in_a_tree(protocol: str) -> None:
 
 @pytest.mark.parametrize("bug", ["longest-log-wins", "skip-prev-log-check"])
 @pytest.mark.slow
-def test_a_given_state_stays_one_that_raft_can_be_in(bug: str) -> None:
-    """Else what is found would fall without the mistake, too."""
+def test_shrinking_keeps_given_state_reachable(bug: str) -> None:
+    """Otherwise, the finding would also occur without the bug."""
     aim = SearchConfig(1, None, {"bugs": [bug]}, properties_violated_by(bug))
     numbers = (number for number in range(1, 2000) if "given" in cluster_of(number, aim))
     trial = next(trial for number in numbers if (trial := explore(number, aim)).found)
@@ -199,8 +199,8 @@ REPEATED = Schedule(
 
 
 @pytest.mark.integration
-def test_sessions_stay_where_a_command_is_repeated() -> None:
-    """Without sessions it may be executed twice, which is no mistake (dissertation §6.3)."""
+def test_shrinking_keeps_sessions_when_command_is_retried() -> None:
+    """Without sessions, executing a retry twice is not a bug (dissertation §6.3)."""
     best = shrink(play(REPEATED, ("Linearizability",)), "Linearizability", ("bugs",)).schedule
     assert best.cluster["options"] == {"client_sessions": True, "bugs": ["retry-twice"]}
     assert play(without_the_mistake(best)).broken == ()
@@ -208,7 +208,7 @@ def test_sessions_stay_where_a_command_is_repeated() -> None:
 
 @pytest.mark.parametrize("options", [{}, {"client_sessions": False}, {"read_mode": "local"}])
 @pytest.mark.slow
-def test_every_schedule_that_is_drawn_is_fair(options: dict[str, object]) -> None:
+def test_every_generated_schedule_is_fair(options: dict[str, object]) -> None:
     trials = [explore(number, SearchConfig(seed=4, options=options)) for number in range(1, 81)]
     assert [trial.schedule for trial in trials if not is_fair(trial.schedule)] == []
     assert [trial.broken for trial in trials if trial.broken] == []
@@ -216,8 +216,8 @@ def test_every_schedule_that_is_drawn_is_fair(options: dict[str, object]) -> Non
 
 
 @pytest.mark.parametrize("fault", campaign(FAULTS))
-def test_what_raft_does_not_tolerate_is_tried_where_it_is_asked_for(fault: str) -> None:
-    """And a short run shows what comes of it."""
+def test_faults_outside_model_are_used_on_request(fault: str) -> None:
+    """The resulting violation shrinks to a short schedule."""
     report = search(SearchConfig(seed=1, properties=("Election Safety",), faults=(fault,)), 400_000)
     assert report.finding is not None
     schedule = report.finding.schedule
@@ -248,7 +248,7 @@ LEADS = {"state": "leader", "term": 2, "log": [1, 2]}
         ({}, "manual", {"node2": {"term": 1, "log": [1]}}, [], False),
     ],
 )  # fmt: skip
-def test_what_is_fair(options, timers, given, commands, fair) -> None:
+def test_is_fair_classifies_schedules(options, timers, given, commands, fair) -> None:
     cluster = {"nodes": 3, "seed": 1, "timers": timers, "options": options}
     if given:
         cluster["given"] = given
@@ -256,7 +256,7 @@ def test_what_is_fair(options, timers, given, commands, fair) -> None:
 
 
 class TestCommand:
-    def test_it_writes_what_it_found(self, tmp_path, capsys) -> None:
+    def test_command_writes_finding_to_file(self, tmp_path, capsys) -> None:
         file = tmp_path / "found.yaml"
         words = ["--bugs", "vote-twice", "--workers", "1", "--output", str(file)]
         assert main(["explore", *words]) == 1
@@ -265,7 +265,7 @@ class TestCommand:
         assert "A leader" in out, "it says what its schedules came to"
         assert main(["check", str(file)]) == 0
 
-    def test_it_says_when_there_is_nothing(self, tmp_path, capsys) -> None:
+    def test_command_reports_no_violation(self, tmp_path, capsys) -> None:
         file = tmp_path / "found.yaml"
         assert main(["explore", "--budget", "2000", "--workers", "1", "--output", str(file)]) == 0
         assert "No violation." in capsys.readouterr().out
@@ -286,7 +286,7 @@ class TestCommand:
             (["--output", "/nowhere/found.yaml"], "there is no folder"),
         ],
     )
-    def test_what_cannot_be_searched_is_refused(self, words, said, capsys) -> None:
+    def test_invalid_arguments_are_rejected(self, words, said, capsys) -> None:
         try:
             code = main(["explore", *words])
         except SystemExit as end:

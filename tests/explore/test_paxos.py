@@ -1,4 +1,4 @@
-"""What is searched of Raft is searched of other protocols: each mistake lets a promise fall, and nothing else does."""
+"""Bug search for Paxos: every injected bug violates a property, and correct runs violate none."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def by(client: str, value: int) -> Command:
 
 LOST = {"drop": {"from": "node1"}}
 LEFT_ALONE = [*lead(1), apart(1), write(1, 1), *lead(2), write(2, 2), SETTLE, HEAL]
-"""node1 holds a value for a slot in which the others have chosen another one."""
+"""Commands that leave node1 with a value in a slot for which the others chose a different one."""
 
 DECISION: dict[str, list[Command]] = {
     "forget-promise": [write(3, 3), arrives(2), *bounce(2), apart(3), write(1, 1), SETTLE],
@@ -91,13 +91,13 @@ STORIES = [
 ]
 
 
-def test_every_mistake_has_a_story() -> None:
+def test_every_bug_has_story() -> None:
     assert list(DECISION) == list(PROTOCOLS["paxos"].bugs)
     assert list(LOG) == list(PROTOCOLS["multipaxos"].bugs)
 
 
 @pytest.mark.parametrize(("protocol", "bug", "commands"), STORIES)
-def test_a_mistake_breaks_what_it_is_said_to_break_and_that_makes_a_lesson(
+def test_bug_violates_documented_property_and_exports_as_lesson(
     protocol: str, bug: str, commands: list[Command]
 ) -> None:
     hold_story(protocol, bug, commands)
@@ -107,7 +107,7 @@ def test_a_mistake_breaks_what_it_is_said_to_break_and_that_makes_a_lesson(
     ("protocol", "bug"),
     [("paxos", "own-value-first"), ("multipaxos", "apply-over-gap")],
 )
-def test_a_search_finds_a_mistake_and_makes_a_lesson_of_it(protocol: str, bug: str) -> None:
+def test_search_finds_bug_and_exports_lesson(protocol: str, bug: str) -> None:
     aim = SearchConfig(
         6, None, {"bugs": [bug]}, properties_violated_by(bug, protocol), protocol=protocol
     )
@@ -122,12 +122,12 @@ def test_a_search_finds_a_mistake_and_makes_a_lesson_of_it(protocol: str, bug: s
 
 @pytest.mark.parametrize("protocol", ["paxos", "multipaxos"])
 @pytest.mark.slow
-def test_without_mistakes_nothing_is_found(protocol: str) -> None:
+def test_search_finds_nothing_without_bugs(protocol: str) -> None:
     report = search(SearchConfig(seed=2, protocol=protocol), 30_000)
     assert report.finding is None and report.schedules > 20
 
 
-def test_only_what_a_protocol_has_may_fall_or_be_asked_for() -> None:
+def test_properties_and_faults_are_specific_to_protocol() -> None:
     assert "Election Safety" in property_names("raft") and "Agreement" not in property_names("raft")
     assert "Agreement" in property_names("paxos") and "Writes go through" not in property_names(
         "paxos"
@@ -146,12 +146,12 @@ def test_only_what_a_protocol_has_may_fall_or_be_asked_for() -> None:
         (["--options", "pre_vote=true"], "pre_vote"),
     ],
 )
-def test_what_another_protocol_has_is_refused(words, said, capsys) -> None:
+def test_raft_only_arguments_are_rejected(words, said, capsys) -> None:
     assert main(["explore", "--protocol", "multipaxos", *words]) == 2
     assert said in capsys.readouterr().err
 
 
-def test_the_command_searches_another_protocol(tmp_path, capsys) -> None:
+def test_command_searches_multi_paxos(tmp_path, capsys) -> None:
     file = tmp_path / "found.yaml"
     words = [
         "--protocol",

@@ -1,4 +1,4 @@
-"""What is searched of Raft is searched of ZAB: each mistake lets a promise fall, and nothing else does."""
+"""Bug search for ZAB: every injected bug violates a property, and correct runs violate none."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def mute(source: int, target: int) -> Command:
 
 
 def accepts(node: int, *others: int) -> list[Command]:
-    """It looks, hears of node1 from it and `others`, and accepts its epoch."""
+    """Return commands that make a node find node1 through it and `others`, and accept its epoch."""
     return [
         *looks(node),
         *(arrives(peer, type="Notification") for peer in (1, *others)),
@@ -52,10 +52,11 @@ PASS: Command = {"advance": 100}
 
 STORIES: dict[str, list[Command]] = {
     "share-epoch": [
-        # node1 and node2 open epoch 1, each with node3, which does not hear of it.
+        # node1 and node2 each propose epoch 1 with node3's vote, but node3 receives neither
+        # proposal.
         apart(2), *looks(1), arrives(3), mute(1, 3), SETTLE, HEAL,
         apart(1), *looks(3), arrives(2), arrives(3), mute(2, 3), SETTLE, HEAL,
-        # It accepts node1's, follows node2, and comes back.
+        # node3 accepts node1's epoch, follows node2, and returns to node1.
         apart(2), *accepts(3), mute(1, 3), SETTLE, HEAL,
         apart(1), *lead(3), HEAL, apart(2), *lead(3),
     ],
@@ -78,12 +79,12 @@ STORIES: dict[str, list[Command]] = {
 }  # fmt: skip
 
 
-def test_every_mistake_has_a_story() -> None:
+def test_every_bug_has_story() -> None:
     assert list(STORIES) == list(PROTOCOLS["zab"].bugs)
 
 
 @pytest.mark.parametrize("bug", STORIES)
-def test_a_mistake_breaks_what_it_is_said_to_break(bug: str) -> None:
+def test_bug_violates_documented_property(bug: str) -> None:
     hold_story("zab", bug, STORIES[bug])
 
 
@@ -92,12 +93,12 @@ FOUND = {
     "store-too-early": (1, 86), "forget-log-tail": (1, 1), "majority-minus-one": (1, 1),
     "stale-local-read": (1, 44),
 }  # fmt: skip
-"""The number of a schedule that finds each mistake, and the first seed to try."""
+"""For each bug: the number of a schedule that finds it, and the first seed to try."""
 
 
 @pytest.mark.integration
 @pytest.mark.parametrize("bug", [slow(bug) if FOUND[bug][0] > 1 else bug for bug in STORIES])
-def test_a_mistake_is_found_and_made_short(bug: str) -> None:
+def test_bug_is_found_and_shrunk(bug: str) -> None:
     wanted, (number, first) = properties_violated_by(bug, "zab"), FOUND[bug]
     aims = (
         SearchConfig(seed, None, {"bugs": [bug]}, wanted, protocol="zab") for seed in count(first)
@@ -110,7 +111,7 @@ def test_a_mistake_is_found_and_made_short(bug: str) -> None:
 
 
 @pytest.mark.integration
-def test_the_command_finds_a_mistake(tmp_path, capsys) -> None:
+def test_command_finds_bug(tmp_path, capsys) -> None:
     file = tmp_path / "found.yaml"
     words = ["--protocol", "zab", "--bugs", "store-after-gap", "--workers", "1", "-o", str(file)]
     assert main(["explore", *words]) == 1
@@ -120,6 +121,6 @@ def test_the_command_finds_a_mistake(tmp_path, capsys) -> None:
 
 
 @pytest.mark.slow
-def test_without_mistakes_nothing_is_found() -> None:
+def test_search_finds_nothing_without_bugs() -> None:
     report = search(SearchConfig(seed=2, protocol="zab"), 20_000)
     assert report.finding is None and report.schedules > 10

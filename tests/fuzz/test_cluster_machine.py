@@ -1,7 +1,7 @@
-"""The whole vocabulary of commands in any order, against a few laws that must always hold.
+"""Stateful fuzz test that runs commands in random order.
 
-Safety first: whatever is done, no property falls, and the journal adds up to what is shown. Then
-liveness: once all is mended, one leader emerges and what it commits reaches everybody.
+Safety: no property is ever violated, and replaying the journal reproduces the view. Liveness: once
+all faults are healed, a leader emerges and its commits reach every member.
 """
 
 from __future__ import annotations
@@ -49,7 +49,7 @@ groups = st.lists(st.integers(0, 2), min_size=4, max_size=4).map(
 )
 
 one = {"node": node}
-"""An option may be one server's own."""
+"""Optional field that limits an option to one node."""
 
 ARGUMENTS: dict[str, st.SearchStrategy[Any]] = {
     "timeout": node,
@@ -122,27 +122,27 @@ ARGUMENTS: dict[str, st.SearchStrategy[Any]] = {
     ),
 }
 
-# A lease rests on what timers promise, so nobody may fire one by hand.
+# Leases rely on timers, so no timer may be fired manually.
 LEASE = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
 BREAKS_LEASES = ("timeout", "timer", "option")
-# Only with sessions is a command that is sent again carried out once; local reads promise nothing.
+# A retry executes once only with sessions. Local reads carry no guarantee.
 SESSIONS = {"client_sessions": True}
 
-# A forged message, a cluster forced without a majority, or a disk that is lost or set back is outside
-# of what Raft tolerates, so its laws may fall.
+# Forged messages, forced clusters, and wiped or restored disks are outside Raft's fault model, so
+# they may violate safety.
 OUTSIDE_THE_MODEL = {"inject", "wipe", "restore", "force_new_cluster"}
 
 
-# Raft has nobody who proposes without leading.
+# In Raft, only the leader proposes.
 OF_OTHER_PROTOCOLS = {"duel"}
 
 
-def test_the_machine_speaks_the_whole_vocabulary():
+def test_fuzzer_covers_every_command():
     assert ARGUMENTS.keys() | OUTSIDE_THE_MODEL | OF_OTHER_PROTOCOLS == COMMANDS.keys()
 
 
 class ClusterMachine(RuleBasedStateMachine):
-    """Draws commands; a failure prints them as the steps of a lesson."""
+    """State machine that draws random commands. A failure prints them as lesson steps."""
 
     @initialize(
         seed=st.integers(0, 99),
@@ -187,11 +187,11 @@ class ClusterMachine(RuleBasedStateMachine):
         return "steps: [{do: " + json.dumps(steps) + "}]"
 
     def teardown(self) -> None:
-        """Heal a fork of it all: it must come to one leader and agree."""
+        """Heal a fork of the cluster, and assert that it elects a leader and converges."""
         sim = self.sim.fork()
         self._heal(sim)
         committed = max(sim.state(name)["commitIndex"] for name in sim.node_ids)
-        for _ in range(3):  # a leader that completes its own removal is one no more
+        for _ in range(3):  # a leader steps down after committing its own removal
             if sim.timers == "manual":
                 self._elect_by_hand(sim)
             else:
@@ -201,7 +201,7 @@ class ClusterMachine(RuleBasedStateMachine):
                 break
         sim.do({"write": {"key": "last", "value": "word", "client": "healer"}})
         sim.do({"settle": True})
-        if leader_of(sim) is None:  # as above, by this very write
+        if leader_of(sim) is None:  # this write committed the leader's removal
             self._elect_by_hand(sim)
         leader = leader_of(sim)
         assert leader is not None, self.lesson()
@@ -225,7 +225,7 @@ class ClusterMachine(RuleBasedStateMachine):
             for target in sim.node_ids:
                 if source != target:
                     sim.do({"link": {"from": source, "to": target, "loss": 0, "duplicate": 0}})
-        # PreVote, lest servers that were removed disturb the others for ever (dissertation §4.2.3).
+        # PreVote keeps removed nodes from disrupting the cluster forever (dissertation §4.2.3).
         calm = {"leader_stickiness": False, "read_mode": "linearizable", "pre_vote": True}
         sim.do({"option": {**calm, "max_entries_per_append": None}})
         for name in sim.node_ids:
@@ -240,7 +240,9 @@ class ClusterMachine(RuleBasedStateMachine):
                 sim.do({"timer": {"node": name, "name": "transfer"}})
 
     def _elect_by_hand(self, sim: Simulation) -> None:
-        """Without timers, servers campaign, those with the best log first, until one leads."""
+        """Fire election timers manually, most up-to-date log first, until a node becomes the
+        leader.
+        """
         if sim.view()["messages"]:
             sim.do({"drop": "all"})
         if sim.timers == "manual":
@@ -256,7 +258,7 @@ class ClusterMachine(RuleBasedStateMachine):
             try:
                 sim.do({"timeout": best} if leader is None else {"heartbeat": leader})
             except Error:
-                continue  # it is a member of nothing
+                continue  # the node is not a member
             sim.do({"settle": True})
             if leader is not None and leader == leader_of(sim):
                 return
@@ -264,7 +266,7 @@ class ClusterMachine(RuleBasedStateMachine):
 
 
 def leader_of(sim: Simulation) -> str | None:
-    """The leader of the highest term that any node is in."""
+    """Return the leader for the highest term of any node, or None."""
     states = {name: sim.state(name) for name in sim.node_ids}
     top = max(state["term"] for state in states.values())
     leaders = [n for n, s in states.items() if s["state"] == "leader" and s["term"] == top]
@@ -272,12 +274,12 @@ def leader_of(sim: Simulation) -> str | None:
 
 
 @pytest.mark.parametrize("examples", [10, slow(120)])
-def test_any_commands_in_any_order(examples: int):
+def test_random_command_sequences_are_safe_and_live(examples: int):
     run_state_machine_as_test(
         ClusterMachine,
         settings=settings(
             max_examples=examples,
             stateful_step_count=50,
-            phases=(Phase.generate, Phase.shrink),  # explaining would take minutes
+            phases=(Phase.generate, Phase.shrink),  # the explain phase takes minutes
         ),
     )

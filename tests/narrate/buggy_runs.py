@@ -1,4 +1,4 @@
-"""Runs in which servers of Paxos and ZAB break a rule on purpose."""
+"""Paxos and ZAB runs with injected bugs."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ STORIES: dict[str, dict[str, list[Command]]] = {
     "zab": test_zab.STORIES,
 }
 
-#: What the stories of the mistakes leave out.
+#: Extra runs for phrases that the bug stories do not cover.
 MORE: list[tuple[str, str, list[Command]]] = [
     ("zab", "majority-minus-one", [*lead(1), apart(1), write(1, 1)]),
     ("zab", "majority-minus-one", [*lead(1), apart(1), write(1, 1), *bounce(1), *lead(1)]),
@@ -77,7 +77,7 @@ MORE: list[tuple[str, str, list[Command]]] = [
 
 @cache
 def mistaken(protocol: str, bug: str, more: int = -1) -> Simulation:
-    """The story of a mistake, or one of MORE."""
+    """Run the story for an injected bug, or the entry of MORE at index `more`."""
     commands = STORIES[protocol][bug] if more < 0 else MORE[more][2]
     simulation = Simulation(**schedule(protocol, commands, bug).cluster)
     for command in commands:
@@ -86,6 +86,6 @@ def mistaken(protocol: str, bug: str, more: int = -1) -> Simulation:
 
 
 def all_mistaken() -> list[Simulation]:
-    """All these runs."""
+    """Return all runs with injected bugs."""
     runs = [mistaken(protocol, bug) for protocol, stories in STORIES.items() for bug in stories]
     return runs + [mistaken(protocol, bug, i) for i, (protocol, bug, _) in enumerate(MORE)]

@@ -1,7 +1,7 @@
-"""Every reason that the rules of Raft can give for what they do, read from their source.
+"""Static extraction of every reason that the Raft code can give for an event.
 
-A reason is the text that stands under "why" in what a rule notes, or that reaches it through a parameter
-of that name. So a new one is found here as soon as it is written, whether a test brings it about or not.
+A reason is a string stored under "why" in a note, either directly or through a parameter of that
+name. New reasons are found even if no test triggers them.
 """
 
 from __future__ import annotations
@@ -15,12 +15,12 @@ from tests.conventions.files import PACKAGE, nodes_of, python_files
 
 WHY = "why"
 Reasons = dict[tuple[str, str], str]
-"""(What is said, the reason): where that is written."""
+"""Maps (event kind, reason) to its source location."""
 
 
 @dataclass
 class Rule:
-    """A function: the kinds of notes that say its `why`, and what it may be."""
+    """A function in the source, with the event kinds that its `why` ends up in."""
 
     node: ast.FunctionDef
     file: str
@@ -33,7 +33,7 @@ def name_of(call: ast.Call) -> str:
 
 
 def texts(value: ast.AST) -> Iterator[str]:
-    """The texts that an expression may come to."""
+    """Yield the string literals that an expression can evaluate to."""
     if isinstance(value, ast.IfExp):
         yield from texts(value.body)
         yield from texts(value.orelse)
@@ -46,7 +46,7 @@ def is_why(value: ast.AST | None) -> bool:
 
 
 def stated(rule: Rule) -> Iterator[tuple[str, ast.AST]]:
-    """What a function notes, and the reason that it gives for it."""
+    """Yield (event kind, reason expression) for each note or reply that a function emits."""
     calls = [node for node in ast.walk(rule.node) if isinstance(node, ast.Call)]
     dicts = {
         target.id: node.value
@@ -71,9 +71,11 @@ def stated(rule: Rule) -> Iterator[tuple[str, ast.AST]]:
 
 
 def facts(data: ast.AST, dicts: dict[str, ast.Dict]) -> dict[str, ast.AST]:
-    """What a mapping says by name, with those that it is made of; `dicts` are those that have a name."""
+    """Return the items of a dict expression, expanding `**` with the named dict literals in
+    `dicts`.
+    """
     if isinstance(data, ast.Name):
-        others = {name: each for name, each in dicts.items() if name != data.id}  # may hold itself
+        others = {name: each for name, each in dicts.items() if name != data.id}  # avoids cycles
         return facts(dicts[data.id], others) if data.id in dicts else {}
     found: dict[str, ast.AST] = {}
     if isinstance(data, ast.Dict):
@@ -87,7 +89,7 @@ def _text(value: ast.AST | None) -> str:
 
 
 def given(rule: Rule, call: ast.Call, target: Rule) -> ast.AST | None:
-    """What a call hands over as the reason."""
+    """Return the expression that a call passes as `why`, or None."""
     names = [each.arg for each in target.node.args.args]
     place = names.index(WHY) - (names[0] == "self")
     for keyword in call.keywords:
@@ -97,7 +99,7 @@ def given(rule: Rule, call: ast.Call, target: Rule) -> ast.AST | None:
 
 
 def reasons() -> Reasons:
-    """All reasons of the rules of Raft, and of what is told to clients beside them."""
+    """Return all reasons found in the Raft code, including those in client replies."""
     rules = [
         Rule(node, path.relative_to(PACKAGE).as_posix())
         for folder in ("protocols", "raft", "engine")
@@ -121,7 +123,7 @@ def reasons() -> Reasons:
         if isinstance(call, ast.Call) and (taker := takers.get(name_of(call))) is not None
         if (why := given(rule, call, taker)) is not None
     ]
-    for _ in rules:  # as far as one hands on what it was given
+    for _ in rules:  # propagate through callers that forward `why`
         before = sum(len(rule.says) for rule in rules)
         for rule, taker, why in calls:
             if is_why(why):

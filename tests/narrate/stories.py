@@ -1,4 +1,4 @@
-"""Short runs that bring about what can happen, named for what they show."""
+"""Short, named runs that together cover the narration phrases."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.narrate.stories_beyond import ELECT, WRITE, Command
 
 VOTE = {"type": "RequestVote", "reply": True, "from": "node3", "term": 1, "voteGranted": True}
 
-#: name: (arguments of Simulation, commands)
+#: Maps a name to (Simulation arguments, commands).
 STORIES: dict[str, tuple[dict[str, Any], list[Command]]] = {
     "an election and a write": (
         {}, [*ELECT, *WRITE, {"heartbeat": "node1"}, {"settle": True}, {"timeout": "node2"}, {"settle": True}]
@@ -234,7 +234,10 @@ STORIES: dict[str, tuple[dict[str, Any], list[Command]]] = {
 
 
 def told(simulation: Simulation, mistaken: bool = False) -> list[tuple[Event, Sentence]]:
-    """Every event of a run that has a sentence, with it; `mistaken`, as if servers had broken rules before."""
+    """Return (event, sentence) for each narrated event of a run.
+
+    With `mistaken`, narrate every event as if a bug had been injected earlier.
+    """
     events = [copy(event) for event in simulation.events]
     for event in events:
         event.mistaken = event.mistaken or mistaken
@@ -243,7 +246,7 @@ def told(simulation: Simulation, mistaken: bool = False) -> list[tuple[Event, Se
 
 
 def run(name: str) -> Simulation:
-    """The story of that name."""
+    """Run the named story and return its simulation."""
     arguments, commands = STORIES[name]
     simulation = Simulation(**{"timing": {"latency": [12, 12]}, **arguments})
     for command in commands:
@@ -252,5 +255,5 @@ def run(name: str) -> Simulation:
 
 
 def texts(simulation: Simulation) -> list[str]:
-    """The sentences of a run."""
+    """Return a run's narration as English text."""
     return [text(said) for _, said in told(simulation)]

@@ -1,4 +1,4 @@
-"""Short runs beyond Figure 2: disks, snapshots, members, sessions, leases, clients that act, mistakes."""
+"""Short Raft runs beyond Figure 2: disks, snapshots, membership, clients, leases and injected bugs."""
 
 from __future__ import annotations
 
@@ -96,7 +96,7 @@ STORIES: dict[str, Story] = {
         [{"inject": {**AN_INSTALL, "term": 1, "configuration": JOINT}},
          {"inject": {**AN_INSTALL, "term": 1, "lastIncludedIndex": 5, "configuration": THREE}}],
     ),
-    # Members.
+    # Membership.
     "a server joins, and the leader leaves": (
         {"options": {"noop_on_election": True}},
         [*ELECT, {"add_node": "node4"}, {"settle": True}, *BEAT, {"remove_node": "node1"}, {"settle": True}],
@@ -196,7 +196,7 @@ STORIES: dict[str, Story] = {
         {"options": {"max_inflight": 4}},
         [*ELECT, *WRITE, {"write": {"key": "k", "value": 2}}, {"write": {"key": "k", "value": 3}}, {"settle": True}],
     ),
-    # Mistakes on purpose.
+    # Injected bugs.
     "a server votes twice": (
         {"options": {"bugs": ["vote-twice"]}},
         [{"timeout": "node1"}, {"deliver": {"to": "node3"}}, {"timeout": "node2"}, {"settle": True}],

@@ -1,4 +1,4 @@
-"""Short runs of Paxos: one decision, and a log of them."""
+"""Short runs of single-decree Paxos and Multi-Paxos."""
 
 from __future__ import annotations
 

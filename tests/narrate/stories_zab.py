@@ -12,7 +12,7 @@ SETTLE = {"settle": True}
 MORE = {"write": {"key": "k", "value": 2, "client": "other"}}
 LOCAL = {"read": {"key": "k", "to": "node2", "mode": "local"}}
 CHECK = {"timer": {"node": "node1", "name": "check_quorum"}}
-#: node1's last transactions are on node1 alone, and node2 leads without them.
+#: Only node1 has its last transactions, and node2 becomes the leader without them.
 CUT_OFF = [{"isolate": "node1"}, MORE, {"write": {"key": "k", "value": 3}}, SETTLE,
            {"timeout": "node2"}, {"timeout": "node3"}, SETTLE]  # fmt: skip
 
@@ -20,12 +20,12 @@ DELIVER = {"deliver": "all"}
 
 
 def looking(*numbers: int) -> list[Command]:
-    """These nodes look for a leader at the same time, and hear of each other."""
+    """Return commands that start an election on several nodes at once and exchange their votes."""
     return [*({"timeout": f"node{number}"} for number in numbers), DELIVER]
 
 
 def only_node5_hears_of_an_epoch(ms: int) -> list[Command]:
-    """node3 is voted for, proposes an epoch, and crashes when only node5 has accepted that."""
+    """Return commands that elect node3 and crash it when only node5 has accepted its epoch."""
     return [
         *looking(3, 4, 5),
         {"advance": ms},

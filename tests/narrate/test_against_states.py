@@ -1,6 +1,4 @@
-"""What is said of an event agrees with the state in which it happens, in random runs under all options: reasons,
-counts and roles above all.
-"""
+"""Narrated reasons, counts and roles match the actual node state in random runs."""
 
 from __future__ import annotations
 
@@ -25,8 +23,10 @@ State = dict[str, Any]
 
 @dataclass
 class Moment:
-    """An event and its sentence's facts, its node as it was before, whom that last heard leading and when, and
-    the request that it answers.
+    """An event and its sentence, with the context needed to verify it.
+
+    The context is the node's previous state, the last leader it heard from and when, and the
+    request that it is responding to.
     """
 
     event: Event
@@ -45,23 +45,23 @@ class Moment:
 
     @property
     def now(self) -> int:
-        """How the message's term compares with the node's: -1, 0 or 1."""
+        """-1, 0 or 1 if the message's term is lower than, equal to or higher than the node's."""
         term, own = self.data["term"], self.node["term"]
         return (term > own) - (term < own)
 
     def is_answer_to(self, role: str) -> bool:
-        """Whether the node stands so, and the message is of its term."""
+        """Return whether the node has the given role and the message is from its current term."""
         return (self.role, self.now) == (role, 0)
 
     def log_compares(self) -> int:
-        """How the log of who asks compares with the node's own."""
+        """Return -1, 0 or 1 if the requester's log is behind, level with or ahead of the node's."""
         own = last(self.node)
         asked = self.request["lastLogTerm"], self.request["lastLogIndex"]
         return (asked > own) - (asked < own)
 
 
 def last(node: State) -> tuple[int, int]:
-    """Term and index of a log's last entry."""
+    """Return the term and index of a node's last log entry."""
     end = node["log"][-1] if node["log"] else node["snapshot"] or {"term": 0, "index": 0}
     return end["term"], end["index"]
 
@@ -98,7 +98,7 @@ def copies_commit(moment: Moment) -> bool:
     )
 
 
-#: What has to be so where a sentence is told: by its key, or by how that begins.
+#: Condition that must hold whenever a phrase is used, by catalog key or key prefix.
 TRUE: dict[str, Callable[[Moment], bool]] = {
     "message_delivered.RequestVoteReply.leads": lambda m: m.is_answer_to("leader"),
     "message_delivered.RequestVoteReply.over": lambda m: m.role != "candidate" and m.now == 0,
@@ -139,14 +139,14 @@ TRUE: dict[str, Callable[[Moment], bool]] = {
 
 
 def rule_for(key: str) -> Callable[[Moment], bool] | None:
-    """The rule of the key, or of the longest beginning that has one."""
+    """Return the condition for a key or its longest matching prefix, or None."""
     while key and key not in TRUE:
         key = key.rpartition(".")[0]
     return TRUE.get(key)
 
 
 def moments(simulation: Simulation) -> Iterator[Moment]:
-    """What is said of the nodes, each with how things stood."""
+    """Yield each narrated node event with the state that preceded it."""
     events, view = simulation.events, empty_view()
     heard: dict[str, tuple[str, int]] = {}
     for event in events:
@@ -165,12 +165,12 @@ def moments(simulation: Simulation) -> Iterator[Moment]:
             put(view, path, copy_view(new))
 
 
-#: Between them these runs bring about nearly every sentence that has a rule above, the rare ones too.
+#: Together, these seeds produce nearly every phrase listed above, including the rare ones.
 SEEDS = (5, 16, 17, 29, 35, 52, 61, 79, 103, 124, 125, 151, 152, 237, 241, 251, 272, 335)
 
 
 @pytest.mark.parametrize("seed", campaign(SEEDS, fast=2))
-def test_what_is_said_of_an_event_is_so(seed: int) -> None:
+def test_narration_matches_node_state(seed: int) -> None:
     chance = random.Random(seed)
     simulation = Simulation(
         chance.choice((1, 2, 3, 3, 4, 5)), seed=seed, options=any_options(chance),

@@ -1,5 +1,6 @@
-"""What is said of disks, snapshots, members, sessions, leases and clients; and of deliberate mistakes,
-which are told where they are made and nowhere else.
+"""Narration of disks, snapshots, membership, sessions, leases, clients and injected bugs.
+
+A bug is mentioned only where it takes effect.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ MISTAKE = "deliberate mistake"
 
 
 def mistaken(name: str) -> bool:
-    """Whether a story has a deliberate mistake in it, from the start or by command."""
+    """Return whether a story injects a bug, either at the start or by a command."""
     return "'bugs': ['" in str(STORIES[name])
 
 
@@ -28,12 +29,12 @@ WRONG = [name for name in STORIES if mistaken(name)]
 
 @pytest.mark.integration
 @pytest.mark.parametrize("name", RIGHT)
-def test_nobody_is_accused_who_keeps_to_the_rules(name: str) -> None:
+def test_correct_story_mentions_no_bug(name: str) -> None:
     assert [words for words in texts(run(name)) if MISTAKE in words] == []
 
 
 @pytest.mark.parametrize("seed", campaign(range(6)))
-def test_nobody_is_accused_in_a_long_run(seed: int) -> None:
+def test_long_correct_run_mentions_no_bug(seed: int) -> None:
     options = {
         "noop_on_election": True, "snapshot_threshold": 3, "client_sessions": True, "pre_vote": seed % 2 == 0,
         "max_inflight": [None, 3][seed % 2], "membership": ["single", "joint"][seed % 3 == 0],
@@ -54,13 +55,13 @@ def test_nobody_is_accused_in_a_long_run(seed: int) -> None:
 
 @pytest.mark.parametrize("name", [name for name in WRONG if "ask" not in name and "forgotten" not in name
                                   and "know" not in name])  # fmt: skip
-def test_who_breaks_a_rule_is_told_to(name: str) -> None:
+def test_injected_bug_is_mentioned_with_bad_tone(name: str) -> None:
     found = [said for _, said in told(run(name)) if MISTAKE in text(said)]
     assert found
     assert all(said.tone == "bad" for said in found)
 
 
-def test_a_mistake_that_begins_or_ends_in_mid_run() -> None:
+def test_bug_is_mentioned_only_while_enabled() -> None:
     said = texts(run("one less than a majority"))
     short = "node1 commits up to index 1. One copy less than a majority is enough for it: a deliberate mistake."
     right = "node1 commits up to index 2, as it takes a majority to hold that entry."
@@ -111,7 +112,7 @@ def test_snapshots() -> None:
     )
 
 
-def test_who_is_not_a_member_does_not_count_its_own_vote() -> None:
+def test_non_member_does_not_count_its_own_vote() -> None:
     outside = " Its own vote does not count, as it is not a member."
     expect(
         "a server that its own log has removed",
@@ -183,7 +184,7 @@ def test_sessions_and_reads() -> None:
     )
 
 
-def test_a_slow_clock_does_not_make_a_follower_a_leader() -> None:
+def test_follower_with_slow_clock_is_not_described_as_leader() -> None:
     expect(
         "a slow clock makes for long loyalty",
         "node1 refuses its vote: it is a leader itself (leader stickiness), so it disregards node3's"
@@ -193,7 +194,7 @@ def test_a_slow_clock_does_not_make_a_follower_a_leader() -> None:
     )
 
 
-def test_clients_that_act_by_themselves() -> None:
+def test_autonomous_clients() -> None:
     expect(
         "clients that act by themselves",
         "bob gives up after attempt 2: nothing was done.",
@@ -203,7 +204,7 @@ def test_clients_that_act_by_themselves() -> None:
     )
 
 
-def test_votes_against_the_rules() -> None:
+def test_rule_breaking_votes() -> None:
     expect(
         "a server votes twice",
         "node3 votes for node2 in term 1, though it has voted for node1 in that term. A deliberate"
@@ -234,7 +235,7 @@ def test_votes_against_the_rules() -> None:
          " linearizability."),
     ],
 )  # fmt: skip
-def test_commands_in_words(argument: dict[str, Any], words: str) -> None:
+def test_commands_are_narrated(argument: dict[str, Any], words: str) -> None:
     said = alone("command", {"command": argument})
     assert said is not None
     assert text(said) == words

@@ -1,4 +1,4 @@
-"""A server that breaks a rule on purpose does not explain itself with that rule."""
+"""Narration does not justify a node's action with a rule that an injected bug has broken."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.explore.test_paxos import LOST
 from tests.narrate.buggy_runs import MORE, mistaken
 from tests.narrate.stories import texts
 
-#: What is said of the breach, and what is not, as the mistake makes it false.
+#: For each bug: text that must appear, and text that must not because the bug makes it false.
 PAXOS: dict[str, tuple[str, str]] = {
     "forget-promise": (
         "It had promised the higher ballot 13 before it crashed, and does not know that any more",
@@ -103,14 +103,14 @@ SAID = {"paxos": PAXOS, "multipaxos": LOG, "zab": ZAB}
 @pytest.mark.parametrize(
     ("protocol", "bug"), [(name, bug) for name in SAID for bug in PROTOCOLS[name].bugs]
 )
-def test_a_broken_rule_is_not_given_as_the_reason(protocol: str, bug: str) -> None:
+def test_broken_rule_is_not_given_as_reason(protocol: str, bug: str) -> None:
     told = "\n".join(texts(mistaken(protocol, bug)))
     said, unsaid = SAID[protocol][bug]
     assert said in told
     assert unsaid not in told
 
 
-def test_a_copy_less_than_a_majority_is_told_as_such() -> None:
+def test_commit_below_majority_is_narrated_as_bug() -> None:
     told = texts(mistaken("zab", "majority-minus-one", more=0))
     assert (
         "node1 commits up to index 1. One copy less than a majority is enough for it: a deliberate mistake."
@@ -118,7 +118,7 @@ def test_a_copy_less_than_a_majority_is_told_as_such() -> None:
     )
 
 
-def test_a_history_that_is_not_on_disk_is_not_said_to_be() -> None:
+def test_unpersisted_history_is_not_described_as_persisted() -> None:
     told = "\n".join(texts(mistaken("zab", "forget-log-tail", more=3)))
     assert "node3 enters epoch 2, and takes what it holds for the history of node2." in told
     assert "node3 has node2's whole history on" not in told
@@ -131,7 +131,7 @@ def told_of(protocol: str, bug: str, commands: list[Command]) -> list[str]:
     return texts(simulation)
 
 
-def test_a_slot_that_was_empty_is_not_said_to_have_lost_its_value() -> None:
+def test_empty_slot_is_not_described_as_losing_its_value() -> None:
     values = [write(1, 1), LOST, write(1, 2), LOST, write(1, 3), SETTLE]
     told = "\n".join(
         told_of(
@@ -155,19 +155,19 @@ def test_a_slot_that_was_empty_is_not_said_to_have_lost_its_value() -> None:
         ("zab", "forget-log-tail", "node2 crashes, and loses the end of its history"),
     ],
 )
-def test_what_a_crash_has_taken_is_not_lost_again(protocol: str, bug: str, lost: str) -> None:
+def test_data_lost_in_crash_is_reported_once(protocol: str, bug: str, lost: str) -> None:
     told = told_of(protocol, bug, [*lead(1), write(1, 1), SETTLE, *bounce(2), *bounce(2)])
     assert sum(text.startswith(lost) for text in told) == 1
 
 
-def test_a_slot_that_is_filled_again_is_not_said_to_be_forgotten() -> None:
+def test_refilled_slot_is_not_described_as_forgotten() -> None:
     taught = [{"heartbeat": "node1"}, SETTLE] * 2
     story = [*lead(1), write(1, 1), SETTLE, *bounce(2), *taught, *lead(3)]
     told = told_of("multipaxos", "forget-acceptance", story)
     assert "node2 promises node3 ballot 13, and tells of no value." in told
 
 
-def test_a_value_that_others_report_is_not_said_to_be_lost() -> None:
+def test_value_reported_by_others_is_not_described_as_lost() -> None:
     story = [*lead(1), write(1, 1), SETTLE, apart(1), *bounce(2), *lead(2)]
     told = "\n".join(told_of("multipaxos", "forget-acceptance", story))
     assert "node2 proposes (set, x=1) for slot 1 in ballot 12, as it knows of that value." in told
@@ -182,13 +182,13 @@ def test_a_value_that_others_report_is_not_said_to_be_lost() -> None:
         (7, "node3 votes for node1, as node1 leads already", "has its majority already"),
     ],
 )
-def test_what_a_majority_has_is_not_claimed_without_one(more: int, said: str, unsaid: str) -> None:
+def test_majority_is_not_claimed_without_one(more: int, said: str, unsaid: str) -> None:
     told = "\n".join(texts(mistaken("zab", MORE[more][1], more)))
     assert said in told
     assert unsaid not in told
 
 
-def test_a_value_of_the_same_ballot_is_not_said_to_be_the_chosen_one() -> None:
+def test_value_from_shared_ballot_is_not_described_as_chosen() -> None:
     cut = [{"cut": {"from": f"node{a}", "to": f"node{b}"}} for a, b in ((1, 3), (3, 1))]
     writes = [write(1, 1), SETTLE, write(3, 2), SETTLE, {"heartbeat": "node1"}, SETTLE]
     told = "\n".join(told_of("multipaxos", "shared-ballots", [*cut, *lead(1), *lead(3), *writes]))
@@ -196,20 +196,20 @@ def test_a_value_of_the_same_ballot_is_not_said_to_be_the_chosen_one() -> None:
     assert "so it knows their values" not in told
 
 
-def test_a_read_that_asked_nobody_is_not_said_to_have_asked_a_majority() -> None:
+def test_read_without_quorum_does_not_claim_majority() -> None:
     story = [apart(1), write(2, 2), SETTLE, READ, SETTLE]
     told = told_of("paxos", "majority-minus-one", story)
     assert "node1 answers client: no value was reported to it." in told
 
 
-def test_a_slot_that_is_carried_out_anew_after_a_restart_is_no_mistake() -> None:
+def test_reapplying_slot_after_restart_is_not_narrated_as_bug() -> None:
     beats = [{"heartbeat": "node1"}, SETTLE] * 2
     story = [*lead(1), write(1, 1), SETTLE, *beats, *bounce(2), *beats]
     told = told_of("multipaxos", "retry-twice", story)
     assert told.count("node2 carries out slot 1: (set, x=1).") == 2
 
 
-def test_a_proposal_does_not_count_promises_that_have_come_since() -> None:
+def test_proposal_ignores_promises_that_arrived_later() -> None:
     told = told_of("multipaxos", "majority-minus-one", [*lead(1), write(1, 1)])
     assert (
         "node1 proposes (set, x=1) for slot 1 in ballot 11. It takes one promise less than a majority for "
@@ -217,25 +217,25 @@ def test_a_proposal_does_not_count_promises_that_have_come_since() -> None:
     )
 
 
-def test_what_was_committed_by_mistake_is_not_said_to_be_never_committed() -> None:
+def test_wrongly_committed_transaction_is_not_described_as_uncommitted() -> None:
     told = texts(mistaken("zab", MORE[9][1], 9))
     assert "node1 removes the end of its history, as its leader tells it to." in told
 
 
-def test_a_server_that_has_written_nothing_may_heed_a_leader_too_early() -> None:
+def test_node_with_empty_disk_following_too_early_is_narrated() -> None:
     ping = [{"heartbeat": "node1"}, arrives(3, type="Ping")]
     story = [{"crash": "node3"}, *lead(1), write(1, 1), SETTLE, {"restart": "node3"}, *ping, *ping]
     told = told_of("zab", "store-too-early", story)
     assert "node3 is a follower in epoch 0." in told
 
 
-def test_a_history_with_a_gap_is_not_said_to_be_whole() -> None:
+def test_history_with_gap_is_not_described_as_complete() -> None:
     told = texts(mistaken("zab", MORE[8][1], 8))
     assert "node2 answers node1: its history ends with 1-2." in told
     assert "node1 now knows that node2 has everything" not in "\n".join(told)
 
 
-def test_a_server_without_a_mistake_may_be_told_wrongly_by_one_that_makes_it() -> None:
+def test_correct_node_misled_by_buggy_node_is_narrated_neutrally() -> None:
     only = {"option": {"bugs": ["majority-minus-one"], "node": "node1"}}
     story = [only, apart(1), write(1, 1), SETTLE, HEAL, {"heartbeat": "node1"}, SETTLE]
     simulation = Simulation(nodes=3, seed=1, timers="manual", protocol="paxos")
@@ -245,7 +245,7 @@ def test_a_server_without_a_mistake_may_be_told_wrongly_by_one_that_makes_it() -
     assert "node2 is told by node1 that (set, x=1) is chosen for slot 1." in told
 
 
-def test_a_leader_without_a_mistake_may_count_a_copy_that_is_not_on_disk() -> None:
+def test_correct_leader_counting_unpersisted_copy_is_narrated_neutrally() -> None:
     only = {"option": {"bugs": ["forget-log-tail"], "node": "node2"}}
     simulation = Simulation(nodes=3, seed=1, timers="manual", protocol="zab")
     for command in [only, *lead(1), apart(3), write(1, 1), SETTLE]:
@@ -270,7 +270,7 @@ OUT_OF_DATE = [
         ([], OUT_OF_DATE),
     ],
 )
-def test_nobody_speaks_of_a_value_that_is_not_there(bugs: list[str], story: list[Command]) -> None:
+def test_narration_handles_missing_slot_value(bugs: list[str], story: list[Command]) -> None:
     simulation = Simulation(nodes=3, seed=1, protocol="multipaxos", options={"bugs": bugs})
     for command in story:
         simulation.do(command)

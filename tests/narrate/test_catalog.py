@@ -1,4 +1,4 @@
-"""The catalogue of phrases, which Python and the browser fill in alike."""
+"""The narration catalog, which Python and the browser format in the same way."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from raftviz.i18n.narration import TONES, placeholders, sentence, wire
 from raftviz.narrate import Sentence, catalog, languages, require_language, sources, text
 from raftviz.server.http import locale
 
-#: What fills places of other phrases, and the labels of a told lesson: no rules of their own.
+#: Prefixes of sentence fragments and lesson labels, which state no rule and need no source.
 PARTS = (
     "again.", "another.", "answer.", "broken", "deed.", "does.", "forced.", "found.", "goal.", "held",
     "help.", "lesson.", "listed.", "message.", "noun.", "peer.", "promise.", "role.", "selected.",
@@ -30,7 +30,7 @@ def test_every_phrase_is_complete() -> None:
         assert not re.search(r"[{}]", PLACEHOLDER.sub("", phrase["text"])), key
 
 
-def test_what_is_a_rule_of_raft_names_its_source() -> None:
+def test_phrases_about_rules_cite_sources() -> None:
     ours = (
         "command.", "message_sent.injected", "timer_fired.other", "link_changed", "option_changed",
         "other", "paused", "resumed", *PARTS,
@@ -45,18 +45,19 @@ def test_what_is_a_rule_of_raft_names_its_source() -> None:
     assert silent == []
 
 
-def test_sources_of_a_phrase() -> None:
+def test_sources_returns_citations_of_phrase() -> None:
     assert sources("voted.granted") == ["Raft §5.2, §5.4.1", "Fig. 2, RequestVote receiver 2"]
     assert "dissertation §4.2.3" in sources("voted.refused_leader_stickiness.follower")
 
 
-def test_translations_have_the_same_phrases_and_no_other_places() -> None:
+def test_translations_have_same_keys_and_placeholders() -> None:
     assert "en" in languages()
     for lang in languages():
         assert catalog(lang).keys() == catalog().keys()
         for key, phrase in catalog(lang).items():
             assert set(PLACEHOLDER.findall(phrase["text"])) == set(placeholders(key)), key
-            # The document and the dissertation are named in the language, the papers as they are in all.
+            # References to the document and the dissertation are translated. Paper citations are
+            # not.
             pairs = zip(phrase["sources"], sources(key), strict=True)
             assert all(
                 own == at or at.startswith(("document: ", "dissertation ")) for own, at in pairs
@@ -64,12 +65,12 @@ def test_translations_have_the_same_phrases_and_no_other_places() -> None:
             assert phrase["tone"] == catalog()[key]["tone"], key
 
 
-def test_every_language_of_the_page_has_its_sentences() -> None:
+def test_every_ui_language_has_narration() -> None:
     assert set(languages()) == set(locale.ui_catalogs())
 
 
-def test_chinese_is_chinese() -> None:
-    """Only units, RPCs and fields keep their names."""
+def test_chinese_catalog_has_no_stray_english() -> None:
+    """Only units, RPC names and field names stay untranslated."""
     names = {
         "ms", "RequestVote", "AppendEntries", "TimeoutNow", "PreVote", "commitIndex", "leaderCommit", "nextIndex",
         "client", "zxid", "ZAB", "ZooKeeper", "DIFF", "TRUNC", "SNAP", "Ping",
@@ -82,18 +83,18 @@ def test_chinese_is_chinese() -> None:
         )
 
 
-def test_a_sentence_keeps_what_its_text_has_places_for() -> None:
+def test_sentence_keeps_only_params_with_placeholders() -> None:
     said = sentence("voted.self", node="node1", term=3, other="x")
     assert said == Sentence("voted.self", {"node": "node1", "term": 3}, "info")
     assert text(said) == "node1 votes for itself in term 3."
 
 
-def test_a_value_is_not_filled_in_again() -> None:
+def test_placeholders_in_values_are_not_expanded() -> None:
     said = sentence("voted.self", node="{term}", term=3)
     assert text(said) == "{term} votes for itself in term 3."
 
 
-def test_a_list_is_joined_as_the_language_does() -> None:
+def test_lists_are_joined_per_language() -> None:
     def told(names: list[str]) -> list[str]:
         said = sentence("command.reconfigure", members=names)
         return [text(said, lang).removesuffix(", and no others.") for lang in ("en", "zh")]
@@ -110,7 +111,7 @@ def test_a_list_is_joined_as_the_language_does() -> None:
     assert "分成 a 和 b | c：" in text(said, "zh")
 
 
-def test_a_sentence_in_a_place_is_told_in_the_language_too() -> None:
+def test_nested_sentence_is_translated() -> None:
     role = sentence("role.leader")
     said = sentence("role_changed.given", node="a", to=role, term=2)
     assert text(said) == "a starts as leader of term 2."
@@ -121,7 +122,7 @@ def test_a_sentence_in_a_place_is_told_in_the_language_too() -> None:
     ]
 
 
-def test_an_unknown_language() -> None:
+def test_unknown_language_is_rejected() -> None:
     with pytest.raises(KeyError):
         catalog("../en")
     with pytest.raises(Error, match="there are no sentences in 'tlh'; use one of en, zh"):

@@ -1,4 +1,4 @@
-"""The same sentences in Chinese: their parts, and every story to its end."""
+"""Chinese narration of sentence fragments and of every story."""
 
 from __future__ import annotations
 
@@ -74,7 +74,7 @@ from tests.narrate.test_sentences import alone, everything_told
         ),
     ],
 )
-def test_parts_of_sentences_in_both_languages(
+def test_sentence_fragments_in_both_languages(
     kind: str, data: dict[str, Any], english: str, chinese: str
 ) -> None:
     said = alone(kind, data)
@@ -82,18 +82,18 @@ def test_parts_of_sentences_in_both_languages(
     assert (text(said), text(said, "zh")) == (english, chinese)
 
 
-#: What clients are called, and write, is of no language.
+#: Events whose client names, keys and values are not translated.
 FROM_CLIENTS = {"client_request", "client_reply"}
 
 
 def words_of(value: Any) -> set[str]:
-    """Return the words in a client's name, key or value, however deep it lies."""
+    """Return the lowercase words in the string form of a value, including nested values."""
     return set(re.findall(r"[a-z]{2,}", str(value)))
 
 
 @pytest.mark.integration
-def test_every_story_is_told_in_chinese() -> None:
-    """With nothing left over: no place unfilled, and no English but names, fields and values."""
+def test_every_story_is_narrated_in_chinese() -> None:
+    """No placeholder is left unfilled, and only names, fields and values remain in English."""
     known = re.compile(
         r"[A-Z]\w+|[a-z]+(?:-[a-z]+)+|[a-z]+[A-Z]\w+|node\d+|\w+_\w+|\(.*?[)…]|\[.*?\]|\{.*?\}|\S+ = \S+|“\w+”"
     )
@@ -106,5 +106,5 @@ def test_every_story_is_told_in_chinese() -> None:
         assert left <= NAMES | own, (event.kind, words, left - NAMES - own)
 
 
-#: Words that are the same in both languages, clients' names beside.
+#: Words that are the same in both languages, apart from client names.
 NAMES = {"ms", "client", "null", "true", "false", "value", "key", "bugs", "zxid"}

@@ -1,7 +1,8 @@
-"""Whatever a run can tell has a sentence of its own: what is new and has none fails here, by its name.
+"""Every command, event kind and reason has its own phrase, so a new one without a phrase fails
+here.
 
-A general sentence is only for what other versions and protocols tell. Every language has the same
-phrases (test_catalogue.py), so English stands for all.
+Generic phrases are only for events from other versions and protocols. All languages have the same
+keys (test_catalog.py), so checking English is enough.
 """
 
 from __future__ import annotations
@@ -25,7 +26,7 @@ from tests.narrate.stories import STORIES, run
 
 
 def has_words(stem: str) -> bool:
-    """Whether the catalogue says this, perhaps in several ways."""
+    """Return whether the catalog has the key `stem` or any key below it."""
     return any(key == stem or key.startswith(f"{stem}.") for key in catalog())
 
 
@@ -34,7 +35,7 @@ def lacking(stems: list[str]) -> list[str]:
 
 
 def properties(schema: dict[str, Any]) -> dict[str, Any]:
-    """The fields that a shape may have, in any of its forms."""
+    """Return the properties that a schema allows in any of its alternatives."""
     found = dict(schema.get("properties", {}))
     for each in schema.get("anyOf", schema.get("oneOf", [])):
         found |= properties(each)
@@ -42,18 +43,18 @@ def properties(schema: dict[str, Any]) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("name", COMMANDS)
-def test_every_command_has_words(name: str) -> None:
+def test_every_command_has_phrase(name: str) -> None:
     said = say_command({name: COMMANDS[name].example})
     assert said.key.startswith(f"command.{name}"), f"i18n/narration lacks command.{name}"
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_every_kind_of_event_has_words(kind: str) -> None:
+def test_every_event_kind_has_phrase(kind: str) -> None:
     assert kind in NARRATORS, f"narrate/dispatch.py does not tell {kind}"
     assert kind in ("timer_set", "timer_cancelled") or has_words(kind), kind
 
 
-def test_every_role_timer_and_message_has_words() -> None:
+def test_every_role_timer_and_message_has_phrase() -> None:
     kinds = {
         each.TYPE
         for each in vars(rpcs).values()
@@ -76,7 +77,7 @@ def test_every_role_timer_and_message_has_words() -> None:
     )  # fmt: skip
 
 
-def test_every_setting_and_choice_has_words() -> None:
+def test_every_setting_selector_and_read_mode_has_phrase() -> None:
     settings = properties(COMMANDS["link"].argument).keys() - {"from", "to"}
     selected = properties(SELECTOR).keys() - {"type", "reply"}
     asked_apart = [mode for mode in READ_MODES if mode != "linearizable"]
@@ -94,15 +95,17 @@ def test_every_setting_and_choice_has_words() -> None:
 
 
 @pytest.mark.integration
-def test_every_reason_has_words() -> None:
-    """Why a role or term changes, a vote is refused, an entry removed, a client turned away …"""
+def test_every_reason_has_phrase() -> None:
+    """Reasons cover role and term changes, denied votes, removed entries, rejected requests and
+    more.
+    """
     found = {f"{kind}.{why}": at for (kind, why), at in reasons().items()}
-    del found["log_truncated.conflict"]  # the usual one, which the phrase without a reason tells
+    del found["log_truncated.conflict"]  # the default, covered by the generic phrase
     hold([f"{found[law.split()[-1]]}: {law}" for law in lacking(list(found))])
 
 
 @pytest.mark.parametrize("why", get_args(DropReason))
-def test_every_way_to_lose_a_message_has_words(why: str) -> None:
+def test_every_drop_reason_has_phrase(why: str) -> None:
     assert {f"message_dropped.{why}", f"message_dropped.{why}.reply"} <= catalog().keys()
 
 
@@ -110,7 +113,7 @@ CLIENTS = [name for name, spec in COMMANDS.items() if "key" in properties(spec.a
 
 
 @pytest.mark.parametrize("name", CLIENTS)
-def test_every_request_of_a_client_has_words(name: str) -> None:
+def test_every_client_request_has_phrase(name: str) -> None:
     leases = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
     simulation = Simulation(options=leases)
     for command in ({"timeout": "node1"}, {"settle": True}, {name: COMMANDS[name].example}):
@@ -121,7 +124,7 @@ def test_every_request_of_a_client_has_words(name: str) -> None:
 
 
 @pytest.mark.integration
-def test_the_reasons_that_runs_tell_are_all_found_in_the_source() -> None:
+def test_static_extraction_finds_all_reasons_seen_in_runs() -> None:
     known = {why for _, why in reasons()}
     beside = {"given", "read_index", "lease", "local", *get_args(DropReason)}
     told = {

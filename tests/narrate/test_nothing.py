@@ -1,4 +1,4 @@
-"""A key that holds nothing is spoken of as people do, under every protocol."""
+"""Under every protocol, a missing value is narrated in words instead of as "null"."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from raftviz import Simulation, narrate
 
 
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos", "paxos", "zab"])
-def test_an_answer_without_a_value_is_said_in_words(protocol: str) -> None:
+def test_reply_without_value_is_not_narrated_as_null(protocol: str) -> None:
     simulation = Simulation(nodes=3, protocol=protocol)
     if protocol != "paxos":
         simulation.do({"timeout": "node1"})

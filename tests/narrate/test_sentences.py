@@ -1,4 +1,4 @@
-"""What is said of each event: the rule that fired, and why something was refused."""
+"""Narration of individual events: the rule that applied, and the reason for any rejection."""
 
 from __future__ import annotations
 
@@ -26,8 +26,8 @@ REFUSED = {
 }  # fmt: skip
 REPLY = {"client": "c", "serial": 1, "value": None, "hint": None}
 
-#: What no run of this build brings about, but a reader of the wire must have words for:
-#: key: (kind, data, the sentence)
+#: Events that this version never emits, but that must still be narrated if they are received. Maps
+#: a catalog key to (kind, data, expected text).
 RARE: dict[str, tuple[str, dict[str, Any], str]] = {
     "command.other": (
         "command",
@@ -154,7 +154,7 @@ RARE: dict[str, tuple[str, dict[str, Any], str]] = {
     "other": ("blinked", {}, "blinked at b."),
 }
 
-#: Found by a look back that is longer than one may be; see their own test.
+#: Phrases used when the lookback limit is exceeded. They have their own tests.
 OUT_OF_REACH = {
     "voted": "voted.refused_leader_stickiness.other",
     "pre_voted": "pre_voted.refused_leader_alive.other",
@@ -163,25 +163,25 @@ OUT_OF_REACH = {
 }
 
 
-#: Told by tests below, or by the command line.
+#: Phrases covered by the tests below or by the CLI.
 ELSEWHERE = [
     "goal.none", "selected.id", "selected.requests", "setting.duplicate", "span.one",
     "role.follower", "role.candidate", "role.precandidate", "listed.more", "listed.last",
     *(key for key in catalog() if key.startswith("lesson.")),
 ]  # fmt: skip
 
-#: What the checks say: test_verdicts.py has it.
+#: Phrases from the safety checks, covered by test_verdicts.py.
 FROM_CHECKS = (
     "again.", "another.", "answer.", "broken", "deed.", "does.", "found.", "message.", "noun.", "promise.",
     "times.", "verdict.", "who.",
 )  # fmt: skip
 
-#: What waits, and what ends it: tests/engine/test_waiting.py has it.
+#: Stall diagnosis phrases, covered by tests/engine/test_waiting.py.
 OF_WAITS = ("help.", "paxos.waits.", "peer.", "timer.", "waits.", "zab.waits.")
 
 
 def keys_of(value: Any) -> Iterator[str]:
-    """The keys of a sentence, and of those in its places."""
+    """Yield the catalog keys of a sentence and of its nested sentences."""
     if isinstance(value, Sentence):
         yield value.key
         for each in value.params.values():
@@ -192,7 +192,7 @@ def keys_of(value: Any) -> Iterator[str]:
 
 
 def alone(kind: str, data: Payload) -> Sentence | None:
-    """What is said of an event that nothing went before."""
+    """Narrate a single event that has no history."""
     event = Event(1, 0, kind, "b", None, data)
     return say(event, lambda seq: event)
 
@@ -206,7 +206,7 @@ def everything_told() -> list[tuple[Event, Sentence]]:
 
 
 @pytest.mark.parametrize("key", RARE)
-def test_what_is_rare_has_words(key: str) -> None:
+def test_rare_events_have_fallback_phrases(key: str) -> None:
     kind, data, words = RARE[key]
     said = alone(kind, data)
     assert said is not None
@@ -214,7 +214,7 @@ def test_what_is_rare_has_words(key: str) -> None:
 
 
 @pytest.mark.integration
-def test_every_phrase_is_told_by_a_story_or_a_lesson() -> None:
+def test_every_phrase_is_used_by_story_or_lesson() -> None:
     keys = {key for _, said in everything_told() for key in keys_of(said)}
     keys |= RARE.keys() | set(OUT_OF_REACH.values()) | set(ELSEWHERE)
     others = (*FROM_CHECKS, *OF_WAITS)
@@ -223,14 +223,14 @@ def test_every_phrase_is_told_by_a_story_or_a_lesson() -> None:
 
 
 @pytest.mark.integration
-def test_every_kind_of_event_that_can_be_seen_has_a_sentence() -> None:
+def test_every_visible_event_kind_is_narrated() -> None:
     silent = {"timer_set", "timer_cancelled"}
     kinds = {event.kind for event, _ in everything_told()}
     assert set(KINDS) - kinds == silent
 
 
 @pytest.mark.integration
-def test_every_sentence_is_whole_and_plain() -> None:
+def test_every_sentence_is_complete_and_plain() -> None:
     for event, said in everything_told():
         words = text(said)
         assert words[-1] in ".!?" or event.kind in ("invariant_violated", "checked"), words
@@ -241,7 +241,7 @@ def test_every_sentence_is_whole_and_plain() -> None:
 
 
 @pytest.mark.integration
-def test_what_is_refused_says_why() -> None:
+def test_denied_vote_gives_reason() -> None:
     for event, said in everything_told():
         if event.kind in ("voted", "pre_voted") and not event.data["granted"]:
             refusal = "refuses its vote: " if event.kind == "voted" else "would not vote for "
@@ -250,14 +250,14 @@ def test_what_is_refused_says_why() -> None:
 
 
 def expect(story: str, *sentences: str) -> None:
-    """Hold a story to some of its sentences, in order."""
+    """Assert that a story's narration contains the given sentences in order."""
     said = texts(run(story))
     for sentence in sentences:
         assert sentence in said, (sentence, said)
         said = said[said.index(sentence) + 1 :]
 
 
-def test_an_election() -> None:
+def test_election() -> None:
     expect(
         "an election and a write",
         "By command, node1's election timer runs out.",
@@ -275,7 +275,7 @@ def test_an_election() -> None:
     )
 
 
-def test_loyalty_names_the_leader_and_the_time() -> None:
+def test_stickiness_denial_names_leader_and_time() -> None:
     expect(
         "loyal nodes",
         "node1 refuses its vote: it is a leader itself (leader stickiness), so it disregards node3's"
@@ -285,7 +285,7 @@ def test_loyalty_names_the_leader_and_the_time() -> None:
     )
 
 
-def test_a_leader_that_followed_another_a_moment_ago_leads_now() -> None:
+def test_stickiness_denial_by_recent_follower_uses_leader_role() -> None:
     simulation = Simulation(timing={"latency": [1, 1]})
     elect: list[dict[str, Any]] = [
         {"timeout": "node1"},
@@ -319,7 +319,7 @@ def test_a_leader_that_followed_another_a_moment_ago_leads_now() -> None:
         ),
     ],
 )
-def test_loyalty_beyond_the_reach_of_a_look_back(kind: str, why: str, words: str) -> None:
+def test_stickiness_denial_beyond_lookback_limit(kind: str, why: str, words: str) -> None:
     start = Event(1, 0, "command", None, None, {"command": {"start": {"nodes": ["a", "b"]}}})
     filler = Event(2, 90_000, "timer_set", "a", 1, {"name": "election", "due": None})
     data = {"for": "a", "granted": False, "term": 2, "why": why}
@@ -330,7 +330,7 @@ def test_loyalty_beyond_the_reach_of_a_look_back(kind: str, why: str, words: str
     assert text(said).startswith(words)
 
 
-def test_a_vote_after_a_mistake_has_no_reason_that_is_too_far_back() -> None:
+def test_vote_after_bug_omits_reason_beyond_lookback_limit() -> None:
     start = Event(1, 0, "command", None, None, {"command": {"start": {"nodes": ["a", "b"]}}})
     asked = Event(2, 90_000, "message_delivered", "a", 1, {"lastLogIndex": 1, "lastLogTerm": 1})
     data = {"for": "a", "granted": True, "term": 2, "why": "granted"}
@@ -340,7 +340,7 @@ def test_a_vote_after_a_mistake_has_no_reason_that_is_too_far_back() -> None:
     assert text(said) == "b votes for a in term 2."
 
 
-def test_a_question_before_an_election_changes_nothing() -> None:
+def test_pre_vote() -> None:
     expect(
         "asking first",
         "node3 becomes a precandidate: before it starts an election, it asks whether it could win one.",
@@ -366,7 +366,7 @@ def test_a_question_before_an_election_changes_nothing() -> None:
     )
 
 
-def test_whom_a_node_has_only_refused_it_has_not_heard_as_its_leader() -> None:
+def test_rejected_sender_is_not_described_as_leader() -> None:
     expect(
         "asking a leader that has just refused an older one",
         "node2 refuses node1's AppendEntries: it is of term 1, and node2 is in term 2.",
@@ -374,7 +374,7 @@ def test_whom_a_node_has_only_refused_it_has_not_heard_as_its_leader() -> None:
     )
 
 
-def test_a_refusal_from_an_earlier_term_is_ignored_for_that_reason() -> None:
+def test_denial_from_earlier_term_is_narrated_as_stale() -> None:
     expect(
         "asking one that is in an earlier term",
         "node2 answers node1: I would not vote for you; I am in term 1.",
@@ -382,13 +382,13 @@ def test_a_refusal_from_an_earlier_term_is_ignored_for_that_reason() -> None:
     )
 
 
-def test_two_leaders_of_one_term_refuse_each_other_whatever_their_logs() -> None:
+def test_rejection_between_leaders_of_same_term() -> None:
     expect(
         "two leaders by forged votes", "node1 hears that node2 refuses: node2 leads term 1, too."
     )
 
 
-def test_a_leader_gives_way() -> None:
+def test_leader_step_down_and_transfer() -> None:
     expect(
         "a leader nobody answers",
         "node1 steps down, still in term 1: no majority has answered it within an election timeout,"
@@ -412,7 +412,7 @@ def test_a_leader_gives_way() -> None:
     )
 
 
-def test_an_answer_that_comes_too_late_is_told_to_be_ignored() -> None:
+def test_late_reply_is_narrated_as_ignored() -> None:
     expect(
         "a late request",
         "node2 ignores node3's answer: it belongs to term 1, and node2 is in term 2.",
@@ -431,7 +431,7 @@ def test_an_answer_that_comes_too_late_is_told_to_be_ignored() -> None:
     )
 
 
-def test_logs_that_part() -> None:
+def test_diverged_logs() -> None:
     expect(
         "logs that part",
         "node2 refuses node1's AppendEntries: its own entry at index 3 is of another term than the"
@@ -445,7 +445,7 @@ def test_logs_that_part() -> None:
     )
 
 
-def test_a_log_behind() -> None:
+def test_lagging_log() -> None:
     expect(
         "a log behind",
         "node1 sends node3 the 2 entries from the first to index 2; leaderCommit is 0.",
@@ -454,13 +454,13 @@ def test_a_log_behind() -> None:
     )
 
 
-def test_a_copy_that_arrives_is_told_like_the_original() -> None:
+def test_duplicate_message_is_narrated_like_original() -> None:
     said = texts(run("a bad network"))
     assert said.count("node3 receives a heartbeat from node1, leader of term 1.") >= 2
     assert said.count("node1 hears from node3: success up to index 0.") >= 2
 
 
-def test_the_words_of_a_user_are_short_plain_text() -> None:
+def test_user_input_is_truncated_and_not_expanded() -> None:
     simulation = run("an election and a write")
     evil = "<script>{node}</script>" + "x" * 500
     simulation.do({"write": {"key": "{node}", "value": evil, "to": "node1"}})
@@ -470,7 +470,7 @@ def test_the_words_of_a_user_are_short_plain_text() -> None:
     assert len(said) < 120
 
 
-def test_control_signs_do_not_get_through() -> None:
+def test_control_characters_are_replaced() -> None:
     data = {"command": {"write": {"key": "a\x1b[31m\u202eb\n", "value": 1}}}
     said = alone("command", data)
     assert said is not None
@@ -489,7 +489,7 @@ def test_control_signs_do_not_get_through() -> None:
         ({"reply": False}, "messages requests"),
     ],
 )
-def test_selectors_in_words(selector: Any, words: str) -> None:
+def test_selectors_are_narrated(selector: Any, words: str) -> None:
     said = alone("command", {"command": {"deliver": selector}})
     assert said is not None
     assert text(said) == f"By command, these arrive now: {words}."

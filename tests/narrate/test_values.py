@@ -1,4 +1,4 @@
-"""A value is written bare, as the document writes it, unless there would be nothing to see."""
+"""Values are formatted without quotes unless they are empty or blank."""
 
 from __future__ import annotations
 
@@ -25,15 +25,13 @@ VALUES: list[tuple[Any, str]] = [
 
 
 @pytest.mark.parametrize(("value", "written"), VALUES)
-def test_a_value_is_written_alike_in_sentences_and_in_the_notation(
-    value: Any, written: str
-) -> None:
+def test_value_format_is_same_in_narration_and_state_notation(value: Any, written: str) -> None:
     assert format_value(value) == value_text(value) == written
     put = {"set": {"k": value}}
     assert format_entry(put) == entry_text(put) == f"(set, k={written})"
 
 
-def test_an_empty_value_leaves_no_hole_in_a_sentence() -> None:
+def test_empty_value_is_shown_in_quotes() -> None:
     sim = Simulation(nodes=3, seed=1, timers="manual")
     commands: list[dict[str, Any]] = [
         {"timeout": "node1"},

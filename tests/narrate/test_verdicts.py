@@ -1,4 +1,4 @@
-"""What the checks find is told in each language: by live runs, copies, and sessions opened again."""
+"""Check results are narrated in every language, in live runs, forks and reloaded sessions."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from tests.narrate.test_sentences import alone
 
 WHOLE = [key for key in catalog() if key.startswith(("broken.", "found.", "verdict."))]
 
-#: What fills a place in a sample.
+#: Sample values for placeholders.
 SAMPLES: dict[str, Value] = {
     "who": sentence("who.named", name="ann"), "deed": sentence("deed.write", value="3"),
     "noun": sentence("noun.cas"),
@@ -37,18 +37,18 @@ SAMPLES: dict[str, Value] = {
 
 
 def in_english(words: str) -> set[str]:
-    """The English words in a text of another language: names of users and of fields are none."""
+    """Return the English words in a translated text, ignoring user and field names."""
     left = re.sub(r"\w*[A-Z]\w*", "", words)
     return set(re.findall(r"[a-z]{4,}", left)) - {"client", "node"}
 
 
 def fallen(simulation: Simulation, lang: str) -> list[str]:
-    """What is told of every promise that fell, in a language."""
+    """Return the narration of each violation of a run in the given language."""
     told = [say(event, lambda seq: simulation.events[seq - 1]) for event in simulation.violations]
     return [text(said, lang) for said in told if said is not None]
 
 
-def test_the_checks_and_the_catalogue_name_the_same_sentences() -> None:
+def test_checks_and_catalog_use_same_keys() -> None:
     rooms = (ROOT / "raftviz" / "checks", ROOT / "raftviz" / "explore")
     texts = {
         node.value
@@ -64,12 +64,12 @@ def test_the_checks_and_the_catalogue_name_the_same_sentences() -> None:
 
 
 def checked(simulation: Simulation) -> Sentence | None:
-    """What is said of the verdict with which a run ends."""
+    """Return the sentence for a run's last event, which holds its verdict."""
     return say(simulation.events[-1], lambda seq: simulation.events[seq - 1])
 
 
 @pytest.mark.parametrize("key", WHOLE)
-def test_each_verdict_is_told_in_each_language(key: str) -> None:
+def test_every_verdict_is_translated(key: str) -> None:
     said = sentence(key, **{place: SAMPLES.get(place, "7") for place in placeholders(key)})
     assert "{" not in text(said)
     assert re.search(r"[\u4e00-\u9fff]", text(said, "zh"))
@@ -77,14 +77,14 @@ def test_each_verdict_is_told_in_each_language(key: str) -> None:
 
 
 @pytest.mark.parametrize("name", ILLEGAL)
-def test_what_no_order_explains_is_told_in_chinese_too(name: str) -> None:
+def test_linearizability_violations_are_translated(name: str) -> None:
     history, message, _ = ILLEGAL[name]
     said = check_linearizability(written(history).events).said
     assert text(said) == message
     assert in_english(text(said, "zh")) <= {"null", "true"}
 
 
-def test_a_contradiction_is_told_part_by_part() -> None:
+def test_contradiction_is_assembled_from_translated_parts() -> None:
     said = check_linearizability(
         written("client k set 2; client ok 2; bob k read; bob ok null").events
     ).said
@@ -131,7 +131,9 @@ def test_a_contradiction_is_told_part_by_part() -> None:
         ),
     ],
 )  # fmt: skip
-def test_parts_of_a_contradiction_fit_together(said: Sentence, english: str, chinese: str) -> None:
+def test_nested_contradiction_fragments_fit_together(
+    said: Sentence, english: str, chinese: str
+) -> None:
     assert (text(said), text(said, "zh")) == (english, chinese)
 
 
@@ -143,14 +145,14 @@ TWO_VOTES: list[dict[str, Any]] = [
 
 @pytest.fixture(scope="module")
 def two_leaders() -> Simulation:
-    """Return a run in which a server votes twice, and so two lead the same term."""
+    """Return a run in which a node votes twice, so one term has two leaders."""
     simulation = Simulation(options={"bugs": ["vote-twice"]})
     for command in TWO_VOTES:
         simulation.do(command)
     return simulation
 
 
-def test_a_promise_that_falls_is_told_in_the_readers_language(two_leaders: Simulation) -> None:
+def test_violation_is_narrated_in_requested_language(two_leaders: Simulation) -> None:
     assert fallen(two_leaders, "en")[-1] == (
         "Election Safety is broken: node2 became leader of term 1, which node1 already led."
     )
@@ -159,8 +161,8 @@ def test_a_promise_that_falls_is_told_in_the_readers_language(two_leaders: Simul
     )
 
 
-def test_a_copy_and_an_opened_session_tell_it_too(two_leaders: Simulation) -> None:
-    """One repeats the verdicts of the first time, the others judge anew."""
+def test_forks_and_reloaded_sessions_narrate_same_violations(two_leaders: Simulation) -> None:
+    """One copy reuses the original verdicts, and the others run the checks again."""
     last = len(two_leaders.events)
     again = session.loads(session.dumps(Session.of(two_leaders))).line().simulation
     copies = (
@@ -174,7 +176,7 @@ def test_a_copy_and_an_opened_session_tell_it_too(two_leaders: Simulation) -> No
         assert checked(copy) == checked(two_leaders)
 
 
-def test_what_nobody_knows_stays_as_it_is() -> None:
+def test_unknown_property_is_left_untranslated() -> None:
     found = {"property": "Something new", "message": "node1 did something new", "facts": [1, 1]}
     said = alone("invariant_violated", found)
     assert said is not None
@@ -183,7 +185,7 @@ def test_what_nobody_knows_stays_as_it_is() -> None:
         assert "Something new" in text(said, lang)
 
 
-def test_names_that_users_gave_are_cut_short_in_a_verdict() -> None:
+def test_long_user_keys_are_truncated_in_verdict() -> None:
     key = "k" * 100
     said = check_linearizability(written(f"bob {key} read; bob ok 7").events).said
     told = alone(
@@ -193,7 +195,7 @@ def test_names_that_users_gave_are_cut_short_in_a_verdict() -> None:
     assert f"client bob read {'k' * 59}… = 7, which nobody had written" in text(told)
 
 
-def test_every_promise_has_a_name_in_each_language() -> None:
+def test_every_property_name_is_translated() -> None:
     for each in (*PROPERTIES, LINEARIZABILITY):
         named = property_name(each.name)
         assert isinstance(named, Sentence)

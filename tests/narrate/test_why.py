@@ -1,4 +1,4 @@
-"""Chains of causes: every event leads back to a command."""
+"""Causal chains: every event leads back to a command."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ def chain_of(events: list[Event], kind: str, node: str) -> list[str]:
     return [text(said) for _, said in why(event, lambda seq: events[seq - 1])]
 
 
-def test_why_node2_voted() -> None:
+def test_vote_chain_leads_back_to_election_timeout() -> None:
     assert chain_of(list(run("an election and a write").events), "voted", "node2") == [
         "node2 votes for node1 in term 1: it has voted for no one else in this term, and node1's log"
         " is at least as up to date as its own.",
@@ -27,7 +27,7 @@ def test_why_node2_voted() -> None:
     ]
 
 
-def test_why_node2_applied_leads_back_through_the_heartbeat() -> None:
+def test_apply_chain_leads_back_to_heartbeat() -> None:
     chain = chain_of(list(run("an election and a write").events), "applied", "node2")
     assert chain[0] == "node2 applies index 1 to its state machine: k = 1."
     assert chain[1] == "node2 learns from its leader that everything up to index 1 is committed."
@@ -36,7 +36,7 @@ def test_why_node2_applied_leads_back_through_the_heartbeat() -> None:
 
 @pytest.mark.integration
 @pytest.mark.parametrize("name", STORIES)
-def test_every_chain_ends_at_a_command(name: str) -> None:
+def test_every_chain_ends_at_command(name: str) -> None:
     events = run(name).events
     for event in events:
         chain = why(event, lambda seq: events[seq - 1])
@@ -45,7 +45,7 @@ def test_every_chain_ends_at_a_command(name: str) -> None:
         assert seqs == sorted(seqs, reverse=True)
 
 
-def test_chains_of_a_lesson_name_the_command_of_their_step() -> None:
+def test_lesson_chain_ends_at_step_command() -> None:
     done = lessons.run(lessons.find("partition"))
     events = done.simulation.events
     answered = next(event for event in events if event.kind == "client_reply")
@@ -55,7 +55,7 @@ def test_chains_of_a_lesson_name_the_command_of_their_step() -> None:
     assert chain[-1] == "By command, a client asks node1 to set key = value."
 
 
-def test_why_a_value_is_proposed_that_nobody_asked_its_proposer_for() -> None:
+def test_chain_explains_reproposed_value() -> None:
     events = list(run("multipaxos: a new leader proposes again, and fills a gap").events)
     proposed = [event for event in events if event.kind == "accepted" and event.node == "node2"]
     chain = [text(said) for _, said in why(proposed[-1], lambda seq: events[seq - 1])]
@@ -73,9 +73,7 @@ def test_why_a_value_is_proposed_that_nobody_asked_its_proposer_for() -> None:
     ("protocol", "own"),
     [("paxos: ", ("Paxos Made Simple §",)), ("zab: ", ("Zab paper, ", "ZooKeeper"))],
 )
-def test_what_is_said_of_another_protocol_names_its_own_sources(
-    protocol: str, own: tuple[str, ...]
-) -> None:
+def test_other_protocols_cite_their_own_sources(protocol: str, own: tuple[str, ...]) -> None:
     for name in (name for name in STORIES if protocol in name):
         for _, said in told(run(name)):
             for source in sources(said.key):

@@ -1,4 +1,4 @@
-"""A small network for servers of Paxos."""
+"""In-memory test network for Paxos nodes."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ class Lab(Network):
             super().__init__(MULTIPAXOS, nodes, client_sessions=sessions)
 
     def promised(self, number: int) -> int:
-        """The ballot that it has promised last."""
+        """Return the latest ballot that a node has promised."""
         promised: int = self.nodes[number].state.persistent.promised
         return promised
 
     def log(self, number: int) -> list[tuple[int, Any] | None]:
-        """(ballot, value) for each slot; the value of a no-op is None."""
+        """Return (ballot, value) for each of a node's slots. A no-op has the value None."""
 
         def shown(entry: Entry | None) -> tuple[int, Any] | None:
             return entry and (entry.ballot, getattr(entry.command, "value", None))

@@ -1,4 +1,4 @@
-"""What a clause of the rules is there for that no deliberate mistake leaves out: without it, a property falls."""
+"""Paxos rules that no injected bug covers: patching one out must violate a safety property."""
 
 from __future__ import annotations
 
@@ -11,8 +11,11 @@ Patch = pytest.MonkeyPatch
 
 
 def learned_over_an_older_value() -> Lab:
-    """In ballot 13 only node3 has Z. X is chosen in 21; node2 has accepted it there, and learns it under 31.
-    Then node1 is gone, and node2 has restarted: node3 finds out from its disk what has to be proposed.
+    """Run a scenario in which a learned value must outrank an older accepted value.
+
+    Only node3 accepts Z in ballot 13. X is chosen in ballot 21, where node2 accepts it, and node2
+    learns it in ballot 31. Then node1 crashes and node2 restarts, so node3 must find the value to
+    propose from node2's disk.
     """
     lab = Lab(3)
     lab.fire(3)
@@ -41,7 +44,7 @@ def learned_over_an_older_value() -> Lab:
     return lab
 
 
-def test_what_is_learned_weighs_as_much_as_what_was_accepted(monkeypatch: Patch) -> None:
+def test_learned_value_keeps_its_accepted_ballot(monkeypatch: Patch) -> None:
     lab = learned_over_an_older_value()
     assert (lab.machine(3), lab.broken) == ({"key": "X"}, [])
     monkeypatch.setattr(learning, "higher_ballot", lambda held, learned: learned.with_ballot(0))

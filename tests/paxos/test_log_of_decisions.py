@@ -1,4 +1,4 @@
-"""Multi-Paxos: the hard cases of a log, each with its right outcome."""
+"""Edge cases of Multi-Paxos."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def elect(lab: Lab, number: int, *among: int) -> None:
     assert lab.role(number) == "leader"
 
 
-def test_a_majority_of_promises_makes_a_leader_for_all_slots(three: Lab) -> None:
+def test_majority_of_promises_elects_leader_for_all_slots(three: Lab) -> None:
     three.fire(1)
     three.deliver("Prepare")
     three.deliver("Promise")
@@ -33,7 +33,7 @@ def test_a_majority_of_promises_makes_a_leader_for_all_slots(three: Lab) -> None
     assert [three.promised(number) for number in three.numbers] == [11] * 3
 
 
-def test_a_write_takes_four_messages_and_one_round_trip(three: Lab) -> None:
+def test_write_takes_four_messages_and_one_round_trip(three: Lab) -> None:
     elect(three, 1)
     before = three.sent
     three.write(1, "A")
@@ -45,7 +45,7 @@ def test_a_write_takes_four_messages_and_one_round_trip(three: Lab) -> None:
     assert three.commit_index(2) == three.commit_index(3) == 1
 
 
-def test_a_cut_off_node_raises_its_ballot_and_deposes_the_leader(three: Lab) -> None:
+def test_isolated_node_raises_its_ballot_and_deposes_leader(three: Lab) -> None:
     elect(three, 1)
     for ballot in (13, 23):
         three.fire(3)
@@ -65,7 +65,7 @@ def test_a_cut_off_node_raises_its_ballot_and_deposes_the_leader(three: Lab) -> 
     assert three.sent - before + 4 == 13
 
 
-def test_a_new_leader_fills_gaps(three: Lab) -> None:
+def test_new_leader_fills_gaps(three: Lab) -> None:
     """M3-9"""
     elect(three, 1)
     for value in "ABC":
@@ -80,7 +80,7 @@ def test_a_new_leader_fills_gaps(three: Lab) -> None:
     assert three.outcome("A") is three.outcome("B") is None
 
 
-def test_slots_are_chosen_in_any_order_and_applied_in_theirs(three: Lab) -> None:
+def test_slots_are_chosen_in_any_order_but_applied_in_slot_order(three: Lab) -> None:
     """M3-10"""
     elect(three, 1)
     three.write(1, "A")
@@ -95,7 +95,7 @@ def test_slots_are_chosen_in_any_order_and_applied_in_theirs(three: Lab) -> None
     assert (three.outcome("A"), three.outcome("B")) == ("ok", "ok")
 
 
-def test_a_slot_that_holds_something_else_is_not_taken_for_chosen(three: Lab) -> None:
+def test_stale_value_in_chosen_slot_is_not_treated_as_chosen(three: Lab) -> None:
     """M3-11"""
     elect(three, 1)
     three.write(1, "X")
@@ -112,7 +112,7 @@ def test_a_slot_that_holds_something_else_is_not_taken_for_chosen(three: Lab) ->
     assert (three.log(1), three.machine(1)) == ([(12, "Y")], {"key": "Y"})
 
 
-def test_anyone_may_lead(three: Lab) -> None:
+def test_node_with_empty_log_can_become_leader(three: Lab) -> None:
     """M3-12"""
     elect(three, 1, 1, 2)
     three.write(1, "A")
@@ -127,7 +127,7 @@ def test_anyone_may_lead(three: Lab) -> None:
     assert (three.role(3), three.log(3), three.machine(3)) == ("leader", [(11, "A")], {"key": "A"})
 
 
-def test_promises_bring_a_snapshot(three: Lab) -> None:
+def test_new_leader_gets_snapshot_from_promises(three: Lab) -> None:
     """M3-13"""
     elect(three, 1, 1, 2)
     for value in range(1, 6):
@@ -148,7 +148,7 @@ def test_promises_bring_a_snapshot(three: Lab) -> None:
     assert three.machine(3) == {"key": 6}
 
 
-def test_a_follower_gets_a_snapshot_by_learn(three: Lab) -> None:
+def test_follower_gets_snapshot_from_learn_message(three: Lab) -> None:
     elect(three, 1, 1, 2)
     three.write(1, "A")
     three.settle(1, 2)
@@ -162,7 +162,7 @@ def test_a_follower_gets_a_snapshot_by_learn(three: Lab) -> None:
     assert (three.commit_index(3), three.machine(3)) == (2, {"key": "B"})
 
 
-def test_a_repeated_command_is_executed_once() -> None:
+def test_duplicate_command_is_executed_once() -> None:
     """M3-14"""
     lab = Lab(3, sessions=True)
     elect(lab, 1)
@@ -181,8 +181,8 @@ def test_a_repeated_command_is_executed_once() -> None:
     assert not lab.broken
 
 
-def test_a_closed_ballot_makes_no_leader(three: Lab) -> None:
-    """P3-27 for a log"""
+def test_late_promise_for_abandoned_ballot_does_not_elect_leader(three: Lab) -> None:
+    """P3-27 for Multi-Paxos."""
     three.fire(1)
     three.deliver("Prepare", target=3)
     three.take("Prepare")
@@ -195,7 +195,7 @@ def test_a_closed_ballot_makes_no_leader(three: Lab) -> None:
     assert three.role(2) == "leader"
 
 
-def test_an_acceptance_of_an_older_ballot_does_not_count(three: Lab) -> None:
+def test_acceptance_from_older_ballot_is_ignored(three: Lab) -> None:
     elect(three, 1)
     three.write(1, "A")
     late = three.take("Accept", target=2)
@@ -211,7 +211,7 @@ def test_an_acceptance_of_an_older_ballot_does_not_count(three: Lab) -> None:
     assert three.commit_index(1) == 0
 
 
-def test_a_read_takes_a_slot_and_shows_all_before_it(three: Lab) -> None:
+def test_read_takes_slot_and_sees_earlier_writes(three: Lab) -> None:
     elect(three, 1)
     three.write(1, "A")
     three.ask(1, {"op": "read", "key": "key"}, "reader")
@@ -222,21 +222,21 @@ def test_a_read_takes_a_slot_and_shows_all_before_it(three: Lab) -> None:
     assert three.replies["local"].value is None
 
 
-def test_a_follower_names_the_leader(three: Lab) -> None:
+def test_follower_rejects_write_with_leader_hint(three: Lab) -> None:
     elect(three, 1)
     three.write(2, "A")
     reply = three.replies["A"]
     assert (reply.outcome, reply.why, reply.hint) == ("failed", "not_leader", "node1")
 
 
-def test_one_server_alone_chooses_at_once() -> None:
+def test_single_node_chooses_value_immediately() -> None:
     lab = Lab(1)
     lab.fire(1)
     lab.write(1, "A")
     assert (lab.outcome("A"), lab.machine(1), lab.broken) == ("ok", {"key": "A"}, [])
 
 
-def test_a_leader_repeats_only_what_each_server_has_not_accepted(three: Lab) -> None:
+def test_leader_resends_only_unaccepted_slots_to_each_node(three: Lab) -> None:
     elect(three, 1)
     three.write(1, "A")
     three.take("Accept", target=3)

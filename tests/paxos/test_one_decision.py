@@ -1,4 +1,4 @@
-"""One decision: the hard cases of Paxos, each with its right outcome."""
+"""Edge cases of single-decree Paxos."""
 
 from __future__ import annotations
 
@@ -27,7 +27,10 @@ def five() -> Iterator[Lab]:
 def propose(
     lab: Lab, number: int, value: str, promising: tuple[int, ...], accepting: tuple[int, ...]
 ) -> None:
-    """A client's value gets these promises, and reaches these acceptors; their answers are lost."""
+    """Propose a value with promises from `promising`, and deliver it only to `accepting`.
+
+    The Accepted replies are dropped.
+    """
     lab.write(number, value)
     for target in promising:
         lab.deliver("Prepare", target=target)
@@ -38,7 +41,7 @@ def propose(
     lab.take()
 
 
-def test_a_value_is_chosen_and_learned(three: Lab) -> None:
+def test_value_is_chosen_and_learned(three: Lab) -> None:
     three.write(1, "X")
     assert three.role(1) == "preparing"
     three.deliver("Prepare")
@@ -65,7 +68,7 @@ def test_duplicate_acceptance_is_counted_once(five: Lab) -> None:
     assert (five.commit_index(1), five.outcome("X")) == (1, "ok")
 
 
-def test_one_write_takes_eight_messages_then_two_to_learn_and_their_answers(three: Lab) -> None:
+def test_write_takes_eight_messages_plus_four_for_learning(three: Lab) -> None:
     three.write(1, "X")
     while three.outcome("X") is None:
         three.deliver()
@@ -74,7 +77,7 @@ def test_one_write_takes_eight_messages_then_two_to_learn_and_their_answers(thre
     assert three.sent == 8 + 4
 
 
-def test_who_learns_nothing_is_told_again(three: Lab) -> None:
+def test_missed_learn_message_is_resent(three: Lab) -> None:
     three.write(1, "X")
     three.settle(1, 2)
     three.fire(1, "heartbeat")
@@ -84,7 +87,7 @@ def test_who_learns_nothing_is_told_again(three: Lab) -> None:
     assert not three.timers[1]
 
 
-def test_a_chosen_value_is_proposed_again(three: Lab) -> None:
+def test_chosen_value_is_proposed_again(three: Lab) -> None:
     """P3-1"""
     propose(three, 1, "X", promising=(2,), accepting=(2,))
     three.write(3, "Y")
@@ -93,11 +96,11 @@ def test_a_chosen_value_is_proposed_again(three: Lab) -> None:
     assert three.outcome("Y") == "failed"
 
 
-def test_the_highest_ballot_counts_and_not_the_most_copies(five: Lab) -> None:
+def test_highest_ballot_wins_over_most_replicas(five: Lab) -> None:
     """P5-2"""
     propose(five, 1, "X", promising=(4, 5), accepting=(2,))
     propose(five, 3, "Y", promising=(4, 5), accepting=())
-    five.write(1, "Z")  # its timer would do the same
+    five.write(1, "Z")  # a timeout would have the same effect
     five.fire(1)
     five.settle(1, 2, 3)
     assert five.log(1) == [(21, "Y")]
@@ -105,7 +108,7 @@ def test_the_highest_ballot_counts_and_not_the_most_copies(five: Lab) -> None:
 
 
 @pytest.mark.parametrize(("heard", "chosen", "outcome"), [(1, "X", "ok"), (3, "Y", "failed")])
-def test_what_one_has_accepted_may_be_found_or_not(
+def test_minority_value_is_adopted_only_if_reported_in_promise(
     three: Lab, heard: int, chosen: str, outcome: str
 ) -> None:
     """P3-3"""
@@ -120,7 +123,7 @@ def test_what_one_has_accepted_may_be_found_or_not(
     assert three.outcome("X") == outcome
 
 
-def test_a_promise_of_a_higher_ballot_refuses_the_lower_one(three: Lab) -> None:
+def test_acceptor_rejects_ballot_lower_than_promised(three: Lab) -> None:
     """P3-4"""
     three.write(1, "X")
     three.deliver("Prepare")
@@ -135,7 +138,7 @@ def test_a_promise_of_a_higher_ballot_refuses_the_lower_one(three: Lab) -> None:
     assert [three.log(number) for number in three.numbers] == [[(11, "X")], [], []]
 
 
-def test_an_acceptance_raises_the_promise(five: Lab) -> None:
+def test_acceptance_raises_promised_ballot(five: Lab) -> None:
     """P5-5"""
     five.write(1, "X")
     five.deliver("Prepare", target=2)
@@ -160,7 +163,7 @@ def test_an_acceptance_raises_the_promise(five: Lab) -> None:
     assert (five.outcome("Y"), five.outcome("X")) == ("ok", "failed")
 
 
-def test_a_repeated_prepare_gets_the_same_answer(three: Lab) -> None:
+def test_repeated_prepare_gets_same_reply(three: Lab) -> None:
     """P3-6"""
     three.write(1, "X")
     (letter,) = three.take("Prepare", target=2)
@@ -174,7 +177,7 @@ def test_a_repeated_prepare_gets_the_same_answer(three: Lab) -> None:
     assert three.outcome("X") == "ok"
 
 
-def test_no_ballot_is_opened_twice(three: Lab) -> None:
+def test_ballot_is_not_reused_after_restart(three: Lab) -> None:
     """P3-7"""
     propose(three, 1, "X", promising=(2,), accepting=())
     three.crash(1)
@@ -186,7 +189,7 @@ def test_no_ballot_is_opened_twice(three: Lab) -> None:
     assert three.outcome("Y") == "failed"
 
 
-def test_a_promise_survives_a_crash(three: Lab) -> None:
+def test_promise_survives_crash(three: Lab) -> None:
     """P3-8"""
     three.write(1, "X")
     three.deliver("Prepare", target=3)
@@ -201,7 +204,7 @@ def test_a_promise_survives_a_crash(three: Lab) -> None:
     assert not three.take("Accepted")[0].message.accepted
 
 
-def test_a_closed_ballot_stays_closed(three: Lab) -> None:
+def test_late_promise_does_not_revive_abandoned_ballot(three: Lab) -> None:
     """P3-27"""
     three.write(1, "X")
     three.deliver("Prepare", target=3)
@@ -216,7 +219,7 @@ def test_a_closed_ballot_stays_closed(three: Lab) -> None:
     assert (three.outcome("Y"), three.outcome("X")) == ("ok", "failed")
 
 
-def test_two_proposers_may_overtake_each_other_for_ever(three: Lab) -> None:
+def test_dueling_proposers_can_livelock(three: Lab) -> None:
     three.write(1, "X")
     three.write(2, "Y")
     for _ in range(5):
@@ -234,7 +237,7 @@ def test_two_proposers_may_overtake_each_other_for_ever(three: Lab) -> None:
     assert "ok" in (three.outcome("X"), three.outcome("Y"))
 
 
-def test_a_read_tells_what_is_chosen_or_that_nothing_is(three: Lab) -> None:
+def test_read_returns_chosen_value_or_none(three: Lab) -> None:
     read = {"op": "read", "key": "key"}
     three.ask(2, read, "early")
     three.settle()
@@ -248,8 +251,8 @@ def test_a_read_tells_what_is_chosen_or_that_nothing_is(three: Lab) -> None:
     assert three.replies["late"].value == "X"
 
 
-def test_a_read_is_not_answered_by_older_promises(three: Lab) -> None:
-    """Something may have been chosen between them and the read."""
+def test_read_does_not_use_promises_from_before_it_started(three: Lab) -> None:
+    """A value may have been chosen between those promises and the read."""
     read = {"op": "read", "key": "key"}
     three.ask(1, read, "first")
     three.deliver("Prepare", target=2)
@@ -266,7 +269,7 @@ def test_a_read_is_not_answered_by_older_promises(three: Lab) -> None:
     assert three.replies["second"].value == "X"
 
 
-def test_a_prepare_that_comes_too_late_is_refused_with_the_higher_ballot(three: Lab) -> None:
+def test_stale_prepare_is_rejected_with_higher_ballot(three: Lab) -> None:
     three.write(2, "Y")
     three.settle()
     three.hand(Letter(1, 3, Prepare(11)))

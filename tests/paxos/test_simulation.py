@@ -1,4 +1,4 @@
-"""Paxos in a simulation: the lines of the document's scenario."""
+"""State lines of the partition scenario under Paxos and Multi-Paxos."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ HELD = "log: [(set, key=value)]"
 APPLIED = f"{HELD}, commitIndex: 1, stateMachine: {{key: value}}"
 
 
-def test_the_scenario_under_multi_paxos() -> None:
+def test_partition_scenario_under_multi_paxos() -> None:
     simulation = Simulation(protocol="multipaxos")
     settle = {"settle": True}
     empty = "state: follower, ballot: 0, log: []"
@@ -49,7 +49,7 @@ def test_the_scenario_under_multi_paxos() -> None:
     assert not simulation.violations and not other.violations
 
 
-def test_the_scenario_under_one_decision() -> None:
+def test_partition_scenario_under_single_decree_paxos() -> None:
     simulation = Simulation(protocol="paxos")
     write = {"write": {"key": "key", "value": "value", "to": "node1"}}
     empty = "state: acceptor, ballot: 0, log: []"

@@ -1,4 +1,4 @@
-"""No property falls whatever happens, and once the network is whole, work goes on."""
+"""Paxos stays safe under random faults and makes progress once the network heals."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ SEEDS = seeds(60)
 
 
 def lead_again(lab: Lab) -> int:
-    """Time passes in a whole network until somebody leads: the first ballots may be too low."""
+    """Fire election timers until a leader emerges, and return it. Early ballots may be too low."""
     lab.settle()
     for _ in range(3):
         for number in lab.numbers:
@@ -25,7 +25,7 @@ def lead_again(lab: Lab) -> int:
 
 
 @pytest.mark.parametrize("seed", campaign(SEEDS, fast=8))
-def test_a_log_stays_safe_and_goes_on(seed: int) -> None:
+def test_multi_paxos_stays_safe_and_recovers(seed: int) -> None:
     lab = Lab(3 + seed % 5, sessions=seed % 2 == 0)
     blow(lab, seed)
     assert not lab.broken
@@ -41,7 +41,7 @@ def test_a_log_stays_safe_and_goes_on(seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", campaign(SEEDS, fast=8))
-def test_one_decision_stays_and_is_reached(seed: int) -> None:
+def test_single_decree_paxos_stays_safe_and_decides(seed: int) -> None:
     lab = Lab(3 + seed % 5, one_decision=True)
     blow(lab, seed, values=3)
     assert not lab.broken

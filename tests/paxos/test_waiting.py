@@ -1,4 +1,4 @@
-"""What waits under Paxos, and for what: a table of situations, and that what is said to help does."""
+"""Stall diagnosis for Paxos: each scenario is explained, and the suggested fix works."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def crash_all(*nodes):
     return [*({"crash": node} for node in nodes), *({"restart": node} for node in nodes)]
 
 
-#: node1 has its promises, and has sent its value out.
+#: node1 has a majority of promises and has sent its value.
 PROPOSED = [
     write(to="node1", client="ann"),
     {"deliver": {"to": "node2"}},
@@ -56,12 +56,12 @@ OVERTAKEN = [
     write("y", to="node3", client="ben"),
     {"deliver": {"from": "node3", "to": "node2"}},
 ]
-#: Slot 1 is on node1 alone, slot 2 on all.
+#: Only node1 has slot 1, and all nodes have slot 2.
 GAP = [*LED, write("a", client="ann"), {"drop": {"from": "node1"}}, *wrote("b", client="ben")]
-#: node1 has a value of its own in slot 1, and does not know that node2 leads.
+#: node1 has its own value in slot 1 and does not know that node2 is the leader.
 OLD_LEADER = [*LED, {"isolate": "node1"}, *wrote(client="ann"), {"timeout": "node2"}, SETTLE]
 
-#: What stands, what is asked about, what is said of it, and what ends it.
+#: Each row: cluster settings, commands, subject, expected explanation, and suggested fix.
 SITUATIONS = {
     "nobody has asked for promises": (
         LOG, [], ("cluster",), "Nobody leads.*node1 can lead: it asks for promises when.*only when you let it",
@@ -204,7 +204,7 @@ SITUATIONS = {
 }  # fmt: skip
 
 
-def test_a_protocol_that_does_not_explain_says_so(monkeypatch):
+def test_protocol_without_diagnosis_raises_error(monkeypatch):
     silent = replace(PROTOCOLS["paxos"], explains_waits=False)
     monkeypatch.setitem(PROTOCOLS, "paxos", silent)
     sim = Simulation(protocol="paxos")
@@ -214,17 +214,17 @@ def test_a_protocol_that_does_not_explain_says_so(monkeypatch):
 
 
 @pytest.mark.parametrize("name", SITUATIONS)
-def test_what_waits_says_for_what_and_what_ends_it(name):
+def test_diagnosis_gives_reason_and_fix(name):
     assert_said(SITUATIONS[name])
 
 
 @pytest.mark.parametrize("name", [name for name, row in SITUATIONS.items() if row[4]])
-def test_what_is_said_to_help_helps(name):
+def test_suggested_fix_ends_stall(name):
     assert_helps(SITUATIONS[name])
 
 
 def by_chance(chance, sim):
-    """Any command, some of them senseless."""
+    """Return a random command, which may be invalid in the current state."""
     one, other = chance.sample(sim.node_ids, 2)
     client = chance.choice(("ann", "ben"))
     asked = {"key": "x", "client": client, **chance.choice(({}, {"to": one}))}
@@ -237,7 +237,7 @@ def by_chance(chance, sim):
 
 
 def majority_in_one_ballot(sim, index):
-    """Whether a majority holds a value for a slot that it has accepted in the same ballot."""
+    """Return whether a majority accepted a value for a slot in the same ballot."""
     ballots = [
         entry.get("term")
         for state in sim.view()["nodes"].values()
@@ -249,7 +249,7 @@ def majority_in_one_ballot(sim, index):
 
 
 def is_true(said, about, sim):
-    """Whether a sentence agrees with what can be seen."""
+    """Return whether a diagnosis sentence is consistent with the visible cluster state."""
     nodes = sim.view()["nodes"].values()
     known = max(state["commitIndex"] for state in nodes)
     key = said.key.removeprefix("paxos.waits.")
@@ -266,7 +266,7 @@ def is_true(said, about, sim):
 
 @pytest.mark.integration
 @pytest.mark.parametrize("seed", campaign(range(12), fast=2))
-def test_in_any_run_all_that_waits_is_told_and_what_helps_is_true(seed):
+def test_diagnosis_is_complete_and_correct_in_random_runs(seed):
     chance = random.Random(seed)
     sim = Simulation(chance.choice((3, 4, 5)), seed=seed, **(LOG, ONE)[seed % 2])
     helped = 0
@@ -307,7 +307,7 @@ def test_in_any_run_all_that_waits_is_told_and_what_helps_is_true(seed):
     assert helped
 
 
-#: What else there is to be told, each at the end of its commands.
+#: Extra scenarios whose final states cover the remaining phrases.
 MOMENTS = [
     (LOG, [{"timeout": "node1"}, {"timeout": "node2"}]),
     (LOG, [{"timeout": "node1"}, {"drop": {"to": "node2"}}, {"crash": "node3"}]),
@@ -327,7 +327,7 @@ MOMENTS = [
 ]  # fmt: skip
 
 
-def test_every_phrase_is_told_where_something_waits():
+def test_every_diagnosis_phrase_is_used():
     moments = [
         (run(made, commands), None) for made, commands, *_ in (*SITUATIONS.values(), *MOMENTS)
     ]

@@ -1,4 +1,4 @@
-"""What the page knows of protocols is what their descriptions say."""
+"""The generated JavaScript protocol table matches the Python descriptions."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ from raftviz.simulation import PROTOCOLS
 from scripts.write_protocols import FILE, protocol_to_json
 
 
-def test_the_page_has_the_protocols_as_they_are_described():
-    """Where this fails, run `python scripts/write_protocols.py`."""
+def test_generated_table_is_up_to_date():
+    """If this fails, run `python scripts/write_protocols.py`."""
     script = FILE.read_text(encoding="utf-8")
     table = script.partition("PROTOCOLS = ")[2].rstrip().removesuffix(";")
     assert yaml.safe_load(table) == {
@@ -18,13 +18,13 @@ def test_the_page_has_the_protocols_as_they_are_described():
     }
 
 
-def test_a_role_does_the_same_in_every_protocol_that_has_it():
-    """So that whoever sees a role's name alone knows what it does."""
+def test_role_name_has_same_kind_in_every_protocol():
+    """This lets code determine a role's kind from its name alone."""
     kinds = {(role.name, role.kind) for each in PROTOCOLS.values() for role in each.roles}
     assert len(kinds) == len({name for name, _ in kinds})
 
 
-def test_every_message_is_known_to_commands_by_its_name():
-    """As commands are checked before anybody knows for which protocol they are."""
+def test_command_schema_lists_every_message_type():
+    """Commands are validated before their protocol is known."""
     told = [name for each in PROTOCOLS.values() for name in each.messages]
     assert set(told) == set(MESSAGE_TYPES)

@@ -1,4 +1,4 @@
-"""One server on the bench: an input goes in, and its effects lie on the table."""
+"""Test harness that feeds inputs to a single Raft node and records its effects."""
 
 from __future__ import annotations
 
@@ -25,7 +25,10 @@ T = TypeVar("T")
 
 
 def entries_of(terms: Sequence[int | LogEntry], after: int = 0) -> tuple[LogEntry, ...]:
-    """Entries from terms alone, where equal (index, term) means an equal entry; or as they are."""
+    """Build log entries from terms, so that equal (index, term) pairs give equal entries.
+
+    `LogEntry` items are passed through unchanged.
+    """
     return tuple(
         LogEntry(term, index, Set(f"k{index}", term)) if isinstance(term, int) else term
         for index, term in enumerate(terms, start=after + 1)
@@ -33,18 +36,18 @@ def entries_of(terms: Sequence[int | LogEntry], after: int = 0) -> tuple[LogEntr
 
 
 def log_of(terms: Sequence[int | LogEntry], snapshot: Snapshot = EMPTY_SNAPSHOT) -> Log:
-    """A log of such entries, perhaps after a snapshot."""
+    """Build a log from terms or entries, optionally following a snapshot."""
     return Log(entries_of(terms, snapshot.last_included_index), snapshot)
 
 
 def configuration(index: int, term: int, members: str, old: str = "") -> LogEntry:
-    """An entry with a configuration, its members written like "s1 s2"."""
+    """Build a configuration entry from space-separated member names, such as "s1 s2"."""
     halves = Configuration(tuple(members.split()), tuple(old.split()))
     return LogEntry(term, index, Configure(halves))
 
 
 class Lab:
-    """Server "s1" of a cluster, what its last input made it ask for, and what its disk holds."""
+    """Raft node "s1", with its disk and the effects of its latest input."""
 
     def __init__(
         self,
@@ -61,7 +64,7 @@ class Lab:
         self.start()
 
     def start(self) -> Lab:
-        """Start with what the disk holds; so it is after a crash, too."""
+        """Start the node from its persisted state, as after a crash."""
         state = state_after_restart(self.disk)
         self.node = RaftNode("s1", self.members, self.options, TIMING, state)
         self.effects: list[Effect] = []
@@ -98,7 +101,9 @@ class Lab:
         entries: Sequence[int | LogEntry] = (),
         commit: int = 0,
     ) -> Lab:
-        """AppendEntries after (index, term) `prev`, with entries of these terms."""
+        """Deliver an AppendEntries request with entries from the given terms. `prev` is (index,
+        term).
+        """
         index, prev_term = prev
         new = entries_of(entries, index)
         return self.receive(source, AppendEntries(term, source, index, prev_term, new, commit))
@@ -129,7 +134,7 @@ class Lab:
         return self._keep(self.node.request(ClientRequest(client, serial, operation)))
 
     def elected(self) -> Lab:
-        """Win an election with the votes of all others."""
+        """Time out and collect votes until the node becomes the leader."""
         self.timeout()
         for peer in self.node.peers:
             self.vote(peer)
@@ -138,7 +143,7 @@ class Lab:
         assert self.role is Role.LEADER
         return self
 
-    # What stands.
+    # Node state.
 
     @property
     def role(self) -> Role:
@@ -188,7 +193,7 @@ class Lab:
         assert self.node.state.leader is not None
         return self.node.state.leader.match_index[peer]
 
-    # What it asked for.
+    # Effects of the latest input.
 
     def all(self, kind: type[T]) -> list[T]:
         return [effect for effect in self.effects if isinstance(effect, kind)]
@@ -197,7 +202,7 @@ class Lab:
         return [s.message for s in self.all(Send) if target in (None, s.target)]
 
     def answer(self) -> Any:
-        """The one message that it sent."""
+        """Return the only message that the latest input caused the node to send."""
         (message,) = self.sent()
         return message
 
@@ -208,18 +213,18 @@ class Lab:
         return [note.kind for note in self.all(Note)]
 
     def notes(self, kind: str) -> list[dict[str, Any]]:
-        """The data of its notes of that kind."""
+        """Return the data of each emitted note of the given kind."""
         return [dict(note.data) for note in self.all(Note) if note.kind == kind]
 
     def kinds(self) -> list[str]:
-        """What it asked for, in order: the notes by their kind."""
+        """Return the type name of each effect in order, or its kind if it is a note."""
         return [e.kind if isinstance(e, Note) else type(e).__name__ for e in self.effects]
 
     def restarts_election_timer(self) -> bool:
         return any(timer.name == "election" for timer in self.all(SetTimer))
 
     def persists_before_sending(self) -> bool:
-        """Whether every message leaves after the last change of what must be durable."""
+        """Return whether the node persisted its final durable state before sending any message."""
         durable = None
         for effect in self.effects:
             if isinstance(effect, Persist):

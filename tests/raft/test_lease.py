@@ -1,4 +1,4 @@
-"""Leases (dissertation §6.4.1): a leader answers reads by itself for as long as there can be no other."""
+"""Leases (dissertation §6.4.1): a leader serves reads locally while no other leader can exist."""
 
 from __future__ import annotations
 
@@ -13,7 +13,9 @@ from tests.raft.lab import Lab
 
 LEASES = {"read_mode": "lease", "check_quorum": True, "leader_stickiness": True}
 A, B = (SetTimer(name, 135_000, 135_000, passive=True) for name in ("lease_a", "lease_b"))
-"""The timers of two rounds: nine tenths of the minimum election timeout, so that clocks may differ."""
+"""Timers for two lease rounds. Each is 90% of the minimum election timeout, to allow for clock
+drift.
+"""
 
 
 def lab_of(size: int = 3, **more) -> Lab:
@@ -29,7 +31,7 @@ def round_of(lab: Lab) -> int:
 
 
 def leader(size: int = 3) -> Lab:
-    """A leader of term 1 with a lease, an entry of its term committed."""
+    """Return a term 1 leader that holds a lease and has committed an entry from its term."""
     lab = lab_of(size).elected()
     begun = round_of(lab)
     for peer in lab.node.peers[: size // 2]:
@@ -42,7 +44,7 @@ def leader(size: int = 3) -> Lab:
 
 
 class TestWinning:
-    def test_a_majority_that_acknowledges_the_round_gives_it(self):
+    def test_lease_is_acquired_when_majority_acknowledges_round(self):
         lab = lab_of(5).elected()
         begun = round_of(lab)
         lab.stored("s2", 0, round=begun)
@@ -51,21 +53,23 @@ class TestWinning:
         assert held(lab)
         assert lab.notes("lease_changed") == [{"held": True, "why": "acknowledged"}]
 
-    def test_the_same_server_twice_is_no_majority(self):
+    def test_duplicate_acknowledgment_counts_once(self):
         lab = lab_of(5).elected()
         begun = round_of(lab)
         lab.stored("s2", 0, round=begun).stored("s2", 0, round=begun)
         assert not held(lab)
 
-    def test_its_time_runs_from_the_start_of_the_round(self):
-        """Not from the acknowledgements: the servers promised from when they heard of it."""
+    def test_lease_is_timed_from_start_of_round(self):
+        """Followers start their timers on receiving the round, before the leader sees their
+        replies.
+        """
         lab = lab_of().elected()
         assert A in lab.effects
         lab.stored("s2", 0, round=round_of(lab))
         assert held(lab)
         assert [t.name for t in lab.all(SetTimer) if "lease" in t.name] == []
 
-    def test_an_acknowledgement_of_an_earlier_round_does_not_give_it(self):
+    def test_acknowledgment_of_earlier_round_does_not_grant_lease(self):
         lab = lab_of().elected()
         first = round_of(lab)
         lab.timeout("lease_a").timeout("heartbeat")
@@ -75,7 +79,7 @@ class TestWinning:
         lab.stored("s2", 0, round=first + 1)
         assert held(lab)
 
-    def test_a_late_acknowledgement_takes_none_back(self):
+    def test_late_acknowledgment_does_not_override_newer_one(self):
         lab = lab_of(5).elected()
         first = round_of(lab)
         lab.timeout("lease_a").timeout("heartbeat")
@@ -84,57 +88,57 @@ class TestWinning:
         lab.stored("s3", 0, round=second)
         assert held(lab)
 
-    def test_a_round_that_is_not_acknowledged_in_time_is_worth_nothing(self):
+    def test_round_acknowledged_too_late_does_not_grant_lease(self):
         lab = lab_of().elected()
         begun = round_of(lab)
         lab.timeout("lease_a").stored("s2", 0, round=begun)
         assert not held(lab)
 
-    def test_a_refusal_acknowledges_too(self):
-        """It comes from a server in this term that has heard its leader."""
+    def test_rejection_counts_as_acknowledgment(self):
+        """A rejection in the current term still shows that the follower heard from the leader."""
         lab = lab_of(log=[1], term=1).elected()
         begun = round_of(lab)
         lab.receive("s2", AppendEntriesReply(2, False, 0, 2, 1, begun, reason="prev_missing"))
         assert held(lab)
 
-    def test_a_leader_that_is_alone_holds_it_at_once(self):
+    def test_single_node_leader_acquires_lease_immediately(self):
         assert held(lab_of(1).elected())
 
-    def test_without_the_option_there_is_none(self):
+    def test_no_lease_is_acquired_without_lease_read_mode(self):
         lab = Lab(3, check_quorum=True, leader_stickiness=True).elected()
         lab.stored("s2", 0, round=round_of(lab))
         assert not held(lab) and lab.notes("lease_changed") == []
 
 
 class TestReading:
-    def test_with_a_lease_a_read_is_answered_at_once(self):
+    def test_lease_read_is_served_immediately(self):
         lab = leader().read(mode="lease")
         assert [(r.outcome, r.value, r.why) for r in lab.replies()] == [("ok", 5, "lease")]
         assert lab.sent() == []
 
-    def test_the_option_makes_it_the_way_of_reads_that_do_not_say_how(self):
+    def test_read_mode_option_makes_lease_reads_the_default(self):
         lab = leader().request({"op": "read", "key": "x"}, serial=9)
         assert [reply.why for reply in lab.replies()] == ["lease"]
 
-    def test_without_a_lease_it_takes_a_round(self):
+    def test_read_falls_back_to_read_index_without_lease(self):
         lab = leader().timeout("lease_a").read(mode="lease")
         assert lab.replies() == [] and len(lab.sent()) == 2
         lab.stored("s2", 1, round=round_of(lab))
         assert [(r.outcome, r.value, r.why) for r in lab.replies()] == [("ok", 5, "read_index")]
 
-    def test_before_an_entry_of_the_term_is_committed_it_waits(self):
-        """§6.4, step 1: a lease says that there is no other leader, not what is committed."""
+    def test_lease_read_waits_for_commit_in_current_term(self):
+        """§6.4, step 1: a lease rules out other leaders, but does not show what is committed."""
         lab = lab_of(term=1, log=[1]).elected()
         lab.stored("s2", 1, round=round_of(lab)).read("k1", mode="lease")
         assert held(lab) and lab.replies() == []
 
-    def test_a_linearizable_read_takes_its_round_all_the_same(self):
+    def test_linearizable_read_uses_heartbeat_round_despite_lease(self):
         lab = leader().read(mode="linearizable")
         assert lab.replies() == [] and len(lab.sent()) == 2
 
 
 class TestKeeping:
-    def test_the_next_round_is_timed_beside_the_lease_that_is_held(self):
+    def test_renewal_round_uses_second_timer_while_lease_is_held(self):
         lab = leader().timeout("heartbeat")
         assert B in lab.effects and held(lab)
         lab.stored("s2", 1, round=round_of(lab))
@@ -143,18 +147,18 @@ class TestKeeping:
         lab.timeout("heartbeat")
         assert A in lab.effects
 
-    def test_the_old_one_lasts_until_its_own_time_is_over(self):
+    def test_old_lease_expires_on_its_own_timer_during_renewal(self):
         lab = leader().timeout("heartbeat").timeout("lease_a")
         assert not held(lab)
         assert lab.notes("lease_changed") == [{"held": False, "why": "expired"}]
 
-    def test_and_the_new_round_may_still_win(self):
+    def test_renewal_can_succeed_after_old_lease_expires(self):
         lab = leader().timeout("heartbeat")
         begun = round_of(lab)
         lab.timeout("lease_a").stored("s2", 1, round=begun)
         assert held(lab)
 
-    def test_a_heartbeat_does_not_stretch_a_round_that_is_being_won(self):
+    def test_heartbeat_does_not_extend_pending_round(self):
         lab = lab_of().elected()
         begun = round_of(lab)
         lab.timeout("heartbeat")
@@ -164,19 +168,19 @@ class TestKeeping:
 
 
 class TestLosing:
-    def test_by_stepping_down_for_a_higher_term(self):
+    def test_lease_is_lost_on_stepping_down_for_higher_term(self):
         lab = leader().receive("s2", AppendEntriesReply(7, False, 0, 1, 0))
         assert lab.role is Role.FOLLOWER
         assert lab.notes("lease_changed") == [{"held": False, "why": "stepped_down"}]
         assert {CancelTimer("lease_a"), CancelTimer("lease_b")} <= set(lab.all(CancelTimer))
 
-    def test_by_check_quorum(self):
+    def test_lease_is_lost_when_check_quorum_fails(self):
         lab = leader().timeout("check_quorum").timeout("check_quorum")
         assert lab.role is Role.FOLLOWER
         assert lab.notes("lease_changed") == [{"held": False, "why": "stepped_down"}]
 
-    def test_by_handing_over_for_the_rest_of_the_term(self):
-        """After TimeoutNow an election may come that stickiness does not hold back."""
+    def test_transfer_gives_up_lease_for_rest_of_term(self):
+        """After TimeoutNow, leader stickiness does not prevent an election."""
         lab = leader().order("transfer", "s2")
         assert lab.notes("lease_changed") == [{"held": False, "why": "handed_over"}]
         kinds = lab.kinds()
@@ -189,8 +193,8 @@ class TestLosing:
         lab.read(mode="lease")
         assert lab.replies() == [] and len(lab.sent()) == 2
 
-    def test_not_by_preparing_to(self):
-        """Until the target is told, nobody can be elected."""
+    def test_lease_is_held_until_transfer_target_catches_up(self):
+        """No other leader can be elected until the target is sent TimeoutNow."""
         lab = leader().write("y", 1, serial=2).order("transfer", "s2")
         assert held(lab)
         lab.stored("s2", 2)
@@ -198,15 +202,15 @@ class TestLosing:
 
 
 class TestWhoPromised:
-    def test_a_server_that_acknowledged_does_not_vote_for_an_election_timeout(self):
-        """Longer than the lease, by the tenth that clocks may differ."""
+    def test_follower_denies_votes_for_election_timeout_after_acknowledging(self):
+        """The follower's timer outlasts the lease by the 10% allowed for clock drift."""
         lab = lab_of().append("s2", 1)
         assert SetTimer("leader_contact", 150_000, 150_000, passive=True) in lab.effects
         lab.receive("s3", RequestVote(2, "s3", 0, 0))
         assert (lab.answer().vote_granted, lab.term) == (False, 1)
 
-    def test_a_restart_keeps_to_it(self):
-        """The server cannot know what it told a leader before it crashed."""
+    def test_restarted_node_denies_votes_for_election_timeout(self):
+        """The node cannot know what it acknowledged before the crash."""
         lab = lab_of().append("s2", 1).start()
         assert SetTimer("leader_contact", 150_000, 150_000, passive=True) in lab.effects
         lab.receive("s3", RequestVote(2, "s3", 0, 0))
@@ -214,11 +218,11 @@ class TestWhoPromised:
         lab.timeout("leader_contact").receive("s3", RequestVote(2, "s3", 0, 0))
         assert lab.answer().vote_granted
 
-    def test_a_server_that_starts_for_the_first_time_has_promised_nothing(self):
+    def test_node_grants_votes_immediately_on_first_start(self):
         lab = lab_of().receive("s3", RequestVote(1, "s3", 0, 0))
         assert lab.answer().vote_granted
 
-    def test_nor_has_one_without_leases(self):
+    def test_restarted_node_grants_votes_immediately_without_leases(self):
         lab = Lab(3, check_quorum=True, leader_stickiness=True).append("s2", 1).start()
         lab.receive("s3", RequestVote(2, "s3", 0, 0))
         assert lab.answer().vote_granted
@@ -226,7 +230,7 @@ class TestWhoPromised:
 
 class TestWhatALeaseNeeds:
     @pytest.mark.parametrize("missing", ["check_quorum", "leader_stickiness"])
-    def test_it_cannot_be_had_without(self, missing):
+    def test_lease_mode_requires_check_quorum_and_stickiness(self, missing):
         with pytest.raises(OptionError) as caught:
             Options.parse({**LEASES, missing: False})
         assert str(caught.value) == (
@@ -235,7 +239,7 @@ class TestWhatALeaseNeeds:
         )
 
     @pytest.mark.parametrize("missing", ["check_quorum", "leader_stickiness"])
-    def test_what_it_needs_cannot_be_turned_off_under_it(self, missing):
+    def test_lease_prerequisites_cannot_be_turned_off(self, missing):
         with pytest.raises(OptionError) as caught:
             Options.parse(LEASES).updated({missing: False})
         assert str(caught.value) == (

@@ -1,4 +1,4 @@
-"""The log against a plain list, and the arithmetic of majorities against a count."""
+"""The log and the quorum arithmetic, compared with naive reference implementations."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ from tests.raft.lab import log_of
 
 
 @given(st.lists(st.tuples(st.booleans(), st.integers(0, 5)), max_size=40))
-def test_versions_never_change_each_other(moves):
-    """Append and truncate at random, from any earlier version; compare all versions each time."""
+def test_log_versions_are_independent(moves):
+    """Append to or truncate a random earlier version, and check every version after each step."""
     versions = [(Log(), [])]
     for number, (grows, choice) in enumerate(moves, start=1):
         log, plain = versions[-1 - choice % len(versions)]
@@ -53,12 +53,12 @@ def test_last_index_of_term(terms, term, last):
     assert log_of(terms).last_index_of_term(term) == last
 
 
-def test_first_index_of_the_term_at_an_index():
+def test_first_index_of_term_at_index():
     log = log_of([1, 2, 2, 2, 3])
     assert [log.first_index_of_term_at(index) for index in range(1, 6)] == [1, 2, 2, 2, 5]
 
 
-def test_the_term_at_the_end_of_a_snapshot_begins_there_for_all_that_the_log_knows():
+def test_first_index_of_term_does_not_look_into_snapshot():
     log = log_of([1, 2, 2, 3]).compact(Snapshot(3, 2))
     assert [log.first_index_of_term_at(index) for index in (3, 4)] == [3, 4]
     for index in (2, 5):
@@ -67,7 +67,7 @@ def test_the_term_at_the_end_of_a_snapshot_begins_there_for_all_that_the_log_kno
 
 
 @given(st.lists(st.integers(0, 6), min_size=1, max_size=9))
-def test_replicated_index_is_the_highest_that_a_majority_holds(copies):
+def test_replicated_index_is_highest_index_held_by_majority(copies):
     size = len(copies)
     counted = max(
         index for index in range(7) if sum(copy >= index for copy in copies) >= majority(size)
@@ -76,7 +76,7 @@ def test_replicated_index_is_the_highest_that_a_majority_holds(copies):
 
 
 @pytest.mark.parametrize("size", range(1, 10))
-def test_any_two_majorities_share_a_server_and_no_fewer_would(size):
+def test_majority_is_smallest_size_for_which_quorums_intersect(size):
     least = majority(size)
     members = range(size)
     for one in combinations(members, least):

@@ -1,4 +1,4 @@
-"""Changes of members, rule by rule: one server at a time (dissertation §4.1, §4.2), and joint (§4.3)."""
+"""Membership changes: single-node (dissertation §4.1, §4.2) and joint consensus (§4.3)."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ FOUR = "s1 s2 s3 s4"
 
 
 def leader(size: int = 3, **options) -> Lab:
-    """The leader of term 1, all of whose log is committed: one entry of its own term."""
+    """Return a term 1 leader whose log holds one committed entry from its own term."""
     lab = Lab(size, **options).elected().write()
     for peer in lab.node.peers:
         lab.stored(peer, 1)
@@ -26,12 +26,12 @@ def leader(size: int = 3, **options) -> Lab:
 
 
 def adding(server: str = "s4", **options) -> Lab:
-    """A leader of three that has begun to add a server, which has not answered yet."""
+    """Return the leader of three nodes that is adding a node that has not replied yet."""
     return leader(**options).order("add_node", server)
 
 
 def added(**options) -> Lab:
-    """The same once the server holds what the leader holds: the configuration is in the log."""
+    """Return a leader whose new node has caught up, so the new configuration is in the log."""
     return adding(**options).stored("s4", 1)
 
 
@@ -40,7 +40,7 @@ class TestInForceFromTheLog:
     entry is committed".
     """
 
-    def test_at_the_leader_from_the_moment_it_appends_it(self):
+    def test_leader_uses_configuration_as_soon_as_it_is_appended(self):
         lab = added()
         assert (lab.commit_index, lab.log.last_index) == (1, 2)
         assert lab.voters == FOUR
@@ -48,14 +48,14 @@ class TestInForceFromTheLog:
             {"index": 2, "members": FOUR.split(), "old": [], "why": "appended"}
         ]
 
-    def test_the_new_configuration_commits_its_own_entry(self):
-        """Three of the four new members, not two of the three old ones."""
+    def test_configuration_entry_is_committed_by_new_majority(self):
+        """Commitment takes three of the four new members, not two of the three old ones."""
         lab = added().stored("s2", 2)
         assert lab.commit_index == 1
         lab.stored("s4", 2)
         assert lab.commit_index == 2
 
-    def test_at_a_follower_before_it_is_committed(self):
+    def test_follower_uses_configuration_before_it_is_committed(self):
         lab = Lab(3).append("s2", 1, entries=[configuration(1, 1, FOUR)])
         assert (lab.commit_index, lab.voters) == (0, FOUR)
         lab.timeout()
@@ -65,7 +65,7 @@ class TestInForceFromTheLog:
         lab.vote("s2")
         assert lab.role is Role.LEADER
 
-    def test_a_truncation_rolls_it_back(self):
+    def test_truncation_rolls_back_to_initial_configuration(self):
         lab = Lab(3, log=[1]).append("s2", 1, (1, 1), [configuration(2, 1, FOUR)])
         assert lab.voters == FOUR
         lab.append("s3", 2, (1, 1), [2])
@@ -74,33 +74,33 @@ class TestInForceFromTheLog:
             {"index": 0, "members": THREE.split(), "old": [], "why": "truncated"}
         ]
 
-    def test_a_truncation_rolls_back_to_the_configuration_before_it(self):
+    def test_truncation_rolls_back_to_previous_configuration(self):
         first, second = configuration(1, 1, "s1 s2"), configuration(2, 1, THREE)
         lab = Lab(3, log=[first, second]).append("s2", 2, (1, 1), [2])
         assert (lab.terms, lab.voters) == ([1, 2], "s1 s2")
 
-    def test_a_truncation_that_takes_no_configuration_changes_none(self):
+    def test_truncating_ordinary_entries_keeps_configuration(self):
         lab = Lab(3, log=[configuration(1, 1, "s1 s2"), 1]).append("s2", 2, (1, 1), [2])
         assert (lab.voters, lab.notes("configuration_changed")) == ("s1 s2", [])
 
-    def test_it_survives_a_restart(self):
+    def test_configuration_survives_restart(self):
         lab = Lab(3).append("s2", 1, entries=[configuration(1, 1, FOUR)]).start()
         assert lab.voters == FOUR
 
-    def test_a_server_answers_whoever_asks_member_or_not(self):
-        """§4.1: servers process incoming RPCs without consulting their configurations."""
+    def test_node_responds_to_non_members(self):
+        """§4.1: nodes process incoming RPCs without consulting their configurations."""
         lab = Lab(3).receive("s9", RequestVote(1, "s9", 0, 0))
         assert lab.answer().vote_granted
         lab.append("s9", 2, entries=[2])
         assert lab.answer().success
 
-    def test_a_candidate_counts_members_only(self):
+    def test_candidate_counts_only_votes_from_members(self):
         lab = Lab(3, log=[configuration(1, 1, "s1 s2 s3 s4 s5")]).timeout()
         lab.vote("s8").vote("s9")
         assert lab.role is Role.CANDIDATE
 
-    def test_a_leader_counts_copies_of_members_only(self):
-        """A removed server's late answer is none of them."""
+    def test_leader_counts_only_replicas_on_members(self):
+        """A late reply from a removed node does not count."""
         lab = leader(4).order("remove_node", "s4")
         lab.stored("s4", 2)
         assert lab.commit_index == 1
@@ -109,7 +109,7 @@ class TestInForceFromTheLog:
 
 
 class TestOneChangeAtATime:
-    def test_none_before_an_entry_of_the_term_is_committed(self):
+    def test_change_is_rejected_before_commit_in_current_term(self):
         """§4.1, as corrected in 2015."""
         lab = Lab(3, term=1, log=[1]).elected()
         for order, argument in (
@@ -127,13 +127,13 @@ class TestOneChangeAtATime:
         lab.write().stored("s2", 2).order("remove_node", "s3")
         assert lab.voters == "s1 s2"
 
-    def test_an_entry_of_an_earlier_term_is_not_enough(self):
+    def test_commit_from_earlier_term_does_not_allow_change(self):
         lab = Lab(3, term=1, log=[1]).append("s2", 1, (1, 1), commit=1).elected()
         assert lab.commit_index == 1
         with pytest.raises(CommandError, match="no entry of term 2 is committed yet"):
             lab.order("remove_node", "s3")
 
-    def test_none_while_one_is_not_committed(self):
+    def test_change_is_rejected_while_another_is_uncommitted(self):
         lab = leader().order("remove_node", "s3")
         with pytest.raises(CommandError) as caught:
             lab.order("remove_node", "s2")
@@ -145,7 +145,7 @@ class TestOneChangeAtATime:
         lab.stored("s2", 2).order("remove_node", "s2")
         assert lab.voters == "s1"
 
-    def test_none_while_a_server_catches_up(self):
+    def test_change_is_rejected_while_learner_catches_up(self):
         lab = adding()
         with pytest.raises(CommandError) as caught:
             lab.order("remove_node", "s3")
@@ -155,14 +155,14 @@ class TestOneChangeAtATime:
         )
         assert lab.voters == THREE
 
-    def test_a_new_leader_is_bound_by_an_uncommitted_change_in_its_log(self):
+    def test_new_leader_waits_for_uncommitted_change_in_its_log(self):
         lab = Lab(3, term=1, log=[1, configuration(2, 1, FOUR)], noop_on_election=True).elected()
         with pytest.raises(CommandError, match="the change of members at index 2 is not committed"):
             lab.order("remove_node", "s4")
         lab.stored("s2", 3).stored("s3", 3).order("remove_node", "s4")
         assert lab.voters == THREE
 
-    def test_more_than_one_server_at_once_is_refused(self):
+    def test_changing_several_nodes_at_once_is_rejected(self):
         lab = leader(5)
         with pytest.raises(CommandError) as caught:
             lab.order("reconfigure", ["s1", "s2", "s6", "s4"])
@@ -187,20 +187,22 @@ class TestOneChangeAtATime:
             ),
         ],
     )
-    def test_what_changes_nothing_is_refused(self, order, argument, error):
+    def test_no_op_change_is_rejected(self, order, argument, error):
         lab = leader()
         with pytest.raises(CommandError) as caught:
             lab.order(order, argument)
         assert str(caught.value) == error
 
-    def test_the_only_member_stays(self):
+    def test_last_member_cannot_be_removed(self):
         lab = Lab(1).elected().write()
         with pytest.raises(CommandError) as caught:
             lab.order("remove_node", "s1")
         assert str(caught.value) == "remove_node: s1 is the only member; add another one first"
 
-    def test_a_leader_that_comes_back_has_nothing_to_catch_up_with(self):
-        """It can add itself again only while its removal is not committed, by mistake."""
+    def test_leader_that_adds_itself_back_skips_catch_up(self):
+        """A leader can add itself only while its removal is uncommitted, which takes an injected
+        bug.
+        """
         lab = leader(bugs=["overlapping-configurations"], max_inflight=3)
         lab.order("remove_node", "s1").order("add_node", "s1")
         assert lab.voters == "s2 s3 s1"
@@ -210,7 +212,7 @@ class TestOneChangeAtATime:
         ("order", "argument"),
         [("add_node", "s4"), ("remove_node", "s2"), ("reconfigure", ["s1"])],
     )
-    def test_only_a_leader_changes_members(self, order, argument):
+    def test_only_leader_can_change_membership(self, order, argument):
         lab = Lab(2)
         with pytest.raises(CommandError) as caught:
             lab.order(order, argument)
@@ -220,7 +222,7 @@ class TestOneChangeAtATime:
 class TestCatchingUp:
     """§4.2.1."""
 
-    def test_a_new_server_gets_entries_before_it_votes(self):
+    def test_new_node_receives_entries_before_becoming_voter(self):
         lab = adding()
         assert lab.voters == THREE and lab.terms == [1]
         assert lab.node.state.leader.learners == ("s4",)
@@ -231,7 +233,7 @@ class TestCatchingUp:
         lab.receive("s4", AppendEntriesReply(1, False, 0, 1, 1, reason="prev_missing"))
         assert [len(m.entries) for m in lab.sent("s4")] == [1]
 
-    def test_its_copies_do_not_count_yet(self):
+    def test_learner_replicas_do_not_count_toward_commit(self):
         lab = adding().write(serial=2).timeout("catch_up").write(serial=3)
         assert len(lab.sent("s4")) == 1, "it follows as the others do"
         lab.stored("s4", 2)
@@ -239,26 +241,26 @@ class TestCatchingUp:
         lab.stored("s2", 2)
         assert lab.commit_index == 2
 
-    def test_its_vote_is_asked_for_by_nobody(self):
+    def test_candidate_does_not_request_vote_from_learner(self):
         lab = adding().timeout("heartbeat")
         assert len(lab.sent("s4")) == 1
         lab.receive("s2", RequestVote(2, "s2", 9, 9)).timeout()
         assert (lab.role, lab.sent("s4")) == (Role.CANDIDATE, [])
 
-    def test_a_learner_that_is_asked_votes(self):
-        """It may be a member without knowing it yet."""
+    def test_learner_grants_vote_when_asked(self):
+        """The learner may already be a member without knowing it."""
         lab = Lab(3, snapshot=Snapshot(configuration=Configuration(())))
         assert lab.voters == ""
         lab.receive("s2", RequestVote(1, "s2", 0, 0))
         assert lab.answer().vote_granted
 
-    def test_who_is_a_member_of_nothing_waits_and_does_not_campaign(self):
+    def test_node_without_configuration_does_not_campaign(self):
         lab = Lab(3, snapshot=Snapshot(configuration=Configuration(())))
         assert lab.all(SetTimer) == []
         lab.timeout()
         assert (lab.role, lab.sent()) == (Role.FOLLOWER, [])
 
-    def test_the_change_is_made_once_it_has_caught_up_quickly(self):
+    def test_learner_is_promoted_after_fast_catch_up_round(self):
         lab = added()
         assert lab.notes("learner_changed") == [
             {"learner": "s4", "round": 1, "target": 1, "why": "caught_up"}
@@ -267,14 +269,14 @@ class TestCatchingUp:
         assert lab.node.state.leader.learners == ()
         assert [len(m.entries) for m in lab.sent("s4")] == [1]
 
-    def test_a_round_brings_it_up_to_what_the_log_held_at_its_start(self):
+    def test_catch_up_round_targets_last_index_at_its_start(self):
         lab = adding().write(serial=2).stored("s4", 1)
         assert lab.voters == FOUR, "though there is a newer entry by now"
 
-    def test_each_round_lasts_an_election_timeout_at_most_to_be_quick(self):
+    def test_catch_up_round_is_timed_by_election_timeout(self):
         assert SetTimer("catch_up", 150_000, 150_000) in adding().effects
 
-    def test_after_a_slow_round_another_follows(self):
+    def test_slow_round_is_followed_by_another_round(self):
         lab = adding().write(serial=2).timeout("catch_up").stored("s4", 1)
         assert lab.voters == THREE
         assert lab.notes("learner_changed") == [
@@ -284,11 +286,11 @@ class TestCatchingUp:
         lab.stored("s4", 2)
         assert lab.voters == FOUR, "the second round was a quick one"
 
-    def test_after_a_slow_round_nothing_may_be_lacking_any_more(self):
+    def test_learner_is_promoted_after_slow_round_if_nothing_is_missing(self):
         lab = adding().timeout("catch_up").stored("s4", 1)
         assert lab.voters == FOUR
 
-    def test_a_server_that_is_too_slow_for_too_long_does_not_join(self):
+    def test_learner_is_dropped_after_too_many_slow_rounds(self):
         lab = adding()
         for number in range(2, MAX_CATCH_UP_ROUNDS + 1):
             lab.write(serial=number).timeout("catch_up").stored("s4", number - 1)
@@ -304,7 +306,7 @@ class TestCatchingUp:
         ]
         assert (lab.voters, lab.node.state.leader.learners) == (THREE, ())
 
-    def test_a_server_that_does_not_answer_is_given_up(self):
+    def test_unresponsive_learner_is_dropped(self):
         lab = adding().timeout("catch_up")
         assert lab.node.state.leader.learners == ("s4",)
         lab.timeout("catch_up")
@@ -315,12 +317,12 @@ class TestCatchingUp:
         lab.order("remove_node", "s3")
         assert lab.voters == "s1 s2", "another change may begin"
 
-    def test_a_leader_that_steps_down_forgets_whom_it_was_adding(self):
+    def test_leader_drops_learners_on_stepping_down(self):
         lab = adding().receive("s2", RequestVote(2, "s2", 9, 9))
         assert CancelTimer("catch_up") in lab.effects
         assert (lab.voters, lab.node.state.leader) == (THREE, None)
 
-    def test_under_joint_consensus_all_new_servers_catch_up(self):
+    def test_joint_consensus_waits_for_all_learners_to_catch_up(self):
         lab = leader(membership="joint").order("reconfigure", ["s1", "s4", "s5"])
         assert lab.node.state.leader.learners == ("s4", "s5")
         lab.stored("s4", 1)
@@ -332,7 +334,7 @@ class TestCatchingUp:
 class TestTheRemovedLeader:
     """§4.2.2."""
 
-    def test_it_leads_on_without_counting_itself_until_that_is_committed(self):
+    def test_removed_leader_leads_without_counting_itself_until_commit(self):
         lab = leader().order("remove_node", "s1")
         assert (lab.voters, lab.role) == ("s2 s3", Role.LEADER)
         lab.stored("s2", 2)
@@ -341,16 +343,16 @@ class TestTheRemovedLeader:
         assert (lab.commit_index, lab.role) == (2, Role.FOLLOWER)
         assert lab.notes("role_changed")[0]["why"] == "removed"
 
-    def test_it_tells_the_others_of_the_commitment_before_it_steps_down(self):
+    def test_removed_leader_announces_commit_before_stepping_down(self):
         lab = leader().order("remove_node", "s1").stored("s2", 2).stored("s3", 2)
         assert [m.leader_commit for m in lab.sent("s2")] == [2]
         assert lab.kinds().index("Send") < lab.kinds().index("role_changed")
 
-    def test_it_takes_requests_until_then(self):
+    def test_removed_leader_accepts_requests_until_commit(self):
         lab = leader().order("remove_node", "s1").write(serial=2)
         assert (lab.replies(), lab.log.last_index) == ([], 3)
 
-    def test_it_does_not_count_itself_for_reads(self):
+    def test_removed_leader_does_not_count_itself_for_reads(self):
         lab = leader().order("remove_node", "s1").read()
         round_ = lab.sent("s2")[0].round
         lab.stored("s2", 1, round=round_)
@@ -358,23 +360,23 @@ class TestTheRemovedLeader:
         lab.stored("s3", 1, round=round_)
         assert [reply.outcome for reply in lab.replies()] == ["ok"]
 
-    def test_it_does_not_count_itself_for_check_quorum(self):
+    def test_removed_leader_does_not_count_itself_for_check_quorum(self):
         lab = leader(check_quorum=True).order("remove_node", "s1").timeout("check_quorum")
         lab.stored("s2", 1).timeout("check_quorum")
         assert lab.role is Role.FOLLOWER
 
-    def test_the_last_but_one_hands_over_to_the_last(self):
+    def test_leader_of_two_nodes_can_remove_itself(self):
         lab = leader(2).order("remove_node", "s1").stored("s2", 2)
         assert (lab.commit_index, lab.role) == (2, Role.FOLLOWER)
 
 
 class TestWhoMayCampaign:
-    """§4.2.2: a server that is not in its own latest configuration may still be needed."""
+    """§4.2.2: a node that is not in its own latest configuration may still be needed."""
 
     def removed(self, commit: int) -> Lab:
         return Lab(3).append("s2", 1, entries=[1, configuration(2, 1, "s2 s3")], commit=commit)
 
-    def test_a_non_member_campaigns_while_its_removal_is_not_committed(self):
+    def test_removed_node_campaigns_while_removal_is_uncommitted(self):
         lab = self.removed(commit=1).timeout()
         assert lab.role is Role.CANDIDATE
         lab.vote("s2")
@@ -382,18 +384,18 @@ class TestWhoMayCampaign:
         lab.vote("s3")
         assert lab.role is Role.LEADER
 
-    def test_a_non_member_does_not_once_it_is(self):
+    def test_removed_node_does_not_campaign_once_removal_is_committed(self):
         lab = self.removed(commit=2).timeout()
         assert (lab.role, lab.sent()) == (Role.FOLLOWER, [])
         lab.receive("s2", TimeoutNow(1, "s2"))
         assert (lab.role, lab.sent()) == (Role.FOLLOWER, [])
 
-    def test_nor_does_it_ask_before(self):
+    def test_removed_node_does_not_request_pre_votes(self):
         lab = Lab(3, pre_vote=True, term=1, log=[1, configuration(2, 1, "s2 s3")])
         lab.append("s2", 1, (2, 1), commit=2).timeout()
         assert (lab.role, lab.sent()) == (Role.FOLLOWER, [])
 
-    def test_leadership_goes_to_members_only(self):
+    def test_transfer_to_non_member_is_rejected(self):
         lab = leader()
         with pytest.raises(CommandError) as caught:
             lab.order("transfer", "s9")
@@ -404,8 +406,8 @@ class TestWhoMayCampaign:
 
 class TestMajorities:
     @pytest.mark.parametrize("missing", [0, 1])
-    def test_nobody_decides_for_no_members_at_all(self, missing):
-        """Not even where one less than a majority is taken for one."""
+    def test_empty_configuration_has_no_quorum(self, missing):
+        """This holds even if the quorum size is reduced by one."""
         assert not Configuration(()).has_quorum((), missing)
         assert not Configuration(()).has_quorum(("s1", "s2"), missing)
         assert Configuration(()).quorum_index({"s1": 5}, missing) == 0
@@ -415,17 +417,17 @@ class TestJointConsensus:
     """§4.3."""
 
     def joint(self) -> Lab:
-        """C_old = s1 s2 s3, C_new = s1 s4 s5, the joint one appended and not committed."""
+        """Return a leader with an uncommitted joint entry: C_old = s1 s2 s3, C_new = s1 s4 s5."""
         lab = leader(membership="joint").order("reconfigure", ["s1", "s4", "s5"])
         return lab.stored("s4", 1).stored("s5", 1)
 
-    def test_the_joint_configuration_comes_first(self):
+    def test_joint_configuration_is_appended_first(self):
         lab = self.joint()
         assert (lab.log.last_index, lab.voters, lab.old_voters) == (2, "s1 s4 s5", THREE)
         assert lab.node.peers == ("s2", "s3", "s4", "s5")
 
     @pytest.mark.parametrize("short", [("s2", "s3"), ("s4", "s5")])
-    def test_it_is_committed_by_both_majorities_only(self, short):
+    def test_joint_entry_needs_both_majorities_to_commit(self, short):
         lab = self.joint()
         for peer in short:
             lab.stored(peer, 2)
@@ -433,7 +435,7 @@ class TestJointConsensus:
         lab.stored("s4" if "s2" in short else "s2", 2)
         assert lab.commit_index == 2
 
-    def test_it_is_left_only_once_it_is_committed(self):
+    def test_new_configuration_is_appended_after_joint_entry_commits(self):
         lab = self.joint().stored("s2", 2)
         assert lab.old_voters == THREE
         lab.stored("s4", 2)
@@ -444,7 +446,7 @@ class TestJointConsensus:
         assert lab.commit_index == 3
 
     @pytest.mark.parametrize("short", [("s2", "s3"), ("s4", "s5")])
-    def test_an_election_needs_both_majorities(self, short):
+    def test_election_needs_both_majorities(self, short):
         lab = Lab(3, log=[configuration(1, 1, "s1 s4 s5", THREE)]).timeout()
         for peer in short:
             lab.vote(peer)
@@ -452,12 +454,12 @@ class TestJointConsensus:
         lab.vote("s4" if "s2" in short else "s2")
         assert lab.role is Role.LEADER
 
-    def test_a_candidate_asks_the_members_of_both(self):
+    def test_candidate_requests_votes_from_both_configurations(self):
         lab = Lab(3, log=[configuration(1, 1, "s1 s4 s5", THREE)]).timeout()
         assert [len(lab.sent(peer)) for peer in ("s2", "s3", "s4", "s5")] == [1, 1, 1, 1]
 
     @pytest.mark.parametrize("short", [("s2", "s3"), ("s4", "s5")])
-    def test_a_read_needs_both_majorities(self, short):
+    def test_read_needs_both_majorities(self, short):
         lab = self.joint().read()
         round_ = lab.sent("s2")[0].round
         for peer in short:
@@ -466,12 +468,12 @@ class TestJointConsensus:
         lab.stored("s4" if "s2" in short else "s2", 1, round=round_)
         assert [reply.outcome for reply in lab.replies()] == ["ok"]
 
-    def test_no_other_change_while_two_are_joint(self):
+    def test_change_is_rejected_during_joint_consensus(self):
         lab = self.joint()
         with pytest.raises(CommandError, match="the change of members at index 2 is not committed"):
             lab.order("reconfigure", ["s1", "s2"])
 
-    def test_a_leader_that_is_not_in_the_new_configuration_leads_until_that_is_committed(self):
+    def test_leader_outside_new_configuration_leads_until_it_commits(self):
         lab = leader(membership="joint").order("reconfigure", ["s2", "s4"]).stored("s4", 1)
         assert lab.old_voters == THREE
         lab.stored("s2", 2).stored("s4", 2)
@@ -481,7 +483,7 @@ class TestJointConsensus:
         lab.stored("s4", 3)
         assert (lab.role, lab.commit_index) == (Role.FOLLOWER, 3)
 
-    def test_a_new_leader_leaves_a_joint_configuration_that_it_finds(self):
+    def test_new_leader_completes_inherited_joint_change(self):
         joint = configuration(1, 1, "s1 s2", THREE)
         lab = Lab(3, term=1, log=[joint], noop_on_election=True).elected()
         assert lab.terms == [1, 2]
@@ -489,14 +491,15 @@ class TestJointConsensus:
         assert (lab.commit_index, lab.log.last_index) == (2, 3)
         assert (lab.voters, lab.old_voters) == ("s1 s2", "")
 
-    def test_it_needs_no_entry_of_the_term_first(self):
-        """The guard of 2015 is for single changes: the joint entry needs a majority of the old
-        members, and so commits what stands before it.
+    def test_joint_change_needs_no_commit_in_current_term(self):
+        """The 2015 fix applies only to single-node changes.
+
+        A joint entry needs a majority of the old members, so it also commits all earlier entries.
         """
         lab = Lab(3, term=1, log=[1], membership="joint").elected().order("remove_node", "s3")
         assert (lab.voters, lab.old_voters) == ("s1 s2", THREE)
 
-    def test_a_truncation_falls_back_into_the_old_configuration(self):
+    def test_truncation_rolls_back_through_joint_to_old_configuration(self):
         joint, after = configuration(2, 1, "s1 s4", THREE), configuration(3, 1, "s1 s4")
         lab = Lab(3, log=[1, joint, after]).append("s2", 2, (2, 1), [2])
         assert (lab.voters, lab.old_voters) == ("s1 s4", THREE)

@@ -1,4 +1,4 @@
-"""The variants that options switch on, and reads that bypass the log."""
+"""Optional Raft extensions, and reads that bypass the log."""
 
 from __future__ import annotations
 
@@ -27,16 +27,16 @@ class TestOptions:
         lab.timeout("leader_contact").request_vote("s3", term=2)
         assert lab.answer().vote_granted
 
-    def test_a_sticky_leader_counts_as_having_heard_from_itself(self):
+    def test_sticky_leader_denies_votes(self):
         lab = Lab(leader_stickiness=True).elected().request_vote("s3", term=9)
         assert (lab.role, lab.answer().vote_granted) == (Role.LEADER, False)
 
-    def test_stickiness_does_not_shield_from_replies(self):
+    def test_stickiness_does_not_ignore_higher_term_in_reply(self):
         lab = Lab(leader_stickiness=True).elected()
         lab.receive("s3", AppendEntriesReply(9, False, 0, 1, 0))
         assert (lab.role, lab.term) == (Role.FOLLOWER, 9)
 
-    def test_a_server_that_campaigns_has_given_its_leader_up(self):
+    def test_campaigning_clears_leader_stickiness(self):
         lab = Lab(leader_stickiness=True).append("s2", term=1).timeout()
         assert CancelTimer("leader_contact") in lab.effects
         lab.request_vote("s3", term=3)
@@ -56,7 +56,7 @@ class TestOptions:
             ([1, 2, 2, 2], (4, 4), (2, 2)),  # the first index of the conflicting term
         ],
     )
-    def test_conflict_hints_of_the_follower(self, log, prev, hint):
+    def test_follower_sends_conflict_hints(self, log, prev, hint):
         """§5.3."""
         lab = Lab(term=4, log=log, conflict_hints=True).append("s2", term=4, prev=prev)
         assert (lab.answer().conflict_index, lab.answer().conflict_term) == hint
@@ -65,7 +65,7 @@ class TestOptions:
         ("conflict_index", "conflict_term", "next_index"),
         [(2, None, 2), (2, 2, 4), (3, 9, 3)],
     )
-    def test_conflict_hints_at_the_leader(self, conflict_index, conflict_term, next_index):
+    def test_leader_uses_conflict_hints(self, conflict_index, conflict_term, next_index):
         lab = Lab(term=4, log=[1, 2, 2, 4, 4], conflict_hints=True).elected()
         lab.refused("s2", prev=5, conflict_index=conflict_index, conflict_term=conflict_term)
         assert lab.next_index("s2") == next_index
@@ -81,7 +81,7 @@ class TestOptions:
 class TestReads:
     """Dissertation §6.4."""
 
-    def test_a_read_waits_for_a_majority_to_acknowledge_a_round_begun_after_it(self):
+    def test_read_waits_for_majority_to_acknowledge_later_round(self):
         lab = Lab().elected().write("x", 5).stored("s2", 1)
         early = lab.sent("s2")
         lab.read("x")
@@ -92,7 +92,7 @@ class TestReads:
         lab.receive("s2", AppendEntriesReply(1, True, 1, 1, 1, round_))
         assert [(r.outcome, r.value) for r in lab.replies()] == [("ok", 5)]
 
-    def test_a_read_waits_until_the_term_has_committed_something(self):
+    def test_read_waits_for_commit_in_current_term(self):
         lab = Lab(term=1, log=[1]).elected().read("k1")
         first = lab.sent("s2")[0].round
         lab.receive("s2", AppendEntriesReply(2, True, 1, 2, 1, first))
@@ -103,17 +103,17 @@ class TestReads:
         lab.receive("s2", AppendEntriesReply(2, True, 2, 2, 2, second))
         assert [(r.serial, r.value) for r in lab.replies()] == [(9, 1)]
 
-    def test_a_leader_that_steps_down_answers_that_the_read_failed(self):
+    def test_pending_read_fails_when_leader_steps_down(self):
         lab = Lab().elected().read().request_vote("s2", term=5)
         assert [(r.outcome, r.why) for r in lab.replies()] == [("failed", "stepped_down")]
 
-    def test_a_local_read_answers_at_once_with_whatever_is_applied(self):
+    def test_local_read_returns_applied_state_immediately(self):
         (reply,) = Lab(term=1, log=[1]).read("k1", mode="local").replies()
         assert (reply.outcome, reply.value) == ("ok", None)
 
 
 @pytest.mark.parametrize("options", [{"pre_vote": True}, Options.parse({"pre_vote": True})])
-def test_a_program_may_call_a_protocol_to_get_its_rules(options):
+def test_calling_protocol_description_returns_its_rules(options):
     timing = Timing(150_000, 300_000, 50_000)
     node = PROTOCOLS["raft"](("S1", "S2", "S3"), settings.ORDINALS, options, timing).node("S1")
     node.start()

@@ -1,4 +1,4 @@
-"""One test for each rule of Figure 2 and each claim of §5.1 to §5.4 that a single server shows."""
+"""One test for each rule in Figure 2 and each claim in §5.1 to §5.4 that a single node can show."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ HIGHER_TERM = [
 class TestAllServers:
     @pytest.mark.parametrize("message", HIGHER_TERM)
     @pytest.mark.parametrize("role", ["follower", "candidate", "leader"])
-    def test_a_higher_term_makes_any_server_a_follower_of_it(self, message, role):
+    def test_higher_term_converts_any_role_to_follower(self, message, role):
         """All Servers 2; §5.1."""
         lab = Lab(term=1)
         if role != "follower":
@@ -34,12 +34,12 @@ class TestAllServers:
         lab.receive("s2", message)
         assert (lab.role, lab.term) == (Role.FOLLOWER, 5)
 
-    def test_a_new_term_clears_the_vote(self):
-        """§5.2: one vote a term, so a new term has a new one."""
+    def test_new_term_clears_vote(self):
+        """§5.2: a node has one vote per term."""
         lab = Lab(term=1, voted_for="s3").request_vote("s2", term=2)
         assert lab.voted_for == "s2"
 
-    def test_a_stale_term_is_rejected(self):
+    def test_stale_term_is_rejected(self):
         """§5.1: "If a server receives a request with a stale term number, it rejects it"."""
         assert Lab(term=3).request_vote("s2", term=2).answer() == RequestVoteReply(
             3, False, "refused_stale_term"
@@ -68,7 +68,7 @@ class TestPersistence:
         ],
         ids=["campaign", "vote", "append", "new term"],
     )
-    def test_what_a_message_promises_is_durable_before_it_leaves(self, act):
+    def test_state_is_persisted_before_message_is_sent(self, act):
         lab = Lab(term=1)
         act(lab)
         assert lab.all(Persist), "something durable changed"
@@ -76,7 +76,7 @@ class TestPersistence:
         first_send = next(i for i, e in enumerate(lab.effects) if isinstance(e, Send))
         assert any(isinstance(e, Persist) for e in lab.effects[:first_send])
 
-    def test_a_leader_makes_its_own_entry_durable_before_replicating_it(self):
+    def test_leader_persists_entry_before_replicating_it(self):
         lab = Lab().elected().write()
         assert lab.persists_before_sending() and lab.all(Persist)
 
@@ -85,7 +85,7 @@ class TestPersistence:
         lab.append("s2", term=1)
         assert lab.all(Persist) == []
 
-    def test_a_restart_keeps_term_vote_and_log_and_loses_the_rest(self):
+    def test_restart_keeps_only_term_vote_and_log(self):
         lab = Lab().append("s2", term=4, entries=[1, 4], commit=2)
         node = RaftNode(
             "s1",
@@ -110,7 +110,7 @@ class TestElection:
         assert set(lab.sent()) == {RequestVote(2, "s1", 2, 1)}
 
     @pytest.mark.parametrize(("size", "votes"), [(1, 0), (2, 1), (3, 1), (4, 2), (5, 2), (9, 4)])
-    def test_candidates_2_a_majority_makes_a_leader_and_not_one_vote_less(self, size, votes):
+    def test_candidates_2_election_needs_exactly_a_majority(self, size, votes):
         lab = Lab(size=size).timeout()
         for peer in lab.node.peers[: votes - 1]:
             lab.vote(peer)
@@ -120,15 +120,15 @@ class TestElection:
             lab.vote(lab.node.peers[votes - 1])
         assert lab.role is Role.LEADER
 
-    def test_the_same_vote_twice_is_one_vote(self):
+    def test_duplicate_vote_counts_once(self):
         lab = Lab(size=5).timeout().vote("s2").vote("s2")
         assert lab.role is Role.CANDIDATE
 
-    def test_a_vote_of_an_older_term_does_not_count(self):
+    def test_vote_from_older_term_is_ignored(self):
         lab = Lab(term=1).timeout().vote("s2", term=1)
         assert lab.role is Role.CANDIDATE
 
-    def test_refusals_do_not_count_as_votes(self):
+    def test_denials_do_not_count_as_votes(self):
         lab = Lab().timeout().vote("s2", granted=False).vote("s3", granted=False)
         assert lab.role is Role.CANDIDATE
         assert lab.node.state.candidate.votes_refused == ("s2", "s3")
@@ -163,7 +163,7 @@ class TestElection:
         assert lab.voted_for == ("s2" if granted else None)
         assert lab.restarts_election_timer() is granted
 
-    def test_receiver_2_one_vote_a_term_first_come_first_served(self):
+    def test_receiver_2_grants_one_vote_per_term_first_come_first_served(self):
         """§5.2."""
         lab = Lab().request_vote("s2", term=1)
         assert lab.answer().vote_granted
@@ -171,11 +171,11 @@ class TestElection:
         assert lab.answer() == RequestVoteReply(1, False, "refused_already_voted")
         assert not lab.restarts_election_timer()
 
-    def test_a_repeated_request_gets_the_same_vote(self):
+    def test_repeated_request_gets_same_vote(self):
         lab = Lab().request_vote("s2", term=1).request_vote("s2", term=1)
         assert lab.answer().vote_granted
 
-    def test_a_candidate_and_a_leader_do_not_vote_for_another_of_their_term(self):
+    def test_candidate_and_leader_deny_votes_in_their_own_term(self):
         for lab in (Lab().timeout(), Lab().elected()):
             lab.request_vote("s3", term=1)
             assert not lab.answer().vote_granted
@@ -191,7 +191,7 @@ class TestLeader:
         lab.timeout("heartbeat")
         assert lab.sent() == [beat, beat]
 
-    def test_state_next_index_starts_behind_the_log_and_match_index_at_0(self):
+    def test_next_index_starts_after_log_and_match_index_at_0(self):
         lab = Lab(log=[1, 1, 1], term=1).elected()
         assert (lab.next_index("s2"), lab.match_index("s2")) == (4, 0)
 
@@ -210,13 +210,13 @@ class TestLeader:
         lab.stored("s2", 1)
         assert (lab.next_index("s2"), lab.match_index("s2")) == (2, 1)
 
-    def test_leaders_3_a_failed_check_moves_next_index_back_by_one_and_retries(self):
+    def test_leaders_3_failed_check_decrements_next_index_and_retries(self):
         lab = Lab(term=2, log=[1, 1, 2]).elected().refused("s2", prev=3)
         assert lab.next_index("s2") == 3
         (message,) = lab.sent("s2")
         assert (message.prev_log_index, message.prev_log_term) == (2, 1)
 
-    def test_a_late_refusal_and_a_late_success_change_nothing(self):
+    def test_stale_append_replies_do_not_change_indexes(self):
         lab = Lab(term=2, log=[1, 1, 2]).elected()
         lab.refused("s2", prev=3).refused("s2", prev=3)
         assert lab.next_index("s2") == 3
@@ -225,7 +225,7 @@ class TestLeader:
         lab.refused("s2", prev=2)
         assert lab.next_index("s2") == 4
 
-    def test_a_refusal_of_a_request_of_an_earlier_term_changes_nothing(self):
+    def test_rejection_of_request_from_earlier_term_is_ignored(self):
         lab = Lab(term=2, log=[1, 1, 2]).elected()
         lab.receive("s2", AppendEntriesReply(3, False, 0, 2, 3, reason="stale_term"))
         assert lab.next_index("s2") == 4 and lab.sent() == []
@@ -233,13 +233,13 @@ class TestLeader:
     @pytest.mark.parametrize(
         ("size", "acks", "commits"), [(1, 0, True), (3, 1, True), (5, 1, False), (5, 2, True)]
     )
-    def test_leaders_4_a_majority_commits(self, size, acks, commits):
+    def test_leaders_4_majority_commits_entry(self, size, acks, commits):
         lab = Lab(size=size).elected().write()
         for peer in lab.node.peers[:acks]:
             lab.stored(peer, 1)
         assert (lab.commit_index == 1) is commits
 
-    def test_leaders_4_an_older_terms_entry_is_not_committed_by_counting(self):
+    def test_leaders_4_entry_from_older_term_is_not_committed_by_counting(self):
         """§5.4.2, Figure 8."""
         lab = Lab(term=2, log=[1, 2]).elected()
         assert lab.term == 3
@@ -248,13 +248,13 @@ class TestLeader:
         lab.write().stored("s2", 3)
         assert lab.commit_index == 3, "what lies below commits with it"
 
-    def test_a_leader_never_overwrites_its_log(self):
-        """Leader Append-Only, §5.3: even a forged AppendEntries of its own term is refused."""
+    def test_leader_never_overwrites_its_log(self):
+        """Leader Append-Only, §5.3: even a forged AppendEntries from its own term is rejected."""
         lab = Lab().elected().write()
         lab.append("s2", term=1, entries=[1, 1])
         assert not lab.answer().success and lab.terms == [1]
 
-    def test_stepping_down_is_not_rolling_back_and_the_client_is_told_unknown(self):
+    def test_stepping_down_keeps_log_and_reports_unknown_outcome(self):
         lab = Lab().elected().write().request_vote("s2", term=2, last_index=9, last_term=9)
         assert lab.terms == [1]
         assert [(r.outcome, r.why) for r in lab.replies()] == [("unknown", "stepped_down")]
@@ -262,10 +262,10 @@ class TestLeader:
 
 
 class TestFollower:
-    def test_followers_2_a_valid_append_entries_resets_the_election_timer(self):
+    def test_followers_2_valid_append_entries_resets_election_timer(self):
         assert Lab(term=1).append("s2", term=1).restarts_election_timer()
 
-    def test_a_stale_append_entries_does_not(self):
+    def test_stale_append_entries_does_not_reset_election_timer(self):
         assert not Lab(term=2).append("s2", term=1).restarts_election_timer()
 
     @pytest.mark.parametrize(
@@ -276,12 +276,12 @@ class TestFollower:
             ([], (1, 1), "prev_missing"),
         ],
     )
-    def test_receiver_2_refuses_where_the_previous_entry_does_not_match(self, log, prev, why):
+    def test_receiver_2_rejects_mismatched_previous_entry(self, log, prev, why):
         lab = Lab(term=2, log=log).append("s2", term=2, prev=prev, entries=[2])
         assert (lab.answer().success, lab.answer().reason) == (False, why)
         assert lab.terms == log
 
-    def test_receiver_2_a_heartbeat_passes_the_same_check(self):
+    def test_receiver_2_heartbeat_is_subject_to_consistency_check(self):
         assert not Lab(term=1).append("s2", term=1, prev=(1, 1)).answer().success
 
     @pytest.mark.parametrize(
@@ -289,13 +289,13 @@ class TestFollower:
         [
             ([], (0, 0), [1, 1], [1, 1], False),
             ([1, 1], (2, 1), [2], [1, 1, 2], False),
-            ([1, 1, 1], (1, 1), [2], [1, 2], True),  # receiver 3: delete from the conflict on
+            ([1, 1, 1], (1, 1), [2], [1, 2], True),  # receiver 3: truncate at the conflict
             ([1, 1, 1], (1, 1), [1], [1, 1, 1], False),  # a match deletes nothing
             ([1, 1, 1], (0, 0), [], [1, 1, 1], False),  # nor does a heartbeat
             ([1, 2, 2, 2], (1, 1), [2, 3, 3], [1, 2, 3, 3], True),
         ],
     )
-    def test_receivers_3_and_4_delete_conflicts_append_what_is_new(
+    def test_receivers_3_and_4_delete_conflicts_and_append_new_entries(
         self, log, prev, entries, after, truncated
     ):
         lab = Lab(term=3, log=log).append("s2", term=3, prev=prev, entries=entries)
@@ -308,22 +308,22 @@ class TestFollower:
         [
             (5, (0, 0), [1, 1], 2),  # no further than the last new entry
             (1, (0, 0), [1, 1], 1),
-            (9, (1, 1), [], 1),  # a heartbeat vouches for what it matched, not for the rest
+            (9, (1, 1), [], 1),  # a heartbeat commits only up to the entry it matched
         ],
     )
-    def test_receiver_5_commit_index_is_the_lesser_of_the_two(
+    def test_receiver_5_commit_index_is_min_of_leader_commit_and_last_new_entry(
         self, leader_commit, prev, entries, commit
     ):
         lab = Lab(term=1, log=[1, 1, 1])
         lab.append("s2", term=1, prev=prev, entries=entries, commit=leader_commit)
         assert lab.commit_index == commit
 
-    def test_commit_index_never_falls(self):
+    def test_commit_index_never_decreases(self):
         lab = Lab(term=1, log=[1, 1]).append("s2", term=1, prev=(2, 1), commit=2)
         lab.append("s2", term=1, prev=(1, 1), commit=1)
         assert lab.commit_index == 2
 
-    def test_a_request_to_a_follower_is_refused_with_the_leaders_name(self):
+    def test_follower_rejects_client_request_with_leader_hint(self):
         lab = Lab(term=1).append("s2", term=1).write()
         (reply,) = lab.replies()
         assert (reply.outcome, reply.why, reply.hint) == ("failed", "not_leader", "s2")

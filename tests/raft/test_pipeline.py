@@ -10,17 +10,17 @@ from tests.raft.lab import Lab, entries_of
 
 
 def led(window: int = 3, log=(), term: int = 0, **options) -> Lab:
-    """A leader under pipelining; whoever follows is being probed."""
+    """Return a pipelining leader that is still probing all followers."""
     return Lab(3, term=term, log=log, max_inflight=window, **options).elected()
 
 
 def flowing(window: int = 3, **options) -> Lab:
-    """A leader that knows that s2 agrees with its empty log."""
+    """Return a pipelining leader that knows that s2 matches its empty log."""
     return led(window, **options).stored("s2", 0)
 
 
 def write(lab: Lab, *serials: int) -> list[tuple[int, int]]:
-    """Write once for each serial; (prevLogIndex, number of entries) of what that sends to s2."""
+    """Write once per serial, and return (prevLogIndex, entry count) for each request sent to s2."""
     sent = []
     for serial in serials:
         sent += carried(lab.write(serial=serial))
@@ -37,30 +37,30 @@ def refuse(lab: Lab, prev: int) -> Lab:
 
 
 class TestProbing:
-    def test_one_request_at_a_time_finds_where_the_logs_agree(self):
+    def test_probing_sends_one_request_at_a_time(self):
         lab = led()
         assert write(lab, 1, 2, 3) == [(0, 1)], "the first write is the probe, the others wait"
         assert lab.next_index("s2") == 1, "nextIndex counts on nothing yet"
 
-    def test_a_heartbeat_probes_again_as_the_last_one_may_be_lost(self):
+    def test_heartbeat_resends_probe(self):
         lab = led()
         write(lab, 1, 2)
         assert carried(lab.timeout("heartbeat")) == [(0, 2)]
         assert write(lab, 3) == [], "and again one at a time"
 
-    def test_a_refusal_probes_one_further_back(self):
+    def test_rejection_moves_probe_back_by_one(self):
         lab = led(term=1, log=[1, 1, 1])
         assert carried(refuse(lab, 3)) == [(2, 1)]
         assert lab.next_index("s2") == 3
         assert carried(refuse(lab, 2)) == [(1, 2)]
 
-    def test_an_answer_ends_it_and_what_waited_goes_out(self):
+    def test_success_ends_probing_and_flushes_queued_entries(self):
         lab = led()
         write(lab, 1, 2, 3)
         assert carried(lab.stored("s2", 1)) == [(1, 2)]
         assert lab.next_index("s2") == 4
 
-    def test_without_entries_a_probe_is_a_heartbeat(self):
+    def test_heartbeat_acts_as_probe_without_new_entries(self):
         lab = led(term=1, log=[1])
         assert carried(lab) == [(1, 0)]
         lab.stored("s2", 1)
@@ -68,49 +68,49 @@ class TestProbing:
 
 
 class TestPipelining:
-    def test_requests_follow_each_other_without_an_answer(self):
+    def test_requests_are_sent_without_waiting_for_replies(self):
         lab = flowing()
         assert write(lab, 1, 2, 3) == [(0, 1), (1, 1), (2, 1)]
         assert lab.next_index("s2") == 4
         assert lab.match_index("s2") == 0
 
-    def test_next_index_runs_ahead_and_says_so(self):
+    def test_next_index_advances_on_send_and_is_reported(self):
         lab = flowing().write()
         (note,) = [n for n in lab.notes("index_changed") if n["what"] == "nextIndex"]
         assert note == {"what": "nextIndex", "peer": "s2", "from": 1, "to": 2, "why": "sent"}
 
     @pytest.mark.parametrize("window", [1, 2, 4])
-    def test_no_more_than_the_window_are_unanswered(self, window):
+    def test_in_flight_requests_are_limited_to_window(self, window):
         lab = flowing(window)
         assert len(write(lab, *range(1, 9))) == window
 
-    def test_an_answer_makes_room_for_one_more(self):
+    def test_reply_frees_one_window_slot(self):
         lab = flowing(2)
         write(lab, 1, 2, 3, 4)
         assert carried(lab.stored("s2", 1)) == [(2, 2)], "what has gathered goes in one"
         assert write(lab, 5) == [], "and the window is full again"
 
-    def test_an_answer_to_a_later_request_speaks_for_the_earlier_ones(self):
+    def test_reply_to_later_request_acknowledges_earlier_ones(self):
         lab = flowing(2)
         write(lab, 1, 2)
         lab.stored("s2", 2)
         assert write(lab, 3, 4, 5) == [(2, 1), (3, 1)]
 
-    def test_an_answer_to_an_earlier_request_that_comes_late_changes_nothing(self):
+    def test_late_reply_to_earlier_request_is_ignored(self):
         lab = flowing(2)
         write(lab, 1, 2)
         lab.stored("s2", 2).stored("s2", 1)
         assert (lab.match_index("s2"), lab.next_index("s2")) == (2, 3)
 
-    def test_with_a_full_window_a_heartbeat_is_a_sign_of_life_and_no_more(self):
+    def test_heartbeat_is_empty_when_window_is_full(self):
         lab = flowing(1)
         write(lab, 1, 2)
         assert carried(lab.timeout("heartbeat")) == [(1, 0)]
 
-    def test_with_room_a_heartbeat_is_as_empty_when_there_is_nothing_to_send(self):
+    def test_heartbeat_is_empty_when_there_is_nothing_to_send(self):
         assert carried(flowing().timeout("heartbeat")) == [(0, 0)]
 
-    def test_each_follower_has_a_window_of_its_own(self):
+    def test_each_follower_has_its_own_window(self):
         lab = flowing(1).write()
         assert len(lab.sent("s2")) == 1
         lab.write(serial=2)
@@ -118,13 +118,13 @@ class TestPipelining:
         lab.stored("s3", 1)
         assert len(lab.sent("s3")) == 1 and lab.sent("s2") == []
 
-    def test_batches_are_as_large_as_allowed(self):
+    def test_batches_are_filled_to_maximum_size(self):
         lab = led(2, max_entries_per_append=2)
         write(lab, 1, 2, 3, 4, 5, 6)
         assert carried(lab.stored("s2", 1)) == [(1, 2), (3, 2)]
         assert carried(lab.stored("s2", 3)) == [(5, 1)]
 
-    def test_copies_count_as_ever(self):
+    def test_pipelined_entries_commit_on_majority(self):
         lab = flowing()
         write(lab, 1, 2, 3)
         lab.stored("s2", 2)
@@ -132,8 +132,8 @@ class TestPipelining:
 
 
 class TestLoss:
-    def test_a_refusal_goes_back_to_where_the_lost_request_began(self):
-        """Request 1 is lost; 2 does not fit and is refused, and so is 3."""
+    def test_rejection_rewinds_to_start_of_lost_request(self):
+        """Request 1 is lost, so requests 2 and 3 fail the consistency check."""
         lab = flowing()
         write(lab, 1, 2, 3)
         assert carried(refuse(lab, 1)) == [(0, 3)], "one probe, with all that is lacking"
@@ -141,19 +141,19 @@ class TestLoss:
         assert carried(refuse(lab, 2)) == [], "the refusal of request 3 tells nothing new"
         assert write(lab, 4) == []
 
-    def test_after_the_probe_is_answered_requests_flow_again(self):
+    def test_pipelining_resumes_after_successful_probe(self):
         lab = flowing()
         write(lab, 1, 2, 3)
         refuse(lab, 1).stored("s2", 3)
         assert write(lab, 4, 5) == [(3, 1), (4, 1)]
 
-    def test_a_lost_last_request_is_found_by_the_next_heartbeat(self):
+    def test_next_heartbeat_detects_lost_last_request(self):
         lab = flowing()
         write(lab, 1)
         assert carried(lab.timeout("heartbeat")) == [(1, 0)]
         assert carried(refuse(lab, 1)) == [(0, 1)]
 
-    def test_never_behind_what_is_known_to_agree(self):
+    def test_probe_never_rewinds_past_match_index(self):
         lab = flowing()
         write(lab, 1, 2, 3)
         lab.stored("s2", 2)
@@ -162,11 +162,11 @@ class TestLoss:
 
 
 class TestBatches:
-    """A batch is a sequence of requests with one entry each, sent as one (raft.tla knows only those)."""
+    """A batch is equivalent to a sequence of single-entry requests, the only kind raft.tla has."""
 
     @pytest.mark.parametrize("log", [[], [1], [1, 1, 1], [1, 1, 1, 1, 1], [1, 2, 2]])
     @pytest.mark.parametrize("commit", [0, 1, 3, 9])
-    def test_a_batch_does_what_its_entries_do_one_by_one(self, log, commit):
+    def test_batch_is_equivalent_to_single_entry_requests(self, log, commit):
         terms, term = [1, 1, 3, 3], 3
         batch = Lab(3, term=term, log=log).append("s2", term, (0, 0), terms, commit)
         single = Lab(3, term=term, log=log)
@@ -181,6 +181,6 @@ class TestBatches:
         )
         assert batch.answer().match_index == single.answer().match_index == 4
 
-    def test_who_leads_under_pipelining_follows_like_anybody(self):
+    def test_pipelining_leader_steps_down_for_higher_term(self):
         lab = flowing().append("s2", 5, entries=[5])
         assert (lab.role, lab.answer().success) == (Role.FOLLOWER, True)

@@ -1,5 +1,6 @@
-"""What a leader does with answers that come late, twice or from a server that has lost its disk; and
-the mistakes that earlier versions made there, each beside the rule.
+"""How a leader handles late and duplicate replies, and replies from a node that lost its disk.
+
+Each rule is tested alongside the injected bug that breaks it.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ SETTLE = {"settle": True}
 
 
 def carried(lab: Lab, peer: str = "s2") -> list[tuple[int, int, int]]:
-    """(prevLogIndex, number of entries, round) of the AppendEntries to a server."""
+    """Return (prevLogIndex, entry count, round) for each AppendEntries sent to a peer."""
     return [(m.prev_log_index, len(m.entries), m.round) for m in lab.sent(peer)]
 
 
@@ -27,17 +28,17 @@ def refuse(lab: Lab, prev: int, round: int = 0) -> Lab:
 
 
 class TestALostDisk:
-    """Leaders 3: nextIndex moves back until the logs agree, whatever was acknowledged before."""
+    """Leaders 3: nextIndex moves back until the logs match, regardless of earlier acknowledgments."""
 
     def led(self, **options) -> Lab:
         return Lab(term=1, log=[1, 1, 1], **options).elected().stored("s2", 3, prev=3)
 
-    def test_a_refusal_of_what_was_acknowledged_is_asked_about_once_more(self):
+    def test_rejection_of_acknowledged_index_is_retried_in_new_round(self):
         lab = self.led()
         assert carried(refuse(lab, 3)) == [(3, 0, 1)], "the same place, in a new round"
         assert lab.next_index("s2") == 4
 
-    def test_refused_again_nextindex_goes_back_one_by_one_until_the_logs_agree(self):
+    def test_second_rejection_decrements_next_index_until_logs_match(self):
         lab = self.led()
         refuse(lab, 3)
         assert carried(refuse(lab, 3, round=1)) == [(2, 1, 1)]
@@ -48,15 +49,15 @@ class TestALostDisk:
         assert lab.next_index("s2") == 4
         assert not lab.node.state.leader.suspicions
 
-    def test_with_a_hint_it_goes_back_at_once(self):
+    def test_conflict_hint_rewinds_next_index_in_one_step(self):
         lab = self.led(conflict_hints=True)
         refuse(lab, 3)
         reply = AppendEntriesReply(2, False, 0, 2, 3, 1, conflict_index=1, reason="prev_missing")
         assert carried(lab.receive("s2", reply)) == [(0, 3, 1)]
 
     @pytest.mark.parametrize("late", [0, 1, 2])
-    def test_a_late_refusal_takes_nothing_back(self, late):
-        """However many refusals are still under way when a follower has caught up."""
+    def test_stale_rejections_do_not_rewind_next_index(self, late):
+        """Any number of rejections may still be in flight when a follower has caught up."""
         lab = self.led()
         for _ in range(late + 1):
             refuse(lab, 3)
@@ -64,12 +65,12 @@ class TestALostDisk:
         lab.stored("s2", 3, prev=3, round=1)
         assert refuse(lab, 3).next_index("s2") == 4
 
-    def test_a_refusal_from_before_the_doubt_tells_nothing_new(self):
+    def test_rejection_from_before_retry_round_is_ignored(self):
         lab = self.led()
         refuse(lab, 3)
         assert carried(refuse(lab, 3, round=0)) == []
 
-    def test_an_answer_from_before_the_loss_does_not_end_the_search(self):
+    def test_success_from_before_disk_loss_does_not_end_search(self):
         lab = self.led()
         refuse(lab, 3)
         refuse(lab, 3, round=1)
@@ -79,7 +80,7 @@ class TestALostDisk:
     @pytest.mark.parametrize("limit", [None, 1, 2])
     @pytest.mark.parametrize("window", [None, 1, 3])
     @pytest.mark.parametrize("threshold", [None, 2])
-    def test_whatever_the_options_the_server_is_refilled(self, limit, window, threshold):
+    def test_wiped_node_catches_up_under_any_options(self, limit, window, threshold):
         options = {
             "max_entries_per_append": limit,
             "max_inflight": window,
@@ -109,11 +110,11 @@ LIMITS = [
 
 
 class TestFewMessages:
-    """A write costs a bounded number of messages, however quickly the writes come."""
+    """A write costs a bounded number of messages at any write rate."""
 
     @staticmethod
     def messages(**options) -> int:
-        """How many messages forty writes cost, one each 20 ms, until all is quiet."""
+        """Return the number of messages sent for 40 writes, 20 ms apart, until the cluster settles."""
         timing = {"election_timeout": [150, 300], "heartbeat": 50, "latency": [24, 24]}
         sim = Simulation(5, timing=timing, options=options)
         sim.do({"timeout": "node1"})
@@ -127,20 +128,21 @@ class TestFewMessages:
         return sum(event.kind == "message_sent" for event in sim.events[begin:])
 
     @pytest.mark.parametrize("options", LIMITS, ids=str)
-    def test_for_each_write(self, options):
-        # To and from four followers, and as much again where a limit has cut a request short.
+    def test_messages_per_write_are_bounded(self, options):
+        # A request and a reply for each of four followers, doubled in case a limit splits a
+        # request.
         assert self.messages(**options) <= 40 * 4 * 2 * 2
 
-    def test_with_the_mistake_they_flood_the_network(self):
+    def test_resend_bug_floods_network(self):
         assert self.messages(bugs=["resend-on-every-answer"]) > 5 * self.messages()
 
 
 class TestALostProbe:
-    """Under pipelining a lost request is found out by the next heartbeat, whatever was answered."""
+    """With pipelining, the next heartbeat detects a lost request regardless of earlier replies."""
 
     @pytest.mark.parametrize("window", [1, 2, 5])
     @pytest.mark.parametrize(("bugs", "reached"), [([], 1), (["wait-for-lost-probe"], 0)])
-    def test_it_is_sent_again(self, window, bugs, reached):
+    def test_lost_probe_is_resent(self, window, bugs, reached):
         sim = Simulation(3, options={"max_inflight": window, "bugs": bugs})
         for command in (
             {"timeout": "node1"},
@@ -171,7 +173,7 @@ class TestARefusalBeforeAVote:
             ([False, True, False, True], ("s1", "s2"), ()),
         ],
     )
-    def test_a_vote_counts_whatever_came_before_it(self, answers, granted, refused):
+    def test_granted_vote_overrides_denial_from_same_node(self, answers, granted, refused):
         lab = Lab(size=5).timeout()
         for answer in answers:
             lab.vote("s2", answer)
@@ -186,7 +188,7 @@ class TestARefusalBeforeAVote:
         (["empty-log-never-joins"], ["node1", "node2", "node3"]),
     ],
 )
-def test_a_server_that_joins_before_the_first_entry_has_caught_up(bugs, members):
+def test_node_added_to_empty_log_counts_as_caught_up(bugs, members):
     sim = Simulation(3, timers="auto", options={"membership": "joint", "bugs": bugs})
     for command in (
         {"run_until": {"leader": True, "within": 1000}},
@@ -197,5 +199,5 @@ def test_a_server_that_joins_before_the_first_entry_has_caught_up(bugs, members)
     assert sim.state("node1")["members"] == members
 
 
-def test_each_corrected_rule_is_a_mistake_that_can_be_made():
+def test_every_fixed_bug_can_be_injected():
     assert Simulation(3, options={"bugs": list(FIXED_BUGS)}).options["bugs"] == list(FIXED_BUGS)

@@ -1,4 +1,4 @@
-"""The parts of a server's state are copied by hand, field by field: none may be forgotten."""
+"""The hand-written `with_*` copy methods of the node state must not omit any field."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ COPIES: list[tuple[type, Callable[[Any], Any], set[str]]] = [
 
 
 @pytest.mark.parametrize(("made_of", "copy", "changed"), COPIES)
-def test_a_copy_keeps_every_field_but_those_that_it_is_for(
+def test_copy_changes_only_intended_fields(
     made_of: type, copy: Callable[[Any], Any], changed: set[str]
 ) -> None:
     values = {field.name: object() for field in fields(made_of)}

@@ -1,7 +1,7 @@
-"""Sessions that earlier versions saved open whole: the same events, the same final state.
+"""Sessions saved by earlier versions load with the same events and final state.
 
-`fixtures/sessions/format-N` holds files as a raftviz that wrote format N wrote them. They are never
-written anew: a file that people have cannot be, either.
+`fixtures/sessions/format-N` holds files written by a version that used format N. Never regenerate
+them: they stand in for files that users already have.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ def name(path: pathlib.Path) -> str:
 
 
 @pytest.mark.parametrize("path", SAMPLES, ids=name)
-def test_a_sample_opens_whole(path):
+def test_sample_loads_unchanged(path):
     text = path.read_text(encoding="utf-8")
     saved, session = json.loads(text), loads(text)
     assert session.differs == ()
@@ -31,7 +31,7 @@ def test_a_sample_opens_whole(path):
 
 
 @pytest.mark.parametrize("path", SAMPLES, ids=name)
-def test_saved_again_it_is_still_the_same_run(path):
+def test_resaved_sample_has_same_events(path):
     first = loads(path.read_text(encoding="utf-8"))
     again: Session = loads(json.dumps(save(first)))
     assert again.differs == ()

@@ -1,4 +1,4 @@
-"""Saved sessions: what was done comes back as it was, and a wrong file is told where it is wrong."""
+"""Saved sessions round-trip exactly, and errors in invalid files give their location."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def events(simulation: Simulation) -> list[dict[str, Any]]:
 
 @pytest.mark.integration
 @pytest.mark.parametrize("lesson", LESSONS, ids=lambda lesson: lesson.id)
-def test_every_lesson_comes_back_event_by_event(lesson: lessons.Lesson) -> None:
+def test_every_lesson_round_trips(lesson: lessons.Lesson) -> None:
     run = played(lesson.id)
     text = dumps(Session.of(run.simulation, lesson.title, lesson.id))
     back = loads(text)
@@ -49,7 +49,7 @@ def test_every_lesson_comes_back_event_by_event(lesson: lessons.Lesson) -> None:
 
 
 def forked(seed: int) -> Session:
-    """A sandbox that branches at all kinds of places: heads, the middle of occurrences, forks of forks."""
+    """Return a session with branches forked at heads, mid-step, and from other forks."""
     chance = random.Random(seed)
     sim = Simulation(nodes=5, seed=seed, timers="auto", options={"pre_vote": bool(seed % 2)})
     for _ in range(60):
@@ -74,7 +74,7 @@ def forked(seed: int) -> Session:
 
 
 @pytest.mark.parametrize("seed", campaign(range(1, 9), fast=2))
-def test_a_sandbox_with_forks_comes_back(seed: int) -> None:
+def test_session_with_forks_round_trips(seed: int) -> None:
     session = forked(seed)
     text = dumps(session)
     back = loads(text)
@@ -87,7 +87,7 @@ def test_a_sandbox_with_forks_comes_back(seed: int) -> None:
     assert dumps(back) == text
 
 
-def test_what_comes_back_goes_on_alike() -> None:
+def test_loaded_session_continues_like_original() -> None:
     session = forked(3)
     back = load(save(session))
     for old, new in zip(session.lines, back.lines, strict=True):
@@ -96,7 +96,7 @@ def test_what_comes_back_goes_on_alike() -> None:
         assert events(new.simulation) == events(old.simulation)
 
 
-def test_time_that_stood_still_where_a_property_fell_stands_still_again() -> None:
+def test_stop_at_violation_round_trips() -> None:
     timing = {"election_timeout": [150, 155], "latency": [20, 30]}
     mistake = {"bugs": ["majority-minus-one"]}
     sim = Simulation(nodes=3, seed=1, timers="auto", timing=timing, options=mistake)
@@ -121,7 +121,7 @@ def saved() -> dict[str, Any]:
         lambda file: file["cluster"].update(seed=file["cluster"]["seed"] + 1),
     ],
 )
-def test_something_else_than_was_saved_is_told_of(change: Callable[[Any], object]) -> None:
+def test_mismatch_with_saved_run_is_reported(change: Callable[[Any], object]) -> None:
     file = {**saved(), "branches": saved()["branches"][:1]}
     del file["moment"]
     change(file)
@@ -174,7 +174,7 @@ WRONG: list[tuple[tuple[Any, ...], Any, str, str]] = [
 
 
 @pytest.mark.parametrize(("path", "value", "where", "remedy"), WRONG)
-def test_a_wrong_file_is_told_where_and_what_would_be_right(
+def test_invalid_file_error_has_location_and_hint(
     path: tuple[Any, ...], value: Any, where: str, remedy: str
 ) -> None:
     file = copy.deepcopy(saved())
@@ -188,12 +188,12 @@ def test_a_wrong_file_is_told_where_and_what_would_be_right(
 @pytest.mark.parametrize(
     "text", ["", "{", "null", "[]", '"x"', '{"format": NaN}', "[" * 100_000, "\x00"]
 )
-def test_what_is_no_session_at_all_is_refused(text: str) -> None:
+def test_non_session_text_is_rejected(text: str) -> None:
     with pytest.raises(SessionError):
         loads(text)
 
 
-def test_a_file_may_ask_for_no_more_than_it_is_allowed() -> None:
+def test_replay_is_limited_and_incremental() -> None:
     file = save(Session.of(Simulation(nodes=3, seed=1, timers="auto")))
     file["branches"][0]["log"] = [{"command": {"advance": 60_000}}]
     work = replay(file, max_events=500)
@@ -208,13 +208,13 @@ def test_a_file_may_ask_for_no_more_than_it_is_allowed() -> None:
         written += piece
 
 
-def test_a_quiet_cluster_passes_its_time_at_once() -> None:
+def test_idle_cluster_replays_in_few_steps() -> None:
     sim = Simulation(nodes=3, seed=1)
     sim.run_to(10**12)
     assert sum(1 for _ in replay(save(Session.of(sim)))) < 5
 
 
-def test_commands_are_looked_at_before_they_are_carried_out() -> None:
+def test_commands_are_checked_before_replay() -> None:
     seen: list[tuple[str, str]] = []
 
     def check(command: dict[str, Any], where: str) -> None:
@@ -226,7 +226,7 @@ def test_commands_are_looked_at_before_they_are_carried_out() -> None:
     assert seen == [("write", "session.branches[0].log[1].command")]
 
 
-def test_the_schema_knows_every_field_and_every_command() -> None:
+def test_schema_covers_every_field_and_command() -> None:
     schema = session_schema()
     assert set(saved()) | {"lesson"} == set(schema["properties"])
     branch = schema["properties"]["branches"]["items"]
@@ -236,7 +236,7 @@ def test_the_schema_knows_every_field_and_every_command() -> None:
     assert named == list(COMMANDS)
 
 
-def test_a_file_that_other_programs_have_written_again() -> None:
+def test_file_reformatted_by_other_tools_loads() -> None:
     simulation = Simulation(timers="auto")
     simulation.do({"write": {"key": "x", "value": 1.0, "to": "node1"}})
     simulation.run_to(400_000)
@@ -256,6 +256,6 @@ def test_a_file_that_other_programs_have_written_again() -> None:
         ('{\n// mine\n"a": 1}', "there is a comment in line 2"),
     ],
 )
-def test_what_hands_add_to_a_file_is_named(text: str, words: str) -> None:
+def test_common_json_editing_errors_are_named(text: str, words: str) -> None:
     with pytest.raises(SessionError, match=f"this is no JSON: {words}"):
         loads(text)

@@ -1,4 +1,4 @@
-"""The Python face, as a person at a prompt or in a notebook uses it."""
+"""The public Python API, as used in a REPL or a notebook."""
 
 from __future__ import annotations
 
@@ -18,24 +18,24 @@ from tests.engine.runs import dump, storm, two_leaders_of_one_term, upheaval
 
 
 def led(**options):
-    """Three nodes, led by node1."""
+    """Return a three-node cluster with node1 as the leader."""
     simulation = Simulation(3, **options)
     simulation.do({"timeout": "node1"})
     simulation.do({"settle": True})
     return simulation
 
 
-# What it shows.
+# Output.
 
 
-def test_a_simulation_shows_its_state_lines():
+def test_repr_shows_state_lines():
     simulation = led()
     head, *lines = repr(simulation).splitlines()
     assert lines == simulation.document_lines()
     assert head == f"Simulation at {simulation.now_us / 1000:g} ms, event {len(simulation.events)}"
 
 
-def test_the_leader_is_the_one_that_runs_and_has_the_highest_term():
+def test_leader_is_running_leader_with_highest_term():
     assert Simulation(3).leader is None
     simulation = led()
     assert simulation.leader == "node1"
@@ -48,7 +48,7 @@ def test_the_leader_is_the_one_that_runs_and_has_the_highest_term():
     assert simulation.leader == "node1"
 
 
-def test_records_are_flat_rows_of_the_events():
+def test_records_are_flat_event_rows():
     simulation = storm()
     rows = simulation.records()
     assert [row["seq"] for row in rows] == list(range(1, len(simulation.events) + 1))
@@ -62,7 +62,7 @@ def test_records_are_flat_rows_of_the_events():
         simulation.records("crash")
 
 
-def test_a_picture_is_saved_of_now_or_of_an_event(tmp_path):
+def test_save_svg_renders_current_or_past_state(tmp_path):
     simulation = led()
     simulation.save_svg(tmp_path / "now.svg")
     simulation.save_svg(str(tmp_path / "first.svg"), at=1)
@@ -75,11 +75,11 @@ def test_a_picture_is_saved_of_now_or_of_an_event(tmp_path):
         simulation.save_svg(tmp_path / "nowhere" / "now.svg")
 
 
-# What it takes.
+# Input.
 
 
 class NumpyLike:
-    """A scalar or an array as numpy has them: neither int nor float, but it tells which it would be."""
+    """Stand-in for a NumPy scalar or array: not an int or float, but convertible with `tolist`."""
 
     def __init__(self, value):
         self.value = value
@@ -109,11 +109,11 @@ class Count(IntEnum):
         ),
     ],
 )
-def test_a_cluster_is_made_of_numbers_of_any_library(given, meant):
+def test_constructor_accepts_third_party_number_types(given, meant):
     assert dump(Simulation(**given)) == dump(Simulation(**meant))
 
 
-def test_commands_take_numbers_of_any_library():
+def test_commands_accept_third_party_number_types():
     one, other = led(), led()
     for each, number in ((one, NumpyLike), (other, lambda value: value)):
         each.do({"write": {"key": number("x"), "value": number(1.5)}})
@@ -127,18 +127,18 @@ def test_commands_take_numbers_of_any_library():
         one.do({"advance": NumpyLike(float("nan"))})
 
 
-def test_what_is_no_number_is_refused_as_before():
+def test_non_integer_step_is_rejected():
     for value in (NumpyLike(2.0), "2", 2.5, None, True):
         with pytest.raises(Error, match=r"does not fit|is missing"):
             led().do({"step": value})
 
 
-# Where it can go.
+# Pickling and copying.
 
 
 @pytest.mark.integration
 @pytest.mark.parametrize("run", [storm, upheaval, two_leaders_of_one_term])
-def test_a_pickled_simulation_goes_on_as_the_original(run):
+def test_pickled_simulation_continues_like_original(run):
     original = run()
     last = len(original.events)
     for at in (None, 1, last // 2, last - 3):
@@ -151,7 +151,7 @@ def test_a_pickled_simulation_goes_on_as_the_original(run):
         assert other.command_log == one.command_log
 
 
-def test_a_simulation_goes_to_a_worker_process_and_comes_back():
+def test_simulation_round_trips_through_worker_process():
     simulation = led()
     with ProcessPoolExecutor(1, mp_context=get_context("spawn")) as pool:
         events = pool.submit(Simulation.do, simulation, {"crash": "node1"}).result()
@@ -165,7 +165,7 @@ def test_a_simulation_goes_to_a_worker_process_and_comes_back():
 
 
 @pytest.mark.parametrize("copied", [copy.copy, copy.deepcopy])
-def test_a_copy_is_a_fork(copied):
+def test_copy_is_independent_fork(copied):
     simulation = led()
     before = dump(simulation)
     other = copied(simulation)

@@ -1,4 +1,4 @@
-"""What the specification has no words for, held to as much as can be said of it."""
+"""Checks for actions that raft.tla does not specify, such as PreVote and snapshots."""
 
 from __future__ import annotations
 
@@ -91,7 +91,7 @@ def take_snapshot(w: World, a: Record) -> None:
 
 
 def put_snapshot(w: World, i: str, index: int, term: int | None, base: Members) -> None:
-    """Entries that follow a snapshot stay where the log agrees with its last one."""
+    """Install a snapshot on a node, keeping later entries only if the log matches its last entry."""
     s = w.of(i)
     agrees = term_at(s, index) == term
     s["log"] = s["log"][index - s["snapshotIndex"] :] if agrees else []
@@ -170,7 +170,7 @@ def wipe(w: World, a: Record) -> None:
     follow(s)
     s |= {"currentTerm": 0, "votedFor": Nil, "log": [], "commitIndex": 0}
     s |= {"snapshotIndex": 0, "snapshotTerm": 0}
-    # Of members it knows only those that the cluster began with.
+    # A wiped node knows only the cluster's initial members.
     w.bases[a["i"]] = next(iter(w.bases.values()))
     w.look_up_members(a["i"])
 

@@ -1,4 +1,4 @@
-"""From a line of a trace and the next one's actions, the state that must follow: does it?"""
+"""Trace checker: each line's state must result from applying its actions to the previous line."""
 
 from __future__ import annotations
 
@@ -13,7 +13,9 @@ AS_SETS = ("votesResponded", "votesGranted")
 
 
 def obey(lines: Iterable[Record]) -> Iterator[Record]:
-    """Pass the lines on that follow from the ones before. Raises RejectedError at the first that does not."""
+    """Yield each line that follows from the previous one. Raise RejectedError at the first that
+    does not.
+    """
     before: Record | None = None
     bases: dict[str, Members] = {}
     copies: dict[str, tuple[Record, Members]] = {}
@@ -40,7 +42,7 @@ def begins(line: Record) -> None:
 
 
 def first_members(line: Record) -> dict[str, Members]:
-    """Who is a member before a log says so: all servers, unless a server starts with something else."""
+    """Return each node's members before any configuration entry: all nodes, unless given otherwise."""
     everybody = list(line["state"])
     bases = {}
     for name, s in line["state"].items():

@@ -1,7 +1,7 @@
-"""What must hold of the states of a trace, whatever its actions say: the proof's properties.
+"""State invariants from the Raft proof, checked on a trace regardless of its actions.
 
-History variables (who led, every log that ever was, what is committed) are kept here, as raft.tla
-keeps them for its proof alone.
+As in raft.tla, history variables (past leaders, past logs and committed entries) exist only for
+these checks.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ LAWS = (
 
 
 Key = str | None
-"""An entry's content; None for one that only a snapshot covers, so that nobody has shown it."""
+"""An entry's serialized content, or None if it is unknown because only a snapshot covers it."""
 
 
 def key(entry: Record) -> Key:
@@ -40,7 +40,7 @@ def key(entry: Record) -> Key:
 
 
 def agree(left: list[Key], right: list[Key]) -> bool:
-    """Whether two logs of the same length are the same, as far as they are known."""
+    """Return whether two logs have the same length and match in all known entries."""
     if left == right:
         return True
     pairs = zip(left, right, strict=False)
@@ -48,7 +48,7 @@ def agree(left: list[Key], right: list[Key]) -> bool:
 
 
 def common(left: list[Record], right: list[Record]) -> int:
-    """How many entries two logs have in common at their beginning."""
+    """Return the length of the common prefix of two logs."""
     if left == right:
         return len(left)
     pairs = enumerate(zip(left, right, strict=False))
@@ -56,24 +56,24 @@ def common(left: list[Record], right: list[Record]) -> int:
 
 
 class History:
-    """What earlier lines showed."""
+    """History variables accumulated from earlier trace lines."""
 
     def __init__(self) -> None:
         self.before: dict[str, Record] = {}
         self.logs: dict[str, list[Key]] = {}
-        """Each server's log from index 1 on, what its snapshot covers too."""
+        """Each node's log from index 1, including compacted entries."""
         self.kept: dict[str, int] = {}
-        """How much of each server's log is as it was in the line before."""
+        """Length of each node's log prefix that is unchanged since the previous line."""
         self.leaders: dict[int, str] = {}
         self.votes: dict[tuple[str, int], str] = {}
         self.prefixes: dict[tuple[int, int], list[Key]] = {}
-        """(index, term) → the log up to there, as it was first seen."""
+        """Maps (index, term) to the log prefix ending there, as first seen."""
         self.committed: list[tuple[Key, int]] = []
-        """Each committed entry, and the term in which it first was so."""
+        """Each committed entry, with the term in which it was first committed."""
         self.peak: dict[str, int] = {}
-        """The highest term that each server has been in."""
+        """The highest term that each node has reached."""
         self.lost: set[str] = set()
-        """Who has just lost its disk, and with it what it had promised."""
+        """Nodes whose disk was wiped or restored in the current line."""
 
     def take(self, line: Record) -> None:
         given = not self.before
@@ -196,7 +196,9 @@ ONE_SERVER: tuple[Callable[[History, str, Record, Record | None], None], ...] = 
 
 
 def keep(lines: Iterable[Record]) -> Iterator[Record]:
-    """Pass the lines on whose states keep the laws. Raises RejectedError at the first that does not."""
+    """Yield each line that satisfies the invariants. Raise RejectedError at the first that does
+    not.
+    """
     history: Any = History()
     for line in lines:
         try:

@@ -1,8 +1,7 @@
-"""The actions of raft.tla in Python: each checks its guard, then changes the world as it says.
+"""The actions of raft.tla in Python. Each checks its precondition, then updates the state.
 
-Written from the specification alone; of raftviz it knows nothing but the documented shape of a
-trace. Where that says that it differs (raftviz.trace), the difference is written here as what it
-allows.
+This module is written from the specification alone and depends only on the documented trace format.
+The deviations listed in `raftviz.trace` are allowed explicitly.
 """
 
 from __future__ import annotations
@@ -117,7 +116,7 @@ def client_request(w: World, a: Record) -> None:
 
 
 def may_change_members(w: World, a: Record) -> None:
-    """Dissertation §4.1 with the correction of 2015, and §4.3."""
+    """Check a membership change against dissertation §4.1 (with the 2015 fix) and §4.3."""
     s = w.of(a["i"])
     new = a["v"]["configuration"]
     committed = w.members_at(a["i"], s["commitIndex"]) == w.members_at(a["i"], last_index(s))
@@ -158,7 +157,7 @@ def append_entries(w: World, a: Record) -> None:
 
 
 def sent_ahead(s: Record, a: Record, last: int) -> None:
-    """Under pipelining nextIndex counts on what was sent."""
+    """Advance nextIndex past the entries just sent, if the leader is pipelining."""
     if "nextIndex" in a:
         need(a["nextIndex"] == last + 1, "nextIndex runs ahead by what was sent", a["nextIndex"])
         s["nextIndex"][a["j"]] = a["nextIndex"]
@@ -244,7 +243,7 @@ def handle_append_entries_request(w: World, a: Record) -> None:
 
 
 def first_missing(s: Record, m: Record) -> tuple[int, Record | None]:
-    """The first of the message's entries that the log does not hold, and its index."""
+    """Return (index, entry) for the first entry in a message that the log lacks, or (0, None)."""
     for index, entry in enumerate(m["mentries"], start=m["mprevLogIndex"] + 1):
         if index > s["snapshotIndex"] and term_at(s, index) != entry["term"]:
             return index, entry
@@ -262,13 +261,13 @@ def handle_append_entries_response(w: World, a: Record) -> None:
     if m["msuccess"]:
         news = m["mmatchIndex"] >= match or new > old
         need(news, "matchIndex never falls", m)
-        # Under pipelining nextIndex may count on a probe that is still under way.
+        # With pipelining, nextIndex may include a probe that is still in flight.
         least, most = max(old, m["mmatchIndex"] + 1), last_index(s) + 1
         need(least <= new <= max(least, most), "nextIndex follows from what is matched", new)
         s["matchIndex"][j] = max(match, m["mmatchIndex"])
     else:
         lower = match < new < old or new == old == 1
-        lost = new < old <= match + 1  # it refuses what it had acknowledged
+        lost = new < old <= match + 1  # the follower rejects entries it had acknowledged
         need(lower or lost, "nextIndex is taken back, one refusal after another", (match, new, old))
     s["nextIndex"][j] = new
 

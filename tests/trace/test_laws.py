@@ -1,4 +1,4 @@
-"""Each law of a trace's states is broken once, by hand, in a run that keeps them all."""
+"""Each trace invariant rejects a valid run whose last line is corrupted to violate it."""
 
 from __future__ import annotations
 
@@ -14,11 +14,13 @@ from tests.trace.laws import LAWS, keep
 from tests.trace.world import Record, RejectedError
 
 Spoil = Callable[[Record], object]
-"""Spoils a line."""
+"""A function that corrupts a trace line."""
 
 
 def story() -> list[Record]:
-    """node1 leads term 1 and commits an entry everywhere; node2 leads term 2 and has one more."""
+    """Return a trace in which node1 commits an entry in term 1, and node2 commits another in term
+    2.
+    """
     sim = Simulation(3)
     for command in (
         {"timeout": "node1"},
@@ -55,7 +57,8 @@ def node3(line: Record) -> Record:
     return found
 
 
-# Law → how the last line is spoiled. All logs are [1 2] there, node2 leads and has committed both.
+# How to corrupt the last line for each invariant. There, all logs are [1 2], and node2 is the
+# leader and has committed both entries.
 SPOILS: dict[str, Spoil] = {
     laws.ELECTION_SAFETY: lambda line: leads(line, "node3"),
     laws.LEADER_APPEND_ONLY: lambda line: node2(line)["log"].pop(),
@@ -79,7 +82,7 @@ SPOILS: dict[str, Spoil] = {
 }
 
 
-def test_the_story_keeps_all_laws() -> None:
+def test_valid_trace_satisfies_all_invariants() -> None:
     lines = story()
     assert list(keep(lines)) == lines
     assert [s["log"] for s in lines[-1]["state"].values()].count([]) == 0
@@ -92,21 +95,21 @@ def rejected_by(lines: Iterable[Record]) -> str:
 
 
 @pytest.mark.parametrize("law", LAWS)
-def test_a_state_that_breaks_a_law_is_rejected(law: str) -> None:
+def test_state_violating_invariant_is_rejected(law: str) -> None:
     lines = story()
     spoiled = {**deepcopy(lines[-1]), "step": lines[-1]["step"] + 1, "actions": []}
     SPOILS[law](spoiled)
     assert rejected_by([*lines, spoiled]) == law
 
 
-def test_a_vote_taken_back_is_rejected() -> None:
+def test_retracted_vote_is_rejected() -> None:
     lines = story()
     spoiled = deepcopy(lines[-1])
     spoiled["state"]["node3"]["votedFor"] = None
     assert rejected_by([*lines, spoiled]) == laws.VOTES
 
 
-def test_a_commit_index_beyond_the_log_is_rejected() -> None:
+def test_commit_index_beyond_log_is_rejected() -> None:
     lines = story()
     spoiled = deepcopy(lines[-1])
     spoiled["state"]["node3"]["commitIndex"] = 9

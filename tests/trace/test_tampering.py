@@ -1,4 +1,4 @@
-"""The checker has teeth: for each law of it, a trace tampered with by hand, which it must reject."""
+"""Every rule of the trace checker rejects a trace that was tampered with to violate it."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ from tests.trace.checker import first_members, follows, obey
 from tests.trace.world import Members, Record, Refusal, RejectedError
 
 Tampering = Callable[[Record, Record, Record], object]
-"""Takes the line before, the line, and the action in it, and spoils one of them."""
+"""A function that takes the previous line, the current line and its action, and corrupts one."""
 
 
 @dataclass(frozen=True)
 class Transition:
-    """Two lines that follow each other, one of the actions between them, and the checker's memory."""
+    """Two consecutive trace lines, one action between them, and each node's base configuration."""
 
     before: Record
     line: Record
@@ -36,7 +36,7 @@ class Transition:
 
 @cache
 def transitions() -> list[Transition]:
-    """From runs in which about everything happens."""
+    """Return the transitions of a set of runs that together cover nearly every action."""
     forged = Simulation(3)
     forged.do({"timeout": "node1"})
     forged.do({"settle": True})
@@ -57,7 +57,7 @@ def transitions() -> list[Transition]:
 
 
 def disregarded() -> Simulation:
-    """A server that hears its leader disregards a candidate."""
+    """Return a run in which a node ignores a candidate because of leader stickiness."""
     sim = Simulation(3, options={"leader_stickiness": True})
     for command in ({"timeout": "node1"}, {"settle": True}, {"timeout": "node3"}, {"settle": True}):
         sim.do(command)
@@ -74,7 +74,7 @@ def transitions_of(run: Simulation) -> Iterator[Transition]:
 
 
 def changing(membership: str) -> Simulation:
-    """Members change, and a new one gets a snapshot."""
+    """Return a run with membership changes in which a new node receives a snapshot."""
     sim = Simulation(3, options={"membership": membership, "noop_on_election": True})
     for command in (
         {"timeout": "node1"},
@@ -94,7 +94,7 @@ def changing(membership: str) -> Simulation:
 
 
 def alone() -> Simulation:
-    """A cluster of one gets a second member, to which nobody else is sent anything."""
+    """Return a run in which a single-node cluster adds a second member."""
     sim = Simulation(1)
     for command in (
         {"timeout": "node1"},
@@ -114,14 +114,14 @@ def alone() -> Simulation:
 def spoiled(
     name: str, spoil: Tampering, fits: Callable[[Record, Record], bool]
 ) -> tuple[Record, Record, dict[str, Members]]:
-    """The first transition that begins with an action `name` which fits, spoiled."""
+    """Corrupt and return the first transition whose first action is `name` and satisfies `fits`."""
     for found in transitions():
         first = found.line["actions"][0] is found.action
         if first and found.action["name"] == name and fits(found.before, found.action):
             before, line = deepcopy(found.before), deepcopy(found.line)
             try:
                 spoil(before, line, line["actions"][0])
-            except LookupError:  # there is not in it what is to be spoiled
+            except LookupError:  # the field to corrupt is absent
                 continue
             return before, line, deepcopy(found.bases)
     raise AssertionError(f"no {name} fits")
@@ -133,22 +133,22 @@ def server(before: Record, action: Record) -> Record:
 
 
 def state(**values: Any) -> Tampering:
-    """The acting server stood otherwise before."""
+    """Return a tampering that changes the acting node's previous state."""
     return lambda before, line, a: server(before, a).update(values)
 
 
 def acted(**values: Any) -> Tampering:
-    """The action says otherwise."""
+    """Return a tampering that changes fields of the action."""
     return lambda before, line, a: a.update(values)
 
 
 def said(**values: Any) -> Tampering:
-    """The message that it sends says otherwise."""
+    """Return a tampering that changes the message that the action sends."""
     return lambda before, line, a: a["m"].update(values)
 
 
 def came(**values: Any) -> Tampering:
-    """The message that it takes said otherwise all the time."""
+    """Return a tampering that changes the received message, both in flight and in the action."""
 
     def spoil(before: Record, line: Record, a: Record) -> None:
         place = before["messages"].index(a["m"])
@@ -162,7 +162,7 @@ def never_sent(before: Record, line: Record, a: Record) -> None:
 
 
 def after(**values: Any) -> Tampering:
-    """The acting server stands otherwise after it."""
+    """Return a tampering that changes the acting node's resulting state."""
     return lambda before, line, a: line["state"][a["i"]].update(values)
 
 
@@ -182,7 +182,7 @@ def one_gone(before: Record, line: Record, a: Record) -> None:
 
 
 def peers(field: str, by: int) -> Tampering:
-    """A leader knew otherwise of the follower that answers."""
+    """Return a tampering that shifts the leader's index `field` for the replying follower."""
 
     def spoil(before: Record, line: Record, a: Record) -> None:
         server(before, a)[field][a["j"]] += by
@@ -202,12 +202,12 @@ def granted_by_a_leader(before: Record, line: Record, a: Record) -> None:
 
 
 def configured(**values: Any) -> Tampering:
-    """The configuration that is appended says otherwise."""
+    """Return a tampering that changes the appended configuration."""
     return lambda before, line, a: a["v"]["configuration"].update(values)
 
 
 def inner(name: str, has: str, **values: Any) -> Tampering:
-    """An action after the first, one that has a field `has`, says otherwise."""
+    """Return a tampering that changes a later action called `name` that has the field `has`."""
 
     def spoil(before: Record, line: Record, a: Record) -> None:
         found = [one for one in line["actions"][1:] if one["name"] == name and has in one]
@@ -249,7 +249,7 @@ HANDLE = "HandleAppendEntriesRequest"
 ANSWER = "HandleAppendEntriesResponse"
 VOTE = "HandleRequestVoteResponse"
 
-# Law → the action that shows it, what is spoiled, and which such actions will do.
+# For each rule: the action that exercises it, the tampering, and a filter for suitable actions.
 TAMPERINGS: dict[str, tuple[str, Tampering, Callable[[Record, Record], bool]]] = {
     "steps are numbered without gaps": ("Timeout", shift("step", 1), always),
     "each event is in one step": ("Timeout", shift("first", 1), always),
@@ -396,7 +396,7 @@ TAMPERINGS: dict[str, tuple[str, Tampering, Callable[[Record, Record], bool]]] =
     "TimeoutNow: the message tells the sender's state": ("TimeoutNow", said(mterm=99), always),
 }  # fmt: skip
 
-# The first line of a run, spoiled.
+# Corruptions of a trace's first line.
 AT_FIRST: dict[str, Record] = {
     "a behaviour begins with Init": {"actions": []},
     "at first nothing is in flight": {"messages": [{"mtype": "x"}]},
@@ -409,7 +409,7 @@ A_VARIABLE_CHANGES = "changes only by an action"
 
 
 def laws_in(module: Any) -> set[str]:
-    """The laws that a module needs to hold, as its calls of `need` name them."""
+    """Return the rule names that a module passes to `need`."""
     tree = ast.parse(Path(module.__file__).read_text("utf-8"))
     calls = [node for node in ast.walk(tree) if isinstance(node, ast.Call)]
     named = [call.args[1] for call in calls if ast.unparse(call.func) == "need"]
@@ -417,14 +417,14 @@ def laws_in(module: Any) -> set[str]:
 
 
 @pytest.mark.integration
-def test_no_law_of_the_steps_goes_without_a_tampering() -> None:
+def test_every_step_rule_has_tampering() -> None:
     variables = set(transitions()[0].line["state"]["node1"])
     laws = set().union(*map(laws_in, (spec, beyond, checker, world)))
     assert laws | variables == TAMPERINGS.keys() | AT_FIRST.keys()
 
 
 @pytest.mark.parametrize("law", TAMPERINGS)
-def test_a_step_that_breaks_a_law_is_rejected(law: str) -> None:
+def test_step_violating_rule_is_rejected(law: str) -> None:
     name, spoil, fits = TAMPERINGS[law]
     with pytest.raises(Refusal) as caught:
         follows(*spoiled(name, spoil, fits))
@@ -432,7 +432,7 @@ def test_a_step_that_breaks_a_law_is_rejected(law: str) -> None:
 
 
 @pytest.mark.parametrize("law", AT_FIRST)
-def test_a_beginning_that_breaks_a_law_is_rejected(law: str) -> None:
+def test_initial_state_violating_rule_is_rejected(law: str) -> None:
     first = next(iter(trace(rollback().events)))
     with pytest.raises(RejectedError) as caught:
         list(obey([{**first, **AT_FIRST[law]}]))
@@ -440,7 +440,7 @@ def test_a_beginning_that_breaks_a_law_is_rejected(law: str) -> None:
 
 
 @pytest.mark.parametrize("lost", [1, 5, 20])
-def test_a_trace_that_lacks_a_line_is_rejected(lost: int) -> None:
+def test_trace_with_missing_line_is_rejected(lost: int) -> None:
     lines = list(trace(rollback().events))
     del lines[lost]
     with pytest.raises(RejectedError) as caught:

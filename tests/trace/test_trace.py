@@ -1,4 +1,4 @@
-"""Traces of real runs: their shape, and that an independent rendering of raft.tla accepts them."""
+"""Traces of real runs have the documented format and conform to an independent port of raft.tla."""
 
 from __future__ import annotations
 
@@ -41,12 +41,12 @@ WILD: list[dict[str, Any]] = [
 
 
 def accepted(sim: Simulation) -> list[Record]:
-    """The run's trace, held against specification and laws."""
+    """Check a run's trace against the specification and the invariants, and return it."""
     return list(keep(obey(trace(sim.events))))
 
 
 def told(line: Record) -> list[str]:
-    """The actions of a line, as the specification would write them."""
+    """Format a trace line's actions in the notation of the specification."""
     return [
         f"{a['name']}({', '.join(a[end] for end in 'ij' if end in a)})"
         + (f" {a['branch']}" if "branch" in a else "")
@@ -56,8 +56,8 @@ def told(line: Record) -> list[str]:
 
 @pytest.mark.integration
 @pytest.mark.parametrize("lesson", LESSONS)
-def test_the_specification_accepts_every_lesson_without_mistakes(lesson: str) -> None:
-    """Read as another program would read it; and where a lesson shows a mistake, it is rejected for that."""
+def test_spec_accepts_lessons_unless_they_inject_bugs(lesson: str) -> None:
+    """Each trace is round-tripped through JSON, as an external tool would read it."""
     run = played(lesson)
     lines = [json.loads(json.dumps(line)) for line in trace(run.simulation.events)]
     if makes_mistakes(run.simulation):
@@ -67,13 +67,13 @@ def test_the_specification_accepts_every_lesson_without_mistakes(lesson: str) ->
         assert list(keep(obey(lines)))[-1]["last"] == len(run.simulation.events)
 
 
-#: Mistakes between a client and a server, of which the specification knows nothing.
+#: Bugs in client interaction, which the specification does not model.
 OUTSIDE = {"retry-twice", "stale-local-read"}
 
 
 def makes_mistakes(simulation: Simulation) -> bool:
-    """Whether a command asked for a mistake on purpose that the specification knows of, or a disk was lost
-    and a promise with it.
+    """Return whether a run injects a bug that raft.tla models, or has a wipe and a safety
+    violation.
     """
     commands = json.dumps(
         [event.to_json()["data"] for event in simulation.events if event.kind == "command"]
@@ -85,7 +85,7 @@ def makes_mistakes(simulation: Simulation) -> bool:
 @pytest.mark.integration
 @pytest.mark.parametrize("options", OPTIONS, ids=lambda options: "+".join(options) or "paper")
 @pytest.mark.parametrize("seed", campaign(range(2)))
-def test_the_specification_accepts_busy_runs(seed: int, options: dict[str, Any]) -> None:
+def test_spec_accepts_busy_runs(seed: int, options: dict[str, Any]) -> None:
     lines = accepted(busy_run(seed, rounds=25, **options))
     names = {action["name"] for line in lines for action in line["actions"]}
     assert {"Restart", "BecomeLeader", "AdvanceCommitIndex", "DropMessage"} <= names
@@ -94,19 +94,19 @@ def test_the_specification_accepts_busy_runs(seed: int, options: dict[str, Any])
 @pytest.mark.integration
 @pytest.mark.parametrize("options", WILD, ids="+".join)
 @pytest.mark.parametrize("seed", campaign(range(2)))
-def test_the_specification_accepts_wild_runs(seed: int, options: dict[str, Any]) -> None:
-    """Snapshots, pipelining, changes of members, transfers, stalled disks."""
+def test_spec_accepts_wild_runs(seed: int, options: dict[str, Any]) -> None:
+    """These runs include snapshots, pipelining, membership changes, transfers and disk stalls."""
     lines = accepted(busy_run(seed, rounds=30, wild=True, **options))
     names = {action["name"] for line in lines for action in line["actions"]}
     assert {"Restart", "BecomeLeader", "AdvanceCommitIndex", "TakeSnapshot"} <= names
 
 
 @pytest.mark.parametrize("seed", campaign(range(2)))
-def test_the_specification_accepts_a_storm(seed: int) -> None:
+def test_spec_accepts_storm_run(seed: int) -> None:
     accepted(storm(seed))
 
 
-def test_every_event_is_in_one_step() -> None:
+def test_every_event_belongs_to_one_step() -> None:
     sim = storm()
     lines = list(trace(sim.events))
     assert [line["step"] for line in lines] == list(range(1, len(lines) + 1))
@@ -115,8 +115,7 @@ def test_every_event_is_in_one_step() -> None:
     assert lines[-1]["last"] == len(sim.events)
 
 
-def test_a_line_shows_what_stands() -> None:
-    """Folding the events gives what the simulation itself shows, in the specification's names."""
+def test_trace_state_matches_simulation_view() -> None:
     sim = rollback()
     for line in trace(sim.events):
         view = sim.view_at(line["last"])
@@ -131,7 +130,7 @@ def test_a_line_shows_what_stands() -> None:
         assert len(line["messages"]) == len(view["messages"])
 
 
-def test_tracing_changes_nothing() -> None:
+def test_tracing_has_no_side_effects() -> None:
     sim = storm()
     before = [event.to_json() for event in sim.events]
     first = list(trace(sim.events))
@@ -139,7 +138,7 @@ def test_tracing_changes_nothing() -> None:
     assert list(trace(sim.events)) == first
 
 
-def test_an_election_in_the_specifications_words() -> None:
+def test_election_maps_to_spec_actions() -> None:
     sim = Simulation(3, timing={"latency": [10, 10]})
     sim.do({"timeout": "node1"})
     sim.do({"settle": True})
@@ -154,7 +153,7 @@ def test_an_election_in_the_specifications_words() -> None:
             "RequestVote(node1, node2)",
             "RequestVote(node1, node3)",
         ],
-        [],  # settle: what it brings about are steps of their own
+        [],  # settle: its effects are separate steps
         ["UpdateTerm(node2, node1)", "HandleRequestVoteRequest(node2, node1)"],
         ["UpdateTerm(node3, node1)", "HandleRequestVoteRequest(node3, node1)"],
         [
@@ -191,8 +190,8 @@ def test_an_election_in_the_specifications_words() -> None:
     }
 
 
-def test_a_repair_in_the_specifications_words() -> None:
-    """A follower with entries of its own: refused, taken back, removed, appended."""
+def test_log_repair_maps_to_spec_actions() -> None:
+    """A diverged follower rejects requests until nextIndex matches, then truncates and appends."""
     sim = Simulation(
         2,
         given={
@@ -221,7 +220,7 @@ def test_a_repair_in_the_specifications_words() -> None:
     ]
 
 
-def test_a_message_that_is_twice_in_flight_is_there_twice() -> None:
+def test_duplicated_message_appears_twice() -> None:
     sim = Simulation(2)
     sim.do({"timeout": "node1"})
     sim.do({"duplicate": "all"})
@@ -230,7 +229,7 @@ def test_a_message_that_is_twice_in_flight_is_there_twice() -> None:
     assert len(line["messages"]) == 2 and line["messages"][0] == line["messages"][1]
 
 
-def test_a_request_that_waited_at_a_paused_node_is_a_step_of_that_node() -> None:
+def test_request_queued_at_paused_node_is_step_of_that_node() -> None:
     sim = Simulation(3)
     sim.do({"timeout": "node1"})
     sim.do({"settle": True})
@@ -248,14 +247,14 @@ def test_a_request_that_waited_at_a_paused_node_is_a_step_of_that_node() -> None
     }
 
 
-def test_names_of_nodes_stay_names() -> None:
+def test_custom_node_names_are_preserved() -> None:
     sim = Simulation(["anna", "node2"])
     sim.do({"timeout": "anna"})
     sim.do({"settle": True})
     assert [s["votedFor"] for s in accepted(sim)[-1]["state"].values()] == ["anna", "anna"]
 
 
-def test_what_a_stalled_disk_holds_up_is_told_when_it_goes_on() -> None:
+def test_step_blocked_by_stalled_disk_is_traced_on_resume() -> None:
     sim = Simulation(3, timing={"latency": [10, 10]})
     for command in (
         {"timeout": "node1"},
@@ -285,7 +284,7 @@ def test_what_a_stalled_disk_holds_up_is_told_when_it_goes_on() -> None:
     assert line["state"]["node2"]["log"] == []
 
 
-# A mistake → the laws by which it is found out.
+# For each injected bug, the rules that can detect it.
 WRONG = {
     "commit-old-terms": ["AdvanceCommitIndex: the entry is of the current term"],
     "forget-vote": ["votedFor changes only by an action"],
@@ -307,7 +306,7 @@ WRONG = {
 
 
 @pytest.mark.parametrize("bug", [bug if bug == "vote-twice" else slow(bug) for bug in WRONG])
-def test_the_specification_rejects_an_algorithm_with_a_mistake(bug: str) -> None:
+def test_spec_rejects_run_with_injected_bug(bug: str) -> None:
     found: dict[str, None] = {}
     for seed in range(12):
         run = busy_run(seed, rounds=30, wild=bug.startswith("overlapping"), bugs=[bug])
@@ -320,7 +319,7 @@ def test_the_specification_rejects_an_algorithm_with_a_mistake(bug: str) -> None
     raise AssertionError(f"rejected by {list(found)} only")
 
 
-def test_every_action_is_documented_and_known_to_the_checker() -> None:
+def test_every_action_is_documented_and_known_to_checker() -> None:
     seen: Counter[str] = Counter()
     for sim in (storm(), busy_run(2, wild=True, pre_vote=True, snapshot_threshold=4)):
         seen.update(a["name"] for line in trace(sim.events) for a in line["actions"])

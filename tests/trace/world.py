@@ -1,4 +1,4 @@
-"""The specification's variables as a checker holds them, and how it says that something is wrong."""
+"""The specification's variables as the trace checker stores them, and the checker's errors."""
 
 from __future__ import annotations
 
@@ -9,12 +9,12 @@ from typing import Any
 
 Record = dict[str, Any]
 Members = tuple[list[str], list[str]]
-"""The members, and the old ones while two configurations are joint."""
+"""Current members, and the old members during joint consensus."""
 Nil = None
 
 
 class RejectedError(Exception):
-    """A trace that is no behaviour of the specification: which law, at which step, and how."""
+    """A trace violates the specification. Holds the violated rule and the step number."""
 
     def __init__(self, law: str, step: int, message: str) -> None:
         super().__init__(f"step {step}: {law}: {message}")
@@ -42,11 +42,11 @@ def bag(line: Record) -> Counter[str]:
 
 
 class World:
-    """The variables after the line `before`, to be changed by actions on the way to `aim`.
+    """The variables after the line `before`, which actions update on the way to `aim`.
 
-    `aim` is the line that comes next, for the choices that the specification leaves open. `bases`
-    holds the members of each server before any entry of its log says otherwise, `copies` each
-    server as it stood when its disk was copied.
+    `aim` is the next line, used to resolve the specification's nondeterministic choices. `bases`
+    holds each node's members before any configuration entry, and `copies` holds each node's state
+    at its last backup.
     """
 
     def __init__(
@@ -64,10 +64,10 @@ class World:
         self.bases = bases
         self.copies = {} if copies is None else copies
 
-    # Servers.
+    # Nodes.
 
     def of(self, name: str) -> Record:
-        """A server's variables, to be read and changed."""
+        """Return a node's variables as a mutable record."""
         s = self.touched.get(name)
         if s is None:
             s = dict(self.before[name])
@@ -79,11 +79,11 @@ class World:
         return s
 
     def after(self, name: str) -> Record:
-        """How a server must stand in the end."""
+        """Return a node's expected state after the actions applied so far."""
         return self.touched.get(name) or self.before[name]
 
     def add(self, name: str) -> None:
-        """A new server, a member of nothing yet."""
+        """Add a new node with an empty configuration."""
         self.names.append(name)
         self.bases[name] = ([], [])
         self.touched[name] = {
@@ -106,7 +106,7 @@ class World:
     # Members.
 
     def members_at(self, name: str, index: int) -> Members:
-        """The configuration that a server's log has up to an index."""
+        """Return a node's configuration as of a log index."""
         s = self.of(name)
         for entry in reversed(s["log"][: index - s["snapshotIndex"]]):
             if "configuration" in entry["value"]:
@@ -115,7 +115,7 @@ class World:
         return self.bases[name]
 
     def look_up_members(self, name: str) -> None:
-        """The log has changed, and with it perhaps who is a member; a leader follows all of them."""
+        """Recompute a node's members from its log, and update its peer indexes if it is the leader."""
         s = self.of(name)
         s["members"], s["oldMembers"] = self.members_at(name, last_index(s))
         if s["state"] == "Leader":
@@ -130,7 +130,7 @@ class World:
         s["matchIndex"] = {other: s["matchIndex"].get(other, 0) for other in others}
 
     def is_quorum(self, name: str, servers: Iterable[str]) -> bool:
-        """Whether these servers are a quorum as `name` sees it."""
+        """Return whether `servers` form a quorum in the configuration of the node `name`."""
         s = self.of(name)
         agreeing = set(servers)
         halves = [s["members"], s["oldMembers"]] if s["oldMembers"] else [s["members"]]
@@ -150,12 +150,12 @@ class World:
         return self.messages[frozen(message)] > 0
 
     def is_wanted(self, message: Record) -> bool:
-        """Whether the step ends with more of this message in flight than there are now."""
+        """Return whether the next line has more copies of a message in flight than there are now."""
         key = frozen(message)
         return self.aim[key] > self.messages[key]
 
 
-# A server's log: entries behind its snapshot.
+# A node's log holds only the entries after its snapshot.
 
 
 def last_index(s: Record) -> int:
@@ -163,7 +163,7 @@ def last_index(s: Record) -> int:
 
 
 def term_at(s: Record, index: int) -> int | None:
-    """The term of the entry at an index; 0 before the log, None behind it or inside the snapshot."""
+    """Return the term of the entry at an index: 0 at index 0, None if it is compacted or missing."""
     if index == s["snapshotIndex"]:
         return s["snapshotTerm"]
     if s["snapshotIndex"] < index <= last_index(s):
@@ -190,6 +190,6 @@ def log_ok_for_vote(s: Record, m: Record) -> bool:
 
 
 def log_ok(s: Record, m: Record) -> bool:
-    """The consistency check. What a snapshot covers is committed, so it agrees."""
+    """Return whether a request passes the consistency check. Compacted entries always match."""
     prev = m["mprevLogIndex"]
     return prev < s["snapshotIndex"] or term_at(s, prev) == m["mprevLogTerm"]

@@ -1,4 +1,4 @@
-"""A run carried out anew under other rules."""
+"""Variants: replaying a run with different options or a different protocol."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def partition() -> Simulation:
 
 @pytest.mark.integration
 @pytest.mark.parametrize("name", RUNS)
-def test_under_its_own_options_a_run_is_the_same_byte_for_byte(name: str) -> None:
+def test_variant_with_same_options_is_identical(name: str) -> None:
     run = RUNS[name]()
     start = run.events[0].data["command"]["start"]["options"]
     for options in ({}, start):
@@ -41,7 +41,7 @@ def test_under_its_own_options_a_run_is_the_same_byte_for_byte(name: str) -> Non
         assert variant.simulation.command_log == run.command_log
 
 
-def test_a_run_that_was_forked_inside_an_occurrence_is_the_same_too() -> None:
+def test_variant_of_mid_step_fork_is_identical() -> None:
     run = storm()
     for at in (len(run.events) // 3, len(run.events) // 2 + 1):
         branch = run.fork(at=at)
@@ -72,7 +72,7 @@ COMMANDS = st.one_of(
     seed=st.integers(0, 50),
     rules=st.sampled_from(sorted(RULE_SETS)),
 )
-def test_any_run_is_itself_under_its_own_options_and_possible_under_others(
+def test_random_run_replays_under_same_and_other_options(
     commands: list[Any], seed: int, rules: str
 ) -> None:
     run = Simulation(nodes=3, seed=seed, timers="auto", options={"leader_stickiness": True})
@@ -96,7 +96,7 @@ def test_any_run_is_itself_under_its_own_options_and_possible_under_others(
     assert json.dumps(dump(run)) == before
 
 
-def test_the_documents_partition_goes_another_way_under_figure_2(partition: Simulation) -> None:
+def test_partition_lesson_diverges_under_figure_2_rules(partition: Simulation) -> None:
     variant = under(partition, rule_set("paper").options, hold=True)
     assert any(node["state"] == "leader" for node in partition.view()["nodes"].values())
     lost = next(
@@ -112,8 +112,8 @@ def test_the_documents_partition_goes_another_way_under_figure_2(partition: Simu
     assert again.simulation.options == partition.options
 
 
-def test_the_same_commands_under_another_protocol() -> None:
-    """Messages are found by what they are for, and a write goes to whoever serves there."""
+def test_commands_replay_under_another_protocol() -> None:
+    """Messages are matched by purpose, and a write goes to the node that serves it in the variant."""
     run = Simulation(options={"client_sessions": True, "pre_vote": True})
     run.do({"timeout": "node2"})
     run.do({"settle": True})
@@ -137,7 +137,7 @@ AWAY_AND_BACK = [("crash", "restart"), ("pause", "resume"), ("isolate", "heal")]
 
 
 def away(run: Simulation) -> list[str]:
-    """The nodes that are down, paused, or cut off from all but one at most."""
+    """Return the nodes that are crashed, paused, or connected to at most one other node."""
     view = run.view()
     cut = [link.split(">")[0] for link in view["links"]]
     return [
@@ -148,7 +148,7 @@ def away(run: Simulation) -> list[str]:
 
 
 def alone(run: Simulation) -> list[str]:
-    """The nodes that nobody reaches."""
+    """Return the fully isolated nodes."""
     links = run.view()["links"]
     return [
         node
@@ -159,10 +159,8 @@ def alone(run: Simulation) -> list[str]:
 
 @pytest.mark.parametrize(("go", "come_back"), AWAY_AND_BACK)
 @pytest.mark.parametrize("protocol", ["multipaxos", "zab"])
-def test_who_leads_goes_away_under_another_protocol_too(
-    protocol: str, go: str, come_back: str
-) -> None:
-    """And comes back later, while the others keep their names."""
+def test_fault_on_leader_maps_to_variant_leader(protocol: str, go: str, come_back: str) -> None:
+    """Recovery follows the same mapping, and the other nodes keep their names."""
     run = Simulation(nodes=5, timers="auto", seed=4)
     run.do({"advance": 1_000})
     there = under(run, protocol=protocol).simulation
@@ -171,7 +169,7 @@ def test_who_leads_goes_away_under_another_protocol_too(
     run.do({go: first})
     assert away(run) == [first]
     assert away(under(run, protocol=protocol).simulation) == [first_there]
-    run.do({go: first_there})  # a follower here, and away there already
+    run.do({go: first_there})  # a follower here, and already out in the variant
     assert sorted(away(under(run, protocol=protocol).simulation)) == sorted([first, first_there])
     run.do({come_back: first})
     assert away(under(run, protocol=protocol).simulation) == [first]
@@ -185,8 +183,8 @@ def test_who_leads_goes_away_under_another_protocol_too(
 
 @pytest.mark.parametrize("led", [False, True], ids=["before there is a leader", "with a leader"])
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
-def test_a_leader_serves_both_clients_of_a_duel(protocol: str, led: bool) -> None:
-    """Each asks the same node as here, and goes where that sends it."""
+def test_leader_serves_both_clients_of_duel(protocol: str, led: bool) -> None:
+    """Each client asks the same node as in the original run and follows its redirect."""
     run = Simulation(protocol="paxos", timers="auto", seed=4)
     run.run_to(1_000_000 if led else 0)
     run.do({"duel": ["node1", "node2"]})
@@ -213,7 +211,7 @@ def test_a_leader_serves_both_clients_of_a_duel(protocol: str, led: bool) -> Non
     assert under(run, {"bugs": []}, protocol="paxos").skipped == ()
 
 
-def test_a_duel_without_new_clients_is_left_out_where_a_leader_serves_all() -> None:
+def test_duel_without_new_clients_is_skipped_in_leader_based_protocol() -> None:
     run = Simulation(protocol="paxos")
     run.do({"duel": ["node1", "node2"]})
     run.do({"duel": ["node1", "node2"]})
@@ -251,10 +249,8 @@ LEADER_ELSEWHERE: dict[str, tuple[list[Any], str]] = {
 
 @pytest.mark.parametrize("name", LEADER_ELSEWHERE)
 @pytest.mark.parametrize("protocol", ["multipaxos", "zab"])
-def test_what_is_done_to_a_leader_or_a_follower_is_done_to_one_there(
-    name: str, protocol: str
-) -> None:
-    """Even where another node leads there."""
+def test_commands_map_to_node_with_same_role_in_variant(name: str, protocol: str) -> None:
+    """This holds even if the variant has a different leader."""
     commands, kind = LEADER_ELSEWHERE[name]
     run = Simulation(nodes=3, timers="auto", seed=5)
     run.run_to(1_000_000)
@@ -277,8 +273,8 @@ def test_what_is_done_to_a_leader_or_a_follower_is_done_to_one_there(
 
 
 @pytest.mark.parametrize("protocol", ["multipaxos", "zab"])
-def test_a_follower_that_leads_there_changes_places_with_the_leader(protocol: str) -> None:
-    """And it is said from when to when."""
+def test_follower_that_leads_in_variant_is_swapped_with_leader(protocol: str) -> None:
+    """The variant reports when each node mapping starts and ends."""
     run = Simulation(nodes=3, timers="auto", seed=5)
     run.run_to(1_000_000)
     leader, there = run.leader, under(run, protocol=protocol).simulation.leader
@@ -299,8 +295,8 @@ def test_a_follower_that_leads_there_changes_places_with_the_leader(protocol: st
 
 
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
-def test_without_timers_a_leader_is_elected_before_the_first_write(protocol: str) -> None:
-    """Paxos needs none, so that no command of its run elects one. In ZAB the first in the ring wins a tie."""
+def test_leader_is_elected_before_first_write_with_manual_timers(protocol: str) -> None:
+    """A Paxos run has no command that elects a leader. In ZAB, the lowest id wins a tie."""
     run = Simulation(protocol="paxos")
     for client, node in (("ann", "node2"), ("bob", "node3")):
         run.do({"write": {"key": "x", "value": client, "to": node, "client": client}})
@@ -313,8 +309,8 @@ def test_without_timers_a_leader_is_elected_before_the_first_write(protocol: str
 
 
 @pytest.mark.parametrize("waits", [{"run_until": {"leader": True}}, {"step": 30}])
-def test_time_passes_where_what_is_waited_for_does_not_come_about(waits: dict[str, Any]) -> None:
-    """Paxos elects nobody, and nothing happens there before a client asks."""
+def test_time_advances_if_awaited_condition_never_occurs_in_variant(waits: dict[str, Any]) -> None:
+    """Paxos elects no leader and is idle until a client sends a request."""
     run = Simulation(timers="auto", seed=2)
     again = Rerun(run, protocol="paxos")
     for command in (waits, {"crash": "node3"}):
@@ -325,7 +321,7 @@ def test_time_passes_where_what_is_waited_for_does_not_come_about(waits: dict[st
     assert same(under(run, protocol="paxos").simulation, again.simulation)
 
 
-def test_a_run_that_begins_in_states_of_one_protocol_stays_there() -> None:
+def test_run_with_given_state_cannot_change_protocol() -> None:
     run = Simulation(given={"node1": {"term": 3}})
     assert same(under(run, protocol="raft").simulation, run)
     with pytest.raises(ClusterError) as caught:
@@ -336,7 +332,7 @@ def test_a_run_that_begins_in_states_of_one_protocol_stays_there() -> None:
     )
 
 
-def test_rules_that_are_held_outlast_the_commands_of_the_run() -> None:
+def test_held_options_override_option_commands() -> None:
     run = Simulation(nodes=3)
     run.do({"option": {"pre_vote": True}})
     run.do({"option": {"check_quorum": True, "client_sessions": True}})
@@ -351,7 +347,7 @@ def test_rules_that_are_held_outlast_the_commands_of_the_run() -> None:
     assert under(run, rule_set("paper").options).simulation.options["pre_vote"]
 
 
-def test_time_passes_on_where_a_property_falls_under_the_other_rules_only() -> None:
+def test_variant_continues_past_its_own_violation() -> None:
     run = Simulation(nodes=3, timers="auto", seed=2)
     run.do({"partition": [["node1"], ["node2"], ["node3"]]})
     run.run_to(2_000_000)
@@ -360,7 +356,7 @@ def test_time_passes_on_where_a_property_falls_under_the_other_rules_only() -> N
     assert variant.simulation.now_us == run.now_us
 
 
-def test_what_was_cut_short_ends_at_its_time_under_other_rules() -> None:
+def test_truncated_command_ends_at_same_time_in_variant() -> None:
     run = Simulation(nodes=3, timers="auto", seed=5)
     run.do({"advance": 2_000})
     at = next(e.seq for e in run.events if e.time > 700_000)
@@ -379,7 +375,7 @@ def test_what_was_cut_short_ends_at_its_time_under_other_rules() -> None:
         (["pre_vote"], "does not fit; give {name: value}"),
     ],
 )
-def test_options_that_cannot_be_are_refused(options: Any, message: str) -> None:
+def test_invalid_options_are_rejected(options: Any, message: str) -> None:
     with pytest.raises(OptionError) as caught:
         under(Simulation(), options)
     assert message in str(caught.value)
@@ -387,9 +383,7 @@ def test_options_that_cannot_be_are_refused(options: Any, message: str) -> None:
 
 @pytest.mark.parametrize("protocol", ["raft", "multipaxos", "zab"])
 @pytest.mark.parametrize("options", [{}, {"client_sessions": True}])
-def test_a_run_that_goes_on_is_the_same_as_one_carried_out_at_once(
-    protocol: str, options: dict[str, Any]
-) -> None:
+def test_incremental_rerun_matches_full_rerun(protocol: str, options: dict[str, Any]) -> None:
     run = Simulation(nodes=5, timers="auto", seed=3)
     again = Rerun(run, options, protocol=protocol, hold=True)
     for command in (
@@ -414,7 +408,7 @@ def test_a_run_that_goes_on_is_the_same_as_one_carried_out_at_once(
     assert [each.seq for each in again.skipped] == [each.seq for each in whole.skipped]
 
 
-def test_a_run_that_becomes_too_long_is_refused() -> None:
+def test_variant_exceeding_event_limit_is_rejected() -> None:
     run = Simulation(nodes=3, timers="auto")
     run.run_to(3_000_000)
     for action in (lambda: None, lambda: run.do({"advance": 3_000})):
@@ -426,7 +420,7 @@ def test_a_run_that_becomes_too_long_is_refused() -> None:
         )
 
 
-def test_the_named_rules_are_known_options_without_mistakes() -> None:
+def test_rule_sets_have_valid_options_and_no_bugs() -> None:
     for name, rules in RULE_SETS.items():
         assert rules.name == name
         parsed = Options.parse(rules.options)
@@ -440,7 +434,7 @@ def test_the_named_rules_are_known_options_without_mistakes() -> None:
 
 
 @pytest.mark.parametrize("protocol", ["multipaxos", "zab"])
-def test_heal_ends_a_node_mapping(protocol: str) -> None:
+def test_heal_ends_node_mapping(protocol: str) -> None:
     run = Simulation(nodes=3, timers="auto", seed=5)
     run.run_to(1_000_000)
     leader, variant_leader = run.leader, under(run, protocol=protocol).simulation.leader

@@ -1,4 +1,4 @@
-"""Hard cases: what happens where an implementation of ZAB easily goes wrong."""
+"""Edge cases that ZAB implementations often get wrong."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from tests.zab.lab import Lab
 
 
 def led_by_node1(nodes: int = 3) -> Lab:
-    """All follow node1 in epoch 1, and have A as 1-1."""
+    """Return a cluster led by node1 in epoch 1, in which every node has A at zxid 1-1."""
     lab = Lab(nodes)
     lab.look(1)
     lab.write(1, "A")
@@ -18,8 +18,8 @@ def led_by_node1(nodes: int = 3) -> Lab:
     return lab
 
 
-def test_the_best_history_leads_whoever_asked() -> None:
-    """C is on node3 alone. It is committed with the new epoch, without any new write."""
+def test_node_with_best_history_wins_regardless_of_who_started_election() -> None:
+    """Only node3 has C. The new epoch commits it without any new write."""
     lab = led_by_node1()
     lab.crash(1)
     lab.look(2, 3)
@@ -62,7 +62,7 @@ def test_election_compares_epoch_before_zxid() -> None:
     assert not lab.broken
 
 
-def test_a_new_epoch_is_later_than_all_that_were_accepted() -> None:
+def test_new_epoch_exceeds_all_accepted_epochs() -> None:
     lab = led_by_node1()
     lab.crash(1)
     for _ in range(2):
@@ -78,8 +78,10 @@ def test_a_new_epoch_is_later_than_all_that_were_accepted() -> None:
 
 
 def opened_twice() -> Lab:
-    """node3 has told node1 and node2 that it had accepted no epoch, so both open epoch 1. It accepts node1's, goes to
-    node2, and comes back to node1.
+    """Run a scenario in which node1 and node2 both propose epoch 1.
+
+    node3 reports to both that it has accepted no epoch. It accepts node1's epoch, switches to
+    node2, and returns to node1.
     """
     lab = Lab(3)
     lab.fire(1)
@@ -95,13 +97,13 @@ def opened_twice() -> Lab:
     return lab
 
 
-def test_an_epoch_belongs_to_one_leader() -> None:
+def test_epoch_has_at_most_one_leader() -> None:
     lab = opened_twice()
     assert lab.roles() == ["leader", "looking", "follower"]
     assert not lab.broken
 
 
-def test_what_an_old_leader_has_alone_is_cut_off() -> None:
+def test_unreplicated_transactions_of_old_leader_are_truncated() -> None:
     lab = led_by_node1()
     lab.write(1, "B")
     lab.look(2, 3, among=(2, 3))
@@ -115,7 +117,7 @@ def test_what_an_old_leader_has_alone_is_cut_off() -> None:
     assert lab.commit_index(1) == 2
 
 
-def test_a_server_that_was_cut_off_disturbs_nobody() -> None:
+def test_isolated_node_rejoins_without_disrupting_leader() -> None:
     lab = led_by_node1()
     for _ in range(3):
         lab.look(3, among=(1, 2))
@@ -125,7 +127,7 @@ def test_a_server_that_was_cut_off_disturbs_nobody() -> None:
     assert lab.epochs(3) == (1, 1)
 
 
-def test_who_joins_late_gets_what_is_committed_meanwhile() -> None:
+def test_late_joiner_receives_commits_made_during_synchronization() -> None:
     lab = Lab(3)
     lab.look(1, among=(1, 2))
     lab.fire(3)
@@ -143,8 +145,8 @@ def test_who_joins_late_gets_what_is_committed_meanwhile() -> None:
 
 
 @pytest.mark.parametrize("looks", [True, False])
-def test_who_lacks_what_is_compacted_gets_a_snapshot(looks: bool) -> None:
-    """It has looked meanwhile, or has only missed messages."""
+def test_follower_needing_compacted_transactions_gets_snapshot(looks: bool) -> None:
+    """The follower has either started an election or only missed messages."""
     lab = led_by_node1()
     lab.write(1, "B")
     lab.settle(1, 2)
@@ -165,7 +167,7 @@ def test_who_lacks_what_is_compacted_gets_a_snapshot(looks: bool) -> None:
 
 
 def half_taken_over() -> Lab:
-    """node3 crashes while it takes over a history that only node1 and node2 have; then node1 is gone."""
+    """Crash node3 while it syncs a history that only node1 and node2 have, then crash node1."""
     lab = Lab(3)
     lab.crash(3)
     lab.look(1)
@@ -187,15 +189,15 @@ def half_taken_over() -> Lab:
     return lab
 
 
-def test_a_history_is_on_disk_before_the_epoch_that_it_belongs_to() -> None:
+def test_history_is_persisted_before_its_epoch() -> None:
     lab = half_taken_over()
     assert lab.roles() == ["looking", "leader", "follower"]
     assert lab.machine(2) == lab.machine(3) == {"key": "A"}
     assert not lab.broken
 
 
-def test_who_has_accepted_a_later_epoch_stays_outside_until_the_next_election() -> None:
-    """node1 opens epochs 2 and 3, and only node5 hears of the last one."""
+def test_node_with_later_accepted_epoch_cannot_join_until_next_election() -> None:
+    """node1 proposes epochs 2 and 3, and only node5 hears of epoch 3."""
     lab = led_by_node1(5)
     lab.reboot(1)
     lab.fire(1)
@@ -220,7 +222,7 @@ def test_who_has_accepted_a_later_epoch_stays_outside_until_the_next_election() 
     assert lab.epochs(5) == lab.epochs(2) == (3, 3)
 
 
-def test_counters_start_anew_with_each_epoch() -> None:
+def test_zxid_counter_restarts_in_each_epoch() -> None:
     lab = led_by_node1()
     for number in range(2, 10):
         lab.write(1, number)
@@ -232,7 +234,7 @@ def test_counters_start_anew_with_each_epoch() -> None:
 
 
 def with_a_gap() -> Lab:
-    """B does not reach node3, and C does."""
+    """Return a cluster in which node3 missed B but received C."""
     lab = led_by_node1()
     lab.write(1, "B")
     lab.take(target=3)
@@ -241,7 +243,7 @@ def with_a_gap() -> Lab:
     return lab
 
 
-def test_nothing_is_stored_after_a_gap() -> None:
+def test_follower_stores_nothing_after_gap() -> None:
     lab = with_a_gap()
     assert (lab.log(3), lab.commit_index(3), lab.commit_index(2)) == ({"1-1": "A"}, 1, 3)
     lab.fire(1, "heartbeat")
@@ -249,7 +251,7 @@ def test_nothing_is_stored_after_a_gap() -> None:
     assert (lab.log(3), lab.commit_index(3)) == (lab.log(1), 3)
 
 
-def test_a_leader_without_a_majority_gives_up() -> None:
+def test_leader_without_quorum_steps_down() -> None:
     lab = led_by_node1()
     lab.fire(1, "check_quorum")
     assert lab.role(1) == "leader"
@@ -265,7 +267,7 @@ def test_a_leader_without_a_majority_gives_up() -> None:
 
 
 def told_twice() -> Lab:
-    """node2 hears NewLeader again after it has stored B, which is committed; then node1 is gone."""
+    """Deliver NewLeader to node2 again after it has stored the committed B, then crash node1."""
     lab = Lab(3)
     lab.crash(3)
     lab.fire(1)
@@ -285,14 +287,14 @@ def told_twice() -> Lab:
     return lab
 
 
-def test_a_history_is_taken_over_once() -> None:
+def test_duplicate_new_leader_message_is_ignored() -> None:
     lab = told_twice()
     assert lab.log(2) == lab.log(3) == {"1-1": "B", "2-1": "C", "2-2": "D"}
     assert not lab.broken
 
 
 def overtaken() -> Lab:
-    """B reaches node3 before the history does that it belongs to, and node2 does not get it."""
+    """Deliver proposal B to node3 ahead of the history it follows, and drop it for node2."""
     lab = led_by_node1()
     lab.reboot(1)
     lab.crash(3)
@@ -309,7 +311,7 @@ def overtaken() -> Lab:
     return lab
 
 
-def test_a_proposal_that_overtakes_the_history_is_not_stored() -> None:
+def test_proposal_arriving_before_history_is_not_stored() -> None:
     lab = overtaken()
     assert (lab.log(3), lab.outcome("B")) == ({"1-1": "A"}, None)
     lab.settle()
@@ -318,6 +320,6 @@ def test_a_proposal_that_overtakes_the_history_is_not_stored() -> None:
     assert (lab.log(3), lab.outcome("B")) == ({"1-1": "A", "2-1": "B"}, "ok")
 
 
-def test_who_acknowledges_what_is_not_on_disk_is_caught(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_acknowledging_without_persisting_is_detected(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Core, "persist", lambda _: None)
     assert "Stored before acknowledged" in {each.property for each in led_by_node1().broken}

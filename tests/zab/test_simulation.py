@@ -1,4 +1,4 @@
-"""ZAB in a simulation: the lines of the document's scenario, and the wait that an election may take."""
+"""ZAB in a simulation: state lines of the partition scenario, and the wait for more votes."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ HELD = "vote: 1, log: [(set, key=value)]"
 APPLIED = f"{HELD}, commitIndex: 1, stateMachine: {{key: value}}"
 
 
-def test_the_scenario_under_zab() -> None:
+def test_partition_scenario_under_zab() -> None:
     simulation = Simulation(protocol="zab")
     empty = "state: looking, epoch: 0, vote: null, log: []"
     assert lines(simulation) == [empty] * 3
@@ -47,8 +47,8 @@ def test_the_scenario_under_zab() -> None:
 
 
 @pytest.mark.parametrize(("down", "leader"), [("node1", "node2"), ("node3", "node1")])
-def test_an_election_comes_out_with_a_node_missing(down: str, leader: str) -> None:
-    """A majority agrees, and waits for better votes; a cluster has not settled before that is over."""
+def test_election_completes_with_one_node_down(down: str, leader: str) -> None:
+    """A majority agrees and then waits for better votes. `settle` includes that wait."""
     simulation = Simulation(protocol="zab")
     simulation.do({"crash": down})
     simulation.do({"timeout": "node2"})
@@ -60,7 +60,7 @@ def test_an_election_comes_out_with_a_node_missing(down: str, leader: str) -> No
     assert simulation.now_us < 500_000
 
 
-def test_a_wait_does_not_end_at_a_server_that_stands_still() -> None:
+def test_vote_wait_does_not_expire_on_paused_node() -> None:
     simulation = Simulation(protocol="zab")
     for command in ({"crash": "node3"}, {"timeout": "node1"}, *[{"deliver": "all"}] * 2):
         simulation.do(command)
@@ -73,7 +73,7 @@ def test_a_wait_does_not_end_at_a_server_that_stands_still() -> None:
     assert simulation.state("node1")["state"] == "leader"
 
 
-def test_who_votes_twice_for_the_same_counts_once() -> None:
+def test_repeated_vote_counts_once() -> None:
     simulation = Simulation(nodes=5, seed=365, protocol="zab", timers="auto")
     for command in (
         {"advance": 500}, {"write": {"key": "k", "value": 1}}, {"advance": 60}, {"crash": "node1"}, {"advance": 255},
@@ -86,8 +86,8 @@ def test_who_votes_twice_for_the_same_counts_once() -> None:
             assert len(set(votes)) == len(votes) == event.data["votes"]
 
 
-def test_a_leader_commits_no_more_than_it_has() -> None:
-    """One server less than a majority may have a longer history than the leader."""
+def test_commit_index_never_exceeds_log_length() -> None:
+    """A group one node short of a majority may have a longer history than the leader."""
     simulation = Simulation(
         nodes=3, seed=5312, protocol="zab", timers="auto", options={"bugs": ["majority-minus-one"]}
     )
@@ -105,8 +105,8 @@ def test_a_leader_commits_no_more_than_it_has() -> None:
         assert simulation.state(node)["commitIndex"] <= len(simulation.state(node)["log"])
 
 
-def test_who_has_slept_for_long_is_told_of_as_well() -> None:
-    """Its last vote is further back than a sentence may look."""
+def test_events_of_long_paused_node_are_narrated() -> None:
+    """The node's last vote is older than the narration's lookback limit."""
     simulation = Simulation(nodes=3, seed=2, protocol="zab", timers="auto")
     sleep = [{"pause": "node1"}, {"advance": 30_000}, {"resume": "node1"}]
     for command in [{"advance": 100}, *sleep, {"advance": 200}]:

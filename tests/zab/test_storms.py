@@ -1,4 +1,4 @@
-"""No property falls whatever happens, and once the network is whole, the whole cluster commits again."""
+"""ZAB stays safe under random faults, and every node commits again once the network heals."""
 
 from __future__ import annotations
 
@@ -10,8 +10,9 @@ from tests.zab.lab import Lab
 
 
 def work_again(lab: Lab) -> int:
-    """Time passes in a whole network until somebody leads whom all follow; who has accepted the epoch of a leader
-    that failed comes in with the next election.
+    """Fire timers until all nodes follow one leader, and return that leader.
+
+    A node that accepted the epoch of a failed leader can join only at the next election.
     """
     lab.settle()
     for _ in range(4):
@@ -31,7 +32,7 @@ def work_again(lab: Lab) -> int:
 
 
 @pytest.mark.parametrize("seed", campaign(seeds(50), fast=4))
-def test_a_history_stays_safe_and_goes_on(seed: int) -> None:
+def test_zab_stays_safe_and_recovers(seed: int) -> None:
     lab = Lab(3 + seed % 5, sessions=seed % 2 == 0)
     blow(lab, seed, steps=1500, calm=0.9)
     assert not lab.broken

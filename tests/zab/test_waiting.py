@@ -1,4 +1,4 @@
-"""What waits under ZAB, and for what: a table of situations, and that what is said to help does."""
+"""Stall diagnosis for ZAB: each scenario is explained, and the suggested fix works."""
 
 from __future__ import annotations
 
@@ -32,12 +32,12 @@ def wrote(**more):
     return [{"write": {"key": "x", "value": 1, **more}}, SETTLE]
 
 
-#: node1 has a transaction of its own, and does not know that node2 leads.
+#: node1 has an unreplicated transaction and does not know that node2 is the leader.
 OLD_LEADER = [*LED, {"isolate": "node1"}, *wrote(client="ann"), *NEXT]
-#: node1 has the votes of a majority, and nobody has heard of its epoch yet.
+#: node1 has a majority of votes, but no other node has heard of its epoch yet.
 ELECTED = [{"timeout": "node1"}, DELIVER, DELIVER, DELIVER]
 
-#: node4 and node5 have accepted the epoch of node3, which is gone; so only node2 follows node1.
+#: node4 and node5 accepted an epoch from node3, which crashed, so only node2 follows node1.
 LATER_EPOCH = [
     *LED,
     {"partition": [["node1", "node2"], ["node3", "node4", "node5"]]},
@@ -45,7 +45,7 @@ LATER_EPOCH = [
     DELIVER, {"advance": 66}, DELIVER, DELIVER, {"drop": "all"}, {"crash": "node3"}, {"heal": True},
 ]  # fmt: skip
 
-#: What stands, what is asked about, what is said of it, and what ends it.
+#: Each row: cluster settings, commands, subject, expected explanation, and suggested fix.
 SITUATIONS = {
     "nobody looks for a leader": (
         ZAB, [], ("cluster",), "Nobody leads.*A server looks for a leader when its election timer runs out",
@@ -132,17 +132,17 @@ SITUATIONS = {
 
 
 @pytest.mark.parametrize("name", SITUATIONS)
-def test_what_waits_says_for_what_and_what_ends_it(name):
+def test_diagnosis_gives_reason_and_fix(name):
     assert_said(SITUATIONS[name])
 
 
 @pytest.mark.parametrize("name", [name for name, row in SITUATIONS.items() if row[4]])
-def test_what_is_said_to_help_helps(name):
+def test_suggested_fix_ends_stall(name):
     assert_helps(SITUATIONS[name])
 
 
 def by_chance(chance, sim):
-    """Any command, some of them senseless."""
+    """Return a random command, which may be invalid in the current state."""
     one, other = chance.sample(sim.node_ids, 2)
     asked = {"key": "x", "client": chance.choice(("ann", "ben"))}
     return chance.choice((
@@ -154,7 +154,7 @@ def by_chance(chance, sim):
 
 
 @pytest.mark.parametrize("seed", campaign(range(6)))
-def test_in_any_run_what_is_said_to_help_helps(seed):
+def test_suggested_fix_works_in_random_runs(seed):
     chance = random.Random(seed)
     sim = Simulation(chance.choice((3, 4, 5)), seed=seed, **ZAB)
     helped = 0
@@ -186,7 +186,7 @@ def test_in_any_run_what_is_said_to_help_helps(seed):
     assert helped
 
 
-#: What else there is to be told, each at the end of its commands.
+#: Extra scenarios whose final states cover the remaining phrases.
 MOMENTS = [
     (ZAB, [*LED, {"pause": {"disk": "node1"}}, *wrote(client="ann"), {"crash": "node1"}]),
     (ZAB, [*LED, {"pause": {"disk": "node1"}}, *wrote(client="ann")]),
@@ -203,7 +203,7 @@ MOMENTS = [
 ]  # fmt: skip
 
 
-def test_every_phrase_is_told_where_something_waits():
+def test_every_diagnosis_phrase_is_used():
     moments = [
         (run(made, commands), None) for made, commands, *_ in (*SITUATIONS.values(), *MOMENTS)
     ]
